@@ -114,7 +114,7 @@ func (e *Engine) MemberActivity(ctx context.Context, c Call, program string, ref
 }
 
 // MemberRewards lists what a member can have for points; affordable leaves out what costs more than
-// the card has.
+// the member can spend.
 func (e *Engine) MemberRewards(ctx context.Context, c Call, member string, affordable bool, p Page) (*wire.List[wire.MemberReward], error) {
 	return e.loyalty.MemberRewards(ctx, c, member, affordable, p)
 }

@@ -84,6 +84,8 @@ func (s *Shard) decide(h *Header, body []byte, r *Reply) error {
 		return s.applyPending(h, body, r)
 	case KindWithdraw:
 		return s.applyWithdraw(h, body, r)
+	case KindTransfer:
+		return s.applyTransfer(h, body, r)
 	case KindMessage:
 		return s.applyMessage(h, body, r)
 	}

@@ -42,6 +42,7 @@ const (
 	KindReplace       Kind = 27 // an order redeems anew, in the place of what it has redeemed
 	KindPast          Kind = 28 // a redemption from before the shop moved here; its record is a KindRedeem
 	KindMessage       Kind = 29 // a command that came from a queue, with what it is known by
+	KindTransfer      Kind = 30 // points move between two cards of one customer; its records are two KindBalance
 )
 
 // String is the kind's name in logs and events; unique and never changed.
@@ -61,7 +62,7 @@ var kindNames = [...]string{
 	KindOrder: "order", KindRelease: "release", KindOrderRollback: "return", KindReturn: "goods",
 	KindPublish: "publish",
 	KindSale:    "sale", KindHappening: "happening", KindExpire: "expire", KindPending: "pending",
-	KindWithdraw: "withdraw", KindReplace: "replace", KindPast: "past", KindMessage: "message",
+	KindWithdraw: "withdraw", KindReplace: "replace", KindPast: "past", KindMessage: "message", KindTransfer: "transfer",
 }
 
 // Command flags.

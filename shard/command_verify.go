@@ -78,6 +78,8 @@ func verifyBody(kind Kind, body []byte) error {
 		return new(ChangePending).fields(reading(body)).end()
 	case KindWithdraw:
 		return new(Withdraw).fields(reading(body)).end()
+	case KindTransfer:
+		return new(Transfer).fields(reading(body)).end()
 	case KindMessage:
 		return verifyMessage(body)
 	case KindCampaign:

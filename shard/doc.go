@@ -41,6 +41,7 @@
 //	apply_withdraw.go         takes codes out of use that are to be deleted
 //	apply_campaign.go         what a shard knows of a campaign, and its counters; fences
 //	apply_pending.go          points that come later
+//	apply_transfer.go         moves points between two cards of one customer
 //	apply_expire.go           writes down that points have come or ended
 //	apply_customer.go         creates, changes and merges customers
 //	apply_forget.go           erases a customer

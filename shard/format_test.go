@@ -77,7 +77,8 @@ func formatCommands() []*command {
 			Sale: &Sale{Project: 2, Order: archived.ID, Currency: 978, Amount: 1000, Details: details}, SaleSlot: 0x125}},
 		&command{formatHeader(KindPast), &Order{Project: 2, Currency: 978, Amount: 1000, Anchor: 1, Parts: []Part{
 			{Slot: 0x123, Ordinal: 1, Gift: 500, GiftMax: 500, Details: AppendPast(details, 1_700_000_000_000)}}, Details: details}},
-		&command{formatHeader(KindMessage), &Message{Project: 2, Answer: details}})
+		&command{formatHeader(KindMessage), &Message{Project: 2, Answer: details}},
+		&command{formatHeader(KindTransfer), &Transfer{1, 2, 0x124, 3, 250}})
 }
 
 func formatOrder(customer coupon.ID, creation *Customer, details []byte) *command {
@@ -364,6 +365,8 @@ func decodeBody(kind Kind, b []byte, into any) error {
 		_, err := decodeMessage(b, q)
 		return err
 	case *Withdraw:
+		return q.fields(reading(b)).end()
+	case *Transfer:
 		return q.fields(reading(b)).end()
 	case *Replace:
 		return decodeReplace(b, q, &q.Order, &Customer{})

@@ -267,6 +267,7 @@ const (
 	TagTakenBefore   Tag = 44 // of a redemption on an order: what earlier requests had taken off it, a uvarint
 	TagMessage       Tag = 53 // of a message that was refused: the id that its sender gave it
 	TagCommand       Tag = 54 // and what it asked for
+	TagOtherCard     Tag = 60 // of a balance change: the place of the card that the points came from or went to, see IsTransfer
 	TagFormer        Tag = 51 // of what a list brought back after a restore, and of its rollbacks: the ids from before, see Former
 )
 

@@ -309,7 +309,7 @@ func (e *Loyalty) takenByHand(by *earnedBy, points int64) (bool, error) {
 		}
 		entry, earned := rec.Earned()
 		switch {
-		case rec.Kind != shard.KindBalance:
+		case rec.Kind != shard.KindBalance || rec.IsTransfer():
 		case earned && entry.ByHand == points:
 			free--
 		case !earned && rec.Gift == -points:

@@ -57,9 +57,11 @@ func (e *Loyalty) changeEarned(ctx context.Context, c *core.Call, o *earningOrde
 	for range offers.AttemptsMax {
 		q := shard.Balance{Ordinal: by.card.Ordinal, Project: by.card.Project, Amount: points, Details: e.detailsOfEarned(o, points, entry), Until: by.until}
 		if points < 0 {
-			var l shard.Look
-			g.State.Look(&shard.Query{Project: by.card.Project, ByPlace: true, Slot: by.card.Slot, Ordinal: by.card.Ordinal, Clock: e.core.Clock.UnixMilli()}, &l)
-			q.Amount = -min(-points, max(l.View.Balance-l.View.ReservedBalance, 0))
+			free, err := e.freeOn(ctx, c, &by.card, -points)
+			if err != nil {
+				return err
+			}
+			q.Amount = -min(-points, free)
 		}
 		reply, err := e.offers.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
 			return shard.AppendBalance(e.commandSeen(c, shard.KindBalance, by.card.Slot, id, index, o.seenOn(g, &by.card)), &q)
@@ -79,6 +81,20 @@ func (e *Loyalty) changeEarned(ctx context.Context, c *core.Call, o *earningOrde
 		}
 	}
 	return core.Fail(c, wire.KeyUnavailable, "The balance kept changing; the points are taken off later")
+}
+
+// freeOn is how many points can be taken off a card. Where they are fewer than wanted, other cards of its holder give theirs.
+func (e *Loyalty) freeOn(ctx context.Context, c *core.Call, card *shard.CodeView, wanted int64) (int64, error) {
+	var l shard.Look
+	look := func() int64 {
+		e.core.ShardOf(card.Slot).State.Look(&shard.Query{Project: card.Project, ByPlace: true, Slot: card.Slot, Ordinal: card.Ordinal, Clock: e.core.Clock.UnixMilli()}, &l)
+		return max(l.View.Balance-l.View.ReservedBalance, 0)
+	}
+	if free := look(); free >= wanted {
+		return free, nil
+	}
+	err := e.offers.GatherPoints(ctx, c, &l.View, wanted)
+	return look(), err
 }
 
 // commandSeen begins a command that rests on what was earned up to a record.

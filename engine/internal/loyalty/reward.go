@@ -256,15 +256,19 @@ func (e *Loyalty) renderAssignment(v catalog.View, d *catalog.Document) *wire.Re
 }
 
 // MemberRewards lists what a member can have for points; affordable leaves out what costs more than
-// the card has.
+// the member can spend.
 func (e *Loyalty) MemberRewards(ctx context.Context, c core.Call, member string, affordable bool, p offers.Page) (*wire.List[wire.MemberReward], error) {
 	l, err := e.offers.FindMember(ctx, &c, "", member)
 	if err != nil {
 		return nil, err
 	}
+	has, err := e.offers.PointsTogether(ctx, &c, &l.View)
+	if err != nil {
+		return nil, err
+	}
 	return offers.ListDocuments(ctx, e.offers, &c, assignKind, p, wire.ListData, func(d *catalog.Document) bool {
 		r, ok := e.offers.Rewards.Of(d)
-		return ok && d.Campaign == l.View.Campaign && (!affordable || r.Points <= l.View.Balance-l.View.ReservedBalance)
+		return ok && d.Campaign == l.View.Campaign && (!affordable || r.Points <= has)
 	}, func(v catalog.View, d *catalog.Document) wire.MemberReward {
 		return wire.MemberReward{Reward: *e.offers.RenderReward(v, v.Document(d.Parent)), Assignment: *e.renderAssignment(v, d), Object: "loyalty_reward"}
 	})

@@ -174,6 +174,9 @@ func (e *Offers) TransactionOf(g *core.ShardGroup, rec *shard.Record) (wire.Tran
 		Reason: wire.Nullable(shard.DetailOf(rec.Details, shard.TagReason)), CreatedAt: wire.Time(rec.Stamp),
 	}
 	operation := "MANUAL"
+	if rec.IsTransfer() {
+		operation, out.Reason = "AUTOMATIC", "moved between the cards of one customer"
+	}
 	switch {
 	case rec.Kind == shard.KindBalance && rec.Gift >= 0, rec.Kind == shard.KindCreate:
 		out.Type = wire.CreditsAddition

@@ -99,6 +99,9 @@ func (r *Redemption) LookUp(ctx context.Context) (Verdict, error) {
 		return 0, err
 	}
 	r.leaveReplaced()
+	if err := r.lendPoints(ctx); err != nil {
+		return 0, err
+	}
 	r.evaluate()
 	switch own, err := r.leaveOwn(ctx); {
 	case err != nil:

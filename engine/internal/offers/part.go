@@ -33,9 +33,10 @@ type part struct {
 	before    orderAmounts    // the order before this code, where there are any
 	broken    brokenRule      // of them
 
-	was       *usedCode // what the order has taken of it; nil where it did not have the code
-	lacks     string    // the identifier that a limit wants and that the request does not have
-	converted bool      // its discount has several currencies, and is used in one of them
+	was       *usedCode   // what the order has taken of it; nil where it did not have the code
+	lent      *lentPoints // what a loyalty card needs of other cards; nil for nothing
+	lacks     string      // the identifier that a limit wants and that the request does not have
+	converted bool        // its discount has several currencies, and is used in one of them
 
 	left  int64      // the most that a card may pay, see leftToPay
 	use   shard.Part // what is proposed of it

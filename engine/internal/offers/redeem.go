@@ -246,6 +246,9 @@ func (r *Redemption) ready(ctx context.Context) error {
 	if err := r.shareOrder(ctx); err != nil {
 		return err
 	}
+	if err := r.bringPoints(ctx); err != nil {
+		return err
+	}
 	return r.E.SettleCustomer(ctx, r.C, &r.customer, r.group)
 }
 
