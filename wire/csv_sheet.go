@@ -3,6 +3,7 @@ package wire
 import (
 	"bytes"
 	"io"
+	"regexp"
 	"strings"
 	"unicode"
 )
@@ -10,14 +11,22 @@ import (
 // A spreadsheet runs =1+1, makes a number of 000123, +49 151 and 1E5, and a date of MAR-12. An
 // apostrophe before such text keeps it as it is, also when the file is saved again. An import takes
 // it away. A plain number has none: a column of amounts can be summed. The console has the same rule in web/src/csv.ts.
+//
+// A spreadsheet that expects semicolons, as in Germany, begins a cell behind each of them and a row behind each line break,
+// whatever the quotes say. So what it would run there has an apostrophe, too.
 
 // SheetText is a text as a cell for spreadsheets.
 func SheetText(text string) string {
 	if changed(text) && !isNumber(text) {
-		return "'" + text
+		return "'" + runsWithin.ReplaceAllString(text, "$1'$2")
 	}
 	return text
 }
+
+var (
+	runsWithin   = regexp.MustCompile(`([;\r\n])([ "]*[=+\-@\t'])`)
+	markedWithin = regexp.MustCompile(`([;\r\n])'([ "]*[=+\-@\t'])`)
+)
 
 // GuardedText is a text as a cell of a file for programs, which people may open, too: no spreadsheet runs it.
 func GuardedText(text string) string {
@@ -37,7 +46,7 @@ func isNumber(text string) bool {
 // FromSheet is the text of a cell that SheetText may have written, also that of an earlier release.
 func FromSheet(cell string) string {
 	if len(cell) > 1 && cell[0] == '\'' && changed(cell[1:]) {
-		return cell[1:]
+		return markedWithin.ReplaceAllString(cell[1:], "$1$2")
 	}
 	return cell
 }
@@ -49,6 +58,9 @@ const digitsKept = 15
 func changed(text string) bool {
 	if text == "" || Computed(text) {
 		return text != ""
+	}
+	if strings.ContainsAny(text, ";\r\n") {
+		return runsWithin.MatchString(text)
 	}
 	first, last, runs := 0, 0, 0 // digits, and where letters stand
 	word := ""

@@ -6,7 +6,8 @@ export type Cell = string | number
 /** A text that a spreadsheet would run has an apostrophe in front; a plain number is none. wire/csv_sheet.go has the same rule. */
 export function guarded(text: string): string {
   const isNumber = /^-?(0|[1-9]\d*)(\.\d+)?$/.test(text) && text.replace(/\D/g, '').length <= 15
-  return /^[=+\-@\t\r']/.test(text) && !isNumber ? `'${text}` : text
+  const within = text.replace(/([;\r\n])([ "]*[=+\-@\t'])/g, "$1'$2") // where a spreadsheet that expects semicolons begins a cell
+  return (/^[=+\-@\t\r']/.test(text) && !isNumber) || within !== text ? `'${within}` : text
 }
 
 const written = (cell: Cell) => {

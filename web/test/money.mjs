@@ -45,6 +45,16 @@ await test(async () => {
     await says(rest, olga.getByText('Balance'))
     await olga.goto(`${address}/console/p/${id}/gift-cards`)
     await says(rest, olga.getByRole('rowheader', { name: 'Closing' }))
+    const paid = full - left
+    const campaign = await asks(olga, 'POST', '/v1/campaigns', { name: 'Sale', voucher: { discount: { type: 'AMOUNT', amount_off: paid } }, limits: [{ scope: 'per_campaign', discount_amount: full }] }, id)
+    await asks(olga, 'POST', '/v1/campaigns/Sale/vouchers/OFF', {}, id)
+    const sale = await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'OFF' }], customer: { source_id: 'ann' }, order: { source_id: 'o-1', amount: full } }, id)
+    const off = shown.replace('5,000', '1,234')
+    for (const [page, sum] of [[`orders/${sale.order.id}`, rest], ['orders', rest], [`redemptions/${sale.redemptions[0].id}`, off], ['redemptions', off],
+      [`customers/${sale.redemptions[0].customer_id}`, off], [`campaigns/${campaign.id}`, off], [`live/${campaign.id}`, off]]) {
+      await olga.goto(`${address}/console/p/${id}/${page}`)
+      await says(sum, olga.locator('main').getByText(sum))
+    }
     const { path } = await asks(olga, 'POST', '/v1/customers/ann/portal-link', {}, id)
     const ann = await person()
     await ann.context().addInitScript(otherDigits)

@@ -15,6 +15,7 @@ test('a number stays a number, and a formula is text', () => {
     const [text, cell] = line.split('|')
     assert.equal(csv.guarded(text), cell)
   }
+  assert.equal(csv.guarded('Eva;=1+1'), "'Eva;'=1+1")
   assert.equal(csv.csvOf([['a', -3000, '-12.50'], ['=1,2', 'say "x"', '']]), 'a,-3000,-12.50\r\n"\'=1,2","say ""x""",\r\n')
 })
 
