@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"slices"
 
 	"github.com/alecthomas/kong"
@@ -66,7 +67,7 @@ func (r *fileResolver) load(path string) error {
 	r.path, r.values = path, map[string]fileValue{}
 	doc, err := document(text)
 	if err != nil {
-		return usage(fmt.Errorf("configuration file %s: %w", path, err))
+		return usage(fmt.Errorf("configuration file %s: %s", path, quotedAnchor.ReplaceAllString(err.Error(), "a value that begins with * or & needs quotes")))
 	}
 	if doc == nil {
 		return nil // nothing but comments
@@ -76,6 +77,9 @@ func (r *fileResolver) load(path string) error {
 	}
 	return nil
 }
+
+// quotedAnchor is where the reader of YAML repeats a value, which may be a password.
+var quotedAnchor = regexp.MustCompile(`(unknown )?anchor '.*'.*`)
 
 // document returns the one document of the file, or nil if it is empty.
 func document(text []byte) (*yaml.Node, error) {

@@ -136,6 +136,15 @@ func TestConfigurationFileThatIsWrong(t *testing.T) {
 	}
 }
 
+// Without this a password that YAML takes for something else is in the log.
+func TestAWrongFileTellsNoSecret(t *testing.T) {
+	for _, value := range []string{"*Pw9secret", "&Pw9secret [*Pw9secret]", "!Pw9secret", "[Pw9secret", "'Pw9secret", "@Pw9secret", "|Pw9secret"} {
+		if r := call(t, "config", "show", "--config", write(t, "scrip.yaml", "mail-password: "+value+"\n")); strings.Contains(r.out+r.err, "Pw9secret") {
+			t.Errorf("%s: %v", value, r)
+		}
+	}
+}
+
 // Without this a file with nothing in it is an error.
 func TestConfigurationFileWithNothing(t *testing.T) {
 	for _, text := range []string{"", "# all defaults\n", "\n\n", "---\n"} {
