@@ -121,6 +121,9 @@ func TestCampaignsThatDoNotFit(t *testing.T) {
 	says(FormatCSV, "Code,Campaign\nF-1,New\n", "New", "does not say what F-1 gives")
 	says(FormatCSV, "Code,Campaign,Voucher Type,Value,Discount Type\nF-1,New,GIFT_VOUCHER,500,\nF-2,New,DISCOUNT_VOUCHER,10,PERCENT\n", "New", "F-2 is a DISCOUNT_VOUCHER")
 	says(FormatCSV, "Code,Campaign\nOVER-1,Over\n", "ended on 2001-01-31")
+	w.shop().TenPercent("Off", `,"active":false`, "")
+	says(FormatCSV, "Code,Campaign\nOFF-1,Off\n", "the campaign Off is disabled")
+	says(FormatCSV, "Code,Campaign,Voucher Type,Loyalty Points,End\nCLUB-1,Club,LOYALTY_CARD,50,2001-01-31\nCLUB-2,Club,LOYALTY_CARD,50,2001-01-31\n", "without earning rules")
 	says(FormatCSV, "Code,Campaign\nTEN-1,Ten\nTEN-2,-\n", "async_action_id")
 	if v := w.shop().Voucher("TEN-1"); v.Campaign != "Ten" || v.Discount.PercentOff.Value != 1000 {
 		t.Errorf("%s", jsonOf(t, v))

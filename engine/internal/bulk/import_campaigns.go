@@ -159,9 +159,9 @@ func (e *Bulk) madeNotes(m *catalog.CreateCampaign, said *campaignCopy) (notes [
 	}
 	switch {
 	case m.Voucher.Type == wire.VoucherLoyalty && len(said.Earning) > 0:
-		return append(notes, "the campaign "+m.Name+" is made with its earning rules, and without tiers and rewards, which the file does not have")
+		notes = append(notes, "the campaign "+m.Name+" is made with its earning rules, and without tiers and rewards, which the file does not have")
 	case m.Voucher.Type == wire.VoucherLoyalty:
-		return append(notes, "the campaign "+m.Name+" is made without earning rules, tiers and rewards, which the file does not have")
+		notes = append(notes, "the campaign "+m.Name+" is made without earning rules, tiers and rewards, which the file does not have")
 	}
 	return append(notes, e.closedNote(&catalog.Campaign{Name: m.Name, Start: m.Start, End: m.End, Active: !m.Inactive && !m.Draft})...)
 }
