@@ -101,6 +101,30 @@ func TestEachChangeOfACodeNamesWhoMadeIt(t *testing.T) {
 	wants(owner, "RICH", "staff ida@shop.example: voucher.created", "staff ida@shop.example: voucher.gift.transaction.created")
 }
 
+// Without it nobody knows who paused the sale, or who deleted a code.
+func TestChangesOfCampaignsAndDeletionsNameWhoMadeThem(t *testing.T) {
+	w := newWorld(t, 1)
+	ctx := t.Context()
+	owner, ida := w.member("olga@shop.example", staff.Owner), w.member("ida@shop.example", staff.Admin)
+	w.shop().Create("GONE", `{"discount":{"type":"PERCENT","percent_off":50}}`)
+	w.ok(w.offers.DeleteVoucher(ctx, ida, "GONE"))
+	_, err := w.CreateCampaign(ctx, ida, basetest.Decode[wire.CampaignCreate](t, `{"name":"Sale","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":5}}}`))
+	w.ok(err)
+	_, err = w.UpdateCampaign(ctx, ida, "Sale", basetest.Decode[wire.CampaignUpdate](t, `{"description":"of the summer"}`))
+	w.ok(err)
+	_, err = w.offers.SetCampaignEnabled(ctx, ida, "Sale", false)
+	w.ok(err)
+	_, err = w.DeleteCampaign(ctx, ida, "Sale")
+	w.ok(err)
+	list, err := w.Events(ctx, owner, "", 100)
+	w.ok(err)
+	for _, kind := range []string{"voucher.deleted", "campaign.created", "campaign.updated", "campaign.disabled", "campaign.deleted"} {
+		if !slices.ContainsFunc(list.Data, func(ev wire.Event) bool { return ev.Type == kind && ev.By != nil && ev.By.Name == "ida@shop.example" }) {
+			t.Errorf("no event %s names Ida: %s", kind, jsonOf(t, list))
+		}
+	}
+}
+
 // Without it a thousand cards of a file, or codes that were switched on by a job, are nobody's doing; and what Scrip or
 // a customer does looks like the work of a colleague.
 func TestJobsKeepWhoBeganThem(t *testing.T) {

@@ -49,6 +49,9 @@ func TestSystemRunbooksOfABackupAtRisk(t *testing.T) {
 	eventually(t, "a backup to be whole", func() bool {
 		return slices.ContainsFunc(s.measured("n1", "scrip_engine_backup_time_seconds"), func(at float64) bool { return at > 0 })
 	})
+	eventually(t, "the server to check it by itself", func() bool {
+		return slices.ContainsFunc(s.measured("n1", "scrip_engine_backup_checked_time_seconds"), func(at float64) bool { return at > 0 })
+	})
 	s.run("rm -r kept/*\n")
 	s.fires("ScripBackupBegunAnew")
 }

@@ -117,3 +117,18 @@ func TestComposeReadsTheFile(t *testing.T) {
 		t.Error("a field that does not exist is taken")
 	}
 }
+
+// Without it: customers see errors at each planned restart, or a server that ended stays down until somebody is awake.
+func TestPackagesStopInTwoSteps(t *testing.T) {
+	f := func(file, line string, times int) {
+		t.Helper()
+		text, err := os.ReadFile("../../packaging/" + file)
+		if n := bytes.Count(text, []byte(line)); err != nil || n != times {
+			t.Errorf("%s has %q %d times, want %d: %v", file, line, n, times, err)
+		}
+	}
+	f("scrip.service", "\nRestart=always\n", 1)
+	f("scrip.yaml", "\nstop-after: 5s\n", 1)
+	f("compose.yaml", "\n  SCRIP_STOP_AFTER: 5s", 1)
+	f("kubernetes.yaml", "  - --stop-after=5s\n", 2) // nodes with a vote, and those without
+}
