@@ -13,12 +13,19 @@ import "github.com/scrip-engine/scrip/coupon"
 //	promo/request.go      from the request, and back into an answer
 //	promo/validate.go     which fields and effects go with it, in which range
 //	promo/codec.go        the stored form
-//	promo/evaluate.go     what it takes off an order; goods.go: off its goods, items.go: off single lines, unit.go: free units
+//	promo/evaluate.go     what it takes off an order; promo/goods.go: off its goods, promo/items.go: off single lines, promo/unit.go: free units
 //	wire/csv_voucher.go   a column of imports, where it has one
-//	cmd/scrip/voucher.go  how the command line shows it
+//	cmd/scrip/voucher.go  how the command line shows it; cmd/scrip/voucher_set.go how it changes it
 //
-// TestEveryKindTakesPart names what was forgotten, and the tests of wire ask for the
-// field in docs/openapi.yaml.
+// These ask for one type, mostly for free units. Look whether the new one is like that:
+//
+//	promo/buy.go, promo/currency.go, promo/most.go, promo/ref.go, promo/stack.go
+//	wire/csv_cells.go, wire/csv_checks.go, wire/csv_finish.go, wire/csv_kinds.go, wire/unknown_fields.go
+//	offers/discount_apply.go, offers/discount_change.go, offers/evaluate.go, offers/goods.go, offers/paid_steps.go
+//	offers/redeem_past.go, offers/refuse.go, bulk/export_rows.go
+//
+// TestEveryKindTakesPart names what was forgotten in the first list, the tests of wire ask for the field in
+// docs/openapi.yaml, and TestWhoKnowsTypesOfDiscountsIsListed keeps both lists whole.
 type Kind uint8
 
 const (
