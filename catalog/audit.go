@@ -141,7 +141,9 @@ func (r *root) fieldsOf(id string) map[string]json.RawMessage {
 	} else if m, ok := r.campaignIDs.get(id); ok {
 		object = m
 	} else if rule, ok := r.ruleIDs.get(id); ok {
-		object = rule
+		now := *rule
+		now.Earlier = nil // the log has them as changes
+		object = &now
 	} else if d, ok := r.documentIDs.get(id); ok && d.Kind != DocumentStaffSession {
 		object, recorded = d, slices.Contains(auditedDocuments[:], d.Kind)
 	} else {

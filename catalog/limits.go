@@ -19,6 +19,8 @@ const (
 	CampaignsMax = 100_000
 	// RulesMax counts deleted validation rules as well. One for each campaign is enough.
 	RulesMax = CampaignsMax
+	// RuleVersionsMax is how many earlier versions a validation rule keeps: a change each week while goods may come back.
+	RuleVersionsMax = 8
 	// DocumentsMax is how many products, segments, promotion tiers and the like there are:
 	// with its indexes one takes 1 to 2 KiB of every node.
 	DocumentsMax = 100_000

@@ -19,6 +19,21 @@ type ValidationRule struct {
 	Updated    int64           `json:"updated"`
 	Deleted    int64           `json:"deleted,omitempty"`
 	Version    uint64          `json:"version"`
+	// Earlier is what it was before its last changes, the newest first: returns ask the rules of the day of the sale.
+	Earlier []*ValidationRule `json:"earlier,omitempty"`
+}
+
+// AsOf is the rule as it was at a time; nil where it was not there, or that version is not kept.
+func (r *ValidationRule) AsOf(at int64) *ValidationRule {
+	if r.Updated <= at {
+		return r
+	}
+	for _, was := range r.Earlier {
+		if was.Updated <= at {
+			return was
+		}
+	}
+	return nil
 }
 
 // RuleAssignment makes a campaign follow a validation rule. It belongs to the campaign.
@@ -44,6 +59,8 @@ type UpdateRule struct {
 	Basis      uint64          `json:"basis"`
 	Name       string          `json:"name,omitempty"`
 	Definition json.RawMessage `json:"definition"`
+	// Keep: what it was stays among its earlier versions. Without that it has none from now on.
+	Keep bool `json:"keep,omitempty" since:"3"`
 }
 
 // DeleteRule leaves a tombstone, since ordinals are never reused. A rule that a campaign
@@ -149,6 +166,11 @@ func (b *UpdateRule) apply(x *txn) Reply {
 	}
 	r := *old
 	r.Name, r.Definition, r.Updated, r.Version = b.Name, b.Definition, x.next.now, x.next.index
+	if r.Earlier = nil; b.Keep {
+		was := *old
+		was.Earlier = nil
+		r.Earlier = append([]*ValidationRule{&was}, old.Earlier[:min(len(old.Earlier), RuleVersionsMax-1)]...)
+	}
 	x.next.putRule(old, &r)
 	x.raiseForRule(&r)
 	x.record("validation_rule.updated", r.Project, r.ID, summary{Name: r.Name})
@@ -202,7 +224,7 @@ func (b *DeleteRule) apply(x *txn) Reply {
 		return refuse(coupon.Reevaluate)
 	}
 	r := *old
-	r.Definition, r.Deleted, r.Updated, r.Version = nil, x.next.now, x.next.now, x.next.index
+	r.Definition, r.Earlier, r.Deleted, r.Updated, r.Version = nil, nil, x.next.now, x.next.now, x.next.index
 	x.next.putRule(old, &r)
 	x.record("validation_rule.deleted", r.Project, r.ID, summary{Name: r.Name})
 	return x.done(r.ID, r.Ordinal)

@@ -393,6 +393,40 @@ func audit(t *testing.T, e *Engine, was *claims) {
 	}
 	w := &world{t: t, Engine: e, c: e.offers.Default()}
 	w.ledger("GIFT", w.shop().Voucher("GIFT").Gift.Balance.Value)
+	auditOrders(w)
+}
+
+// auditOrders finds an order that a change has left half done, be it acknowledged or not: each code has as many uses as
+// redemptions of it stand, and what was replaced has something in its place.
+func auditOrders(w *world) {
+	w.t.Helper()
+	stand := map[string]int64{}
+	q := RedemptionQuery{Page: Page{Limit: 100}}
+	for more := true; more; {
+		page, err := w.Redemptions(context.Background(), w.c, q)
+		w.ok(err)
+		for _, entry := range page.Data {
+			red := entry.Redemption
+			if red == nil || red.Voucher == nil {
+				continue
+			}
+			if red.Status != wire.StatusRolledBack {
+				stand[red.Voucher.Code]++
+			}
+			if red.ReplacedBy != "" {
+				next, err := w.Redemption(context.Background(), w.c, red.ReplacedBy)
+				if w.ok(err); next.Redemption.Order.Amount != 120 {
+					w.t.Errorf("%s has the place of %s, and its order is not the changed one: %+v", red.ReplacedBy, red.ID, next.Redemption.Order)
+				}
+			}
+		}
+		more, q.Cursor = page.HasMore, page.NextCursor
+	}
+	for code, n := range stand {
+		if used := w.shop().Voucher(code).Redemption.RedeemedQuantity; used != n {
+			w.t.Errorf("%s was used %d times, and %d redemptions of it stand", code, used, n)
+		}
+	}
 }
 
 // settleJobs waits until every job is done, and fails unless each made what it

@@ -3,6 +3,7 @@ package engine
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
 	"time"
@@ -20,6 +21,12 @@ func (w *world) set(body string) {
 
 // everyWay asks for codes on an order in each way that there is, and writes what is left to pay, or why not.
 func (w *world) everyWay(codes, rest string) map[string]string {
+	w.t.Helper()
+	said, _ := w.redeemsEveryWay(codes, rest)
+	return said
+}
+
+func (w *world) redeemsEveryWay(codes, rest string) (map[string]string, *wire.RedeemResponse) {
 	w.t.Helper()
 	said := map[string]string{}
 	pay := func(o *wire.OrderCalculated, err error) string {
@@ -56,7 +63,64 @@ func (w *world) everyWay(codes, rest string) map[string]string {
 	out = new(wire.RedeemResponse)
 	err = w.Redeem(w.t.Context(), w.c, req, out)
 	said["redeemed"] = pay(out.Order, err)
+	return said, out
+}
+
+// everyWayAndBack is everyWay for codes that the customer holds: it also qualifies, uses a batch, and returns all goods.
+func (w *world) everyWayAndBack(codes, rest string) map[string]string {
+	w.t.Helper()
+	more := map[string]string{}
+	if !strings.Contains(codes, " ") { // these take one code at a time
+		more["qualified"] = w.qualified(codes, rest)
+		batch, done := new(wire.BatchRequest), new(wire.BatchResponse)
+		w.ok(batch.Decode([]byte(`{"redemptions":[{"redeemables":[{"object":"voucher","id":"` + codes + `"}]` + rest + `}]}`)))
+		w.ok(w.offers.RedeemBatch(w.t.Context(), w.c, batch, done))
+		if one := done.Results[0]; one.Error != nil {
+			more["in a batch"] = one.Error.Key
+		} else {
+			more["in a batch"] = fmt.Sprint(one.Redemption.Order.TotalAmount)
+			_, err := w.offers.Rollback(w.t.Context(), w.c, one.Redemption.ID, &wire.RollbackRequest{})
+			w.ok(err)
+		}
+	}
+	said, out := w.redeemsEveryWay(codes, rest)
+	if len(out.Redemptions) > 0 {
+		more["returned"] = w.returnedWhole(out)
+	}
+	maps.Copy(said, more)
 	return said
+}
+
+// notOffered is what a qualification says of a code that is refused.
+const notOffered = "not offered"
+
+// qualified is what a qualification says is left to pay with a code.
+func (w *world) qualified(code, rest string) string {
+	w.t.Helper()
+	w.ok(w.offers.AwaitViews(w.t.Context()))
+	for _, one := range w.qualify(`{"options":{"limit":50}` + rest + `}`).Redeemables.Data {
+		if one.ID == code {
+			return fmt.Sprint(one.Order.TotalAmount)
+		}
+	}
+	return notOffered
+}
+
+// returnedWhole is what the customer gets back for everything.
+func (w *world) returnedWhole(sold *wire.RedeemResponse) string {
+	w.t.Helper()
+	id := sold.Redemptions[0].ID
+	if sold.Parent != nil {
+		id = sold.Parent.ID
+	}
+	var lines []string
+	for i, line := range sold.Order.Items {
+		lines = append(lines, fmt.Sprintf(`{"line":%d,"quantity":%d}`, i, line.Quantity.Value))
+	}
+	back, err := w.offers.Return(w.t.Context(), w.shop().Keyed("whole-"+id), id,
+		basetest.Decode[wire.ReturnRequest](w.t, `{"policy":"RECOMPUTE","rest":true,"items":[`+strings.Join(lines, ",")+`]}`))
+	w.ok(err)
+	return fmt.Sprint(back.Amount)
 }
 
 func (w *world) stackRequest(codes, rest string) *wire.RedeemRequest {
@@ -74,6 +138,8 @@ func (w *world) stackRequest(codes, rest string) *wire.RedeemRequest {
 func TestOffersMeanGoods(t *testing.T) {
 	w := newWorld(t, 1)
 	w.set(`{"not_goods":{"shipping":["DHL"],"fees":["deposit"]}}`)
+	_, err := w.shop().Collection(`{"name":"Not on sale","type":"AUTO_UPDATE","filter":{"metadata.sale":{"conditions":{"$is_not":[true]}}}}`)
+	w.ok(err)
 	from := func(amount int) string {
 		return `,"validation_rules":["` + w.rule(fmt.Sprintf(`{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[%d]}}}`, amount)).ID + `"]`
 	}
@@ -90,6 +156,7 @@ func TestOffersMeanGoods(t *testing.T) {
 		"BAG": discount(bag) + from120, "MUG": discount(mug) + from50, "NEWMUG": discount(strings.Replace(mug, "MISSING", "NEW", 1)) + from50,
 		"HALFA": discount(`{"type":"PERCENT","percent_off":50,"applicable_to":[{"source_id":"a"}]}`),
 		"THIRD": discount(`{"type":"PERCENT","percent_off":100,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":1,"buy":{"quantity":3}}`),
+		"REST":  discount(`{"type":"PERCENT","percent_off":10,"applicable_to":[{"object":"products_collection","id":"Not on sale"}]}`),
 		"SIX":   discount(`{"type":"PERCENT","percent_off":20,"effect":"APPLY_TO_ITEMS","aggregated_quantity_limit":6}`),
 	}
 	n := 0
@@ -102,11 +169,12 @@ func TestOffersMeanGoods(t *testing.T) {
 		var own []string
 		for code := range strings.FieldsSeq(codes) { // each order has fresh cards
 			one := fmt.Sprint(code, "-", n)
-			w.shop().Create(one, specs[code]+"}")
+			w.shop().Create(one, specs[code]+`,"holder_id":"ann"}`)
 			own = append(own, one)
 		}
-		for way, got := range w.everyWay(strings.Join(own, " "), `,"order":{"items":[`+strings.Join(lines, ",")+`]`+more+`}`) {
-			if free := codes == "SHIP" && way != "redeemed" && way != "tried"; got != want && !free {
+		for way, got := range w.everyWayAndBack(strings.Join(own, " "), `,"customer":{"source_id":"ann"},"order":{"items":[`+strings.Join(lines, ",")+`]`+more+`}`) {
+			free := codes == "SHIP" && (way == "validated" || way == "explained" || way == "qualified")
+			if _, refused := wire.Lookup(want); got != want && !free && !(refused && got == notOffered) {
 				t.Errorf("%s on %s%s: %s %s, want %s", codes, lines, more, way, got, want)
 			}
 		}
@@ -119,7 +187,7 @@ func TestOffersMeanGoods(t *testing.T) {
 	f("TEN SHIP", "4500", "", line("g", 1, 5000), line("DHL", 1, 590))
 	f("TEN", "4525", "", line("g", 1, 5000), line("deposit", 1, 25))
 	f("SHIP", wire.KeyNoEffect, `,"amount":5590`, line("g", 1, 5000))
-	if v := w.validateStack("SHIP-"+fmt.Sprint(n), `,"order":{"amount":5590,"items":[`+line("g", 1, 5000)+`]}`); v.Redeemables[0].Notice == "" {
+	if v := w.validateStack("SHIP-"+fmt.Sprint(n), `,"customer":{"source_id":"ann"},"order":{"amount":5590,"items":[`+line("g", 1, 5000)+`]}`); v.Redeemables[0].Notice == "" {
 		t.Error("a code for free shipping is valid without shipping, and nothing says so")
 	}
 	f("OFF10", "590", "", line("g", 1, 500), shipping(590))
@@ -138,6 +206,29 @@ func TestOffersMeanGoods(t *testing.T) {
 	f("HALFA THIRD", "15000", "", line("c", 1, 8000), line("b", 1, 7000), line("a", 1, 10000))
 	f("SIX", "10793", "", line("x", 5, 1299), line("y", 3, 1999))
 	f("SIX", "10793", "", line("y", 3, 1999), line("x", 5, 1299))
+	w.shop().Product(`{"source_id":"kettle","name":"Kettle","price":8990}`)
+	f("TEN", "8091", "", `{"product_id":"kettle"}`)
+	f("TEN", wire.KeyMissingAmount, `,"currency":"SEK"`, `{"product_id":"kettle"}`)
+	f("REST", "4800", "", line("shirt", 1, 2000), `{"product_id":"clog","price":3000,"metadata":{"sale":true}}`)
+
+	// What offers of the first releases answered.
+	w.set(`{"evaluation":1,"not_goods":{"shipping":[],"fees":[]},"stacking_rules":{"gift_cards":"REQUESTED_ORDER"}}`)
+	f("TEN", "5841", "", line("g", 1, 6000), shipping(490))
+	f("TEN50", "4581", "", line("g", 1, 4500), shipping(590))
+	f("TEN", "5031", `,"amount":5590`, line("g", 1, 5000))
+	f("SHIP TEN", "5031", "", line("g", 1, 5000), line("DHL", 1, 590))
+	f("OFF10", "90", "", line("g", 1, 500), shipping(590))
+	f("FIFTEEN OFF7 CARD20", "2814", "", line("g", 3, 1999), shipping(490))
+	f("CARD20 FIFTEEN OFF7", "3114", "", line("g", 3, 1999), shipping(490))
+	f("OFF7 FIFTEEN CARD20", "2919", "", line("g", 3, 1999), shipping(490))
+	f("TEN CARD50", "5098", `,"amount":11220`, line("g", 1, 10000))
+	f("BAG", "12000", "", line("g", 4, 3000), line("bag", 1, 3000))
+	f("BAG", "9000", "", line("g", 3, 3000), line("bag", 1, 3000))
+	f("MUG", "5800", "", line("g", 2, 2500), line("mug", 2, 800))
+	f("NEWMUG", "5700", "", line("g", 2, 2500), `{"product_id":"mug","quantity":1,"initial_quantity":0,"price":700,"amount":700}`)
+	f("HALFA THIRD", "13000", "", line("a", 1, 10000), line("b", 1, 7000), line("c", 1, 8000))
+	f("SIX", "10793", "", line("x", 5, 1299), line("y", 3, 1999))
+	f("SIX", "10513", "", line("y", 3, 1999), line("x", 5, 1299))
 }
 
 // Without this answers would have the card where it was computed, and not where the shop looks for it.
@@ -270,11 +361,18 @@ func TestAReturnAsksTheRulesAgain(t *testing.T) {
 	r, err := w.shop().Try("before", "TEN", `,"customer":{"source_id":"ann","email":"ann@shop.example"},"order":`+six)
 	w.ok(err)
 	w.clock.Advance(time.Second)
-	w.changeRule(from300.ID, `{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[25000]}}}`)
-	out, err := w.offers.Return(t.Context(), w.shop().Keyed("later"), r.ID, basetest.Decode[wire.ReturnRequest](t, five))
-	if w.ok(err); out.Amount != 22500 {
-		t.Errorf("a rule that came later takes a discount back: %d", out.Amount)
+	_, err = w.shop().Try("eight", "TEN", `,"customer":{"source_id":"ann","email":"ann@shop.example"},"order":`+strings.Replace(eight, "{", `{"source_id":"8",`, 1))
+	w.ok(err)
+	for _, least := range []string{"1000", "90000"} { // neither of them counts for what was sold before
+		w.clock.Advance(time.Second)
+		w.changeRule(from300.ID, `{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[`+least+`]}}}`)
 	}
+	out, err := w.offers.Return(t.Context(), w.shop().Keyed("later"), r.ID, basetest.Decode[wire.ReturnRequest](t, five))
+	if w.ok(err); out.Amount != 22000 {
+		t.Errorf("the rule of the day is not asked: %d", out.Amount)
+	}
+	w.changes("8", `{"order":`+six+`}`, "-9000 0")
+	w.changes("8", `{"order":`+items(goodsLine("shirt", 5, 5000))+`}`, "-2000 0")
 }
 
 // Without this an order asks for money again once a part of it came back.

@@ -46,7 +46,11 @@ func (s *Sale) recomputed(sold *Result, gone *Refund) due {
 			for line, units := range s.given(len(order.Items), i) {
 				order.Items[line].Given = units
 			}
-			refusal = again.Discount(step.Discount)
+			most := int64(coupon.AmountMax)
+			if step.Discount.OfGoods { // else who sends the free socks back gets the coat for nothing
+				most = max(step.Taken()-at(s.Refunded.Steps, i), 0)
+			}
+			refusal = again.DiscountAtMost(step.Discount, most, step.Lines)
 		} else {
 			refusal = again.Gift(Gift{Balance: step.Order, Credits: step.Order, HasCredits: true})
 		}

@@ -223,7 +223,7 @@ func TestPropertyWhatIsKeptWasPaidFor(t *testing.T) {
 }
 
 // Recompute leaves the customer with the price of what he keeps, unless that is
-// more than he paid.
+// more than he paid. A discount for goods takes no more than it did.
 func TestPropertyRecomputeIsThePriceOfWhatIsKept(t *testing.T) {
 	var stack, alone Stack
 	rapid.Check(t, func(t *rapid.T) {
@@ -239,7 +239,11 @@ func TestPropertyRecomputeIsThePriceOfWhatIsKept(t *testing.T) {
 		alone.Start(kept)
 		for range rapid.IntRange(1, 3).Draw(t, "codes") {
 			if d := anyDiscount(t); d.Kind != Unit && stack.Discount(&d) == coupon.OK {
-				alone.Discount(&d)
+				if sold := stack.Steps()[len(stack.Steps())-1]; d.OfGoods {
+					alone.DiscountAtMost(&d, sold.Taken(), sold.Lines)
+				} else {
+					alone.Discount(&d)
+				}
 			}
 		}
 		s := Sale{Order: o, Steps: stack.Steps()}

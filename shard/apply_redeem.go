@@ -24,6 +24,7 @@ type redemption struct {
 	codes    []foundCode
 	customer coupon.ID    // also one who is created by this command
 	creates  bool         // this command creates the customer
+	listed   bool         // it has happened before a restore, so the code had not ended: coupon.ListedFingerprintVersion
 	needs    bool         // FlagNeeds
 	own      *reservation // what the session has reserved, or nil
 	meters   map[coupon.Hash]limitUse
@@ -109,7 +110,7 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 		r.Outcome = coupon.NotFound
 		return nil
 	}
-	o.needs = h.Flags&FlagNeeds != 0
+	o.needs, o.listed = h.Flags&FlagNeeds != 0, h.FingerprintVersion == coupon.ListedFingerprintVersion
 	if s.examineAll(o, r); r.Outcome != coupon.OK {
 		return nil
 	}

@@ -25,16 +25,17 @@ func (s *Shard) examineAll(o *redemption, r *Reply) {
 	}
 	var locked Reply // the first refusal that only other sessions cause
 	for i := range o.Parts {
-		if o.Parts[i].Keeps {
-			if !s.takesNoMore(&o.Parts[i]) {
-				r.Outcome = coupon.Reevaluate
-				return
-			}
+		keeps := o.Parts[i].Keeps
+		if keeps && !s.takesNoMore(&o.Parts[i]) {
+			r.Outcome = coupon.Reevaluate
+			return
+		}
+		if keeps && len(o.Parts[i].Takes) == 0 {
 			continue
 		}
 		check, take := s.examinePart(o, i)
 		if !check.Refuses {
-			if !o.Parts[i].holdsGift(&o.codes[i].view) {
+			if !keeps && !o.Parts[i].holdsGift(&o.codes[i].view) {
 				r.Outcome = coupon.Reevaluate
 				return
 			}
@@ -72,6 +73,9 @@ func (s *Shard) examinePart(o *redemption, i int) (Check, uint8) {
 			s.leaveFreed(v, o.customer)
 		}
 	}
+	if o.listed {
+		v.Until = AlwaysUntil
+	}
 	if o.asItIs && v.IsGift {
 		p.Gift = min(p.GiftMax, v.free())
 	}
@@ -89,6 +93,9 @@ func (s *Shard) examinePart(o *redemption, i int) (Check, uint8) {
 		m := o.meters[name]
 		m.asked += t.cost(p)
 		o.meters[name] = m
+	}
+	if p.Keeps {
+		return ExamineTakes(f, p, o.views)
 	}
 	return ExaminePart(v, f, p, o.views, nil)
 }

@@ -130,20 +130,18 @@ func (s *Shard) leaveFreed(v *CodeView, customer coupon.ID) {
 	}
 }
 
-// takesNoMore reports whether a code that stays takes no more money than it has taken. One that counts what orders cost
-// is asked anew.
+// takesNoMore reports whether a code that stays takes no more money than it has taken.
 func (s *Shard) takesNoMore(p *Part) bool {
 	var discount, credits int64
-	stays, ofOrder := false, false
+	stays := false
 	for i := range s.refunds {
 		if b := &s.refunds[i]; b.isOf(p.Slot, p.Ordinal) {
 			stays = true
 			discount += b.discount()
 			credits += b.credits()
-			ofOrder = ofOrder || b.red.CountsOrder()
 		}
 	}
-	return stays && !ofOrder && len(p.Takes) == 0 && p.Applied <= discount && p.Gift <= credits
+	return stays && p.Applied <= discount && p.Gift <= credits
 }
 
 // carry notes what the codes that stay go on taking, before it is given back with the rest.
@@ -156,8 +154,9 @@ func (s *Shard) carry(o *redemption) {
 			if !b.isOf(p.Slot, p.Ordinal) {
 				continue
 			}
+			carries := p.Keeps && len(p.Takes) == 0 && !b.red.CountsOrder()
 			eachTaken(&b.red, func(t taken) {
-				if t.measure != MeasureUses && !p.Keeps {
+				if t.measure != MeasureUses && !carries {
 					return
 				}
 				if row, _ := s.meter(t.meter); row != nil {

@@ -161,7 +161,7 @@ func checkHolder(v *CodeView, f *Facts) Check {
 		Refuses: (v.forHolder() || v.Referral) && v.Holder != f.Customer}
 }
 
-// forHolder reports a code that only its holder may redeem, be there one or not.
+// forHolder reports a code that only its holder may redeem. It may have no holder yet.
 func (v *CodeView) forHolder() bool {
 	return !v.Referral && v.Holder != (coupon.ID{}) || v.Mask&SpecHolderOnly != 0
 }

@@ -122,7 +122,16 @@ type MeterView struct {
 // in order of precedence, and which take it was, from 1; 0 for none of them.
 func ExaminePart(v *CodeView, f *Facts, p *Part, meters []MeterView, trace func(Check)) (first Check, take uint8) {
 	f.GiftMax, f.GiftAsked = p.GiftMax, p.GiftAsked
-	first = Examine(v, f, trace)
+	return examineTakes(Examine(v, f, trace), f, p, meters, trace)
+}
+
+// ExamineTakes is ExaminePart for the limits alone, of a code that stays with its order whatever became of it.
+func ExamineTakes(f *Facts, p *Part, meters []MeterView) (first Check, take uint8) {
+	return examineTakes(Check{Outcome: coupon.OK}, f, p, meters, nil)
+}
+
+// examineTakes returns what refuses first: what was found before, or a limit.
+func examineTakes(first Check, f *Facts, p *Part, meters []MeterView, trace func(Check)) (_ Check, take uint8) {
 	for i := range p.Takes {
 		c := examineTake(&p.Takes[i], p, f, meters[i])
 		if trace != nil {

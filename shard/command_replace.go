@@ -13,7 +13,8 @@ import (
 //
 // A code that is in both stays with the order. Its use stays where it was counted: in the day of then, by the limit of
 // then. Of money the same holds where the code takes no more than before (Keeps): such a code is not asked whether it
-// could be redeemed today. Parts of codes that stay have no Take of MeasureUses.
+// could be redeemed today. If a budget counts what its order costs, it has the takes of its budgets, and these alone are
+// asked. Parts of codes that stay have no Take of MeasureUses.
 //
 // Order has a Name, which is that of the order of the shop, and reserves nothing. It may have no parts: then nothing is
 // redeemed any more.

@@ -67,7 +67,7 @@
 //	command_reply.go          what a command is answered
 //	command_verify.go         reads a command before it is proposed
 //	command_coder.go          writes and reads fields; command_cursor.go those of variable length
-//	since.go                  which commands and fields older nodes cannot read
+//	since.go                  which commands older nodes cannot read; testdata/since lists fields and tags, too
 //
 // Records, which commands leave in the journal:
 //
@@ -86,7 +86,7 @@
 //	table_layout.go           the row of a code, and its locks; stripes.go locks several
 //	table_extra.go            what a code has beyond its row: balance, limit, dates, holder
 //	table_terms.go            the discounts and limits that a code had before they were changed
-//	table_lots.go             points that end: which are spent first, how many ends a card has
+//	table_lots.go             points that end (expire), in lots (buckets): which are spent first, how many ends a card has
 //	table_pending.go          points that are not there yet
 //	table_meter.go            what limits have counted, and when that is forgotten
 //	table_meter_shared.go     an order that several codes count once

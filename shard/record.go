@@ -219,6 +219,8 @@ func (f front) applied() int64 {
 type Tag uint8
 
 const (
+	// To keep more in a record, add a tag. Whoever writes it calls Core.VersionFor first: since.go.
+
 	TagOrderSource   Tag = 1 // order.source_id
 	TagTracking      Tag = 2 // tracking_id
 	TagOrderMetadata Tag = 3 // canonical JSON

@@ -15,7 +15,7 @@ var constants = regexp.MustCompile(`(?m)^\s+((?:Kind|Tag|Flag|Record|Spec)[A-Z]\
 
 // Without it: somebody adds a field, a flag or a tag, and the first upgrade of a cluster ends its older
 // nodes. testdata/since/version1.txt has what the first version of the cluster knows, and the
-// others what is written only after engine's versionFor(ctx, 2) or versionFor(ctx, 3) has allowed it.
+// others what is written only after Core.VersionFor(ctx, 2) or Core.VersionFor(ctx, 3) has allowed it.
 func TestWhatOlderNodesCannotReadIsKnown(t *testing.T) {
 	names := map[string]bool{}
 	files, err := filepath.Glob("*.go")
@@ -53,7 +53,7 @@ func TestWhatOlderNodesCannotReadIsKnown(t *testing.T) {
 	}
 	for name := range names {
 		if !slices.Contains(known, name) {
-			t.Errorf("older nodes of a cluster cannot read %s. Unless it is a new kind, or a part of one, call versionFor(ctx, 3) in engine before it is written. Then add the name to testdata/since/version3.txt", name)
+			t.Errorf("older nodes of a cluster cannot read %s. Unless it is a new kind, or a part of one, call Core.VersionFor(ctx, 3) in the engine before it is written. Then add the name to testdata/since/version3.txt", name)
 		}
 	}
 }

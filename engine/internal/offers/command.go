@@ -101,7 +101,9 @@ func (r *Redemption) proposal() (*shard.Order, error) {
 		return nil, err
 	}
 	for _, p := range r.chosen {
-		q.Parts = append(q.Parts, p.use)
+		if p.takesMore() {
+			q.Parts = append(q.Parts, p.proposed())
+		}
 	}
 	return q, nil
 }

@@ -67,7 +67,7 @@
 //	offered.go                all that a campaign can give; which promotions apply to an order
 //	explain.go                why a code is refused: every check with what it wants and what there is
 //	dry_run.go                what a redemption would do
-//	public.go                 what a shop's page may ask with a public key, and what it is not told
+//	public.go                 what a shop's page may ask with a public key, what it is not told, and how many wrong guesses it has
 //	batch.go                  many redemptions in one request; batch_customers.go their new customers
 //	async.go                  redemptions that do not wait for the disk: the callback that answers
 //	reservation.go            how long a session reserves codes, and for which request
@@ -182,6 +182,7 @@
 //	redeem_past.go            redemptions from before the shop moved here: they take nothing
 //	order_change.go           a redeemed order that changes: other lines, another amount, other codes
 //	order_change_base.go      how the order was before the change
+//	order_change_before.go    retries of returns and rollbacks after a change, and points that were spent before it
 //	order_change_evaluate.go  which discounts stay after the change, and how much they are then
 //	order_change_next.go      what the customer and her gift cards pay or get back for the change
 //	cart.go                   the order of a request, as discounts read it

@@ -256,8 +256,12 @@ func (r *Redemption) promised(p *part, g *promo.Gift) int64 {
 	if r.validates || g.HasCredits || v.OwnReservedBalance == 0 {
 		return coupon.AmountMax
 	}
-	g.Balance = min(g.Balance, v.OwnReservedBalance)
-	return v.OwnReservedBalance
+	most := v.OwnReservedBalance
+	if p.was != nil { // it was reserved on top of what the card has paid
+		most += p.was.left
+	}
+	g.Balance = min(g.Balance, most)
+	return most
 }
 
 func (r *Redemption) lastStep() *promo.Step {

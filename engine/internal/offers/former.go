@@ -57,6 +57,11 @@ func (r *Redemption) markListed(h *shard.Header) {
 	}
 }
 
+// leaveEnds is for a redemption that has happened: its code may have ended since, or be closed at this hour.
+func (p *part) leaveEnds() {
+	p.Look.View.Until, p.facts.CampaignUntil, p.until, p.closed = shard.AlwaysUntil, shard.AlwaysUntil, shard.AlwaysUntil, false
+}
+
 // costsUnknown reports a redemption that was brought back without what its order cost.
 func costsUnknown(rec *shard.Record) bool {
 	return rec.FPVersion == coupon.ListedFingerprintVersion && rec.Fingerprint == 0

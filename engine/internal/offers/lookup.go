@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"runtime"
+	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -133,7 +134,8 @@ func (r *Redemption) readKnown(ctx context.Context) error {
 // judge says what an evaluation means. steady: all of it was read from one state.
 func (r *Redemption) judge(ctx context.Context, steady bool) (Verdict, error) {
 	check, _ := r.refused()
-	if check == nil && !r.someLeftOut() && !r.Reads {
+	reads := r.Reads || r.validates && !slices.ContainsFunc(r.chosen, (*part).takesMore)
+	if check == nil && !r.someLeftOut() && !reads {
 		return MustPropose, nil
 	}
 	// What is told from memory was so after the request arrived (P1), and at one instant.
@@ -148,7 +150,7 @@ func (r *Redemption) judge(ctx context.Context, steady bool) (Verdict, error) {
 		return MustLookAgain, nil
 	case check != nil:
 		return isRefused, nil
-	case r.Reads:
+	case reads:
 		return isRead, nil
 	}
 	return MustPropose, nil

@@ -24,7 +24,7 @@ type usedCode struct {
 	discount *promo.Discount // the terms of that day; nil for cards, and where they were not kept
 	left     int64           // of what it took: credits, or its discount
 	lines    []lineOff       // what it took off each line
-	ofOrder  bool            // a limit counts what the order costs: such a code is decided anew
+	ofOrder  bool            // a limit counts what the order costs: its budgets are asked anew
 	bound    bool            // the terms of then are not known: it takes no more than it did
 }
 
@@ -139,8 +139,13 @@ func (x *replacement) compose(e *Offers, c *core.Call) error {
 	if err != nil {
 		return HistoryError(c, err)
 	}
-	x.paid = max(shown.TotalAmount-shown.ReturnedAmount.Or(0)-rolledBack, 0)
-	was, err := x.base(shown.ReturnedAmount.Or(0))
+	_, gifts, err := x.order.returnedBeside(shown.Items) // they stay hers, and paid for
+	if err != nil {
+		return HistoryError(c, err)
+	}
+	returned := shown.ReturnedAmount.Or(0) + gifts
+	x.paid = max(shown.TotalAmount-returned-rolledBack, 0)
+	was, err := x.base(returned)
 	if err != nil {
 		return HistoryError(c, err)
 	}
@@ -255,6 +260,9 @@ func (on *ShopOrder) leaveReturned(o *wire.Order, givenBack int64) error {
 	}
 	if known {
 		givenBack = before - saidAmount(&wire.Order{Items: o.Items})
+		if o.Amount.Value < before { // each line has its part of what the shop took off
+			givenBack, _ = coupon.MulDivHalfUp(givenBack, o.Amount.Value, before)
+		}
 		if rest {
 			givenBack += beside
 		}
@@ -278,13 +286,19 @@ func (x *replacement) edit(e *Offers, c *core.Call, said *wire.Order) error {
 	}
 	o.Metadata = o.Metadata.Patch(said.Metadata)
 	if len(said.Items) > 0 {
-		beside := max(o.Amount.Value-saidAmount(&wire.Order{Items: o.Items}), 0)
+		before := saidAmount(&wire.Order{Items: o.Items})
+		beside := o.Amount.Value - before
 		if len(o.Items) == 0 {
 			beside = 0
 		}
 		o.Items = withoutReturned(said.Items)
 		priced := e.pricedItems(x.p, withoutDiscounts(o.Items), cmp.Or(o.Currency, x.p.Currency))
-		o.Amount = wire.Some(saidAmount(&wire.Order{Items: priced}) + beside)
+		now := saidAmount(&wire.Order{Items: priced})
+		if beside < 0 && now < before { // what the shop took off itself goes with the lines
+			off, _ := coupon.MulDivHalfUp(-beside, now, before)
+			beside = -off
+		}
+		o.Amount = wire.Some(now + beside)
 		if slices.ContainsFunc(priced, func(it wire.OrderItem) bool { i := toItem(&it); return !i.HasAmount && !i.HasPrice && i.Quantity > 0 }) {
 			o.Amount = wire.Opt[int64]{} // it is refused, unless the request says the amount
 		}

@@ -142,17 +142,16 @@ func (r *Redemption) payAtMost(p *part, most int64) {
 	p.use.GiftMax, p.use.GiftAsked = p.use.Gift, 0
 }
 
-// meetsAgain asks what the rules of the day want of the order. Rules that were changed or assigned since are left out, as
-// the order was not sold by them.
+// meetsAgain asks what the rules of the day want of the order.
 func (r *Redemption) meetsAgain(p *part) bool {
 	for i := range p.rules {
-		one := &p.rules[i]
-		if one.rules == nil || one.Updated > p.was.since || p.assigned(one.ValidationRule) > p.was.since {
+		rules := r.ruleOfThen(p, &p.rules[i], p.was.since)
+		if rules == nil {
 			continue
 		}
-		q := r.ruleRequest(p, one)
-		q.Now, q.OrderAlone = p.was.since, true
-		if refusal, _ := one.rules.Check(&q); refusal != coupon.OK {
+		q := r.ruleRequest(p, &p.rules[i])
+		q.Now, q.OrderAlone, q.Room = p.was.since, true, nil
+		if refusal, _ := rules.Check(&q); refusal != coupon.OK {
 			return false
 		}
 	}
@@ -188,12 +187,8 @@ func (r *Redemption) keepOrTakeMore(p *part) {
 	if !p.check.Refuses {
 		p.check, p.take = shard.ExaminePart(&p.Look.View, &p.facts, &p.use, found, nil)
 	}
-	if p.take != 0 { // its place among all limits
-		p.take = uint8(slices.IndexFunc(p.takes, func(t shard.Take) bool {
-			return t == takes[p.take-1] || t.Meter == takes[p.take-1].Meter && t.Measure == takes[p.take-1].Measure
-		}) + 1)
-	}
-	if !p.check.Refuses || ofOrder || p.check.Outcome == coupon.GiftAmountExceeded && p.asked.Gift.Credits.Set {
+	p.take = p.placeOf(takes, p.take)
+	if !p.check.Refuses || p.check.Outcome == coupon.GiftAmountExceeded && p.asked.Gift.Credits.Set {
 		return
 	}
 	p.facts.Evaluated = coupon.OK
@@ -206,7 +201,20 @@ func (r *Redemption) keepOrTakeMore(p *part) {
 		}
 		p.fillStep(r.lastStep())
 	}
-	p.keep()
+	if p.keep(); ofOrder { // what the order costs now has to fit
+		p.use.Takes = takes
+		p.check, p.take = shard.ExamineTakes(&p.facts, &p.use, found)
+		p.take = p.placeOf(takes, p.take)
+	}
+}
+
+// placeOf is the place among all limits of the code, from 1, of one among some of them; 0 for none.
+func (p *part) placeOf(some []shard.Take, take uint8) uint8 {
+	if take == 0 {
+		return 0
+	}
+	one := some[take-1]
+	return uint8(slices.IndexFunc(p.takes, func(t shard.Take) bool { return t.Meter == one.Meter && t.Measure == one.Measure }) + 1)
 }
 
 // keep has the code stay as it was counted, whatever became of it since.

@@ -64,11 +64,14 @@ func (r *Redemption) readKnownCurrency(ctx context.Context) error {
 	if o == nil || err != nil {
 		return OrNil(r.C, err)
 	}
+	if !r.sees(o) {
+		return r.keepUnseen(o)
+	}
 	r.known.order = o
 	if r.known.currency, err = o.currency(r.project.Currency); err != nil {
 		return HistoryError(r.C, err)
 	}
-	if r.req.Order.Currency == "" || r.listed() != nil || r.Reads && core.AsShopper(r.C) != nil {
+	if r.req.Order.Currency == "" || r.listed() != nil {
 		return nil
 	}
 	kept, err := o.isRedeemed()
@@ -78,6 +81,19 @@ func (r *Redemption) readKnownCurrency(ctx context.Context) error {
 	if kept {
 		r.known.kept, _ = coupon.ParseCurrency(r.known.currency) // a record has only known ones
 	}
+	return nil
+}
+
+// keepUnseen is for who may not see the order: it is in the currency that the request says, and is not redeemed on in a second one.
+func (r *Redemption) keepUnseen(o *ShopOrder) error {
+	if r.validates {
+		return nil
+	}
+	currency, err := o.currency(r.project.Currency)
+	if err != nil {
+		return HistoryError(r.C, err)
+	}
+	r.known.kept, _ = coupon.ParseCurrency(currency) // none where no record has an amount
 	return nil
 }
 

@@ -87,24 +87,29 @@ func (o *ShopOrder) takenBeside(lines []wire.OrderItemCalculated) (sum int64, er
 	return sum, nil
 }
 
-// returnedBeside is what units cost that came back of those that the lines of an order do not have.
-func (o *ShopOrder) returnedBeside(lines []wire.OrderItemCalculated) (sum int64, err error) {
+// returnedBeside is what units cost that came back of those that the lines of an order do not have. charged is what
+// the customer pays for those that she keeps, since a return has taken the code's claim to them away.
+func (o *ShopOrder) returnedBeside(lines []wire.OrderItemCalculated) (sum, charged int64, err error) {
 	err = o.eachReturn(func(g *core.ShardGroup, back *shard.Record, done *returned) error {
 		s, err := saleOfReturn(g, back)
 		if err != nil || s == nil {
 			return errors.Join(node.ErrHistory, err)
 		}
 		for k := range s.Steps {
+			var cost, gone int64
 			for _, one := range s.addedBy(k) {
 				if one.line < len(done.Sum.Units) && one.isBeside(lines) {
 					part, _ := coupon.MulDivHalfUp(one.cost, min(done.Sum.Units[one.line], one.units), one.units)
-					sum += part
+					cost, gone = cost+one.cost, gone+part
 				}
+			}
+			if sum += gone; k < len(done.Sum.Steps) {
+				charged += max(min(done.Sum.Steps[k], cost)-gone, 0)
 			}
 		}
 		return nil
 	})
-	return sum, err
+	return sum, charged, err
 }
 
 // withoutAdded are lines of an answer without the units that codes have added.

@@ -149,10 +149,11 @@ func (e *Offers) paymentOf(project uint32, name []byte, all []*soldOnOrder, last
 	if last != nil {
 		return payment{last.at(), true}, nil
 	}
-	paid, cancelled, changed, err := e.saidPaid(project, name)
+	said, err := e.saidPaid(project, name)
 	if err != nil {
 		return p, err
 	}
+	paid, cancelled, changed := said.paid, said.cancelled, said.changed
 	before := slices.ContainsFunc(all, func(s *soldOnOrder) bool { return s.stoodAt(paid) })
 	for _, s := range all {
 		switch {
@@ -174,27 +175,32 @@ func (e *Offers) paymentOf(project uint32, name []byte, all []*soldOnOrder, last
 	return p, nil
 }
 
-// saidPaid is since when the shop says of an order that it is paid; when it was cancelled last, and when it was changed
+// saidOfOrder is since when the shop says of an order that it is paid; when it was cancelled last, and when it was changed
 // together with what it has redeemed.
-func (e *Offers) saidPaid(project uint32, name []byte) (paid, cancelled, changed Moment, err error) {
+type saidOfOrder struct {
+	paid, cancelled, changed Moment
+	as                       *shard.Record // the order when it was paid; nil while it is not
+}
+
+func (e *Offers) saidPaid(project uint32, name []byte) (said saidOfOrder, err error) {
 	refs, _, err := e.Views.OrderChanges(project, name)
 	for _, ref := range refs {
-		var rec shard.Record
-		if ok, err := Record(e.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
-			return paid, cancelled, changed, errors.Join(node.ErrHistory, err)
+		rec := new(shard.Record)
+		if ok, err := Record(e.core.Shards[ref.Shard], ref.Seq, rec); !ok {
+			return said, errors.Join(node.ErrHistory, err)
 		}
-		at := MomentOf(&rec)
+		at := MomentOf(rec)
 		switch {
 		case rec.IsCancelled():
-			paid, cancelled = Moment{}, at
-		case rec.Uses > 0 && paid == Moment{}:
-			paid = at
+			said.paid, said.cancelled, said.as = Moment{}, at, nil
+		case rec.Uses > 0 && said.paid == Moment{}:
+			said.paid, said.as = at, rec
 		}
 		if rec.IsChanged() {
-			changed = at
+			said.changed = at
 		}
 	}
-	return paid, cancelled, changed, err
+	return said, err
 }
 
 // paidWith says with which redemptions the customer has paid an order, and how much each of them took of that: more than

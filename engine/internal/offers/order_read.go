@@ -188,11 +188,11 @@ func (e *Offers) ShowOrder(o *ShopOrder) (*wire.OrderCalculated, error) {
 		return nil, err
 	}
 	if returned > 0 {
-		beside, err := o.returnedBeside(out.Items)
+		beside, charged, err := o.returnedBeside(out.Items)
 		if err != nil {
 			return nil, err
 		}
-		out.ReturnedAmount = wire.Some(returned - beside)
+		out.ReturnedAmount = wire.Some(returned - beside - charged)
 		if err := showReturned(o, out.Items); err != nil {
 			return nil, err
 		}

@@ -13,24 +13,29 @@ import (
 
 // What an order has taken is its own. A shop that asks again for an order that was redeemed, since the customer takes one
 // piece more or pays at the second try, asks what the codes would give that order: its own use, its own part of a budget
-// and what its gift card has paid are not in its way. Whoever holds a public key is told nothing of the kind: else strangers
-// learn by trying numbers of orders which codes were used on them.
+// and what its gift card has paid are not in its way. With a session it reserves what it would take more.
+//
+// A public key sees only orders of the customer whom its token proves. Else strangers learn by trying numbers of orders what
+// was bought, and with which codes.
 
 // leaveOwn takes out of what was read what the order of a validation has taken itself, and reports whether there was any.
-// It looks only where that may matter: a code is refused, or a card pays.
+// It looks only where that may matter: a code is refused, a card pays, or something is to be reserved.
 func (r *Redemption) leaveOwn(ctx context.Context) (own bool, err error) {
+	for i := range r.Parts {
+		r.Parts[i].had = ownUse{}
+	}
 	o := r.req.Order
-	if !r.validates || !r.Reads || r.group == nil || o == nil || wire.Unnamed(o.SourceID) || core.AsShopper(r.C) != nil {
+	if !r.validates || r.group == nil || o == nil || wire.Unnamed(o.SourceID) || IsStranger(r.C) {
 		return false, nil
 	}
-	if !slices.ContainsFunc(r.sorted, func(p *part) bool { return p.check.Refuses || p.paysOnOrder() != 0 }) {
+	if r.Reads && !slices.ContainsFunc(r.sorted, func(p *part) bool { return p.check.Refuses || p.paysOnOrder() != 0 }) {
 		return false, nil
 	}
 	redeemed, err := r.E.redeemedOnNumber(ctx, r.C, r.project, []byte(o.SourceID))
 	switch {
 	case errors.Is(err, errViewsBehind): // it is in its own way until the lists are there
 		return false, nil
-	case redeemed == nil || err != nil:
+	case redeemed == nil || err != nil || !r.sees(redeemed):
 		return false, OrNil(r.C, err)
 	}
 	err = redeemed.EachCode(func(red *shard.Record, back int64, stands bool) error {
@@ -49,6 +54,53 @@ func (r *Redemption) leaveOwn(ctx context.Context) (own bool, err error) {
 func (r *Redemption) leaveUse(p *part, red *shard.Record, back int64) {
 	r.leaveCode(&p.Look.View, red, back)
 	r.leaveMeters(p, red, back, false)
+	p.had = ownUse{true, p.had.credits + max(red.Gift-back, 0)}
+}
+
+// ownUse is what the order of a validation has of a code.
+type ownUse struct {
+	stands  bool
+	credits int64
+}
+
+// takesMore is false for a code of which the order of a validation has all that it asks for: nothing is reserved of that.
+func (p *part) takesMore() bool { return !p.had.stands || p.use.Gift > p.had.credits }
+
+// proposed is what the log is asked of the code. Of a card that has paid, it is what that is to pay more.
+func (p *part) proposed() shard.Part {
+	use := p.use
+	if more := use.Gift - p.had.credits; p.had.stands {
+		use.Gift, use.GiftMax, use.GiftAsked, use.Takes = more, more, more, nil
+	}
+	return use
+}
+
+// proposedAt is the code at a place in the command.
+func (r *Redemption) proposedAt(place uint8) *part {
+	return slices.DeleteFunc(slices.Clone(r.chosen), func(p *part) bool { return !p.takesMore() })[place]
+}
+
+// sees reports whether the caller may know what was written of an order.
+func (r *Redemption) sees(o *ShopOrder) bool {
+	page := core.AsShopper(r.C)
+	if page == nil {
+		return true
+	}
+	whose := o.customer()
+	return page.Customer != (coupon.ID{}) && whose != (coupon.ID{}) && r.E.IsOnePerson(page.Customer, whose)
+}
+
+// customer is whose an order is: whom the shop has named, else who redeemed on it first.
+func (o *ShopOrder) customer() coupon.ID {
+	if o.Sale != nil && o.Sale.Customer != (coupon.ID{}) {
+		return o.Sale.Customer
+	}
+	for i := range o.Redemptions {
+		if id := o.Redemptions[i].Rec.Customer; id != (coupon.ID{}) {
+			return id
+		}
+	}
+	return coupon.ID{}
 }
 
 // leaveCode takes it out of the code's own counters.

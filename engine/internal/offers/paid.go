@@ -39,6 +39,9 @@ type paidBefore struct {
 	cards    []paidByCard
 	repeated bool // the receipt is of an earlier payment, under another key
 
+	addedBy coupon.ID // the request that was read last
+	added   int64     // what the units cost that it has added
+
 	back    bool  // something of it came back
 	initial int64 // the most that the order cost before any code
 	steps   []stepBefore
@@ -70,6 +73,11 @@ func (r *Redemption) readPaid(ctx context.Context) error {
 	o, err := r.redeemedBefore(ctx)
 	if o == nil || err != nil {
 		return err
+	}
+	if !r.sees(o) { // all the same a card pays once
+		return OrNil(r.C, o.EachCode(func(red *shard.Record, back int64, stands bool) error {
+			return r.notePaid(red, back, stands && r.named(red) != nil)
+		}))
 	}
 	err = o.EachCode(r.notePaid)
 	if err == nil && follows {
@@ -210,7 +218,11 @@ func (r *Redemption) notePaid(red *shard.Record, back int64, stands bool) error 
 	if !stands || r.validates && own != nil { // a validation asks for it anew
 		return nil
 	}
-	r.paid.amount, r.paid.back = max(r.paid.amount, red.Order), r.paid.back || back > 0
+	amount, err := r.orderWithAdded(red)
+	if err != nil {
+		return err
+	}
+	r.paid.amount, r.paid.back = max(r.paid.amount, amount), r.paid.back || back > 0
 	if red.Currency == r.orderCurrency() {
 		r.paid.taken += max(red.Applied+red.Money()-back, 0)
 	}
@@ -231,6 +243,23 @@ func (r *Redemption) notePaid(red *shard.Record, back int64, stands bool) error 
 		r.paid.cards = append(r.paid.cards, paidByCard{part: own, sum: red.Money() - back, first: *red})
 	}
 	return nil
+}
+
+// orderWithAdded is what the order of a redemption cost with the free units that codes of its request have added so far: they
+// are among what these codes took off. The record of a code alone says so, that of one among several does not.
+func (r *Redemption) orderWithAdded(red *shard.Record) (int64, error) {
+	if red.Flags&shard.RecordChild == 0 {
+		return red.Order, nil
+	}
+	s, err := SaleOf(r.E.core.ShardOf(red.ID.Slot), red.ID, red.Project)
+	if err != nil || s == nil {
+		return red.Order, err
+	}
+	if r.paid.addedBy != red.Ref {
+		r.paid.addedBy, r.paid.added = red.Ref, 0
+	}
+	r.paid.added += s.costOfAdded(s.indexOf(red.ID), nil, false)
+	return red.Order + r.paid.added, nil
 }
 
 // named is the code of the request that a redemption is of; nil for none.

@@ -21,10 +21,9 @@ type stepBefore struct {
 	items []promo.Item // of the order as it was then; nil where something of the step was given back
 }
 
-// followsOthers reports whether what was redeemed on the order before changes what the codes of the request do. Whoever
-// holds a public key is told nothing of earlier codes, unless a redemption rests on them.
+// followsOthers reports whether what was redeemed on the order before changes what the codes of the request do.
 func (r *Redemption) followsOthers() bool {
-	if r.group == nil || r.AnyOrder || r.Reads && core.AsShopper(r.C) != nil {
+	if r.group == nil || r.AnyOrder || IsStranger(r.C) {
 		return false
 	}
 	for i := range r.Parts {

@@ -34,6 +34,7 @@ type part struct {
 	broken    brokenRule      // of them
 
 	was       *usedCode   // what the order has taken of it; nil where it did not have the code
+	had       ownUse      // what the order of a validation has of it
 	lent      *lentPoints // what a loyalty card needs of other cards; nil for nothing
 	lacks     string      // the identifier that a limit wants and that the request does not have
 	converted bool        // its discount has several currencies, and is used in one of them
@@ -88,6 +89,9 @@ func (p *part) findFacts(r *Redemption) bool {
 		return false
 	}
 	p.followTerms(r)
+	if r.listed() != nil {
+		p.leaveEnds()
+	}
 	return true
 }
 

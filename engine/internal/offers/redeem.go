@@ -286,13 +286,13 @@ func (r *Redemption) Settle(ctx context.Context, reply *shard.Reply) (done bool,
 		return true, r.refusalOfCode(&r.Parts[0], &check)
 	case r.partial:
 		return false, nil // the next look sees it too, and leaves the code out or tells why none is left
-	case reply.Scope != shard.ScopeSessions && r.chosen[reply.Part].ofRule(reply.Take):
+	case reply.Scope != shard.ScopeSessions && r.proposedAt(reply.Part).ofRule(reply.Take):
 		return false, nil // the next look sees it too, and asks the rules
 	}
 	if reply.Scope == shard.ScopeSessions {
 		r.full = &check
 	} else {
-		p := r.chosen[reply.Part]
+		p := r.proposedAt(reply.Part)
 		p.check, p.take = check, reply.Take
 	}
 	return true, r.refuse()

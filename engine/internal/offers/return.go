@@ -39,11 +39,11 @@ func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.R
 	if _, err := g.Log.ReadIndex(ctx); err != nil { // what is read from here on is no older than the request
 		return nil, core.Replication(&c, err)
 	}
-	red, err := e.nowKnownAs(ctx, &c, red)
+	named, err := e.nowKnownAs(ctx, &c, red)
 	if err != nil {
 		return nil, err
 	}
-	if red, err = saleNow(g, red); err != nil {
+	if red, err = saleNow(g, named); err != nil {
 		return nil, HistoryError(&c, err)
 	}
 	s, err := SaleOf(g, red, c.Caller.Project)
@@ -57,7 +57,7 @@ func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.R
 	if req.Dry {
 		return r.dryRun(ctx, id)
 	}
-	reply, err := r.run(ctx)
+	reply, err := r.run(ctx, named)
 	if err != nil {
 		return nil, err
 	}
@@ -112,7 +112,13 @@ type GoodsReturn struct {
 
 // run repeats looking, computing and proposing until no other return, nor an Archive, came in
 // between.
-func (r *GoodsReturn) run(ctx context.Context) (shard.Reply, error) {
+func (r *GoodsReturn) run(ctx context.Context, named coupon.ID) (shard.Reply, error) {
+	switch told, err := r.answeredBefore(ctx, named); {
+	case err != nil:
+		return shard.Reply{}, err
+	case told != nil:
+		return shard.Reply{Outcome: coupon.OK, Seq: told.Seq, Replayed: true}, SameRequest(r.C, told, r.id.Fingerprint)
+	}
 	for range AttemptsMax {
 		seen := r.G.State.LastSeq()
 		if err := r.wholeSale(ctx); err != nil {

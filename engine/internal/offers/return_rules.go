@@ -12,8 +12,8 @@ import (
 
 // A return that recomputes asks the validation rules of the codes for what the customer keeps: who bought for 300.00 to
 // get ten per cent off does not keep them with a shirt for 50.00. Only what they ask of the order is asked again. The
-// rest was answered when the order was redeemed: she was a new customer then. Rules that were changed or assigned since
-// are left out, since the order was not sold by them.
+// rest was answered when the order was redeemed: she was a new customer then. A rule that was changed since is asked as it
+// was then, and one that was assigned since is left out: the order was not sold by it.
 
 // rules returns what asks them; nil where no code has any, or all are of offers that were never asked again.
 func (r *GoodsReturn) rules() func(step int, kept *promo.Goods) bool {
@@ -61,10 +61,20 @@ func (r *Redemption) soldBy(rec *shard.Record) *part {
 	r.group.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &p.Look)
 	p.there = p.findFacts(r)
 	r.findRules(p)
-	p.rules = slices.DeleteFunc(p.rules, func(one partRule) bool {
-		return one.rules == nil || one.Updated > rec.Stamp || p.assigned(one.ValidationRule) > rec.Stamp
-	})
+	for i := range p.rules {
+		p.rules[i].rules = r.ruleOfThen(p, &p.rules[i], rec.Stamp)
+	}
+	p.rules = slices.DeleteFunc(p.rules, func(one partRule) bool { return one.rules == nil })
 	return p
+}
+
+// ruleOfThen is a rule of a code as it was when an order was sold; nil where the code did not follow it, or nobody knows.
+func (r *Redemption) ruleOfThen(p *part, one *partRule, sold int64) *promo.Rules {
+	if one.ValidationRule == nil || p.assigned(one.ValidationRule) > sold {
+		return nil
+	}
+	rules, _ := r.E.Rules.Of(one.AsOf(sold))
+	return rules
 }
 
 // assigned is when the code began to follow a rule.

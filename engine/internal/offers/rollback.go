@@ -85,21 +85,19 @@ func (e *Offers) rollback(ctx context.Context, call *core.Call, id string, red c
 	said := e.core.FingerprintOf(core.OpRollback, binary.LittleEndian.AppendUint64(nil, uint64(q.Amount)), []byte(req.Reason), req.Metadata)
 	rid := e.core.Identify(&c, core.OpRollback, said)
 	g := e.core.ShardOf(red.Slot)
-	red, err := nowOf(g, red)
-	if err != nil {
+	switch told, err := answeredBefore(g, red, rid.Key, false); {
+	case err != nil:
 		return nil, HistoryError(&c, err)
-	}
-	q.Redemption = red
-	var rec shard.Record
-	found, err := Event(g, red, &rec)
-	if err == nil && !found { // this node may not have heard of it yet
-		if _, err := g.Log.ReadIndex(ctx); err != nil {
-			return nil, core.Replication(&c, err)
+	case told != nil && told.Project == c.Caller.Project:
+		if err := SameRequest(&c, told, said); err != nil {
+			return nil, err
 		}
-		_, err = Event(g, red, &rec)
+		return e.renderRollbacks(&c, g, &shard.Reply{Seq: told.Seq, Replayed: true})
 	}
-	if err != nil {
-		return nil, HistoryError(&c, err)
+	var rec shard.Record
+	var err error
+	if q.Redemption, err = readNow(ctx, &c, g, red, &rec); err != nil {
+		return nil, err
 	}
 	if rec.Flags&shard.RecordIsGift != 0 && rec.Project == c.Caller.Project {
 		if err := inCurrency(&c, wire.KeyInvalidRollbackParams, "currency", req.Currency, rec.Currency); err != nil {
@@ -112,6 +110,10 @@ func (e *Offers) rollback(ctx context.Context, call *core.Call, id string, red c
 	if ids, n := rec.Former(); n > 0 {
 		q.Details = shard.AppendFormer(q.Details, ids[0])
 	}
+	points, err := e.rollbackPoints(ctx, &c, g, &rec, req)
+	if err != nil {
+		return nil, err
+	}
 	var reply shard.Reply
 	if rec.Kind == shard.KindOrder {
 		reply, err = e.proposeOrderRollback(ctx, &c, g, rid, &rec, &q)
@@ -121,14 +123,37 @@ func (e *Offers) rollback(ctx context.Context, call *core.Call, id string, red c
 	if err != nil {
 		return nil, err
 	}
+	if reply.Outcome == coupon.AlreadyRolledBack && len(points) > 0 {
+		return &wire.RollbacksResponse{Rollbacks: points}, nil
+	}
 	if reply.Outcome != coupon.OK {
 		return nil, rollbackRefused(&c, reply.Outcome, id, false)
 	}
 	out, err := e.renderRollbacks(&c, g, &reply)
 	if err == nil {
+		out.Rollbacks = append(out.Rollbacks, points...)
 		e.Metrics.rollbacks.Inc()
 	}
 	return out, err
+}
+
+// readNow reads the redemption that has the place of one by now. Of an unknown one rec stays empty.
+func readNow(ctx context.Context, c *core.Call, g *core.ShardGroup, red coupon.ID, rec *shard.Record) (coupon.ID, error) {
+	red, err := nowOf(g, red)
+	if err != nil {
+		return red, HistoryError(c, err)
+	}
+	found, err := Event(g, red, rec)
+	if err == nil && !found { // this node may not have heard of it yet
+		if _, err := g.Log.ReadIndex(ctx); err != nil {
+			return red, core.Replication(c, err)
+		}
+		_, err = Event(g, red, rec)
+	}
+	if err != nil {
+		return red, HistoryError(c, err)
+	}
+	return red, nil
 }
 
 // fillRollback reads what the request says of a rollback.

@@ -114,6 +114,9 @@ func (e *Offers) UpdateValidationRule(ctx context.Context, c core.Call, id strin
 		if body.Definition, err = editRule(&c, rule, req); err != nil {
 			return nil, err
 		}
+		if body.Keep, err = e.sparesOrders(ctx); err != nil {
+			return nil, err
+		}
 		reply := catalog.Reply{Ordinal: rule.Ordinal}
 		if req.Name.Set {
 			body.Name = req.Name.Value

@@ -93,6 +93,9 @@ func (r *Redemption) assess(ctx context.Context) error {
 	}
 	reply, err := r.Run(ctx)
 	r.session.until = reply.ReservedUntil
+	if err == nil && r.session.reserves() && r.session.until == 0 { // the order has all of it, for longer than that
+		r.session.until = r.Now + r.lasts()
+	}
 	return err
 }
 

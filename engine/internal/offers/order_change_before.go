@@ -1,0 +1,115 @@
+package offers
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A change gives the redemptions of an order new ids. Two things stay with the old ones: the answers that keys of returns and
+// rollbacks got, and points that were spent.
+
+// answeredBefore finds what a key was answered with for a redemption that a change has replaced since, on the way from the one
+// that the caller names to the one that has its place now. nil is nothing. goods: it is the key of a return.
+func answeredBefore(g *core.ShardGroup, id coupon.ID, key coupon.Hash, goods bool) (*shard.Record, error) {
+	for range replacementsMax {
+		next, err := nextOf(g, id, goods)
+		if err != nil || next == (coupon.ID{}) {
+			return nil, err
+		}
+		rec := new(shard.Record)
+		if !goods {
+			if g.State.ReversalReceipt(shard.KindRollback, id, key, rec) || g.State.ReversalReceipt(shard.KindOrderRollback, id, key, rec) {
+				return rec, nil
+			}
+		} else if ok, err := Event(g, id, rec); !ok {
+			return nil, err
+		} else if g.State.ReversalReceipt(shard.KindReturn, requestOf(rec), key, rec) {
+			return rec, nil
+		}
+		id = next
+	}
+	return nil, nil
+}
+
+// requestOf is the redemption that stands for all codes of the request.
+func requestOf(red *shard.Record) coupon.ID {
+	if red.Flags&shard.RecordChild != 0 {
+		return red.Ref
+	}
+	return red.ID
+}
+
+// answeredBefore finds what the key of a return was answered with before the order was changed. Of several requests on one
+// order any may have been the parent of its returns.
+func (r *GoodsReturn) answeredBefore(ctx context.Context, named coupon.ID) (*shard.Record, error) {
+	if r.C.Key == "" || !IsChange(r.named.parent) {
+		return nil, nil
+	}
+	rec, err := answeredBefore(r.G, named, r.id.Key, true)
+	if rec != nil || err != nil || named == r.named.parent.ID {
+		return rec, OrNil(r.C, err)
+	}
+	o, err := r.orderOf(ctx)
+	if o == nil || err != nil {
+		return nil, err
+	}
+	rec = new(shard.Record)
+	for i := range o.Redemptions {
+		if r.G.State.ReversalReceipt(shard.KindReturn, o.Redemptions[i].Rec.ID, r.id.Key, rec) {
+			return rec, nil
+		}
+	}
+	return nil, nil
+}
+
+// pointsBefore are the points that stand of requests whose codes a change has replaced. Who rolls back all that the change
+// has redeemed means them, too.
+func (e *Offers) pointsBefore(ctx context.Context, c *core.Call, g *core.ShardGroup, change *shard.Record) (spent []coupon.ID, err error) {
+	if change.Kind != shard.KindOrder || !IsChange(change) || change.Project != c.Caller.Project {
+		return nil, nil
+	}
+	if err := e.AwaitViews(ctx); err != nil {
+		return nil, ViewError(c, err)
+	}
+	o := &ShopOrder{Name: change.OrderName()}
+	if err := e.ReadRecords(c, ProjectOf(c, e.core.Catalog.View()), o, &RedeemedOn{G: g, Rec: *change}); err != nil {
+		return nil, err
+	}
+	err = o.EachCode(func(red *shard.Record, _ int64, _ bool) error {
+		if red.Currency != coupon.Points.Numeric() || red.Flags&shard.RecordChild == 0 {
+			return nil
+		}
+		now, err := nowOf(g, red.Ref)
+		if now == change.ID {
+			spent = append(spent, red.ID)
+		}
+		return err
+	})
+	return spent, OrNil(c, err)
+}
+
+// rollbackPoints gives them back. A retry gets the same answers, and does what is missing.
+func (e *Offers) rollbackPoints(ctx context.Context, c *core.Call, g *core.ShardGroup, change *shard.Record, req *wire.RollbackRequest) (back []wire.Rollback, err error) {
+	if req.Amount.Set {
+		return nil, nil
+	}
+	spent, err := e.pointsBefore(ctx, c, g, change)
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range spent {
+		one, err := e.rollback(ctx, core.WithoutMessage(c), e.RedemptionID(id), id, req)
+		switch {
+		case core.IsKey(err, wire.KeyAlreadyRolledBack):
+		case err != nil:
+			return nil, err
+		default:
+			back = append(back, one.Rollbacks...)
+		}
+	}
+	return back, nil
+}

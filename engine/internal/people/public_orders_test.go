@@ -1,0 +1,48 @@
+package people
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Without this anybody with a code from a poster reads what others have bought, by trying numbers of orders.
+func TestAPageSeesOnlyOrdersOfItsCustomer(t *testing.T) {
+	w := newWorld(t, 1)
+	p := w.page(`"redeem","reserve"`)
+	w.Create("ONCE", `{"discount":{"type":"AMOUNT","amount_off":1000}}`)
+	w.Create("POSTER", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
+	w.Customer(`{"source_id":"bob"}`)
+	w.Redeem("ONCE", `,"customer":{"source_id":"ann"},"order":{"source_id":"17","items":[{"product_id":"wig","price":7777}]}`)
+	validates := func(p *page, code, more string) (valid bool, said string) {
+		var out wire.ValidationResponse
+		w.OK(p.people.PublicValidate(t.Context(), p.call, p.who, basetest.Request(p, code, more), &out))
+		return out.Valid, string(out.AppendJSON(nil))
+	}
+	const order = `,"customer":{"source_id":"ann"},"order":{"source_id":"17"}`
+	const priced = `,"customer":{"source_id":"ann"},"order":{"source_id":"17","amount":9000}`
+	if valid, said := validates(p.as("ann"), "POSTER", order); !valid || !strings.Contains(said, "wig") {
+		t.Errorf("Ann does not see her order: %s", said)
+	}
+	if valid, said := validates(p.as("ann"), "ONCE", priced); !valid {
+		t.Errorf("her order is in its own way: %s", said)
+	}
+	for name, stranger := range map[string]*page{"nobody": p, "Bob": p.as("bob")} {
+		if valid, said := validates(stranger, "ONCE", priced); valid {
+			t.Errorf("%s learns which code the order has: %s", name, said)
+		}
+		for _, more := range []string{order, priced} {
+			_, reserved := validates(stranger, "POSTER", more+`,"session":{"type":"LOCK"}`)
+			var done wire.RedeemResponse
+			if err := stranger.people.PublicRedeem(t.Context(), stranger.call, stranger.who, basetest.Request(p, "POSTER", more), &done); err == nil {
+				_, err = w.Offers.Rollback(t.Context(), w.Call, done.Redemptions[0].ID, &wire.RollbackRequest{})
+				w.OK(err)
+			}
+			if said := reserved + string(done.AppendJSON(nil)); strings.Contains(said, `"wig"`) || strings.Contains(said, ":7777") || strings.Contains(said, ":1000,") {
+				t.Errorf("%s learns what Ann has bought: %s", name, said)
+			}
+		}
+	}
+}
