@@ -48,7 +48,6 @@
 //	node_metrics_….go     metrics that are read when somebody asks for them
 //	node_capacity.go      how much memory and disk a server needs
 //	node_keyring.go       keys of a directory that nobody serves
-//	node_reconcile.go     brings back, by a list of the shop, what a restored state lacks
 //	released.go           the types and methods of the parts, under the names that programs know
 //	released_….go         the same, by part. None of them decides anything
 package engine

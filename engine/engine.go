@@ -36,8 +36,6 @@ type Engine struct {
 	events  *events.Events
 
 	collect *collector
-
-	listed listedRows
 }
 
 // supportedVersion is the newest version of the log that this binary follows: see core.VersionFor.

@@ -153,3 +153,28 @@ func (e *Engine) TryRows(ctx context.Context, c Call, kind string, format Import
 func (e *Engine) UndoJob(ctx context.Context, c Call, id string) (*wire.Accepted, error) {
 	return e.bulk.UndoJob(ctx, c, id)
 }
+
+// KnownRedemption is a redemption that somebody else has written down. Code is required, and one of
+// Key, ID and Order, by which it is found.
+type KnownRedemption = bulk.KnownRedemption
+
+// KnownCredits are money or points that were put on a card or taken off it, but by a redemption. Code and Amount are
+// required, and one of ID and Source.
+type KnownCredits = bulk.KnownCredits
+
+// ErrPaidNothing: a card that paid nothing has no redemption. Not done, and nothing is missing.
+var ErrPaidNothing = bulk.ErrPaidNothing
+
+// ErrNoCode: the restored state does not have the code. Not done. It may have been issued after the moment.
+var ErrNoCode = bulk.ErrNoCode
+
+// Reconcile reports whether a redemption is there, with all that was given back of it. If it is not, apply makes it so, under
+// keys that do it once, and without apply an error says why that would fail. The directory was opened with Config.Reconcile.
+func (e *Engine) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (there bool, err error) {
+	return e.bulk.Reconcile(ctx, k, apply)
+}
+
+// ReconcileCredits is Reconcile for a change of what a card holds.
+func (e *Engine) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool) (there bool, err error) {
+	return e.bulk.ReconcileCredits(ctx, k, apply)
+}

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -51,6 +53,7 @@ func (r *reconciled) references() []reference {
 // arrange puts the rows into the order in which they can have happened, and says by what.
 func (r *reconciliation) arrange() {
 	r.readDates()
+	r.markOldest()
 	redemptions := map[reference]*reconciled{}
 	for _, row := range r.all {
 		if row.Kind != kindRedemption || row.State == stateFailed {
@@ -83,6 +86,20 @@ func (r *reconciliation) arrange() {
 	for _, row := range rows {
 		slices.SortStableFunc(row.refunds, func(a, b *reconciled) int { return cmp.Compare(a.at, b.at) })
 		r.all = append(append(r.all, row), row.refunds...)
+	}
+}
+
+// markOldest finds the oldest entry of each card's ledger, which may be what the card was sold with.
+func (r *reconciliation) markOldest() {
+	oldest := map[string]*reconciled{}
+	for _, row := range r.all {
+		isEntry := row.Kind == kindCredits && strings.HasPrefix(row.credits.ID, coupon.PrefixTransaction)
+		if first := oldest[row.Code]; isEntry && row.at > 0 && row.at != math.MaxInt64 && (first == nil || row.at <= first.at) {
+			oldest[row.Code] = row
+		}
+	}
+	for _, row := range oldest {
+		row.credits.Oldest = row.at
 	}
 }
 

@@ -106,7 +106,7 @@ func TestAListSaysHowItIsRead(t *testing.T) {
 
 // The columns that docs/backup.md names.
 const (
-	ledgerFields     = "id,type,voucher_id,amount,currency,source_id,reason,created_at"
+	ledgerFields     = "id,type,voucher_code,amount,currency,source_id,reason,created_at"
 	redemptionFields = "id,redemption,voucher_code,order.source_id,order.amount,order.currency,amount,rolled_back_amount,status,customer.source_id,date,past"
 )
 
@@ -176,6 +176,52 @@ func TestExportsBringBackWhatCardsHad(t *testing.T) {
 	}
 	s = serveOn(t, in("new"), in("new"), "--end-recovery")
 	for code, want := range map[string]int64{"FORINT": 50, "EURO": 50} {
+		var v wire.Voucher
+		if err := json.Unmarshal([]byte(s.wants(t, 200, "GET", "/v1/vouchers/"+code, "")), &v); err != nil || v.Gift.Balance.Value != want {
+			t.Errorf("%s has %+v, %v", code, v.Gift, err)
+		}
+	}
+	s.stop(t)
+}
+
+// Without it: a card that was sold after the moment gets its value twice, and one that has ended since keeps what it has paid.
+func TestCardsThatWereSoldOrEndedSince(t *testing.T) {
+	t.Parallel()
+	tmp := t.TempDir()
+	in := func(name string) string { return filepath.Join(tmp, name) }
+	s := serveOn(t, in("data"), in("data"))
+	s.wants(t, 200, "POST", "/v1/vouchers/ENDED", `{"type":"GIFT_VOUCHER","gift":{"amount":5000},"expiration_date":"2020-01-02T00:00:00Z"}`)
+	if r := call(t, "backup", "--to", in("kept"), "--data", in("data")); r.code != codeDone {
+		t.Fatal(r)
+	}
+	const card = `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`
+	s.wants(t, 200, "POST", "/v1/vouchers/NEW", card)
+	s.wants(t, 200, "POST", "/v1/vouchers/NEW/balance", `{"amount":5000}`)
+	if r := call(t, "export", "voucher_transactions", "--data", in("data"), "--fields", ledgerFields, "-f", in("ledgers.csv")); r.code != codeDone {
+		t.Fatal(r)
+	}
+	s.stop(t)
+	if r := call(t, "restore", "--from", in("kept"), "--data", in("new")); r.code != codeDone {
+		t.Fatal(r)
+	}
+	key, err := os.ReadFile(in("data/" + credentialsFile))
+	if err == nil {
+		err = os.WriteFile(in("new/"+credentialsFile), key, 0o600)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	s = serveOn(t, in("new"), in("new"), "--end-recovery")
+	s.wants(t, 200, "POST", "/v1/vouchers/NEW", card)
+	s.stop(t)
+	paid := write(t, "paid.csv", "order_id,code,amount\n1,NEW,6000\n2,ENDED,2000\n")
+	for _, list := range []string{in("ledgers.csv"), paid, in("ledgers.csv"), paid} {
+		if r := call(t, "restore", "--data", in("new"), "--reconcile", list, "--yes"); r.code != codeDone {
+			t.Error(r)
+		}
+	}
+	s = serveOn(t, in("new"), in("new"))
+	for code, want := range map[string]int64{"NEW": 4000, "ENDED": 3000} {
 		var v wire.Voucher
 		if err := json.Unmarshal([]byte(s.wants(t, 200, "GET", "/v1/vouchers/"+code, "")), &v); err != nil || v.Gift.Balance.Value != want {
 			t.Errorf("%s has %+v, %v", code, v.Gift, err)

@@ -24,6 +24,8 @@ type Bulk struct {
 
 	exportKick chan struct{} // wakes who writes exports
 	exporting  sync.Mutex    // held by who writes or removes files of exports
+
+	listed listedRows // of Reconcile
 }
 
 // New returns it for what is on offer. OpenJobs comes before its first job.

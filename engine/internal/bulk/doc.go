@@ -28,6 +28,7 @@
 //	rows_csv.go          how the cells of a row become a request; the currency of prices
 //	rows_try.go          what would come of such a file
 //	matching.go          changes or deletes all codes that match a filter
+//	reconcile.go         brings back, by a list of the shop, what a restored state lacks
 //
 // Exports:
 //

@@ -27,7 +27,7 @@
 //
 // Disk and memory:
 //
-//	disk.go             what is refused when the disk is nearly full, and what is removed for room; how much has to stay free: DiskLow in cmd/scrip/settings.go
+//	disk.go             when the disk is nearly full, and what is removed for room; what is refused then: MayChange in core/access.go
 //	room.go             says which node lacks room
 //	data_loss.go        whether a disk that has lost something is opened
 //	private_files.go    who may read the files

@@ -1,4 +1,4 @@
-package engine
+package bulk
 
 import (
 	"context"
@@ -63,6 +63,8 @@ type KnownCredits struct {
 	Currency string // of the amount; empty for the card's
 	Reason   string
 	Project  string // as in KnownRedemption
+	// Oldest is when it happened, if the list has no older entry of the card's ledger; else 0.
+	Oldest wire.Time
 }
 
 // listedRows are the redemptions that are there, each with the row of the list that it stands for, if that has an id: a card
@@ -94,7 +96,7 @@ func (l *listedRows) isFree(record, row string) bool {
 
 // Reconcile reports whether a redemption is there, with all that was given back of it. If it is not, apply makes it so, under
 // keys that do it once, and without apply an error says why that would fail. The directory was opened with Config.Reconcile.
-func (e *Engine) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (there bool, err error) {
+func (e *Bulk) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (there bool, err error) {
 	c, err := e.reconciling(ctx, k.Project, k.OrderAmount, k.ID, k.Stack)
 	if err != nil {
 		return false, err
@@ -111,7 +113,7 @@ func (e *Engine) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) 
 	case err != nil:
 		return false, err
 	case found != nil:
-		return e.giveBack(ctx, c, k, found, apply)
+		return e.giveBackKnown(ctx, c, k, found, apply)
 	case k.RolledBack && (k.BackOnly || k.Key == ""):
 		return true, nil // neither was the code used, nor has it to be given back. A key must not redeem any more
 	case k.BackOnly:
@@ -123,14 +125,17 @@ func (e *Engine) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) 
 	if found, err = e.findKnown(ctx, c, k, v.Code); found == nil {
 		return false, err
 	}
-	_, err = e.giveBack(ctx, c, k, found, true)
+	_, err = e.giveBackKnown(ctx, c, k, found, true)
 	return false, err
 }
 
-func (e *Engine) listedVoucher(ctx context.Context, c Call, code string) (*wire.Voucher, error) {
+func (e *Bulk) listedVoucher(ctx context.Context, c core.Call, code string) (*wire.Voucher, error) {
 	v, err := e.offers.Voucher(ctx, c, code)
 	if known := new(wire.Error); errors.As(err, &known) && known.Key == wire.KeyNotFound {
 		err = fmt.Errorf("%w: %w", ErrNoCode, err)
+		if _, isID := e.core.Secret.ParseID(coupon.PrefixVoucher, code); isID {
+			err = fmt.Errorf("%w. A code that is issued again has another id: name it by its text, which exports have as voucher_code", err)
+		}
 	}
 	return v, err
 }
@@ -139,7 +144,7 @@ func (e *Engine) listedVoucher(ctx context.Context, c Call, code string) (*wire.
 func isCard(v *wire.Voucher) bool { return v.Gift != nil || v.LoyaltyCard != nil }
 
 // reconciling is the call for what is brought back. Its ids go on to name it.
-func (e *Engine) reconciling(ctx context.Context, project string, orderAmount int64, ids ...string) (Call, error) {
+func (e *Bulk) reconciling(ctx context.Context, project string, orderAmount int64, ids ...string) (core.Call, error) {
 	c := e.offers.Default()
 	if project != "" {
 		p, ok := e.core.Catalog.View().ProjectByRef(project)
@@ -157,7 +162,7 @@ func (e *Engine) reconciling(ctx context.Context, project string, orderAmount in
 }
 
 // findKnown looks for a redemption of the code by its id, and by its order. nil is none.
-func (e *Engine) findKnown(ctx context.Context, c Call, k *KnownRedemption, code string) (*offers.KnownUse, error) {
+func (e *Bulk) findKnown(ctx context.Context, c core.Call, k *KnownRedemption, code string) (*offers.KnownUse, error) {
 	var other error // why one that stands for no row is not this one
 	row := k.row(code)
 	found, err := e.offers.KnownUse(ctx, c, code, k.ID, k.Order, func(u *offers.KnownUse) bool {
@@ -202,7 +207,7 @@ func (k *KnownRedemption) differs(u *offers.KnownUse) bool {
 }
 
 // redeemAgain redeems as the shop did, or tries whether that would work.
-func (e *Engine) redeemAgain(ctx context.Context, c Call, k *KnownRedemption, v *wire.Voucher, apply bool) (there bool, err error) {
+func (e *Bulk) redeemAgain(ctx context.Context, c core.Call, k *KnownRedemption, v *wire.Voucher, apply bool) (there bool, err error) {
 	req, err := k.request(v, !apply)
 	if err != nil {
 		return false, err
@@ -226,8 +231,8 @@ func reconcileKey(parts ...string) string {
 	return "reconcile-" + hex.EncodeToString(sum[:16])
 }
 
-// giveBack gives back what is missing of it, and reports whether nothing is.
-func (e *Engine) giveBack(ctx context.Context, c Call, k *KnownRedemption, r *offers.KnownUse, apply bool) (there bool, err error) {
+// giveBackKnown gives back what is missing of it, and reports whether nothing is.
+func (e *Bulk) giveBackKnown(ctx context.Context, c core.Call, k *KnownRedemption, r *offers.KnownUse, apply bool) (there bool, err error) {
 	req := new(wire.RollbackRequest)
 	missing := k.GivenBack - r.RolledBackAmount.Or(0)
 	switch {
@@ -248,7 +253,7 @@ func (e *Engine) giveBack(ctx context.Context, c Call, k *KnownRedemption, r *of
 }
 
 // ReconcileCredits is Reconcile for a change of what a card holds.
-func (e *Engine) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool) (there bool, err error) {
+func (e *Bulk) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool) (there bool, err error) {
 	c, err := e.reconciling(ctx, k.Project, 0, k.ID)
 	if err != nil {
 		return false, err
@@ -266,12 +271,35 @@ func (e *Engine) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bo
 	if there && amount.Or(k.Amount) != k.Amount {
 		return false, fmt.Errorf("the ledger of the card has it with %d, not with %d", amount.Value, k.Amount)
 	}
+	if !there && err == nil && k.Oldest != 0 && k.Oldest < v.CreatedAt && k.Source == "" {
+		there, err = e.isFirstAmount(ctx, c, v.Code, k.Amount)
+	}
 	if there || err != nil || !apply {
 		return there, err
 	}
 	c.Key = reconcileKey("credits", v.Code, k.ID)
 	_, err = e.offers.ChangeBalance(ctx, c, v.Code, &wire.BalanceChange{Amount: wire.Some(k.Amount), SourceID: k.Source, Reason: k.Reason})
 	return false, err
+}
+
+// isFirstAmount is for a card that was issued again after the restore. Its ledger of before began with what it was sold with,
+// and that is on it.
+func (e *Bulk) isFirstAmount(ctx context.Context, c core.Call, card string, amount int64) (bool, error) {
+	first := int64(0)
+	for page, more := (offers.Page{Limit: coupon.ListLimitMax}), true; more; {
+		ledger, err := e.offers.Transactions(ctx, c, card, page) // the newest first
+		if err != nil {
+			return false, err
+		}
+		if n := len(ledger.Data); n > 0 {
+			first = ledger.Data[n-1].Details.Balance.Amount
+		}
+		page.Cursor, more = ledger.NextCursor, ledger.HasMore
+	}
+	if first != 0 && first != amount {
+		return false, fmt.Errorf("the card was sold with %d, and was issued again with %d: change its balance by the difference, and leave this row out", amount, first)
+	}
+	return first == amount, nil
 }
 
 // request is what the shop would send.
