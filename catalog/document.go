@@ -71,6 +71,9 @@ const (
 	DocumentSource       DocumentKind = 33 // a queue that commands come from
 	DocumentSourceState  DocumentKind = 34 // up to where
 	DocumentDeadLetter   DocumentKind = 35 // a message of it that is no command
+	DocumentDueState     DocumentKind = 36 // how far the server has come with what is due in a project
+	DocumentTimer        DocumentKind = 37 // when an order has something due
+	DocumentCardSales    DocumentKind = 38 // what a key or a member has sold in gift cards today
 )
 
 // documentKinds has the prefix of the ids, and the name in the catalog's journal. quiet is the active
@@ -115,6 +118,9 @@ var documentKinds = [...]struct {
 	DocumentSource:       {prefix: coupon.PrefixSource, name: "source"},
 	DocumentSourceState:  {prefix: coupon.PrefixSourceState, name: "source_state", quiet: 1},
 	DocumentDeadLetter:   {prefix: coupon.PrefixDeadLetter, name: "dead_letter", quiet: 1},
+	DocumentDueState:     {prefix: coupon.PrefixDue, name: "due_state", quiet: 1},
+	DocumentTimer:        {prefix: coupon.PrefixDue, name: "timer", quiet: 1},
+	DocumentCardSales:    {prefix: coupon.PrefixDue, name: "card_sales", quiet: 1},
 }
 
 func (k DocumentKind) known() bool { return int(k) < len(documentKinds) && documentKinds[k].name != "" }

@@ -81,7 +81,9 @@ func (b *PutDocuments) apply(x *txn) Reply {
 	}
 	first := put[0]
 	x.raiseForDocument(b.Fence, first)
-	x.record(first.Kind.String()+".put", b.Project, first.ID, summary{Name: first.Key, Created: created})
+	if first.Kind != DocumentDueState { // with mails, which leave no record one by one either
+		x.record(first.Kind.String()+".put", b.Project, first.ID, summary{Name: first.Key, Created: created})
+	}
 	return x.doneIfRoom(first.ID, first.Ordinal)
 }
 

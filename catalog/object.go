@@ -72,6 +72,8 @@ type Project struct {
 	CancelRollsBack bool `json:"cancel_rolls_back,omitempty"`
 	// GoodwillADay is how much a member of support may put on gift cards in a day; 0 is nothing.
 	GoodwillADay int64 `json:"goodwill_a_day,omitempty" since:"2"`
+	// CardSalesADay is for how much each key or member may sell gift cards in a day who may not change balances; 0 is nothing.
+	CardSalesADay int64 `json:"card_sales_a_day,omitempty" since:"3"`
 	// Evaluation is by which rules new discounts are computed, where they do not say it; 0 is 1.
 	Evaluation uint8 `json:"evaluation,omitempty" since:"3"`
 	// Shipping and Fees name lines of orders that are no goods.

@@ -45,6 +45,7 @@ type UpdateProject struct {
 	Evaluation          Patch[uint8]    `json:"evaluation,omitzero" since:"3"`
 	Shipping            Patch[[]string] `json:"shipping,omitzero" since:"3"`
 	Fees                Patch[[]string] `json:"fees,omitzero" since:"3"`
+	CardSalesADay       Patch[int64]    `json:"card_sales_a_day,omitzero" since:"3"`
 }
 
 func (*Init) kind() Kind          { return KindInit }
@@ -158,6 +159,7 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	b.SessionsPerCustomer.onto(&p.SessionsPerCustomer, "sessions_per_customer", &changed)
 	b.CancelRollsBack.onto(&p.CancelRollsBack, "cancel_rolls_back", &changed)
 	b.GoodwillADay.onto(&p.GoodwillADay, "goodwill_a_day", &changed)
+	b.CardSalesADay.onto(&p.CardSalesADay, "card_sales_a_day", &changed)
 	b.Evaluation.onto(&p.Evaluation, "evaluation", &changed)
 	switches := len(changed)
 	b.Shipping.onto(&p.Shipping, "not_goods.shipping", &changed)

@@ -85,6 +85,7 @@ const (
 	PrefixSource           = "src_"
 	PrefixSourceState      = "srcs_"
 	PrefixDeadLetter       = "dead_"
+	PrefixDue              = "due_"
 )
 
 const (

@@ -127,3 +127,7 @@ const (
 	// ten million codes out, one guess in 10^11 hits.
 	PatternLengthDefault = 12
 )
+
+// SoldCardsMax bounds the gift cards that one order sells, those that have ended among them. Each record of the order
+// lists all, at some 40 bytes each. A company that gives a card to more people than that writes several orders.
+const SoldCardsMax = 200

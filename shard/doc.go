@@ -75,6 +75,8 @@
 //	record_order.go           what a redemption took, so that it can be given back
 //	record_sale.go            by which name the records of one order are found
 //	record_earned.go          why an order changed the points of a card
+//	record_cards.go           the gift cards that an order has sold
+//	record_deed.go            what the server has done since it was due
 //	record_referred.go        who has brought a customer
 //	record_import.go          codes of an import that have something of their own
 //	record_former.go          ids from before a restore

@@ -271,6 +271,8 @@ const (
 	TagCommand       Tag = 54 // and what it asked for
 	TagOtherCard     Tag = 60 // of a balance change: the place of the card that the points came from or went to, see IsTransfer
 	TagFormer        Tag = 51 // of what a list brought back after a restore, and of its rollbacks: the ids from before, see Former
+	TagCards         Tag = 55 // of a sale: the gift cards that the order has sold, see SoldCard
+	TagDeed          Tag = 56 // of a message that the server gave itself: what it has done, see Deed
 )
 
 // The details are the variable end of a record: fields of one tag byte, a length and
