@@ -213,6 +213,27 @@ paths:
       responses:
         '204': {description: Deleted.}
         default: {$ref: '#/components/responses/Error'}
+  /v1/vouchers/{code}/activation:
+    post:
+      operationId: activateCard
+      tags: [vouchers]
+      summary: Sell a blank gift card
+      description: 'An addition to the Voucherify API. Writes a paid order with one line, and answers when the amount is on the card.'
+      parameters:
+        - $ref: '#/components/parameters/Code'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CardActivation'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SoldCard'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/{code}/enable:
     post:
       operationId: enableVoucher
@@ -2635,6 +2656,38 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RedeemResponse'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/orders/{orderId}/gift-cards:
+    get:
+      operationId: listSoldCards
+      tags: [orders]
+      summary: List the gift cards that an order has sold
+      description: 'An addition to the Voucherify API.'
+      parameters:
+        - $ref: '#/components/parameters/OrderId'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SoldCardList'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/orders/{orderId}/gift-cards/{cardNumber}/send:
+    post:
+      operationId: sendCard
+      tags: [orders]
+      summary: Deliver a gift card of an order now, or once more
+      description: 'An addition to the Voucherify API. It goes to the address that its line has by now. The answer has neither the code nor the page.'
+      parameters:
+        - $ref: '#/components/parameters/OrderId'
+        - {name: cardNumber, in: path, required: true, schema: {type: integer, minimum: 1}}
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SoldCard'}
         default: {$ref: '#/components/responses/Error'}
   /v1/orders/{orderId}:
     get:
@@ -5914,6 +5967,21 @@ paths:
       responses:
         '204': {description: Its wrong guesses are forgotten.}
         default: {$ref: '#/components/responses/Error'}
+  /gift-cards/{pageId}:
+    get:
+      operationId: getCardPage
+      tags: [vouchers]
+      summary: A gift card that was sold, as a page to print
+      description: 'An addition to the Voucherify API. page_url of the card is the address. It needs no key.'
+      security: []
+      parameters:
+        - {name: pageId, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: Done.
+          content:
+            text/html: {schema: {type: string}}
+        default: {$ref: '#/components/responses/Error'}
   /assets/{assetId}:
     get:
       operationId: getAsset
@@ -8154,6 +8222,52 @@ components:
         updated_at: {type: string, format: date-time}
         object: {type: string, const: product}
         skus: {$ref: '#/components/schemas/SKUsOfProduct'}
+        gift_card: {$ref: '#/components/schemas/ProductGiftCard'}
+    ProductGiftCard:
+      description: 'An addition to the Voucherify API. The product is a gift card, which a paid order makes. metadata.gift_card of the line says who gets it, and when.'
+      type: object
+      required: [campaign, min_amount, max_amount]
+      properties:
+        campaign: {type: string, maxLength: 255, description: 'One of gift cards, by its id or name. An answer has the id.'}
+        min_amount: {type: integer, minimum: 1, description: 'What one card is worth at least, in the currency of the campaign.'}
+        max_amount: {type: integer, minimum: 1}
+    SoldCard:
+      description: 'SoldCard is a gift card that an order has sold.'
+      type: object
+      required: [number, order_id, status, campaign_id, amount, currency, channel, object]
+      properties:
+        number: {type: integer, minimum: 1, description: 'Counts the cards of the order, and stays.'}
+        order_id: {type: string}
+        line: {type: integer, minimum: 0, description: 'The place among the items of the order. Absent when the line is gone.'}
+        status: {type: string, enum: [PENDING, SCHEDULED, DELIVERED, ENDED, FAILED]}
+        campaign_id: {type: string}
+        amount: {type: integer}
+        currency: {type: string}
+        channel: {type: string, enum: [mail, page, event]}
+        deliver_at: {type: string, format: date-time}
+        voucher_id: {type: string}
+        code: {type: string}
+        page_url: {type: string, description: 'Opens the card as a page to print, without a key.'}
+        taken_back: {type: integer, description: 'What was unspent when it ended.'}
+        error: {type: string, description: 'Why it has failed.'}
+        object: {type: string, const: sold_gift_card}
+    SoldCardList:
+      description: One page of a list.
+      type: object
+      required: [object, data_ref, data, total, has_more]
+      properties:
+        object: {type: string, const: list}
+        data_ref: {type: string, const: data}
+        data: {type: array, items: {$ref: '#/components/schemas/SoldCard'}}
+        total: {type: integer, minimum: 0}
+        has_more: {type: boolean}
+    CardActivation:
+      description: 'CardActivation is the body of POST /v1/vouchers/{code}/activation.'
+      type: object
+      required: [amount, source_id]
+      properties:
+        amount: {type: integer, minimum: 1}
+        source_id: {type: string, maxLength: 200, description: 'Names the sale, as the number of a receipt does. The same again activates nothing.'}
     SKUsOfProduct:
       description: 'SKUsOfProduct are the first 500 SKUs of a product.'
       type: object
@@ -8191,6 +8305,7 @@ components:
         price: {type: [integer, 'null'], minimum: 0}
         currency: {type: string, description: 'Of the price. Products cost something in the currency of the project, and another one is refused.'}
         attributes: {type: [array, 'null'], items: {type: string, maxLength: 255}, maxItems: 500}
+        gift_card: {oneOf: [{$ref: '#/components/schemas/ProductGiftCard'}, {type: 'null'}]}
         metadata: {type: [object, 'null']}
         image_url: {type: [string, 'null'], maxLength: 1024}
     SKUPut:
@@ -9060,7 +9175,7 @@ components:
     Project:
       description: 'Project is the tenant that a key belongs to.'
       type: object
-      required: [cancel_rolls_back, case_sensitive, created_at, currency, email_identity, evaluation, goodwill_a_day, id, idempotency_source, name, not_goods, object, public_keys, rollback_window_seconds, sessions_per_customer, stacking_rules, time_zone]
+      required: [cancel_rolls_back, card_sales_a_day, case_sensitive, created_at, currency, email_identity, evaluation, goodwill_a_day, id, idempotency_source, name, not_goods, object, public_keys, rollback_window_seconds, sessions_per_customer, stacking_rules, time_zone]
       properties:
         id: {type: string}
         name: {type: string}
@@ -9073,6 +9188,7 @@ components:
         time_zone: {type: string, description: 'An IANA name: by its clocks the days, weeks and months of limits are counted, where a campaign has no other.'}
         sessions_per_customer: {type: integer, description: 'How many sessions one customer may have open.'}
         goodwill_a_day: {type: [integer, 'null'], description: 'How much goodwill each member of support may put on gift cards in a day, in minor units; null is nothing.'}
+        card_sales_a_day: {type: [integer, 'null'], description: 'For how much each key or member who may not change balances may sell gift cards in a day, in minor units; null is nothing.'}
         evaluation: {type: integer, minimum: 1, description: 'How new discounts are computed that do not say it: evaluation of Discount.'}
         not_goods: {$ref: '#/components/schemas/NotGoods'}
         stacking_rules: {$ref: '#/components/schemas/StackingRules'}
@@ -9104,6 +9220,7 @@ components:
         time_zone: {type: [string, 'null'], maxLength: 64}
         sessions_per_customer: {type: [integer, 'null'], minimum: 1, maximum: 1000}
         goodwill_a_day: {type: [integer, 'null'], minimum: 1}
+        card_sales_a_day: {type: [integer, 'null'], minimum: 1}
         evaluation: {type: integer, minimum: 1}
         not_goods: {oneOf: [{$ref: '#/components/schemas/NotGoodsUpdate'}, {type: 'null'}]}
         stacking_rules: {oneOf: [{$ref: '#/components/schemas/StackingRulesUpdate'}, {type: 'null'}]}
@@ -9845,10 +9962,13 @@ components:
         currency: {type: string}
         past: {type: boolean, description: 'Of an order or a redemption from before the shop moved here.'}
         event: {type: string, description: 'The name of a custom event.'}
-        metadata: {type: object, description: 'Of a custom event.'}
+        metadata: {type: object, description: 'Of a custom event. Of a gift card that is due: what its buyer has said.'}
         message_id: {type: string, description: 'Of the message of a queue whose command was refused.'}
         command: {type: string, description: 'What that message asked for.'}
-        error: {type: string, description: 'The key of the error that refused it.'}
+        error: {type: string, description: 'The key of the error that refused it. Of a gift card: why it has failed.'}
+        card_number: {type: integer, description: 'Among the gift cards that the order has sold.'}
+        channel: {type: string, description: 'By which somebody is told: mail, page or event.'}
+        page_url: {type: string, description: 'Of a gift card, to print.'}
     ExplainResponse:
       description: 'ExplainResponse shows the decision with every check that led to it, in the order in which refusals take precedence (P6). Nothing is changed.'
       type: object

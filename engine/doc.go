@@ -32,10 +32,11 @@
 //	bulk     imports, exports, and other changes of many things
 //	people   keys, the team, customers' own pages, mails, the audit log
 //	events   events and webhooks
+//	due      what is due: gift cards that orders sell
 //
-// Each imports those above it in this list and none of the last four another, which internal/lint holds. What a part
+// Each imports those above it in this list and none of the last five another, which internal/lint holds. What a part
 // needs of one that it does not know is a function among its fields, which connect fills. Handout is no equal of the
-// last four, since rewards, referrals and customers' pages all give codes.
+// last five, since rewards, referrals and customers' pages all give codes.
 //
 // # Files
 //

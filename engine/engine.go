@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/base"
 	"github.com/scrip-engine/scrip/engine/internal/bulk"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/due"
 	"github.com/scrip-engine/scrip/engine/internal/events"
 	"github.com/scrip-engine/scrip/engine/internal/handout"
 	"github.com/scrip-engine/scrip/engine/internal/loyalty"
@@ -34,6 +35,7 @@ type Engine struct {
 	bulk    *bulk.Bulk
 	people  *people.People
 	events  *events.Events
+	due     *due.Due
 
 	collect *collector
 }
@@ -124,7 +126,7 @@ func newEngine(cfg Config) *Engine {
 	e.core, e.node, e.offers, e.handout = c, n, o, h
 	e.loyalty, e.bulk = loyalty.New(c, n, o, h), bulk.New(c, n, o, h)
 	e.people, e.events = people.New(c, n, o, h, cfg.Mail, cfg.ShowMails), events.New(c, n, o, cfg.Webhooks)
-	e.events.Queues = cfg.Queues
+	e.events.Queues, e.due = cfg.Queues, due.New(c, o)
 	e.connect()
 	e.collect = newCollector(e)
 	return e
@@ -133,7 +135,8 @@ func newEngine(cfg Config) *Engine {
 // connect gives each part what it asks of those that it does not know.
 func (e *Engine) connect() {
 	e.offers.Above = offers.Above{UnknownCode: e.people.UnknownCode, WrongGuess: e.people.WrongGuess, Goodwill: e.people.GiveGoodwill,
-		DropMailsTo: e.people.DropMailsTo, Generation: e.bulk.Generation, WakeJobs: e.bulk.WakeJobs}
+		DropMailsTo: e.people.DropMailsTo, Generation: e.bulk.Generation, WakeJobs: e.bulk.WakeJobs, SellsCards: e.due.SellsCards}
+	e.due.Post = due.Post{Room: e.people.RoomForLetters, Envelope: e.people.Envelope, Wording: e.people.Wording, Address: e.people.PublicAddress}
 	e.people.Track = e.events.TrackEvent
 	e.events.Tells, e.events.Referral, e.events.EventCard = e.people.TellAdmins, e.loyalty.ReferredBy, e.loyalty.CardNamed
 	e.events.ActsAs = e.people.ActsAs

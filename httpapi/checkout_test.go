@@ -55,6 +55,7 @@ var checkoutCases = []givingCase{
 	{"promotions.redeem_tier", post, "/v1/promotions/tiers/{TIER}/redemption", `{"order":{"amount":2000},` + annSent + `}`},
 	{"members.redeem", post, "/v1/loyalties/members/POINTS/redemption", `{"reward":{"id":"{REWARD}"}}`},
 	{"members.of_program.redeem", post, "/v1/loyalties/{CLUB}/members/POINTS/redemption", `{"reward":{"id":"{REWARD}"}}`},
+	{"vouchers.activate", post, "/v1/vouchers/BLANK/activation", `{"amount":2500,"source_id":"17"}`},
 	{"orders.change", post, "/v1/orders/USED-3/changes", `{"order":{"amount":1900}}`},
 	{"redemptions.returns", post, "/v1/redemptions/{USED-3}/returns", `{"items":[{"line":0,"quantity":1}]}`},
 	{"redemptions.rollback", post, "/v1/redemptions/{USED}/rollback", `{}`},
@@ -74,6 +75,9 @@ func (n *realServer) prepareAnn() {
 	n.must("", "", post, "/v1/campaigns", `{"name":"Thanks","type":"AUTO_UPDATE","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
 	n.must("", "", post, "/v1/vouchers/CARD-ANN", `{"type":"GIFT_VOUCHER","gift":{"amount":5000},`+named+`}`)
 	n.must("", "", post, "/v1/publications", `{"customer":{"source_id":"told-77"},"voucher":{"code":"CARD-ANN"},"metadata":{"by":"told-letter"}}`)
+	n.must("", "", post, "/v1/campaigns/Thanks/vouchers/BLANK", `{"gift":{"amount":0},`+named+`}`)
+	n.must("", "", post, "/v1/products", `{"source_id":"present","gift_card":{"campaign":"Thanks","min_amount":1,"max_amount":5000}}`)
+	n.must("", "", put, "/v1/project", `{"card_sales_a_day":5000}`)
 	n.must("PROMOTION", "id", post, "/v1/campaigns", `{"campaign_type":"PROMOTION","name":"Summer"}`)
 	n.must("TIER", "id", post, "/v1/promotions/{PROMOTION}/tiers", `{"name":"t","action":{"discount":{"type":"AMOUNT","amount_off":100}}}`)
 	n.must("CLUB", "id", post, "/v1/loyalties", `{"name":"Club","type":"AUTO_UPDATE","voucher":{"loyalty_card":{"points":100}}}`)

@@ -35,6 +35,7 @@ type Engine interface {
 	webhookKeeper
 	sinkKeeper
 	sourceKeeper
+	dueKeeper
 	staffKeeper
 	portalKeeper
 	shopperServer

@@ -31,6 +31,7 @@ var givingCases = []givingCase{
 	{"vouchers.create", post, "/v1/vouchers", `{"type":"GIFT_VOUCHER","gift":{"amount":100}}`},
 	{"vouchers.create", post, "/v1/vouchers", `{"campaign":"Thanks"}`},
 	{"vouchers.create_code", post, "/v1/vouchers/CARD-NEW", `{"type":"LOYALTY_CARD","loyalty_card":{"points":5}}`},
+	{"vouchers.create_code", post, "/v1/vouchers/CARD-BLANK", `{"campaign":"Thanks","gift":{"amount":0}}`},
 	{"vouchers.import", post, "/v1/vouchers/import", `[{"code":"CARD-IMPORT","type":"GIFT_VOUCHER","gift":{"amount":100}}]`},
 	{"vouchers.import_csv", post, "/v1/vouchers/importCSV", "Code,Voucher Type,Value,Campaign\nCARD-CSV,GIFT_VOUCHER,1.00,Thanks\n"},
 	{"vouchers.publish", post, "/v1/vouchers/publish", `{"customer":{"source_id":"ann"},"campaign":{"name":"Thanks"}}`},
@@ -80,6 +81,13 @@ var givingCases = []givingCase{
 	{"rewards.update_assignment", put, "/v1/rewards/{REWARD}/assignments/{PRICE}", `{"parameters":{"loyalty":{"points":800}}}`},
 	{"loyalties.update_assignment", put, "/v1/loyalties/{CLUB}/rewards/{PRICE}", `{"parameters":{"loyalty":{"points":700}}}`},
 
+	{"products.put", post, "/v1/products", `{"source_id":"present","gift_card":{"campaign":"Thanks","min_amount":1,"max_amount":5000}}`},
+	{"products.update", put, "/v1/products/present", `{"gift_card":{"campaign":"Thanks","min_amount":1,"max_amount":6000}}`},
+	{"orders.put", post, "/v1/orders", `{"source_id":"card","status":"PAID","items":[{"source_id":"present","price":5000}]}`},
+	{"orders.update", put, "/v1/orders/card", `{"items":[{"source_id":"present","quantity":2,"price":5000}]}`},
+	{"vouchers.activate", post, "/v1/vouchers/CARD-BLANK/activation", `{"amount":2500,"source_id":"17"}`},
+
+	{"project.update", put, "/v1/project", `{"card_sales_a_day":100}`},
 	{"project.update", put, "/v1/project", `{"goodwill_a_day":100}`},
 	{"project.update", put, "/v1/project", `{"public_keys":{"allow":["publish"]}}`},
 }

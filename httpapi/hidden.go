@@ -121,7 +121,7 @@ func (h hides) from(body []byte) ([]byte, error) {
 }
 
 // walk goes through an answer. Codes are in fields of these names, and where a voucher is named
-// by its code instead of its id. The pictures of a code have it too.
+// by its code instead of its id. The pictures of a code have it too, and so has the page of a gift card.
 func (h hides) walk(v any) any {
 	switch v := v.(type) {
 	case []any:
@@ -150,7 +150,7 @@ func (h hides) walk(v any) any {
 				if named, ok := field.(string); ok && namesVoucher(v) && !strings.HasPrefix(named, "v_") {
 					v[name] = lastFour(named)
 				}
-			case name == "assets":
+			case name == "assets", name == "page_url":
 				delete(v, name)
 			default:
 				v[name] = h.walk(field)
@@ -171,7 +171,7 @@ func tellsCustomer(v map[string]any, name string) bool {
 	case "tracking_id":
 		return slices.Contains(ofCustomers[:], v["object"])
 	case "metadata":
-		return v["event"] != nil || slices.Contains(ofCustomers[:], v["object"])
+		return v["event"] != nil || v["card_number"] != nil || slices.Contains(ofCustomers[:], v["object"])
 	}
 	return false
 }

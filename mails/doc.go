@@ -1,9 +1,11 @@
 // Package mails says what the mails of a server say, and hands them to a mail server. It keeps
 // nothing: the queue is in engine/internal/people.
 //
-//	text.go    what each mail says, in English and German, and the fields of a text
-//	render.go  a text with its fields filled in, as plain text and as a page
-//	smtp.go    the mail server
+//	text.go            what each mail says, in English and German, and the fields of a text
+//	text_customers.go  those about a code, a card or points
+//	render.go          a text with its fields filled in, as plain text and as HTML
+//	page.go            a text as a page for a browser
+//	smtp.go            the mail server
 //
 // # Invariants
 //

@@ -2,9 +2,12 @@ package mails
 
 import (
 	"html"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
+
+	"github.com/scrip-engine/scrip/coupon"
 )
 
 // Message is a mail as it is sent.
@@ -22,12 +25,57 @@ const valueBytesMax = 2 << 10
 
 // Fill puts values into the fields of a text. A field without a value is left out.
 func (t Text) Fill(values map[string]string) Message {
-	plain := func(name string) string { return clean(values[name]) }
+	body, plain := t.bodyFor(values)
 	return Message{
-		Subject: strings.TrimSpace(fill(clean(t.Subject), plain)),
-		Text:    strings.ReplaceAll(tidy(fill(t.Body, plain)), "\r", ""),
-		HTML:    page(t.Body, plain),
+		Subject: strings.TrimSpace(fill(clean(t.Subject), func(name string) string { return clean(values[name]) })),
+		Text:    tidy(fill(body, plain)),
+		HTML:    pageHead + `</head><body style="` + styleBody + `"><div style="max-width:560px">` + paragraphs(body, plain) + pageFoot,
 	}
+}
+
+// bodyFor is the body without the lines that say nothing, and what fills its fields.
+func (t Text) bodyFor(values map[string]string) (body string, value func(name string) string) {
+	value = func(name string) string {
+		if name == fieldMessage {
+			return cleanLines(values[name])
+		}
+		return clean(values[name])
+	}
+	var kept []string
+	dropped := false
+	for line := range strings.Lines(strings.ReplaceAll(t.Body, "\r", "")) {
+		isEmpty := func(name string) bool {
+			return strings.Contains(line, "{"+name+"}") && strings.TrimSpace(value(name)) == ""
+		}
+		switch {
+		case slices.ContainsFunc(optional[:], isEmpty) && !strings.Contains(line, "{"+fieldCode+"}"):
+			dropped = true
+		case dropped && line == "\n" && (len(kept) == 0 || kept[len(kept)-1] == "\n"): // it was a paragraph
+		default:
+			kept, dropped = append(kept, line), false
+		}
+	}
+	return strings.Join(kept, ""), value
+}
+
+// Day is how a mail says the day of t.
+func Day(language string, t time.Time) string {
+	switch language {
+	case English:
+		return t.Format("2 January 2006")
+	case "de":
+		return t.Format("02.01.2006")
+	}
+	return t.Format(time.DateOnly)
+}
+
+// Money is how a mail says an amount in minor units.
+func Money(language string, currency coupon.Currency, amount int64) string {
+	number := currency.Decimal(amount)
+	if language == "de" {
+		number = strings.Replace(number, ".", ",", 1)
+	}
+	return number + " " + currency.String()
 }
 
 // Time is how a mail says an instant, in the zone of t.
@@ -67,17 +115,31 @@ func clean(value string) string {
 	}, value), "")
 }
 
+// cleanLines is clean for each line of a value.
+func cleanLines(value string) string {
+	lines := strings.Split(strings.ReplaceAll(value[:min(len(value), valueBytesMax)], "\r\n", "\n"), "\n")
+	for i := range lines {
+		lines[i] = clean(lines[i])
+	}
+	return strings.Join(lines, "\n")
+}
+
+// What every page begins and ends with.
+const (
+	pageHead = `<!doctype html><html><head><meta charset="utf-8">`
+	pageFoot = `</div></body></html>`
+)
+
 // Mail programs know few styles, and those only at the element.
 const (
 	styleBody = "margin:0;padding:24px;font:16px/1.5 system-ui,-apple-system,'Segoe UI',sans-serif;color:#1c2024;background:#ffffff"
 	styleCode = "font-size:28px;letter-spacing:4px"
 )
 
-// page is the text as HTML: paragraphs, links that open, and codes that are easy to read.
-func page(body string, value func(name string) string) string {
+// paragraphs are the text as HTML, with links that open, and codes that are easy to read.
+func paragraphs(body string, value func(name string) string) string {
 	var b strings.Builder
-	b.WriteString(`<!doctype html><html><head><meta charset="utf-8"></head><body style="` + styleBody + `"><div style="max-width:560px">`)
-	for _, paragraph := range strings.Split(strings.TrimSpace(strings.ReplaceAll(body, "\r", "")), "\n\n") {
+	for _, paragraph := range strings.Split(strings.TrimSpace(body), "\n\n") {
 		if paragraph = strings.TrimSpace(paragraph); paragraph == "" {
 			continue
 		}
@@ -87,6 +149,8 @@ func page(body string, value func(name string) string) string {
 			switch {
 			case name == fieldLink && v != "":
 				return `<a href="` + v + `">` + v + `</a>`
+			case name == fieldMessage:
+				return `<i>` + v + `</i>`
 			case name == fieldCode:
 				return `<b style="` + styleCode + `">` + v + `</b>`
 			}
@@ -94,6 +158,5 @@ func page(body string, value func(name string) string) string {
 		})
 		b.WriteString("<p>" + strings.ReplaceAll(tidy(text), "\n", "<br>") + "</p>")
 	}
-	b.WriteString("</div></body></html>")
 	return b.String()
 }

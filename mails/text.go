@@ -28,6 +28,10 @@ const (
 	WebhookRefused = "webhook_refused"
 	// SourceStopped goes to them when commands wait in a queue until somebody does something.
 	SourceStopped = "source_stopped"
+	// GiftCard goes to whom somebody has bought a gift card for.
+	GiftCard = "gift_card"
+	// GiftCardPage is no mail: it is such a card as a page to print.
+	GiftCardPage = "gift_card_page"
 )
 
 // Kind is a mail that the server sends.
@@ -53,7 +57,12 @@ const (
 const (
 	fieldLink = "link"
 	fieldCode = "code"
+	// fieldMessage keeps its lines, and is shown as somebody else's words.
+	fieldMessage = "message"
 )
+
+// optional are fields without which a line says nothing: it is left out.
+var optional = [...]string{"from", fieldMessage, "ends"}
 
 // Bounds of a text that a project has of its own.
 const (
@@ -64,8 +73,8 @@ const (
 // English is the language of whoever asks for none that there is.
 const English = "en"
 
-// kinds in the order in which people see them.
-var kinds = [...]Kind{
+// accessKinds let somebody in, or tell the team what has failed.
+var accessKinds = [...]Kind{
 	{Name: Invitation, Fields: []string{Shop, "name", "inviter", fieldLink, Until}, Need: fieldLink, In: map[string]Text{
 		English: {"Your access to {shop}", `Hello {name},
 
@@ -201,15 +210,15 @@ Keiner geht verloren. Sie werden ausgeführt, wenn das behoben ist: {link}
 }
 
 // Kinds returns all mails, in the order in which people see them.
-func Kinds() []Kind { return slices.Clone(kinds[:]) }
+func Kinds() []Kind { return slices.Concat(accessKinds[:], customerKinds[:]) }
 
 // Find returns a mail by its name.
 func Find(name string) (*Kind, error) {
+	kinds := Kinds()
 	names := make([]string, 0, len(kinds))
 	for i := range kinds {
 		if kinds[i].Name == name {
-			k := kinds[i]
-			return &k, nil
+			return &kinds[i], nil
 		}
 		names = append(names, kinds[i].Name)
 	}

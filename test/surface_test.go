@@ -61,6 +61,7 @@ func TestGoClient(t *testing.T) {
 		{"exports", tellExports},
 		{"loyalty", tellLoyalty},
 		{"orders", tellOrders},
+		{"gift cards that are sold", tellSoldCards},
 		{"keys", tellKeys},
 		{"public keys", tellPublicKeys},
 		{"people", tellPeople},

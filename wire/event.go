@@ -33,6 +33,10 @@ const (
 	EventOrderCanceled        = "order.canceled"
 	EventCustom               = "customer.custom_event"
 	EventMessageRefused       = "message.refused"
+	EventCardSold             = "gift_card.sold"
+	EventCardDue              = "gift_card.due"
+	EventCardEnded            = "gift_card.ended"
+	EventCardFailed           = "gift_card.failed"
 )
 
 // EventTypes are all that a webhook or a queue can be for.
@@ -45,6 +49,7 @@ func EventTypes() []string {
 		EventCustomerCreated, EventCustomerUpdated, EventCustomerDeleted, EventCustom,
 		EventOrderCreated, EventOrderUpdated, EventOrderPaid, EventOrderCanceled,
 		EventMessageRefused,
+		EventCardSold, EventCardDue, EventCardEnded, EventCardFailed,
 	}
 }
 
@@ -106,8 +111,11 @@ type EventData struct {
 	Currency      string     `json:"currency,omitempty"`
 	Past          bool       `json:"past,omitempty"`       // of an order from before the shop moved here
 	Event         string     `json:"event,omitempty"`      // the name of a custom event
-	Metadata      Raw        `json:"metadata,omitempty"`   // of a custom event
+	Metadata      Raw        `json:"metadata,omitempty"`   // of a custom event; of a gift card that is due, its CardWish
 	MessageID     string     `json:"message_id,omitempty"` // of a message of a queue whose command was refused
 	Command       string     `json:"command,omitempty"`    // what that asked for
-	Error         string     `json:"error,omitempty"`      // and the key of the error
+	Error         string     `json:"error,omitempty"`      // and the key of the error; why a gift card has failed
+	CardNumber    Opt[int64] `json:"card_number,omitzero"` // among the gift cards that the order has sold
+	Channel       string     `json:"channel,omitempty"`    // by which somebody is told
+	PageURL       string     `json:"page_url,omitempty"`   // of a gift card, to print
 }

@@ -14,6 +14,8 @@ type Product struct {
 	CreatedAt  Time       `json:"created_at"`
 	UpdatedAt  Time       `json:"updated_at,omitzero"`
 	Object     string     `json:"object"` // product
+	// GiftCard is ours: the product is a gift card, which a paid order makes.
+	GiftCard *ProductGiftCard `json:"gift_card,omitempty"`
 	// SKUs are its variants. A collection's list of products leaves them out.
 	SKUs *SKUsOfProduct `json:"skus,omitempty"`
 }
@@ -47,14 +49,15 @@ type SKU struct {
 // ProductPut is the body of POST and PUT of a product. Of metadata the keys that it names
 // change, and null clears a field.
 type ProductPut struct {
-	ID         string        `json:"id,omitempty" max:"255"`
-	SourceID   string        `json:"source_id,omitempty" max:"255"`
-	Name       Opt[string]   `json:"name,omitzero" null:"keep"`
-	Price      Opt[int64]    `json:"price,omitzero" null:"keep"`
-	Currency   string        `json:"currency,omitempty"` // of the price: nothing but the project's
-	Attributes Opt[[]string] `json:"attributes,omitzero" null:"keep" max:"255"`
-	Metadata   Opt[Raw]      `json:"metadata,omitzero" null:"keep"`
-	ImageURL   Opt[string]   `json:"image_url,omitzero" null:"keep"`
+	ID         string               `json:"id,omitempty" max:"255"`
+	SourceID   string               `json:"source_id,omitempty" max:"255"`
+	Name       Opt[string]          `json:"name,omitzero" null:"keep"`
+	Price      Opt[int64]           `json:"price,omitzero" null:"keep"`
+	Currency   string               `json:"currency,omitempty"` // of the price: nothing but the project's
+	Attributes Opt[[]string]        `json:"attributes,omitzero" null:"keep" max:"255"`
+	Metadata   Opt[Raw]             `json:"metadata,omitzero" null:"keep"`
+	ImageURL   Opt[string]          `json:"image_url,omitzero" null:"keep"`
+	GiftCard   Opt[ProductGiftCard] `json:"gift_card,omitzero" null:"keep"`
 }
 
 // SKUPut is ProductPut for a SKU.

@@ -23,7 +23,9 @@ type Project struct {
 	// CancelRollsBack: an order whose status becomes CANCELED gives back what was redeemed on it.
 	CancelRollsBack bool `json:"cancel_rolls_back"`
 	// GoodwillADay is how much each member of support may put on gift cards in a day; null is nothing.
-	GoodwillADay  Opt[int64]    `json:"goodwill_a_day"`
+	GoodwillADay Opt[int64] `json:"goodwill_a_day"`
+	// CardSalesADay is for how much each key or member may sell gift cards in a day who may not change balances; null is nothing.
+	CardSalesADay Opt[int64]    `json:"card_sales_a_day"`
 	StackingRules StackingRules `json:"stacking_rules"`
 	// Evaluation is by which rules new discounts are computed that do not say it, see Discount.
 	Evaluation int64 `json:"evaluation"`
@@ -45,6 +47,7 @@ type ProjectUpdate struct {
 	SessionsPerCustomer   Opt[int64]               `json:"sessions_per_customer,omitzero" null:"keep"`
 	CancelRollsBack       Opt[bool]                `json:"cancel_rolls_back,omitzero" null:"keep"`
 	GoodwillADay          Opt[int64]               `json:"goodwill_a_day,omitzero" null:"keep"`
+	CardSalesADay         Opt[int64]               `json:"card_sales_a_day,omitzero" null:"keep"`
 	StackingRules         Opt[StackingRulesUpdate] `json:"stacking_rules,omitzero" null:"keep"`
 	PublicKeys            Opt[PublicKeysUpdate]    `json:"public_keys,omitzero" null:"keep"`
 	Evaluation            Opt[int64]               `json:"evaluation,omitzero"`

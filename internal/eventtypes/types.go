@@ -51,6 +51,10 @@ var (
 	ofCode = []string{"voucher_id", "code", "promotion_tier_id", "campaign_id", "customer_id", "balance", "currency"}
 	// An order as a whole names no code.
 	ofOrder = []string{"order_id", "customer_id", "past"}
+	// A gift card that an order has sold.
+	ofSold = []string{"order_id", "card_number", "amount", "currency"}
+	// Its code may have been deleted since, and its buyer erased.
+	ofSoldCode = []string{"voucher_id", "code", "campaign_id", "customer_id"}
 )
 
 // The parts of the examples.
@@ -62,6 +66,7 @@ const (
 	exampleCustomer = coupon.PrefixCustomer + "example"
 	exampleOrder    = coupon.PrefixOrder + "example"
 	exampleCurrency = "EUR"
+	examplePage     = "https://codes.shop.example/gift-cards/example"
 )
 
 // table has a row for each type, which docs/events.md lists, too.
@@ -110,6 +115,17 @@ var table = []Type{
 	{Name: wire.EventOrderCanceled, When: "an order was cancelled", Always: []string{"order_id", "amount", "currency"}, Sometimes: ofOrder, Example: order},
 	{Name: wire.EventMessageRefused, When: "the command of a message from a queue was refused", Always: []string{"message_id", "command", "error"}, Sometimes: ofOrder,
 		Example: wire.EventData{MessageID: "example", Command: wire.CommandRedeem, OrderID: "17", Error: wire.KeyVoucherExpired}},
+
+	{Name: wire.EventCardSold, When: "a paid order has made a gift card, or put its amount on a blank one; or it is paid again, and the card has back what was taken off",
+		Always: ofSold, Sometimes: slices.Concat(ofSoldCode, []string{"page_url"}), Example: sold(func(d *wire.EventData) { d.PageURL = examplePage })},
+	{Name: wire.EventCardDue, When: "the hour of a gift card that was sold has come, or somebody sends it again; metadata is what its buyer has said",
+		Always: slices.Concat(ofSold, []string{"channel", "page_url", "metadata"}), Sometimes: ofSoldCode, Example: sold(func(d *wire.EventData) {
+			d.Channel, d.PageURL, d.Metadata = wire.ChannelEvent, examplePage, wire.Raw(`{"email":"ann@customer.example","message":"Happy birthday!"}`)
+		})},
+	{Name: wire.EventCardEnded, When: "the order does not pay for a gift card any more; amount is what was unspent, and is taken off",
+		Always: ofSold, Sometimes: ofSoldCode, Example: sold(func(d *wire.EventData) { d.Amount = wire.Some[int64](2000) })},
+	{Name: wire.EventCardFailed, When: "a gift card that was paid for cannot be made",
+		Always: slices.Concat(ofSold, []string{"error"}), Sometimes: ofSoldCode, Example: sold(func(d *wire.EventData) { d.Error = "The code is a card that was sold already" })},
 }
 
 var (
@@ -133,4 +149,13 @@ func redeemed(rollback string, amount int64) wire.EventData {
 // card is a change of a card's balance.
 func card(amount int64, currency string) wire.EventData {
 	return wire.EventData{VoucherID: exampleVoucher, Code: exampleCard, CampaignID: exampleCampaign, CustomerID: exampleCustomer, Amount: wire.Some(amount), Balance: wire.Some(2 * amount), Currency: currency}
+}
+
+// sold is the example's card as one that its order has sold.
+func sold(change func(*wire.EventData)) wire.EventData {
+	d := order
+	d.VoucherID, d.Code, d.CampaignID = exampleVoucher, exampleCard, exampleCampaign
+	d.CardNumber, d.Amount = wire.Some[int64](1), wire.Some[int64](5000)
+	change(&d)
+	return d
 }

@@ -45,7 +45,7 @@ func isWhole(recv ast.Expr) bool {
 		recv = p.X
 	}
 	name, ok := recv.(*ast.Ident)
-	return ok && slices.Contains([]string{"Engine", "Core", "Node", "Offers", "Handout", "Loyalty", "Bulk", "People", "Events"}, name.Name)
+	return ok && slices.Contains([]string{"Engine", "Core", "Node", "Offers", "Handout", "Loyalty", "Bulk", "People", "Events", "Due"}, name.Name)
 }
 
 // comments are those of exported functions, methods and types.

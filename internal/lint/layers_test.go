@@ -26,7 +26,7 @@ var layers = [][]string{
 	{"engine/internal/offers"},
 	{"engine/internal/base"},
 	{"engine/internal/handout"},
-	{"engine/internal/loyalty", "engine/internal/bulk", "engine/internal/people", "engine/internal/events"},
+	{"engine/internal/loyalty", "engine/internal/bulk", "engine/internal/people", "engine/internal/events", "engine/internal/due"},
 	{"engine"},
 	{"httpapi", "client"},
 	{"bench"},

@@ -11,7 +11,7 @@ import (
 
 // parts are the packages of the engine.
 var parts = []string{"engine/internal/core", "engine/internal/node", "engine/internal/offers", "engine/internal/base", "engine/internal/handout",
-	"engine/internal/loyalty", "engine/internal/bulk", "engine/internal/people", "engine/internal/events"}
+	"engine/internal/loyalty", "engine/internal/bulk", "engine/internal/people", "engine/internal/events", "engine/internal/due"}
 
 // forTests are names that only tests of the whole engine use. With them a test stops between two steps of a redemption, or
 // has done now what else is done in the background.
@@ -24,6 +24,7 @@ var forTests = map[string]string{
 		"LookUp MustLookAgain MustPropose NoteMissing OrderChange OrderOf OrderToChange Past Prepare Propose ReadAlone RuleOfTier " +
 		"Run SessionName Settle Slot SlotOfOrder Verdict",
 	"engine/internal/base": "FinishProject",
+	"engine/internal/due":  "Memory Round",
 }
 
 // Without this a name is exported for a test of the whole engine, and next year another part stands on it.

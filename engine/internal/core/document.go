@@ -196,3 +196,21 @@ func (k *Decoded[O, T]) Find(o *O, decode func() (T, error)) (*T, bool) {
 	k.known[o] = &fresh
 	return &fresh, true
 }
+
+// PutOwn writes a document in which the server keeps something for itself. old is what it replaces, nil for none. If somebody
+// else has changed or made it meanwhile, the error is one that IsOvertaken knows.
+func (e *Core) PutOwn(ctx context.Context, project uint32, kind catalog.DocumentKind, key string, old *catalog.Document, content any) error {
+	text, err := json.Marshal(content)
+	if err != nil {
+		return err
+	}
+	c, put := OwnCall(project), &catalog.PutDocument{Project: project, Kind: kind, Key: key, Body: text}
+	if old != nil {
+		put.Document, put.Basis = old.Ordinal, old.Version
+	}
+	_, err = e.ChangeCatalog(ctx, &c, opOwnDocument, key, put)
+	return err
+}
+
+// IsOvertaken reports that somebody else has written a document first.
+func IsOvertaken(err error) bool { return IsReevaluate(err) || IsKey(err, wire.KeyDuplicateFound) }

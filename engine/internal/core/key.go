@@ -80,6 +80,8 @@ const (
 	OpSource       Operation = 63 // a queue that messages come from
 	opMessage      Operation = 64
 	OpDeadLetter   Operation = 65
+	opDue          Operation = 66 // what the server does by itself
+	opOwnDocument  Operation = 67
 )
 
 // KeyHash hashes (project, operation, key). The anchor is not part of it: the

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
 )
 
 // What goes to servers of others, such as mails and events, waits in the catalog, and is tried again for a while.
@@ -21,6 +22,14 @@ const (
 	// sendErrorBytesMax is enough for what such a server says.
 	sendErrorBytesMax = 500
 )
+
+// Letter is a mail that follows from something that the server has done.
+type Letter struct {
+	To, Template, Language string
+	Values                 map[string]string
+	// Customer is whose texts it has: it ends when she is erased.
+	Customer coupon.ID
+}
 
 // SendPause follows a number of tries.
 func SendPause(tries int) time.Duration {

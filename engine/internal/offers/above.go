@@ -25,6 +25,8 @@ type Above struct {
 	Generation func(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, count int64, req *wire.GenerateRequest) (*catalog.NewJob, error)
 	// WakeJobs says that there is a job.
 	WakeJobs func()
+	// SellsCards is told before a product of a project becomes a gift card: from then on its orders are looked at.
+	SellsCards func(ctx context.Context, project uint32) error
 }
 
 // noteUnknown says so where err is about a code that does not exist.

@@ -38,7 +38,10 @@ func (r *Redemption) discountOf(p *part) (*promo.Discount, bool) {
 			}
 		}
 	}
-	return p.discount, p.discount != nil
+	if p.discount == nil {
+		return nil, false
+	}
+	return r.sparingCards(p.discount), true
 }
 
 // givenBy is the discount as the code or the promotion has it.

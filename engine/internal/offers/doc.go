@@ -180,6 +180,11 @@
 //	order_copy.go             an older copy of an order that would undo what was said since
 //	order_past.go             orders from before the shop moved here: they earn nothing
 //	redeem_past.go            redemptions from before the shop moved here: they take nothing
+//	sold_product.go           products that are gift cards; discounts leave them out
+//	sold_cards.go             which gift cards an order sells, and which of them have ended
+//	sold_wish.go              who gets such a card, when, and with which words
+//	sold_limit.go             who may sell cards, and for how much in a day
+//	sold_returned.go          cards that come back as goods do
 //	order_change.go           a redeemed order that changes: other lines, another amount, other codes
 //	order_change_base.go      how the order was before the change
 //	order_change_before.go    retries of returns and rollbacks after a change, and points that were spent before it
@@ -215,6 +220,7 @@
 //	render_voucher.go         a code; render_campaign.go a campaign
 //	render_promotion.go       a promotion tier
 //	render_event.go           the type of an event, and what it says
+//	render_deed.go            the events of what the server has done by itself; the address of a card to print
 //	actor.go                  who made a change, also a former member of the team
 //	refusals.go               the list of refused redemptions, and their counts; refusals_nodes.go those of other nodes
 //	metrics.go                the metrics of redemptions

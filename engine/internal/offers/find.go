@@ -140,7 +140,7 @@ func (f *finder) customer(context.Context) error {
 }
 
 func (f *finder) order(ctx context.Context) error {
-	o, err := f.e.findOrder(ctx, f.c, f.p, f.text)
+	o, err := f.e.FindOrder(ctx, f.c, f.p, f.text)
 	if err != nil || o.ID == (coupon.ID{}) {
 		return err
 	}

@@ -171,7 +171,7 @@ func (e *Offers) mayLoosen(c *core.Call, v catalog.View, b *catalog.UpdateRule) 
 	return mayGive(c, was, now)
 }
 
-// mayGiveByDocument is about points that are earned, and about rewards.
+// mayGiveByDocument is about points that are earned, about rewards, and about products that are gift cards.
 func (e *Offers) mayGiveByDocument(c *core.Call, v catalog.View, b *catalog.PutDocument) error {
 	now := &catalog.Document{Project: b.Project, Kind: b.Kind, Parent: b.Parent, Body: b.Body}
 	old := v.Document(b.Document)
@@ -194,6 +194,12 @@ func documentGives(v catalog.View, d *catalog.Document) (*giving, error) {
 		return nil, nil
 	}
 	switch d.Kind {
+	case catalog.DocumentProduct:
+		var g goodsContent
+		if err := ReadContent(d.Body, &g); err != nil || g.GiftCard == nil {
+			return nil, err
+		}
+		return &giving{terms: g.GiftCard.Campaign, sum: g.GiftCard.MaxAmount}, nil
 	case catalog.DocumentEarningRule:
 		var r EarningContent
 		if err := ReadContent(d.Body, &r); err != nil {
@@ -226,7 +232,7 @@ func documentGives(v catalog.View, d *catalog.Document) (*giving, error) {
 	return nil, nil
 }
 
-// mayGiveInProject is about what support gives as goodwill, and about cards that pages may take.
+// mayGiveInProject is about what support gives as goodwill, and about cards that tills sell and pages take.
 func (e *Offers) mayGiveInProject(c *core.Call, v catalog.View, b *catalog.UpdateProject) error {
 	p := v.Project(b.Project)
 	if p == nil {
@@ -235,6 +241,11 @@ func (e *Offers) mayGiveInProject(c *core.Call, v catalog.View, b *catalog.Updat
 	now := &giving{sum: p.GoodwillADay}
 	b.GoodwillADay.Apply(&now.sum)
 	if err := mayGive(c, &giving{sum: p.GoodwillADay}, now); err != nil {
+		return err
+	}
+	sales := &giving{sum: p.CardSalesADay}
+	b.CardSalesADay.Apply(&sales.sum)
+	if err := mayGive(c, &giving{sum: p.CardSalesADay}, sales); err != nil {
 		return err
 	}
 	allow, _ := b.PublicKeys.Allow.Get()

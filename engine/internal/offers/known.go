@@ -64,10 +64,13 @@ func (r *Redemption) knowLines() {
 	r.order = &full
 }
 
-// lendLines lets rules and discounts ask for what is known of the lines.
+// lendLines lets rules and discounts ask for what is known of the lines. Gift cards are no goods.
 func (r *Redemption) lendLines() {
 	for i := range r.lines {
-		r.cart.order.Items[i].Known = &r.lines[i]
+		it := &r.cart.order.Items[i]
+		if it.Known = &r.lines[i]; r.lines[i].isCard() {
+			it.Role = promo.RoleFee
+		}
 	}
 }
 
@@ -169,11 +172,11 @@ func (k *knownLine) In(collection string) promo.Answer {
 	return promo.AnswerOf(k.r.E.inSet(k.r.project, set, &k.goods, k.r.Now))
 }
 
-// isGoods reports a line that is neither shipping nor a fee.
+// isGoods reports a line that is neither shipping, nor a fee, nor a gift card.
 func (k *knownLine) isGoods() bool {
 	it := toItem(k.said)
 	it.Role = roleOf(k.r.project, &it)
-	return it.IsGoods()
+	return it.IsGoods() && !k.isCard()
 }
 
 // field is what a filter asks of a line: its own metadata go before those of the product, and a product that is not

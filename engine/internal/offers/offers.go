@@ -71,5 +71,6 @@ var alone = Above{
 	Generation: func(c *core.Call, _ *catalog.Project, _ *catalog.Campaign, _ int64, _ *wire.GenerateRequest) (*catalog.NewJob, error) {
 		return nil, core.Fail(c, wire.KeyNotSupported, "Nothing here makes many codes")
 	},
-	WakeJobs: func() {},
+	WakeJobs:   func() {},
+	SellsCards: func(context.Context, uint32) error { return nil },
 }

@@ -46,6 +46,7 @@ type OrderChange struct {
 	creates  bool // where there is none
 	customer CustomerRef
 	ID       core.Identity
+	sells    int64 // what the gift cards are worth that it sells anew, as ComposeSale has found
 }
 
 func (e *Offers) writeOrder(ctx context.Context, c *core.Call, ch *OrderChange) (*wire.OrderCalculated, error) {
@@ -106,6 +107,11 @@ func (e *Offers) changedOrder(ctx context.Context, c *core.Call, ch *OrderChange
 	if err := e.core.MayChange(c); err != nil {
 		return nil, err
 	}
+	if outdated == nil {
+		if err := e.countSold(ctx, c, p, &said, was); err != nil {
+			return nil, err
+		}
+	}
 	h := e.core.Header(c, shard.KindSale, slot, ch.ID, e.core.Catalog.View().Index())
 	h.Seen = seen
 	if sale.Currency != new(cart).projectCurrency(p).Numeric() {
@@ -134,7 +140,7 @@ func (e *Offers) writtenOrder(ctx context.Context, c *core.Call, p *catalog.Proj
 	if ok, err := Record(g, reply.Seq, rec); !ok {
 		return nil, HistoryError(c, err)
 	}
-	o, err := e.findOrder(ctx, c, p, e.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()))
+	o, err := e.FindOrder(ctx, c, p, e.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()))
 	if err != nil {
 		return nil, err
 	}
@@ -172,7 +178,7 @@ func (e *Offers) OrderToChange(ctx context.Context, c *core.Call, p *catalog.Pro
 	}
 	g = e.core.Shards[0]
 	if len(e.core.Shards) > 1 { // which it is, the order says
-		if o, err = e.findOrder(ctx, c, p, ch.Ref); err != nil {
+		if o, err = e.FindOrder(ctx, c, p, ch.Ref); err != nil {
 			return nil, nil, 0, err
 		}
 		g = e.core.ShardOf(e.SlotOfOrder(p, ch, o))
@@ -181,7 +187,7 @@ func (e *Offers) OrderToChange(ctx context.Context, c *core.Call, p *catalog.Pro
 		return nil, nil, 0, core.Replication(c, err)
 	}
 	seen = g.State.LastSeq()
-	if o, err = e.findOrder(ctx, c, p, ch.Ref); err != nil {
+	if o, err = e.FindOrder(ctx, c, p, ch.Ref); err != nil {
 		return nil, nil, 0, err
 	}
 	if o.ID == (coupon.ID{}) && !ch.creates {
@@ -243,6 +249,10 @@ func (e *Offers) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderChange, 
 	}
 	cancelledBeforeTheMove := ch.Req.Past.Value || was.IsPast() && was.Sale != nil && was.Sale.IsCancelled() // and was given back there
 	sale.GivesBack = sale.Over && p.CancelRollsBack && !cancelledBeforeTheMove
+	cards, err := e.sellCards(c, p, ch, was, lines, now, sale)
+	if err != nil {
+		return nil, err
+	}
 	if sale.Details, err = detailsOfSale(c, now); err != nil {
 		return nil, err
 	}
@@ -252,6 +262,7 @@ func (e *Offers) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderChange, 
 	if was.Sale != nil {
 		sale.Details = shard.AppendBefore(sale.Details, was.Sale.Counted())
 	}
+	sale.Details = shard.AppendCards(sale.Details, cards)
 	return sale, nil
 }
 

@@ -42,8 +42,9 @@ type replacement struct {
 	cards  int64 // the same by gift cards
 	until  int64 // when the project's window for rollbacks closes
 	anchor anchor
-	sale   *shard.Sale // as the shop has written the order down; nil where it has not
-	slot   uint16      // of that
+	sale   *shard.Sale  // as the shop has written the order down; nil where it has not
+	slot   uint16       // of that
+	writes *OrderChange // that
 }
 
 // ChangeOrder changes an order that codes were redeemed on: other lines, another amount, other codes. What the order has
@@ -80,7 +81,7 @@ func (e *Offers) beginReplacement(ctx context.Context, c *core.Call, ref string,
 		seen[i] = g.State.LastSeq()
 	}
 	var err error
-	if x.order, err = e.findOrder(ctx, c, x.p, ref); err != nil {
+	if x.order, err = e.FindOrder(ctx, c, x.p, ref); err != nil {
 		return nil, err
 	}
 	if x.order.ID == (coupon.ID{}) {
@@ -141,6 +142,11 @@ func (x *replacement) run(ctx context.Context, e *Offers, c *core.Call, out *wir
 		}
 		x.due(r).fill(out)
 		return true, nil
+	}
+	if x.writes != nil {
+		if err := e.countSold(ctx, c, x.p, x.writes, x.order); err != nil {
+			return true, err
+		}
 	}
 	reply, err := r.Propose(ctx)
 	if err != nil {

@@ -320,7 +320,7 @@ func (x *replacement) composeSale(e *Offers, c *core.Call) error {
 	if x.sale, err = e.ComposeSale(c, x.p, ch, x.order); err != nil {
 		return err
 	}
-	x.sale.Details = x.order.keepPast(shard.AppendChanged(x.sale.Details))
+	x.writes, x.sale.Details = ch, x.order.keepPast(shard.AppendChanged(x.sale.Details))
 	if x.slot = e.SlotOfOrder(x.p, ch, x.order); e.core.ShardOf(x.slot) != x.g {
 		return core.Fail(c, wire.KeyNotSupported, "The order is on another shard than what it has redeemed, and this version changes only what is on one shard together")
 	}

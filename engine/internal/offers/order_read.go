@@ -52,7 +52,7 @@ func (e *Offers) Order(ctx context.Context, c core.Call, ref string) (*wire.Orde
 	if err := core.StillAllowed(&c, v); err != nil {
 		return nil, err
 	}
-	o, err := e.findOrder(ctx, &c, ProjectOf(&c, v), ref)
+	o, err := e.FindOrder(ctx, &c, ProjectOf(&c, v), ref)
 	if err != nil {
 		return nil, err
 	}
@@ -71,9 +71,9 @@ func OrNil(c *core.Call, err error) error {
 	return core.AsWire(c, err)
 }
 
-// findOrder reads an order by its id or source id, with all that was acknowledged before the
+// FindOrder reads an order by its id or source id, with all that was acknowledged before the
 // call. One that there is not has no id.
-func (e *Offers) findOrder(ctx context.Context, c *core.Call, p *catalog.Project, ref string) (*ShopOrder, error) {
+func (e *Offers) FindOrder(ctx context.Context, c *core.Call, p *catalog.Project, ref string) (*ShopOrder, error) {
 	o := &ShopOrder{Name: []byte(ref)}
 	var begun RedeemedOn
 	if id, ok := e.core.Secret.ParseID(coupon.PrefixOrder, ref); ok {

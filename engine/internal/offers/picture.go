@@ -39,7 +39,7 @@ func (e *Offers) showVoucher(v catalog.View, code *shard.CodeView) *wire.Voucher
 }
 
 func (e *Offers) asset(id string) *wire.Asset {
-	return &wire.Asset{ID: id, URL: strings.TrimSuffix(e.PublicURL, "/") + "/assets/" + id + ".png"}
+	return &wire.Asset{ID: id, URL: e.AddressOf("/assets/" + id + ".png")}
 }
 
 func (e *Offers) pictureSignature(voucher string) string {

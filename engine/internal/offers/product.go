@@ -21,13 +21,14 @@ var (
 // goodsContent is what the catalog keeps of a product or a SKU. The shop's name of it is the
 // document's key.
 type goodsContent struct {
-	Name       string          `json:"name,omitempty"`
-	SKU        string          `json:"sku,omitempty"`
-	Price      *int64          `json:"price,omitempty"`
-	Currency   string          `json:"currency,omitempty"`
-	Attributes json.RawMessage `json:"attributes,omitempty"` // names of a product's, values of a SKU's
-	ImageURL   string          `json:"image_url,omitempty"`
-	Metadata   wire.Raw        `json:"metadata,omitempty"`
+	Name       string                `json:"name,omitempty"`
+	SKU        string                `json:"sku,omitempty"`
+	Price      *int64                `json:"price,omitempty"`
+	Currency   string                `json:"currency,omitempty"`
+	Attributes json.RawMessage       `json:"attributes,omitempty"` // names of a product's, values of a SKU's
+	ImageURL   string                `json:"image_url,omitempty"`
+	Metadata   wire.Raw              `json:"metadata,omitempty"`
+	GiftCard   *wire.ProductGiftCard `json:"gift_card,omitempty"`
 }
 
 func (g *goodsContent) price() []byte {
@@ -90,6 +91,10 @@ func EditedMetadata(now wire.Raw, said *wire.Opt[wire.Raw]) wire.Raw {
 // PutProduct changes the product that ref names. Without one it changes the product that has
 // the id or the source id of the request, or creates it.
 func (e *Offers) PutProduct(ctx context.Context, c core.Call, ref string, req *wire.ProductPut) (*wire.Product, error) {
+	card, err := e.cardOfProduct(ctx, &c, &req.GiftCard)
+	if err != nil {
+		return nil, err
+	}
 	d, err := e.UpsertDocument(ctx, &c, productKind, Upsert{ref: ref, id: req.ID, Key: req.SourceID, Said: req,
 		Edit: func(body []byte) ([]byte, error) {
 			var g goodsContent
@@ -99,6 +104,9 @@ func (e *Offers) PutProduct(ctx context.Context, c core.Call, ref string, req *w
 			before := g.Metadata
 			g.Name, g.ImageURL = EditedText(g.Name, &req.Name), EditedText(g.ImageURL, &req.ImageURL)
 			g.Price, g.Metadata = editedPrice(g.Price, &req.Price), EditedMetadata(g.Metadata, &req.Metadata)
+			if req.GiftCard.Set {
+				g.GiftCard = card
+			}
 			if g.Price != nil {
 				if err := PricedHere(&c, req.Currency, ProjectOf(&c, e.core.Catalog.View()).Currency); err != nil {
 					return nil, err
@@ -246,7 +254,7 @@ func (e *Offers) renderProduct(v catalog.View, d *catalog.Document, skus bool) *
 		g = new(goodsContent)
 	}
 	out := &wire.Product{ID: d.ID, SourceID: wire.Nullable(d.Key), Name: wire.Nullable(g.Name), Price: optPrice(g), Attributes: []string{},
-		Metadata: MetadataOr(g.Metadata), ImageURL: wire.Nullable(g.ImageURL), CreatedAt: wire.Time(d.Created), Object: wire.ObjectProduct}
+		Metadata: MetadataOr(g.Metadata), ImageURL: wire.Nullable(g.ImageURL), CreatedAt: wire.Time(d.Created), Object: wire.ObjectProduct, GiftCard: g.card()}
 	if err := ReadContent(g.Attributes, &out.Attributes); err != nil || out.Attributes == nil {
 		out.Attributes = []string{}
 	}

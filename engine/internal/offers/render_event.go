@@ -73,6 +73,12 @@ func (e *Offers) EventData(v catalog.View, p *catalog.Project, g *core.ShardGrou
 		d.Event = string(shard.DetailOf(rec.Details, shard.TagEvent))
 		d.Metadata = append(wire.Raw(nil), shard.DetailOf(rec.Details, shard.TagMetadata)...)
 	case shard.KindMessage:
+		if deed, ok := rec.Deed(); ok {
+			if err := e.deedData(rec, &deed, &d); err != nil {
+				e.core.Log.Error("an event lacks what could not be read", "record", rec.Seq, "error", err)
+			}
+			break
+		}
 		d.MessageID, d.Command = string(shard.DetailOf(rec.Details, shard.TagMessage)), string(shard.DetailOf(rec.Details, shard.TagCommand))
 		d.Error, d.OrderID = string(shard.DetailOf(rec.Details, shard.TagReason)), string(shard.DetailOf(rec.Details, shard.TagOrderSource))
 	case shard.KindPending:
@@ -180,9 +186,17 @@ func eventType(rec *shard.Record) (string, bool) {
 	case shard.KindHappening:
 		return wire.EventCustom, true
 	case shard.KindMessage:
-		return wire.EventMessageRefused, shard.HasField(rec.Details, shard.TagReason)
+		return eventOfMessage(rec)
 	}
 	return "", false
+}
+
+// eventOfMessage is what the server has done by itself, or has refused to a queue.
+func eventOfMessage(rec *shard.Record) (string, bool) {
+	if deed, ok := rec.Deed(); ok {
+		return deed.Event, true
+	}
+	return wire.EventMessageRefused, shard.HasField(rec.Details, shard.TagReason)
 }
 
 // eventOfSale is what became of an order.

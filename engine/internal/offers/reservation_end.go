@@ -60,3 +60,8 @@ func (e *Offers) findReservedCode(ctx context.Context, c *core.Call, ref string)
 	}
 	return r, l, nil
 }
+
+// ReleaseCard lets go of what sessions have reserved on a card.
+func (e *Offers) ReleaseCard(ctx context.Context, c *core.Call, v *shard.CodeView) error {
+	return e.releaseReserved(ctx, c, e.core.ShardOf(v.Slot), 0, v.Slot, v.Ordinal)
+}

@@ -268,7 +268,7 @@ func (s *auditSide) putNumber(path, name string, number json.Number, currency st
 
 // isMoneyWord tells money by the last word of its name.
 func isMoneyWord(name string) bool {
-	for _, word := range [...]string{"amount", "amount_off", "amount_limit", "price", "goodwill_a_day", offers.BalanceField} {
+	for _, word := range [...]string{"amount", "amount_off", "amount_limit", "price", "goodwill_a_day", "card_sales_a_day", offers.BalanceField} {
 		if strings.HasSuffix(name, word) {
 			return true
 		}

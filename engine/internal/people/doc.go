@@ -56,6 +56,7 @@
 //
 //	mails.go             the queue of mails: how long one waits, and in which language it is
 //	mails_send.go        sends mails, tries again, and gives up
+//	mails_letters.go     mails that follow from the journal: how many the queue takes at a time
 //	mails_admins.go      mails to owners and admins
 //	mail_texts.go        what a shop says instead of our texts
 //	erase_mails.go       what becomes of mails to an erased customer

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/mails"
@@ -40,6 +41,8 @@ type mailBody struct {
 	Language string            `json:"language"`
 	Values   map[string]string `json:"values,omitempty"`
 	Until    int64             `json:"until"`
+	// Customer is whose texts it has, if that may be somebody else than who gets it.
+	Customer coupon.ID `json:"customer,omitzero"`
 	// Next is when it is tried, or tried again; while somebody sends it, when he must have ended.
 	Next  int64  `json:"next,omitempty"`
 	Tries int    `json:"tries,omitempty"`
@@ -93,7 +96,7 @@ func (e *People) SendMail(ctx context.Context, c *core.Call, m *Mail) error {
 	}
 	asked := core.Call{Languages: m.Languages}
 	body := mailBody{To: m.To, Template: m.Template, Language: e.mailLanguage(v, c.Caller.Project, kind, offers.Languages(&asked)),
-		Values: map[string]string{}, Until: m.Until, Next: now, State: wire.MailWaiting}
+		Values: map[string]string{}, Until: m.Until}
 	if body.Until == 0 {
 		body.Until = now + mailLasts.Milliseconds()
 	}
@@ -103,10 +106,7 @@ func (e *People) SendMail(ctx context.Context, c *core.Call, m *Mail) error {
 	if _, said := body.Values[mails.Minutes]; !said {
 		body.Values[mails.Minutes] = strconv.FormatInt((body.Until-now)/time.Minute.Milliseconds(), 10)
 	}
-	if e.mailQueue.shown {
-		body.State, body.Forget = wire.MailShown, now+mailsKept.Milliseconds()
-	}
-	text, err := json.Marshal(&body)
+	text, err := e.queued(&body)
 	if err != nil {
 		return core.AsWire(c, err)
 	}
@@ -118,6 +118,15 @@ func (e *People) SendMail(ctx context.Context, c *core.Call, m *Mail) error {
 	}
 	e.mailQueue.wake()
 	return nil
+}
+
+// queued is a new mail as the catalog keeps it.
+func (e *People) queued(body *mailBody) ([]byte, error) {
+	body.Next, body.State = e.core.Clock.UnixMilli(), wire.MailWaiting
+	if e.mailQueue.shown {
+		body.State, body.Forget = wire.MailShown, body.Next+mailsKept.Milliseconds()
+	}
+	return json.Marshal(body)
 }
 
 // mailLanguage is the first of the wanted languages that there is a text in.

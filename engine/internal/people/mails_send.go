@@ -128,7 +128,7 @@ func (e *People) sendDue(ctx context.Context, p *catalog.Project, free chan stru
 		switch {
 		case ctx.Err() != nil:
 			return
-		case body.State != wire.MailWaiting || e.mailQueue.wasSent(d.Ordinal):
+		case body.State != wire.MailWaiting || e.mailQueue.wasSent(d.Ordinal) || e.isOfErased(body):
 			e.forgetMail(d)
 			continue
 		case body.Until <= now:

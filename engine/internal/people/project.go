@@ -79,6 +79,10 @@ func (e *People) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cata
 	if n, ok := req.GoodwillADay.Get(); ok && (n < 1 || n > coupon.AmountMax) {
 		return core.Field(c, wire.KeyInvalidPayload, "goodwill_a_day", "must be an amount above 0, or null for none")
 	}
+	if n, ok := req.CardSalesADay.Get(); ok && (n < 1 || n > coupon.AmountMax) {
+		return core.Field(c, wire.KeyInvalidPayload, "card_sales_a_day", "must be an amount above 0, or null for none")
+	}
+	body.CardSalesADay = offers.PatchOf(req.CardSalesADay)
 	body.GoodwillADay = offers.PatchOf(req.GoodwillADay)
 	body.TimeZone, body.SessionsPerCustomer = offers.PatchOf(req.TimeZone), offers.PatchOf(req.SessionsPerCustomer)
 	body.CancelRollsBack = offers.PatchOf(req.CancelRollsBack)
@@ -102,12 +106,15 @@ func renderProject(p *catalog.Project) *wire.Project {
 		EmailIdentity:     cmp.Or(p.EmailIdentity, offers.EmailAddress),
 		IdempotencySource: p.IdempotencySource, RollbackWindowSeconds: wire.Cleared[int64](),
 		TimeZone: offers.ZoneShown(p.TimeZone), SessionsPerCustomer: sessionsPerCustomer(p), StackingRules: offers.StackingRules(p),
-		CancelRollsBack: p.CancelRollsBack, GoodwillADay: wire.Cleared[int64](),
+		CancelRollsBack: p.CancelRollsBack, GoodwillADay: wire.Cleared[int64](), CardSalesADay: wire.Cleared[int64](),
 		PublicKeys: renderPublicKeys(&p.PublicKeys), Evaluation: offers.EvaluationOf(p),
 		NotGoods:  wire.NotGoods{Shipping: orEmpty(p.Shipping), Fees: orEmpty(p.Fees)},
 		CreatedAt: wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
 	if p.GoodwillADay != 0 {
 		out.GoodwillADay = wire.Some(p.GoodwillADay)
+	}
+	if p.CardSalesADay != 0 {
+		out.CardSalesADay = wire.Some(p.CardSalesADay)
 	}
 	if p.RollbackWindow != 0 {
 		out.RollbackWindowSeconds = wire.Some(p.RollbackWindow / 1000)

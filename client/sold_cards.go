@@ -1,0 +1,24 @@
+package client
+
+import (
+	"context"
+	"net/http"
+	"strconv"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// SoldCards lists the gift cards that an order has sold.
+func (c *Client) SoldCards(ctx context.Context, order string) (*wire.List[wire.SoldCard], error) {
+	return get[wire.List[wire.SoldCard]](ctx, c, reading("orders", order, "gift-cards"))
+}
+
+// SendCard delivers a gift card of an order now, or once more. Options: Key.
+func (c *Client) SendCard(ctx context.Context, order string, number int64, opts ...Option) (*wire.SoldCard, error) {
+	return get[wire.SoldCard](ctx, c, changing(http.MethodPost, opts, "orders", order, "gift-cards", strconv.FormatInt(number, 10), "send"))
+}
+
+// ActivateCard sells a blank gift card, and returns when the amount is on it.
+func (c *Client) ActivateCard(ctx context.Context, code string, req *wire.CardActivation) (*wire.SoldCard, error) {
+	return send[wire.SoldCard](ctx, c, changing(http.MethodPost, nil, "vouchers", code, "activation"), req)
+}

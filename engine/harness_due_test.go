@@ -1,0 +1,120 @@
+package engine
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"testing"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/due"
+	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/mails"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// inbox is a mail server that takes everything.
+type inbox struct {
+	mu  sync.Mutex
+	all []mails.Message // guarded by mu
+}
+
+func (in *inbox) Name() string { return "Tea House" }
+
+func (in *inbox) Send(_ context.Context, m *mails.Message) error {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	in.all = append(in.all, *m)
+	return nil
+}
+
+func (in *inbox) serves(c *Config) { c.Mail, c.PublicURL = in, "https://codes.example" }
+
+// to are the mails that an address has got; "" is all.
+func (in *inbox) to(address string) []mails.Message {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(in.all), func(m mails.Message) bool { return address != "" && m.To != address })
+}
+
+// settle returns when all is done that is due, and its mails are sent. It works beside the engine's own worker, as a second
+// leader that remembers nothing would.
+func (w *world) settle() {
+	w.t.Helper()
+	await.Until(w.t, "nothing to be due", func() bool {
+		state := func() (n uint64) {
+			for _, g := range w.core.Shards {
+				n += g.State.LastSeq()
+			}
+			return n + w.core.Catalog.View().Index()
+		}
+		before := state()
+		err := w.due.Round(w.t.Context(), due.Memory{}) // it may lose a race with the other one
+		w.people.UseMailer(w.cfg.Mail)                  // wakes who sends
+		return err == nil && state() == before && w.core.Catalog.View().CountDocuments(w.c.Caller.Project, catalog.DocumentMail) == 0
+	})
+}
+
+// eventsOf lists the events of a type.
+func (w *world) eventsOf(kind string) (all []wire.EventData) {
+	w.t.Helper()
+	for cursor, more := "", true; more; {
+		page, err := w.Events(w.t.Context(), w.c, cursor, 100)
+		w.ok(err)
+		for _, ev := range page.Data {
+			if ev.Type == kind {
+				all = append(all, ev.Data)
+			}
+		}
+		cursor, more = page.NextCursor, page.HasMore
+	}
+	return all
+}
+
+// passDays lets two days pass, after which no key is remembered and the journal is in the history.
+func (w *world) passDays() {
+	w.t.Helper()
+	w.passHours(50)
+	for _, g := range w.core.Shards {
+		w.ok(w.node.ArchiveOld(w.t.Context(), g))
+		if archived, _ := g.State.Archived(); archived == 0 && g.State.LastSeq() > 0 {
+			w.t.Fatal("nothing was archived: the test has lost its subject")
+		}
+	}
+}
+
+const anHour = int64(3_600_000)
+
+func (w *world) passHours(n int64) { w.advance(n * anHour) }
+
+func (w *world) orderAs(c Call, body string) error {
+	w.t.Helper()
+	req := new(wire.OrderPut)
+	w.ok(req.Decode([]byte(body)))
+	_, err := w.PutOrder(w.t.Context(), c, req)
+	return err
+}
+
+func (w *world) setProject(body string) {
+	w.t.Helper()
+	_, err := w.UpdateProject(w.t.Context(), w.c, basetest.Decode[wire.ProjectUpdate](w.t, body))
+	w.ok(err)
+}
+
+func (w *world) keyWith(scopes string) Call {
+	w.t.Helper()
+	k := w.key(`{"name":"shop","role":"USER","scopes":` + scopes + `}`)
+	caller, ok := w.Authenticate([]byte(k.AppID), []byte(k.Secret))
+	if !ok {
+		w.t.Fatal("the key does not open")
+	}
+	return Call{Caller: caller}
+}
+
+func same[T comparable](t testing.TB, what string, got, want T) {
+	t.Helper()
+	if got != want {
+		t.Fatalf("%s: got %v, want %v", what, got, want)
+	}
+}

@@ -1,0 +1,250 @@
+package due
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// The newest record of an order says which cards there should be. The deeds say which there are. A card's first turn makes it,
+// the next takes off what is unspent, the one after puts that back, and so on: each is a deed with its number in the name. So
+// it does not matter how often an order is looked at, nor which of its states were seen.
+
+// SellsCards has the orders of a project looked at from now on.
+func (e *Due) SellsCards(ctx context.Context, project uint32) error {
+	return e.begin(ctx, project, forLetters, forOrders)
+}
+
+// followOrders looks at the orders that were written down with cards, or of which something came back.
+func (p *project) followOrders(ctx context.Context) error {
+	return p.follow(ctx, forOrders, []shard.Kind{shard.KindSale, shard.KindReturn}, func(rec *shard.Record) error {
+		if rec.Kind == shard.KindSale && !shard.HasField(rec.Details, shard.TagCards) {
+			return nil
+		}
+		for rec.Kind == shard.KindReturn || rec.Kind == shard.KindRedeem && rec.Flags&shard.RecordChild != 0 {
+			of := rec.Ref
+			if ok, err := offers.Event(p.core.ShardOf(of.Slot), of, rec); !ok {
+				return errors.Join(node.ErrHistory, err)
+			}
+		}
+		if rec.Kind != shard.KindSale && !shard.HasField(rec.Details, shard.TagOrderStatus) {
+			return nil // redeemed without an order
+		}
+		return p.settleOrder(ctx, p.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()))
+	})
+}
+
+// card is one that an order has sold, with what has become of it.
+type card struct {
+	shard.SoldCard
+	order  *offers.ShopOrder
+	number int64 // from 0
+	turns  int
+	first  *done // nil before it
+	last   *done
+	sent   *done // nil before it was due
+}
+
+// cardsOf reads an order by its id or source id, and its cards as they are now.
+func (p *project) cardsOf(ctx context.Context, c *core.Call, ref string) (*offers.ShopOrder, []*card, error) {
+	if err := p.offers.KnowsMessages(ctx, c); err != nil {
+		return nil, nil, err
+	}
+	o, err := p.offers.FindOrder(ctx, c, p.settings(), ref)
+	if err != nil {
+		return nil, nil, err
+	}
+	sold, err := p.offers.CardsOf(o)
+	if err != nil {
+		return nil, nil, core.AsWire(c, err)
+	}
+	cards := make([]*card, len(sold))
+	for n := range sold {
+		cards[n] = &card{SoldCard: sold[n], order: o, number: int64(n)}
+		if err := p.readDeeds(cards[n]); err != nil {
+			return nil, nil, err
+		}
+	}
+	return o, cards, nil
+}
+
+// name is that of a deed. It has the shop's number of the order, so a card that a restore has lost gets its code again.
+func (k *card) name(deed any) string {
+	return fmt.Sprintf("card %d %v %s", k.number, deed, k.order.Name)
+}
+
+// delivery names the deed by which a card is delivered.
+const delivery = "due"
+
+func (p *project) readDeeds(k *card) error {
+	for {
+		d, err := p.find(k.name(k.turns))
+		if err != nil {
+			return err
+		}
+		if d == nil {
+			k.sent, err = p.find(k.name(delivery))
+			return err
+		}
+		k.first, k.last, k.turns = cmp.Or(k.first, d), d, k.turns+1
+	}
+}
+
+func (k *card) hasFailed() bool { return k.last != nil && k.last.Event == wire.EventCardFailed }
+
+// stands reports a card that has its money, or had it to spend.
+func (k *card) stands() bool { return k.turns%2 == 1 && !k.hasFailed() }
+
+// codeOf looks at the code of a card; none is found before it is made.
+func (p *project) codeOf(k *card) (*shard.CodeView, error) {
+	if k.first == nil {
+		return new(shard.CodeView), nil
+	}
+	return p.offers.CodeOfDeed(&k.first.rec, &k.first.Deed)
+}
+
+// deed is one about the card. code is nil where the deed makes it.
+func (k *card) deed(event string, amount int64, code *shard.CodeView) *shard.Deed {
+	d := &shard.Deed{Event: event, Customer: k.order.Sale.Customer, Campaign: k.Campaign, Sale: k.order.Sale.ID, Card: k.number, Amount: amount}
+	if code != nil && code.Found {
+		d.Code = []shard.CodePlace{{Slot: code.Slot, Ordinal: code.Ordinal}}
+	}
+	return d
+}
+
+// settleOrder makes the cards agree with their order, and delivers those whose hour has come.
+func (p *project) settleOrder(ctx context.Context, ref string) error {
+	o, cards, err := p.cardsOf(ctx, &p.call, ref)
+	if err != nil || len(cards) == 0 {
+		return err
+	}
+	for _, ends := range [...]bool{true, false} { // a plastic card may be sold again by the same order, for another amount
+		for _, k := range cards {
+			if k.Ended != ends || k.hasFailed() || k.stands() != k.Ended {
+				continue
+			}
+			if err := p.turn(ctx, k); err != nil {
+				return err
+			}
+		}
+	}
+	next := int64(0)
+	for _, k := range cards {
+		switch {
+		case !k.stands() || k.sent != nil:
+		case k.At > p.now():
+			next = min(cmp.Or(next, k.At), k.At)
+		default:
+			if err := p.deliver(ctx, k, k.name(delivery), k.Channel); err != nil {
+				return err
+			}
+		}
+	}
+	return p.setTimer(ctx, p.core.Secret.FormatID(coupon.PrefixOrder, o.ID), next)
+}
+
+// turn does the next turn of a card. One that can never be done is a deed, too, and the last of the card.
+func (p *project) turn(ctx context.Context, k *card) error {
+	code, err := p.codeOf(k)
+	switch {
+	case err != nil:
+		return err
+	case k.turns == 0 && len(k.Blank) == 0:
+		err = p.issue(ctx, k)
+	case k.turns == 0:
+		err = p.load(ctx, k)
+	case k.stands():
+		err = p.end(ctx, k, code)
+	default:
+		err = p.move(ctx, k, k.deed(wire.EventCardSold, k.last.Amount, code), k.last.Amount, "is paid again")
+	}
+	var refusal *wire.Error
+	// What is refused of a card that ends is a race with who spends it, and a conflict is one with another leader.
+	if offers.IsForGood(err) && errors.As(err, &refusal) && !k.stands() && !isPassing(refusal) {
+		failed := k.deed(wire.EventCardFailed, k.Amount, code)
+		failed.Text = core.SendError(cmp.Or(refusal.Details, refusal.Message))
+		p.core.Log.Warn("a gift card that was paid for cannot be made", "order", p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID), "error", err)
+		err = p.note(ctx, k.name(k.turns), failed)
+	}
+	if err != nil {
+		return err
+	}
+	return p.readDeeds(k)
+}
+
+// isPassing reports a refusal that says nothing about what was asked for.
+func isPassing(refusal *wire.Error) bool {
+	return refusal.Key == wire.KeyIdempotencyKeyConflict || refusal.Key == wire.KeyUnauthorized || core.IsReevaluate(refusal)
+}
+
+// issue makes a card with a code that is drawn.
+func (p *project) issue(ctx context.Context, k *card) error {
+	return p.change(k.name(k.turns), k.deed(wire.EventCardSold, k.Amount, nil), shard.KindCreate, func(c core.Call) error {
+		_, err := p.offers.AddVoucher(ctx, c, p.core.Catalog.View().Campaign(k.Campaign).ID, "",
+			&wire.VoucherCreate{Gift: &wire.Gift{Amount: wire.Some(k.Amount)}, ExpirationDate: wire.Time(k.Until)})
+		return err
+	})
+}
+
+// load puts the amount on a card of plastic, unless another order has sold that meanwhile.
+func (p *project) load(ctx context.Context, k *card) error {
+	code, err := p.offers.CodeOfDeed(&shard.Record{Project: p.ordinal}, &shard.Deed{Code: k.Blank})
+	if err != nil {
+		return err
+	}
+	if why := p.offers.NoBlank(code, k.Campaign); why != "" {
+		return core.Fail(&p.call, wire.KeyInvalidOrder, "The code "+why)
+	}
+	if k.Until != 0 {
+		if _, err := p.offers.UpdateVoucher(ctx, p.call, p.offers.VoucherID(code.Slot, code.Ordinal), &wire.VoucherUpdate{ExpirationDate: wire.Some(wire.Time(k.Until))}); err != nil {
+			return err
+		}
+	}
+	return p.move(ctx, k, k.deed(wire.EventCardSold, k.Amount, code), k.Amount, "has sold the card")
+}
+
+// end takes off what is unspent. What its holder has put on the card stays there, and counts as spent last.
+func (p *project) end(ctx context.Context, k *card, code *shard.CodeView) error {
+	unspent := int64(0)
+	if code.Found && !p.offers.Gone(code) {
+		spent := code.Issued - code.Balance
+		unspent = max(0, min(k.Amount-spent, code.Balance))
+	}
+	if unspent > code.Balance-code.ReservedBalance {
+		if err := p.offers.ReleaseCard(ctx, &p.call, code); err != nil {
+			return err
+		}
+	}
+	return p.move(ctx, k, k.deed(wire.EventCardEnded, unspent, code), -unspent, "does not pay for the card any more")
+}
+
+// move is the next turn of a card that there is. why goes on from the name of the order, in the ledger.
+func (p *project) move(ctx context.Context, k *card, deed *shard.Deed, amount int64, why string) error {
+	if amount == 0 || len(deed.Code) == 0 {
+		return p.note(ctx, k.name(k.turns), deed)
+	}
+	return p.change(k.name(k.turns), deed, shard.KindBalance, func(c core.Call) error {
+		_, err := p.offers.ChangeBalance(ctx, c, p.offers.VoucherID(deed.Code[0].Slot, deed.Code[0].Ordinal),
+			&wire.BalanceChange{Amount: wire.Some(amount), Reason: "order " + p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID) + " " + why})
+		return err
+	})
+}
+
+// deliver says that a card is due, which is an event, and may become a mail.
+func (p *project) deliver(ctx context.Context, k *card, name, channel string) error {
+	code, err := p.codeOf(k)
+	if err != nil {
+		return err
+	}
+	deed := k.deed(wire.EventCardDue, k.Amount, code)
+	deed.Channel = channel
+	return p.note(ctx, name, deed)
+}

@@ -1,0 +1,104 @@
+package due
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A till writes no orders. It says that a blank card is sold, which is a paid order with one line, named after the card and
+// the till's receipt. So all holds for it that does for other cards: bounds, the sum for a day, and its end with the order.
+
+// activationWait is how long a till waits for the leader. After that it asks again.
+const activationWait = 8 * time.Second
+
+// ActivateCard sells a blank gift card, and returns when the amount is on it. The same source id again sells nothing.
+func (e *Due) ActivateCard(ctx context.Context, c core.Call, ref string, req *wire.CardActivation) (*wire.SoldCard, error) {
+	if err := e.offers.MayEdit(ctx, &c); err != nil {
+		return nil, err
+	}
+	if wire.Unnamed(req.SourceID) {
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "source_id", "is required: it names the sale, so that a retry activates nothing")
+	}
+	_, l, err := e.offers.FindCode(ctx, &c, ref)
+	if err != nil {
+		return nil, err
+	}
+	p, order := e.project(c.Caller.Project), e.offers.VoucherID(l.View.Slot, l.View.Ordinal)+"/"+req.SourceID
+	o, _, err := p.cardsOf(ctx, &c, order)
+	if err == nil && o.ID == (coupon.ID{}) {
+		err = p.sellBlank(ctx, c, order, &l.View, req.Amount)
+	}
+	if err != nil {
+		return nil, err
+	}
+	k, err := p.awaitCard(ctx, &c, order)
+	switch {
+	case err != nil:
+		return nil, err
+	case k.Amount != req.Amount:
+		return nil, core.Field(&c, wire.KeyIdempotencyKeyConflict, "amount", fmt.Sprintf("was %d when the card was sold under this source_id", k.Amount))
+	case k.hasFailed(): // another till was faster
+		if _, err := e.offers.UpdateOrder(ctx, p.call, order, &wire.OrderPut{Order: wire.Order{Status: wire.OrderCanceled}}); err != nil {
+			return nil, err
+		}
+		return nil, core.Fail(&c, wire.KeyInvalidVoucher, k.last.Text)
+	case k.Ended:
+		return nil, core.Fail(&c, wire.KeyInvalidVoucher, "The sale with this source_id was cancelled")
+	}
+	return p.renderCard(&c, k)
+}
+
+// sellBlank writes the order down, with the rights of the caller.
+func (p *project) sellBlank(ctx context.Context, c core.Call, order string, code *shard.CodeView, amount int64) error {
+	m := p.core.Catalog.View().Campaign(code.Campaign)
+	var product string
+	var terms *wire.ProductGiftCard
+	if m != nil {
+		product, terms = p.offers.ProductOfCard(m, amount)
+	}
+	if terms == nil {
+		return core.Fail(&c, wire.KeyInvalidVoucher, "The code is no gift card that is sold: no product names its campaign")
+	}
+	if why := p.offers.NoBlank(code, m.Ordinal); why != "" {
+		return core.Fail(&c, wire.KeyInvalidVoucher, "The code "+why)
+	}
+	if amount < terms.MinAmount || amount > terms.MaxAmount {
+		in := coupon.Currency(code.Currency)
+		return core.Field(&c, wire.KeyInvalidAmount, "amount", fmt.Sprintf("must be from %s to %s %s", in.Decimal(terms.MinAmount), in.Decimal(terms.MaxAmount), in))
+	}
+	metadata, err := json.Marshal(map[string]wire.CardWish{wire.CardWishField: {Code: string(code.Code)}})
+	if err != nil {
+		return core.AsWire(&c, err)
+	}
+	c.Key = "" // the order has a name
+	_, err = p.offers.PutOrder(ctx, c, &wire.OrderPut{Order: wire.Order{SourceID: order, Status: wire.OrderPaid, Currency: offers.CurrencyOfCards(p.settings(), m),
+		Items: []wire.OrderItem{{ProductID: product, Quantity: wire.Some[int64](1), Price: wire.Some(amount), Metadata: metadata}}}})
+	return err
+}
+
+// awaitCard returns the newest card of an order when the leader has looked at it.
+func (p *project) awaitCard(ctx context.Context, c *core.Call, order string) (*card, error) {
+	t := time.NewTicker(roundEvery / 4)
+	defer t.Stop()
+	for giveUp := time.Now().Add(activationWait); time.Now().Before(giveUp) && ctx.Err() == nil; <-t.C {
+		_, cards, err := p.cardsOf(ctx, c, order)
+		if err != nil {
+			break // the order is written
+		}
+		if len(cards) == 0 {
+			return nil, core.Field(c, wire.KeyInvalidPayload, "source_id", "names an order that has sold no card")
+		}
+		if k := cards[len(cards)-1]; k.Ended || k.hasFailed() || k.sent != nil {
+			return k, nil
+		}
+	}
+	return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The sale is written down, and the amount may not be on the card yet; ask again")
+}

@@ -1,0 +1,138 @@
+package due
+
+import (
+	"cmp"
+	"context"
+	"crypto/subtle"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/internal/codeimage"
+	"github.com/scrip-engine/scrip/mails"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// wording is a text with what fills it.
+type wording struct {
+	mails.Text
+	language string
+	values   map[string]string
+}
+
+// wordCode begins a text about a code: in which language it is, the code, and its last day.
+func (p *project) wordCode(template, languages string, code *shard.CodeView) (*wording, error) {
+	text, language, shop, err := p.Post.Wording(p.ordinal, template, languages)
+	if err != nil {
+		return nil, err
+	}
+	w := &wording{text, language, map[string]string{mails.Shop: shop, "code": string(code.Code)}}
+	if end := p.endOf(code); end != shard.AlwaysUntil {
+		w.values["ends"] = p.lastDay(language, code, end)
+	}
+	return w, nil
+}
+
+// endOf is when a code ends, by its own date or that of its campaign.
+func (p *project) endOf(code *shard.CodeView) int64 {
+	if m := p.core.Catalog.View().Campaign(code.Campaign); m != nil && m.End != 0 {
+		return min(code.Until, m.End)
+	}
+	return code.Until
+}
+
+func (p *project) lastDay(language string, code *shard.CodeView, end int64) string {
+	return mails.Day(language, time.UnixMilli(end-1).In(p.offers.ZoneOfCode(p.core.Catalog.View(), code)))
+}
+
+// wordCard is what the mail or the page of a card says.
+func (p *project) wordCard(template, languages string, sold *shard.SoldCard, wish *wire.CardWish, code *shard.CodeView) (*wording, error) {
+	w, err := p.wordCode(template, cmp.Or(wish.Language, languages), code)
+	if err != nil {
+		return nil, err
+	}
+	w.values["name"], w.values["from"], w.values["message"] = wish.To, wish.From, wish.Message
+	w.values["amount"] = mails.Money(w.language, coupon.Currency(code.Currency), sold.Amount)
+	return w, nil
+}
+
+// letterOfCard is the mail to the recipient. There is none when the buyer was erased, and the address with her.
+func (p *project) letterOfCard(d *done) ([]*core.Letter, error) {
+	sale, sold, err := p.offers.CardOfDeed(&d.Deed)
+	if err != nil {
+		return nil, err
+	}
+	wish, err := offers.WishOf(sale, sold)
+	if err != nil || wish.Email == "" {
+		return nil, err
+	}
+	code, err := p.offers.CodeOfDeed(&d.rec, &d.Deed)
+	if err != nil || !code.Found || p.offers.Gone(code) {
+		return nil, err
+	}
+	w, err := p.wordCard(mails.GiftCard, "", sold, &wish, code)
+	if err != nil {
+		return nil, err
+	}
+	w.values["link"] = p.Post.Address(offers.CardPagesAt + p.offers.NameOfCardPage(sale.OrderID(), d.Card))
+	return []*core.Letter{{To: wish.Email, Template: mails.GiftCard, Language: w.language, Values: w.values, Customer: sale.Customer}}, nil
+}
+
+// CardPage is a gift card that was sold as a page to print, by the name in its address. languages are those of the reader,
+// for a card whose buyer has named none.
+func (e *Due) CardPage(ctx context.Context, name, languages string) (html string, err error) {
+	var nobody core.Call
+	missing := core.Missing(&nobody, "gift card", name)
+	order, rest, _ := strings.Cut(name, "_")
+	number, _, _ := strings.Cut(rest, "_")
+	id, ok := e.core.Secret.ParseID(coupon.PrefixOrder, coupon.PrefixOrder+order)
+	n, err := strconv.ParseInt(number, 10, 32)
+	if !ok || err != nil || subtle.ConstantTimeCompare([]byte(name), []byte(e.offers.NameOfCardPage(id, n-1))) == 0 {
+		return "", missing
+	}
+	if err := e.offers.KnowsMessages(ctx, &nobody); err != nil {
+		return "", err
+	}
+	var begun shard.Record
+	if ok, err := offers.Event(e.core.ShardOf(id.Slot), id, &begun); !ok {
+		return "", cmp.Or(offers.OrNil(&nobody, err), error(missing))
+	}
+	c := core.OwnCall(begun.Project)
+	p, cards, err := e.cardsFor(ctx, &c, coupon.PrefixOrder+order, core.RoleViewer)
+	if err != nil {
+		return "", err
+	}
+	if n > int64(len(cards)) || cards[n-1].Ended || !cards[n-1].stands() {
+		return "", missing
+	}
+	html, err = p.pageOf(cards[n-1], languages)
+	if html == "" && err == nil {
+		return "", missing
+	}
+	return html, offers.OrNil(&c, err)
+}
+
+// pageOf is "" for a card whose code was deleted.
+func (p *project) pageOf(k *card, languages string) (string, error) {
+	code, err := p.codeOf(k)
+	if err != nil || !code.Found || p.offers.Gone(code) {
+		return "", err
+	}
+	wish, err := offers.WishOf(k.order.Sale, &k.SoldCard)
+	if err != nil {
+		return "", err
+	}
+	w, err := p.wordCard(mails.GiftCardPage, languages, &k.SoldCard, &wish, code)
+	if err != nil {
+		return "", err
+	}
+	picture, err := codeimage.QR(string(code.Code))
+	if err != nil {
+		return "", err
+	}
+	return w.Page(w.language, w.values, picture.SVG()), nil
+}

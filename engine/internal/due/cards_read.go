@@ -1,0 +1,127 @@
+package due
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"strconv"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// SoldCards lists the gift cards that an order has sold, by its id or source id.
+func (e *Due) SoldCards(ctx context.Context, c core.Call, order string) (*wire.List[wire.SoldCard], error) {
+	p, cards, err := e.cardsFor(ctx, &c, order, core.RoleViewer)
+	if err != nil {
+		return nil, err
+	}
+	out := offers.EmptyList[wire.SoldCard](wire.ListData)
+	for _, k := range cards {
+		shown, err := p.renderCard(&c, k)
+		if err != nil {
+			return nil, err
+		}
+		out.Data = append(out.Data, *shown)
+	}
+	out.Total = int64(len(out.Data))
+	return out, nil
+}
+
+// cardsFor reads the cards of an order for a caller.
+func (e *Due) cardsFor(ctx context.Context, c *core.Call, order, role string) (*project, []*card, error) {
+	if err := e.core.Admit(ctx, c, role); err != nil {
+		return nil, nil, err
+	}
+	if err := core.StillAllowed(c, e.core.Catalog.View()); err != nil {
+		return nil, nil, err
+	}
+	p := e.project(c.Caller.Project)
+	o, cards, err := p.cardsOf(ctx, c, order)
+	if err == nil && o.ID == (coupon.ID{}) {
+		err = core.Missing(c, "order", order)
+	}
+	return p, cards, err
+}
+
+func (p *project) renderCard(c *core.Call, k *card) (*wire.SoldCard, error) {
+	out := &wire.SoldCard{Number: k.number + 1, OrderID: p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID), Status: wire.CardPending,
+		CampaignID: p.core.Catalog.View().Campaign(k.Campaign).ID, Amount: k.Amount, Currency: coupon.Currency(k.order.Sale.Currency).String(),
+		Channel: k.Channel, DeliverAt: wire.Time(k.At), Object: "sold_gift_card"}
+	if k.Line >= 0 {
+		out.Line = wire.Some(k.Line)
+	}
+	code, err := p.codeOf(k)
+	if err != nil {
+		return nil, core.AsWire(c, err)
+	}
+	if code.Found {
+		out.VoucherID, out.Code = p.offers.VoucherID(code.Slot, code.Ordinal), string(code.Code)
+	}
+	switch {
+	case k.hasFailed():
+		out.Status, out.Error = wire.CardFailed, k.last.Text
+	case k.stands() == k.Ended: // the leader has not come by yet
+	case k.Ended && k.last == nil:
+		out.Status, out.TakenBack = wire.CardEnded, wire.Some(k.Amount)
+	case k.Ended:
+		out.Status, out.TakenBack = wire.CardEnded, wire.Some(k.last.Amount)
+	case k.sent != nil:
+		out.Status = wire.CardDelivered
+	case k.At != 0:
+		out.Status = wire.CardScheduled
+	}
+	if k.stands() && !k.Ended {
+		out.PageURL = p.offers.AddressOf(offers.CardPagesAt + p.offers.NameOfCardPage(k.order.ID, k.number))
+	}
+	return out, nil
+}
+
+// SendCard delivers a gift card that an order has sold now, or once more: to the address that its line has by now, and by an
+// event. number counts the cards of the order from 1.
+func (e *Due) SendCard(ctx context.Context, c core.Call, order, number string) (*wire.SoldCard, error) {
+	p, cards, err := e.cardsFor(ctx, &c, order, core.RoleUser)
+	if err != nil {
+		return nil, err
+	}
+	n, err := strconv.Atoi(number)
+	if err != nil || n < 1 || n > len(cards) {
+		return nil, core.Missing(&c, "gift card", number)
+	}
+	k := cards[n-1]
+	wish, err := offers.WishOf(k.order.Sale, &k.SoldCard)
+	switch {
+	case err != nil:
+		return nil, core.AsWire(&c, err)
+	case k.Ended || k.hasFailed():
+		return nil, core.Fail(&c, wire.KeyInvalidOrder, "The gift card has ended, or could not be made")
+	case !k.stands():
+		return nil, core.Fail(&c, wire.KeyUnavailable, "The gift card is made in a moment")
+	case k.Channel == wire.ChannelPage:
+		return nil, core.Fail(&c, wire.KeyInvalidOrder, "The gift card is printed, and goes to nobody: give its line an email first")
+	case k.Channel == wire.ChannelMail && wish.Email == "":
+		return nil, core.Fail(&c, wire.KeyInvalidOrder, "The address was erased with the buyer")
+	}
+	p.call = c // the event says who has asked
+	asked := k.name("asked " + strconv.Quote(cmp.Or(c.Key, rand.Text())))
+	if before, err := p.find(asked); before != nil || err != nil {
+		if err != nil {
+			return nil, err
+		}
+		return p.renderCard(&c, k)
+	}
+	if k.sent != nil {
+		err = p.deliver(ctx, k, asked, k.Channel)
+	} else if err = p.deliver(ctx, k, k.name(delivery), k.Channel); err == nil { // and not again at its hour
+		err = p.note(ctx, asked, nil)
+	}
+	if err == nil {
+		err = p.readDeeds(k)
+	}
+	if err != nil {
+		return nil, core.AsWire(&c, err)
+	}
+	return p.renderCard(&c, k)
+}

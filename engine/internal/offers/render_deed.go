@@ -1,0 +1,102 @@
+package offers
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// What the server has done by itself is in the journal by ids alone (shard.Deed). Codes and texts are looked up when somebody
+// reads it, so those of an erased customer do not come back.
+
+// CodeOfDeed looks at the code that a deed is about; none is found for one that is about none.
+func (e *Offers) CodeOfDeed(rec *shard.Record, d *shard.Deed) (*shard.CodeView, error) {
+	var l shard.Look
+	codes := d.Code
+	if len(codes) == 0 && rec.Ref != (coupon.ID{}) {
+		var made shard.Record
+		if ok, err := Event(e.core.ShardOf(rec.Ref.Slot), rec.Ref, &made); !ok {
+			return nil, errors.Join(node.ErrHistory, err)
+		}
+		codes = []shard.CodePlace{{Slot: made.ID.Slot, Ordinal: made.Ordinal}}
+		if made.Kind == shard.KindPublish {
+			codes = shard.Published(nil, &made)
+		}
+	}
+	if len(codes) > 0 {
+		e.core.ShardOf(codes[0].Slot).State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: codes[0].Slot, Ordinal: codes[0].Ordinal}, &l)
+	}
+	return &l.View, nil
+}
+
+// CardOfDeed reads the order and the gift card that a deed is about.
+func (e *Offers) CardOfDeed(d *shard.Deed) (*shard.Record, *shard.SoldCard, error) {
+	sale := new(shard.Record)
+	if ok, err := Event(e.core.ShardOf(d.Sale.Slot), d.Sale, sale); !ok {
+		return nil, nil, errors.Join(node.ErrHistory, err)
+	}
+	cards, err := sale.Cards()
+	if err != nil || int(d.Card) >= len(cards) {
+		return nil, nil, errors.Join(node.ErrHistory, err)
+	}
+	return sale, &cards[d.Card], nil
+}
+
+// CardPagesAt begins the paths of the pages of gift cards.
+const CardPagesAt = "/gift-cards/"
+
+// NameOfCardPage names the page of a card that an order has sold. Browsers open it without a key, so the name is signed.
+func (e *Offers) NameOfCardPage(order coupon.ID, card int64) string {
+	name := fmt.Sprintf("%s_%d", strings.TrimPrefix(e.core.Secret.FormatID(coupon.PrefixOrder, order), coupon.PrefixOrder), card+1)
+	return name + "_" + e.pictureSignature(CardPagesAt+name)
+}
+
+// AddressOf is that of a path in an answer or an event, as those of pictures are.
+func (e *Offers) AddressOf(path string) string { return strings.TrimSuffix(e.PublicURL, "/") + path }
+
+// deedData fills in what the event of a deed says.
+func (e *Offers) deedData(rec *shard.Record, d *shard.Deed, out *wire.EventData) error {
+	out.Channel, out.Amount = d.Channel, wire.Some(d.Amount)
+	if m := e.core.Catalog.View().Campaign(d.Campaign); m != nil {
+		out.CampaignID = m.ID
+	}
+	if d.Customer != (coupon.ID{}) {
+		out.CustomerID = e.CustomerID(d.Customer)
+	}
+	code, err := e.CodeOfDeed(rec, d)
+	if err != nil {
+		return err
+	}
+	if code.Found {
+		out.VoucherID, out.Code = e.VoucherID(code.Slot, code.Ordinal), string(code.Code)
+	}
+	return e.cardData(d, out)
+}
+
+// cardData fills in what is said of a gift card that was sold.
+func (e *Offers) cardData(d *shard.Deed, out *wire.EventData) error {
+	sale, card, err := e.CardOfDeed(d)
+	if err != nil {
+		return err
+	}
+	out.OrderID, out.CardNumber = e.core.Secret.FormatID(coupon.PrefixOrder, sale.OrderID()), wire.Some(d.Card+1)
+	out.Currency, out.Error = coupon.Currency(sale.Currency).String(), d.Text
+	if d.Event == wire.EventCardSold || d.Event == wire.EventCardDue {
+		out.PageURL = e.AddressOf(CardPagesAt + e.NameOfCardPage(sale.OrderID(), d.Card))
+	}
+	if d.Event != wire.EventCardDue {
+		return nil
+	}
+	wish, err := WishOf(sale, card)
+	if err != nil {
+		return err
+	}
+	out.Metadata, err = json.Marshal(&wish)
+	return err
+}

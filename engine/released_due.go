@@ -1,0 +1,31 @@
+package engine
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// What programs ask about what is due.
+
+// ActivateCard sells a blank gift card, and returns when the amount is on it. The same source id again sells nothing.
+func (e *Engine) ActivateCard(ctx context.Context, c Call, ref string, req *wire.CardActivation) (*wire.SoldCard, error) {
+	return e.due.ActivateCard(ctx, c, ref, req)
+}
+
+// CardPage is a gift card that was sold as a page to print, by the name in its address. languages are those of the reader,
+// for a card whose buyer has named none.
+func (e *Engine) CardPage(ctx context.Context, name, languages string) (html string, err error) {
+	return e.due.CardPage(ctx, name, languages)
+}
+
+// SendCard delivers a gift card that an order has sold now, or once more: to the address that its line has by now, and by an
+// event. number counts the cards of the order from 1.
+func (e *Engine) SendCard(ctx context.Context, c Call, order, number string) (*wire.SoldCard, error) {
+	return e.due.SendCard(ctx, c, order, number)
+}
+
+// SoldCards lists the gift cards that an order has sold, by its id or source id.
+func (e *Engine) SoldCards(ctx context.Context, c Call, order string) (*wire.List[wire.SoldCard], error) {
+	return e.due.SoldCards(ctx, c, order)
+}

@@ -1,0 +1,76 @@
+package httpapi
+
+import (
+	"context"
+
+	"github.com/valyala/fasthttp"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+type dueKeeper interface {
+	SoldCards(ctx context.Context, c engine.Call, order string) (*wire.List[wire.SoldCard], error)
+	SendCard(ctx context.Context, c engine.Call, order, number string) (*wire.SoldCard, error)
+	ActivateCard(ctx context.Context, c engine.Call, code string, req *wire.CardActivation) (*wire.SoldCard, error)
+	CardPage(ctx context.Context, name, languages string) (html string, err error)
+}
+
+func dueRoutes() []route {
+	return []route{
+		// Its area is that of lists of codes: who knows the number of an order learns no code by it.
+		{method: get, path: "/v1/orders/{orderId}/gift-cards", name: "orders.gift_cards", access: accessRead, area: staff.Codes, body: bodyNone, handle: listSoldCards},
+		{method: post, path: "/v1/orders/{orderId}/gift-cards/{cardNumber}/send", name: "orders.send_gift_card", access: accessChange, area: staff.HandOut, body: bodyNone, handle: sendCard},
+		{method: post, path: "/v1/vouchers/{code}/activation", name: "vouchers.activate", access: accessChange, area: staff.Redeem, body: bodyJSON, handle: activateCard},
+		{method: get, path: "/gift-cards/{pageId}", name: "gift_cards.page", access: accessPublic, body: bodyNone, handle: getCardPage},
+	}
+}
+
+// listSoldCards is GET /v1/orders/{orderId}/gift-cards.
+func listSoldCards(x *exchange) error {
+	order, err := x.idParam()
+	if err != nil {
+		return err
+	}
+	return wholeList(x, x.query(), func() (*wire.List[wire.SoldCard], error) { return x.server.engine.SoldCards(x.ctx, x.call, order) })
+}
+
+// sendCard is POST /v1/orders/{orderId}/gift-cards/{cardNumber}/send. Who asks is not who gets the card.
+func sendCard(x *exchange) error {
+	return readWithin(x, "cardNumber", func(ctx context.Context, c engine.Call, order, number string) (*wire.SoldCard, error) {
+		out, err := x.server.engine.SendCard(ctx, c, order, number)
+		if err == nil {
+			out.Code, out.PageURL = "", ""
+		}
+		return out, err
+	})
+}
+
+// activateCard is POST /v1/vouchers/{code}/activation.
+func activateCard(x *exchange) error { return putOne(x, x.server.engine.ActivateCard) }
+
+// getCardPage is GET /gift-cards/{pageId}: a card to print. Browsers open it without a key, so the id is signed.
+func getCardPage(x *exchange) error {
+	name, err := x.idParam()
+	if err != nil {
+		return err
+	}
+	return x.plainPage(x.server.engine.CardPage(x.ctx, name, string(x.http.Request.Header.Peek(fasthttp.HeaderAcceptLanguage))))
+}
+
+// plainPage answers with a page that has no script, and whose address is a secret.
+func (x *exchange) plainPage(html string, err error) error {
+	if err != nil {
+		return err
+	}
+	h := &x.http.Response.Header
+	h.SetContentType(pageTypes[".html"])
+	h.Set(fasthttp.HeaderContentSecurityPolicy, "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'")
+	h.Set(fasthttp.HeaderXContentTypeOptions, "nosniff")
+	h.Set(fasthttp.HeaderReferrerPolicy, "no-referrer")
+	h.Set(fasthttp.HeaderCacheControl, "no-store")
+	h.Set(fasthttp.HeaderXRobotsTag, "noindex")
+	x.http.Response.SetBodyString(html)
+	return nil
+}

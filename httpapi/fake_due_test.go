@@ -1,0 +1,26 @@
+package httpapi
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+var _ dueKeeper = (*fake)(nil)
+
+func (f *fake) SoldCards(_ context.Context, c engine.Call, order string) (*wire.List[wire.SoldCard], error) {
+	return &wire.List[wire.SoldCard]{DataRef: wire.ListData}, f.saw(c, "SoldCards", order)
+}
+
+func (f *fake) SendCard(_ context.Context, c engine.Call, order, number string) (*wire.SoldCard, error) {
+	return new(wire.SoldCard), f.saw(c, "SendCard", order, number)
+}
+
+func (f *fake) ActivateCard(_ context.Context, c engine.Call, code string, req *wire.CardActivation) (*wire.SoldCard, error) {
+	return new(wire.SoldCard), f.saw(c, "ActivateCard", code, req.Amount)
+}
+
+func (f *fake) CardPage(_ context.Context, name, _ string) (string, error) {
+	return "<!doctype html>", f.saw(engine.Call{}, "CardPage", name)
+}
