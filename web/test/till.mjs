@@ -41,6 +41,10 @@ await test(async () => {
   await asks(olga, 'POST', '/v1/vouchers/CARD-10', { type: 'GIFT_VOUCHER', gift: { amount: 1000 } })
   await asks(olga, 'POST', '/v1/vouchers/CARD-20', { type: 'GIFT_VOUCHER', gift: { amount: 2000 } })
   await asks(olga, 'POST', '/v1/vouchers/CARD-35', { type: 'GIFT_VOUCHER', gift: { amount: 3500 } })
+  await asks(olga, 'POST', '/v1/campaigns', { name: 'Presents', voucher: { type: 'GIFT_VOUCHER', gift: { amount: 0 } } })
+  await asks(olga, 'POST', '/v1/campaigns/Presents/vouchers/PLASTIC-1', {})
+  await asks(olga, 'POST', '/v1/products', { source_id: 'present', gift_card: { campaign: 'Presents', min_amount: 1000, max_amount: 9000 } })
+  await asks(olga, 'PUT', '/v1/project', { card_sales_a_day: 20000 })
   await asks(olga, 'POST', '/v1/customers', { source_id: 'ann', name: 'Ann' })
   await asks(olga, 'POST', '/v1/vouchers/FOR-ANN', { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 10 }, holder_id: 'ann' })
   await asks(olga, 'POST', '/v1/campaigns', { name: 'club', voucher: { type: 'LOYALTY_CARD', loyalty_card: { points: 200 } } })
@@ -66,6 +70,18 @@ await test(async () => {
   await tim.getByRole('button', { name: 'Next code' }).click()
   await tim.getByRole('heading', { name: 'Scan a code' }).waitFor()
   await examine(tim, 'till')
+
+  // A blank card is sold, for what its product allows.
+  await scan(tim, 'PLASTIC-1')
+  await tim.getByLabel('Amount on the card').fill('5')
+  await tim.getByRole('button', { name: /^Activate/ }).click()
+  await tim.getByText('The card is not sold for this amount').waitFor()
+  await tim.getByLabel('Amount on the card').fill('25')
+  await examine(tim, 'blank card')
+  await tim.getByRole('button', { name: /^Activate/ }).click()
+  await tim.getByRole('heading', { name: 'Activated', exact: true }).waitFor()
+  expect('the card is empty', (await asks(olga, 'GET', '/v1/vouchers/PLASTIC-1')).gift.balance === 2500)
+  await tim.getByRole('button', { name: 'Next code' }).click()
 
   // A scan shows; a second one of the same code redeems nothing; a press does.
   await scan(tim, 'TAKE-5')

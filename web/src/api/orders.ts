@@ -6,7 +6,7 @@ import type { components, operations } from './schema'
 type Change = components['schemas']['OrderChange']
 type Query = NonNullable<operations['listOrders']['parameters']['query']>
 
-const keys = { list: (query: Query): Key => ['orders', 'list', query], one: (id: string): Key => ['orders', 'one', id] }
+const keys = { list: (query: Query): Key => ['orders', 'list', query], one: (id: string): Key => ['orders', 'one', id], cards: (id: string): Key => ['orders', 'cards', id] }
 
 export const list = (query: Query) => queryOptions({ queryKey: keys.list(query), queryFn: ({ signal }) => ask(api.GET('/v1/orders', { signal, params: { query: filled(query) } })) })
 export const one = (orderId: string) => queryOptions({ queryKey: keys.one(orderId), queryFn: ({ signal }) => ask(api.GET('/v1/orders/{orderId}', { signal, params: { path: { orderId } } })) })
@@ -17,3 +17,11 @@ const at = (orderId: string) => ({ params: { path: { orderId } } })
 export const due = (id: string) => question((body: Change) => ask(api.POST('/v1/orders/{orderId}/changes', { ...at(id), body: { ...body, dry: true } })))
 /** Changes the order, and what its codes and cards take off it. The key is that of all attempts. */
 export const changeTo = (id: string) => change(({ key, ...body }: Change & { key: string }) => ask(api.POST('/v1/orders/{orderId}/changes', { ...at(id), headers: { 'Idempotency-Key': key }, body })), 'orders', 'redemptions', 'campaigns', 'codes', 'customers', 'gift-cards', 'promotions')
+
+/** The gift cards that an order has sold. It asks again while the server is about to do something. */
+export const cards = (id: string) => queryOptions({
+  queryKey: keys.cards(id),
+  queryFn: ({ signal }) => ask(api.GET('/v1/orders/{orderId}/gift-cards', { signal, ...at(id) })),
+  refetchInterval: ({ state }) => (state.data?.data.some((card) => card.status === 'PENDING') ? 1000 : false),
+})
+export const sendCard = (orderId: string, cardNumber: number) => change(() => ask(api.POST('/v1/orders/{orderId}/gift-cards/{cardNumber}/send', { params: { path: { orderId, cardNumber } } })), 'orders', 'mails')

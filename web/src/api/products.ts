@@ -1,6 +1,9 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import { change, type Key } from './change'
 import { api, ask } from './client'
+import type { components } from './schema'
+
+type Card = Pick<components['schemas']['ProductPut'], 'gift_card'>
 
 const keys = {
   page: (search: string, cursor: string): Key => ['products', 'page', search, cursor],
@@ -28,6 +31,6 @@ export const inCollection = (productCollectionId: string) => queryOptions({
   queryFn: ({ signal }) => ask(api.GET('/v1/product-collections/{productCollectionId}/products', { signal, params: { path: { productCollectionId }, query: { limit: 3 } } })),
 })
 
-export const make = change((body: { source_id: string; name: string; price: number | null }) => ask(api.POST('/v1/products', { body })), 'products')
-export const save = (id: string) => change((body: { name: string | null; price: number | null }) => ask(api.PUT('/v1/products/{productId}', { ...at(id), body })), 'products')
+export const make = change((body: { source_id: string; name: string; price: number | null } & Card) => ask(api.POST('/v1/products', { body })), 'products')
+export const save = (id: string) => change((body: { name: string | null; price: number | null } & Card) => ask(api.PUT('/v1/products/{productId}', { ...at(id), body })), 'products')
 export const remove = (id: string) => change(() => ask(api.DELETE('/v1/products/{productId}', at(id))), 'products')

@@ -9,6 +9,7 @@ import { de as products } from './products'
 import { de as running } from './running'
 import { de as webhooks } from './webhooks'
 import { de as sinks } from './sinks'
+import { de as due } from './due'
 import { plural } from './plural'
 import { de as service } from './service'
 import { de as live } from './live'
@@ -26,6 +27,7 @@ export const de: Text = {
   ...sinks,
   ...products,
   ...promotions,
+  ...due,
   o: offersText,
   toPage: 'Zur Seite',
   pages: 'Seiten',

@@ -9,6 +9,7 @@ import { en as products } from './products'
 import { en as running } from './running'
 import { en as webhooks } from './webhooks'
 import { en as sinks } from './sinks'
+import { en as due } from './due'
 import { plural } from './plural'
 import { en as live } from './live'
 
@@ -25,6 +26,7 @@ export const en = {
   ...sinks,
   ...products,
   ...promotions,
+  ...due,
   o: offersText,
   toPage: 'To the page',
   pages: 'Pages',

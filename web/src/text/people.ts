@@ -19,7 +19,7 @@ export const en = {
   mailKinds: {
     invitation: 'Invitation to the team', reset: 'New password', sign_in_code: 'Code for customers',
     webhook_ended: 'A webhook was switched off', webhook_refused: 'Events do not arrive at a webhook',
-    source_stopped: 'Commands from a queue wait',
+    source_stopped: 'Commands from a queue wait', gift_card: 'A gift card that was bought', gift_card_page: 'A gift card to print',
   } as Record<string, string>,
   ownWords: 'Your own words',
   subject: 'Subject',
@@ -54,7 +54,7 @@ export const en = {
   /** What a field is called, by the last word of its name in the API. */
   auditFields: {
     active: 'active', amount_limit: 'at most', amount_off: 'off', balance: 'on the card', codes: 'codes', currency: 'currency', discount_amount: 'limit for discounts', expiration_date: 'ends', fixed_amount: 'for',
-    gift_amount: 'on new cards', goodwill_a_day: 'goodwill a day', holder_id: 'for', name: 'name', per_customer: 'uses for each customer', percent_off: 'per cent off', points: 'points', price: 'price', quantity: 'uses', role: 'role',
+    gift_amount: 'on new cards', goodwill_a_day: 'goodwill a day', card_sales_a_day: 'gift cards sold a day', holder_id: 'for', name: 'name', per_customer: 'uses for each customer', percent_off: 'per cent off', points: 'points', price: 'price', quantity: 'uses', role: 'role',
     start_date: 'begins', validation_rules: 'validation rules',
   } as Record<string, string>,
   auditAreas: {
@@ -141,7 +141,7 @@ export const de: typeof en = {
   mailKinds: {
     invitation: 'Einladung ins Team', reset: 'Neues Passwort', sign_in_code: 'Code für Kunden',
     webhook_ended: 'Ein Webhook wurde abgeschaltet', webhook_refused: 'Ereignisse kommen bei einem Webhook nicht an',
-    source_stopped: 'Befehle aus einer Queue warten',
+    source_stopped: 'Befehle aus einer Queue warten', gift_card: 'Eine gekaufte Geschenkkarte', gift_card_page: 'Eine Geschenkkarte zum Ausdrucken',
   },
   ownWords: 'Ihre eigenen Worte',
   subject: 'Betreff',
@@ -175,7 +175,7 @@ export const de: typeof en = {
   auditNo: 'nein',
   auditFields: {
     active: 'aktiv', amount_limit: 'höchstens', amount_off: 'Rabatt', balance: 'auf der Karte', codes: 'Codes', currency: 'Währung', discount_amount: 'Grenze für Rabatte', expiration_date: 'endet', fixed_amount: 'für',
-    gift_amount: 'auf neuen Karten', goodwill_a_day: 'Kulanz am Tag', holder_id: 'für', name: 'Name', per_customer: 'Einlösungen je Kunde', percent_off: 'Rabatt in Prozent', points: 'Punkte', price: 'Preis', quantity: 'Einlösungen', role: 'Rolle',
+    gift_amount: 'auf neuen Karten', goodwill_a_day: 'Kulanz am Tag', card_sales_a_day: 'verkaufte Geschenkkarten am Tag', holder_id: 'für', name: 'Name', per_customer: 'Einlösungen je Kunde', percent_off: 'Rabatt in Prozent', points: 'Punkte', price: 'Preis', quantity: 'Einlösungen', role: 'Rolle',
     start_date: 'beginnt', validation_rules: 'Validierungsregeln',
   },
   auditAreas: {

@@ -25,6 +25,19 @@ export const en = {
   cameraQR: 'This browser reads square codes only. Type the others.',
   looking: 'One moment',
 
+  blank: 'Blank gift card',
+  blankWhy: 'It is worth nothing yet. To sell it, type the amount and take the money.',
+  blankAmount: 'Amount on the card',
+  activate: (what: string) => `Activate ${what}`,
+  activated: 'Activated',
+  maybeActivated: 'The amount may be on the card. Asking again puts it there once.',
+  notActivated: 'Not activated',
+  notActivatedWhy: {
+    invalid_amount: 'The card is not sold for this amount',
+    invalid_voucher: 'This card is not for sale',
+    forbidden: 'You may not sell so much today',
+  } as Record<string, string>,
+
   valid: 'Valid',
   partly: 'Partly',
   notYet: 'Not used yet.',
@@ -152,6 +165,19 @@ export const de: typeof en = {
   cameraNone: 'Die Kamera öffnet nicht. Erlauben Sie sie für diese Seite, oder tippen Sie den Code.',
   cameraQR: 'Dieser Browser liest nur quadratische Codes. Tippen Sie die anderen.',
   looking: 'Einen Moment',
+
+  blank: 'Leere Geschenkkarte',
+  blankWhy: 'Sie ist noch nichts wert. Zum Verkaufen geben Sie den Betrag ein und kassieren ihn.',
+  blankAmount: 'Betrag auf der Karte',
+  activate: (what) => `${what} aufladen`,
+  activated: 'Aktiviert',
+  maybeActivated: 'Vielleicht ist der Betrag auf der Karte. Erneutes Fragen lädt ihn nur einmal auf.',
+  notActivated: 'Nicht aktiviert',
+  notActivatedWhy: {
+    invalid_amount: 'Für diesen Betrag wird die Karte nicht verkauft',
+    invalid_voucher: 'Diese Karte ist nicht zu verkaufen',
+    forbidden: 'So viel dürfen Sie heute nicht verkaufen',
+  },
 
   valid: 'Gültig',
   partly: 'Zum Teil',

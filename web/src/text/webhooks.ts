@@ -50,6 +50,7 @@ export const en = {
       'campaign.created': 'Campaign made', 'campaign.updated': 'Campaign changed', 'campaign.deleted': 'Campaign deleted', 'campaign.enabled': 'Campaign goes on', 'campaign.disabled': 'Campaign paused', 'campaign.vouchers.generation.completed': 'Many codes made',
       'customer.created': 'New customer', 'customer.updated': 'Customer changed', 'customer.deleted': 'Customer deleted', 'customer.custom_event': 'Something that you told about a customer',
       'order.created': 'New order', 'order.updated': 'Order changed', 'order.paid': 'Order paid', 'order.canceled': 'Order cancelled', 'message.refused': 'Command from a queue refused',
+      'gift_card.sold': 'Gift card sold', 'gift_card.due': 'Gift card to be delivered', 'gift_card.ended': 'Sold gift card ended', 'gift_card.failed': 'Gift card could not be made',
     } as Record<string, string>,
   },
 }
@@ -104,6 +105,7 @@ export const de: typeof en = {
       'campaign.created': 'Kampagne angelegt', 'campaign.updated': 'Kampagne geändert', 'campaign.deleted': 'Kampagne gelöscht', 'campaign.enabled': 'Kampagne läuft weiter', 'campaign.disabled': 'Kampagne angehalten', 'campaign.vouchers.generation.completed': 'Viele Codes angelegt',
       'customer.created': 'Neuer Kunde', 'customer.updated': 'Kunde geändert', 'customer.deleted': 'Kunde gelöscht', 'message.refused': 'Befehl aus einer Warteschlange abgelehnt', 'customer.custom_event': 'Etwas, das Sie über einen Kunden gemeldet haben',
       'order.created': 'Neue Bestellung', 'order.updated': 'Bestellung geändert', 'order.paid': 'Bestellung bezahlt', 'order.canceled': 'Bestellung storniert',
+      'gift_card.sold': 'Geschenkkarte verkauft', 'gift_card.due': 'Geschenkkarte ist zuzustellen', 'gift_card.ended': 'Verkaufte Geschenkkarte beendet', 'gift_card.failed': 'Geschenkkarte ließ sich nicht anlegen',
     },
   },
 }

@@ -21,6 +21,7 @@ export type Answer =
   | { is: 'worth'; worth: Worth }
   | { is: 'needs'; what: 'sum' | 'customer'; code: string; voucher: Voucher }
   | { is: 'points'; code: string; voucher: Voucher; rewards: Reward[]; chosen?: Reward }
+  | { is: 'blank'; code: string; voucher: Voucher }
   | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; usedAt?: string }
 
 /** What the points of a card are enough for, the cheapest first. */
@@ -43,6 +44,7 @@ async function worthOf(code: string, sum: number | undefined, customer: string |
   const path = { params: { path: { code } } }
   const voucher = await ask(api.GET('/v1/vouchers/{code}', path))
   if (voucher.loyalty_card) return { is: 'points', code, voucher, rewards: await rewardsOf(voucher) }
+  if (voucher.active && voucher.campaign_id && voucher.gift && !voucher.gift.amount && !voucher.gift.balance) return { is: 'blank', code, voucher }
   // Whoever shows a code that belongs to somebody is that customer.
   const who = voucher.holder_id ?? customer
   const body: Request = { redeemables: [{ object: 'voucher', id: voucher.code }], ...(sum !== undefined && { order: { amount: sum } }), ...(who && { customer: { id: who } }) }

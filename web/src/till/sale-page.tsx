@@ -1,12 +1,14 @@
-import { useEffect, useRef, useState, type CSSProperties, type FormEvent, type ReactNode } from 'react'
+import { useEffect, useRef, useState, type FormEvent, type ReactNode } from 'react'
 import type { Voucher } from '../api/client'
 import { unhandled } from '../unhandled'
 import type { Place } from './acts'
+import { Blank } from './blank'
 import { Camera } from './camera'
 import type { Answer } from './look'
+import { Result } from './result'
 import { codeOf, undoFor, useSale, type Asked, type Last } from './sale'
 import { listenToScanner } from './scanner'
-import { Sign, type SignName } from './sign'
+import { Sign } from './sign'
 import { tail, useSpent, type Format } from './spent'
 import { canAsk, readSum } from './sum'
 import { useText } from './text'
@@ -133,6 +135,7 @@ function Shown({ sale, asked, format }: { sale: Selling; asked: Asked; format: F
       </>
     )
   }
+  if (answer.is === 'blank') return <Blank key={code} card={answer.voucher} format={format} next={sale.next} />
   if (answer.is === 'points') return <Points sale={sale} answer={answer} leave={leave} format={format} />
   if (answer.is === 'needs') {
     return (
@@ -225,19 +228,6 @@ function Undo({ last, format, undo, plain }: { last: Last | undefined; format: F
   if (!last || seconds <= 0) return null
   const button = <button type="button" className="big plain" onClick={() => undo(last)}>{t.undo(Math.min(seconds, undoFor / 1000))}</button>
   return plain ? button : <div className="last"><span>{format.clock(last.at)} <b>{spent(last)}</b> {tail(last.code)}</span>{button}</div>
-}
-
-type Tone = 'dark' | 'plain' | 'shown' | 'part' | 'done' | 'bad' | 'warn'
-
-function Result({ tone, sign, title, worth, words, code, children }: { tone: Tone; sign?: SignName; title: string; worth?: string; words?: boolean; code?: string; children?: ReactNode }) {
-  return (
-    <div className={`result ${tone}`} role={tone === 'bad' ? 'alert' : 'status'}>
-      {sign && <Sign name={sign} size={88} />}
-      <h1>{title}</h1>
-      {worth && <p className={words ? 'worth words' : 'worth'} style={{ '--chars': worth.length } as CSSProperties}>{worth}</p>}
-      <p>{children}{code && <><br /><span className="mono">{tail(code)}</span></>}</p>
-    </div>
-  )
 }
 
 /** What a code gives, where there is no sum to take it off. */

@@ -23,6 +23,7 @@ const formOf = (p: Project) => ({
   zone: p.time_zone || 'UTC', email: p.email_identity, twice: p.idempotency_source, cancels: p.cancel_rolls_back ? 'back' : 'not',
   window: p.rollback_window_seconds === null ? 'ever' : 'days', days: p.rollback_window_seconds === null ? '' : String(p.rollback_window_seconds / daySeconds), sessions: String(p.sessions_per_customer),
   goodwill: p.goodwill_a_day ? 'some' : 'none', aDay: p.goodwill_a_day ? decimal(p.goodwill_a_day, p.currency) : '',
+  sales: p.card_sales_a_day ? 'some' : 'none', sold: p.card_sales_a_day ? decimal(p.card_sales_a_day, p.currency) : '',
   origins: p.public_keys.origins, allow: p.public_keys.allow,
   counts: p.evaluation === 2 ? 'goods' : 'all', shipping: p.not_goods.shipping, fees: p.not_goods.fees,
 })
@@ -41,6 +42,7 @@ function changesOf(was: Form, now: Form, amount: Amount): Update {
     ...((!same('window') || !same('days')) && { rollback_window_seconds: now.window === 'ever' ? null : (readCount(now.days) ?? 1) * daySeconds }),
     ...(!same('sessions') && { sessions_per_customer: readCount(now.sessions) ?? null }),
     ...((!same('goodwill') || !same('aDay')) && { goodwill_a_day: now.goodwill === 'some' ? (amount(now.aDay) ?? null) : null }),
+    ...((!same('sales') || !same('sold')) && { card_sales_a_day: now.sales === 'some' ? (amount(now.sold) ?? null) : null }),
     ...(Object.keys(keys).length > 0 && { public_keys: keys }),
     ...(!same('counts') && { evaluation: now.counts === 'goods' ? 2 : 1 }),
     ...(Object.keys(lines).length > 0 && { not_goods: lines }),
@@ -65,7 +67,7 @@ function Edit({ project }: { project: Project }) {
   const may = useMay()
   const [was, setWas] = useState(() => formOf(project))
   const [form, setForm] = useState(was)
-  const [wrong, setWrong] = useState<{ days?: string; sessions?: string; aDay?: string }>({})
+  const [wrong, setWrong] = useState<{ days?: string; sessions?: string; aDay?: string; sold?: string }>({})
   const save = useMutation({
     ...projects.save,
     onSuccess: (now) => {
@@ -86,6 +88,7 @@ function Edit({ project }: { project: Project }) {
     const sessions = readCount(form.sessions)
     // A number that was there already is no whole number of days, perhaps: it stays as long as nobody touches it.
     const found = { ...(changes.rollback_window_seconds && !readCount(form.days) && { days: t.u.badDays }), ...((!sessions || sessions > 1000) && { sessions: t.u.badSessions }),
+      ...(form.sales === 'some' && !f.amount(form.sold) && { sold: f.notMoney(form.sold, t.o.badMoney, t.otherMoney) }),
       ...(form.goodwill === 'some' && !f.amount(form.aDay) && { aDay: f.notMoney(form.aDay, t.o.badMoney, t.otherMoney) }) }
     setWrong(found)
     if (Object.keys(found).length === 0) save.mutate(changes)
@@ -109,6 +112,8 @@ function Edit({ project }: { project: Project }) {
           <TextInput label={t.u.sessions} value={form.sessions} error={wrong.sessions} inputMode="numeric" onChange={(e) => set({ sessions: e.currentTarget.value })} />
           <Choice label={t.u.goodwill} value={form.goodwill} onChange={(goodwill) => set({ goodwill })}
             options={[{ value: 'none', label: t.u.goodwillNone }, { value: 'some', label: t.u.goodwillSome, more: <TextInput label={t.u.goodwillADay} description={t.u.goodwillHelp} value={form.aDay} error={wrong.aDay} inputMode="decimal" autoComplete="off" rightSection={<span className="unit">{f.currency}</span>} rightSectionWidth={48} onChange={(e) => set({ aDay: e.currentTarget.value })} /> }]} />
+          <Choice label={t.sold.mayDay} value={form.sales} onChange={(sales) => set({ sales })}
+            options={[{ value: 'none', label: t.sold.mayDayNone }, { value: 'some', label: t.sold.mayDaySome, more: <TextInput label={t.sold.aDay} description={t.sold.aDayHelp} value={form.sold} error={wrong.sold} inputMode="decimal" autoComplete="off" rightSection={<span className="unit">{f.currency}</span>} rightSectionWidth={48} onChange={(e) => set({ sold: e.currentTarget.value })} /> }]} />
           <TagsInput label={t.u.origins} description={t.u.originsHelp} disabled={fixed} value={form.origins} onChange={(origins) => set({ origins })} acceptValueOnBlur />
           {form.origins.length > 0 && (
             <Checkbox.Group label={t.u.allow} value={form.allow} onChange={(allow) => set({ allow: allow as Allowed[] })}>

@@ -6,6 +6,7 @@ import { useFormat } from '../../format'
 import { Failed, PageHead, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { SoldCards } from './order-cards'
 import { ChangeOrder } from './order-change'
 import { nameOf } from './order-lines'
 import { useNames } from './orders'
@@ -53,6 +54,7 @@ export function Order() {
               </table>
             )}
           </Section>
+          {may('codes', 'read') && <SoldCards order={orderId} />}
           <Section title={t.desk.discounts}>
             {uses.length === 0 && <p className="dim pad">{t.desk.nothingRedeemed}</p>}
             {uses.map((u, i) => u.error && <Failed key={i} error={u.error} again={() => void u.refetch()} />)}
