@@ -21,7 +21,7 @@ func TestKillNineSoldCards(t *testing.T) {
 	const orders = 120
 	chance := rand.New(rand.NewPCG(seed(t), 1))
 	post := mailtest.Start(t, nil)
-	s := start(t, t.TempDir(), "--mail-server", post.Addr, "--mail-from", "shop@shop.example", "--mail-tls", "none")
+	s := start(t, t.TempDir(), "--mail-server", post.Addr, "--mail-from", "shop@shop.example", "--mail-tls", "none", "--public-url", publicAddress)
 	sellPresents(t, s.client())
 	c := s.once()
 	var buyers sync.WaitGroup

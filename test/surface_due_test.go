@@ -58,4 +58,21 @@ func tellSoldCards(s *surface) {
 	if s.ok(err); plastic.Gift.Balance.Value != 2500 {
 		s.Errorf("the card has %+v", plastic.Gift)
 	}
+
+	// The order gets a card of a campaign that has no code left, in place of the first.
+	for _, made := range [][2]string{
+		{"/v1/campaigns", `{"name": "full", "voucher": {"type": "GIFT_VOUCHER", "gift": {"amount": 0}, "code_config": {"pattern": "FULL-#", "charset": "AB"}}}`},
+		{"/v1/campaigns/full/vouchers/FULL-A", `{}`}, {"/v1/campaigns/full/vouchers/FULL-B", `{}`},
+		{"/v1/products", `{"source_id": "full", "gift_card": {"campaign": "full", "min_amount": 1, "max_amount": 100}}`},
+		{"/v1/orders", `{"source_id": "present-1", "items": [{"source_id": "full", "price": 100}]}`},
+	} {
+		if status, answer := s.send(http.MethodPost, made[0], "application/json", made[1]); status != http.StatusOK {
+			s.Fatalf("%s: %d %s", made[0], status, answer)
+		}
+	}
+	eventually(s.T, "one card to end, and the other to fail", func() bool {
+		list, err := s.c.SoldCards(s.ctx, "present-1")
+		s.ok(err)
+		return list.Data[0].TakenBack.Value == 5000 && list.Data[1].Status == wire.CardFailed
+	})
 }
