@@ -2,8 +2,11 @@ package raftstore
 
 import (
 	"context"
+	"fmt"
+	"slices"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/hashicorp/raft"
@@ -35,6 +38,36 @@ func BenchmarkPropose(b *testing.B) {
 	run("callers=2", 1)
 	run("callers=128", 64)
 	run("callers=1024", 512)
+}
+
+// BenchmarkLongLog writes entries of as many bytes as 62 and 600 redemptions have, one after the other, through many of Pebble's
+// tables and some snapshots. It says how long the slowest waited, and how often Pebble wrote each byte again: to a table, and
+// when tables were merged. Give it -cpu 1,2 and a time of some seconds.
+func BenchmarkLongLog(b *testing.B) {
+	const redemptionBytes = 137
+	for _, commands := range []int{62, 600} {
+		b.Run(fmt.Sprint("commands=", commands), func(b *testing.B) {
+			cfg := testConfig(b, vfs.Default, nil)
+			cfg.Dir, cfg.SnapshotLogBytes = b.TempDir(), defaultSnapshotLogBytes
+			n := start(b, cfg)
+			entry := make([]byte, commands*redemptionBytes)
+			var waits []time.Duration
+			for b.Loop() {
+				began := time.Now()
+				if _, _, err := n.Propose(context.Background(), entry); err != nil {
+					b.Fatal(err)
+				}
+				waits = append(waits, time.Since(began))
+			}
+			slices.Sort(waits)
+			// One entry for each memtable waits so long, or longer.
+			memTables := len(waits) * len(entry) / logMemTableBytes
+			b.ReportMetric(waits[len(waits)-1-memTables].Seconds()*1e3, "ms/memtable")
+			all, logged := n.host.db.Metrics().Total(), float64(len(waits)*len(entry))
+			b.ReportMetric(float64(all.TableBytesFlushed-all.TableBytesIn)/logged, "flushed/B") // Total counts the log as flushed
+			b.ReportMetric(float64(all.TableBytesCompacted)/logged, "merged/B")
+		})
+	}
 }
 
 // BenchmarkOneThread is what only one thread of a group can do at a time, for each command of an

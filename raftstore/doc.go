@@ -44,6 +44,7 @@
 //	logstore.go         the log for raft; logtruncate.go removes entries
 //	stablestore.go      term and vote
 //	logerase.go         leaves nothing on the disk of what was removed
+//	logpace.go          lets entries pass while Pebble writes a table, where there is one P
 //
 // A disk that has lost something:
 //

@@ -189,7 +189,7 @@ func damagedSettings(fs vfs.FS, dir string) string {
 }
 
 func (h *Host) pebbleOptions() *pebble.Options {
-	h.logFiles = &logFiles{FS: h.fatalFS(guardfs.Any)}
+	h.logFiles = &logFiles{FS: h.fatalFS(guardfs.Any), rest: time.Sleep}
 	o := &pebble.Options{
 		FS:                          h.logFiles,
 		Logger:                      pebbleLog{h.failStop},
@@ -203,7 +203,10 @@ func (h *Host) pebbleOptions() *pebble.Options {
 		MaxOpenFiles:                machine.OpenTables(machine.Descriptors()),
 		FlushDelayDeleteRange:       logDropDelay,
 		EventListener: &pebble.EventListener{
-			WALCreated:      func(i pebble.WALCreateInfo) { h.notes.file.Store(uint64(i.FileNum)) },
+			WALCreated: func(i pebble.WALCreateInfo) {
+				h.notes.file.Store(uint64(i.FileNum))
+				h.logFiles.filled.Store(0)
+			},
 			BackgroundError: func(err error) { h.failStop.fail("pebble: background error: %v", err) },
 			DataCorruption: func(i pebble.DataCorruptionInfo) {
 				h.failStop.fail("the disk has changed bytes of %s: starting again does not help, restore the newest backup: %v", i.Path, i.Details)

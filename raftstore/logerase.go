@@ -25,6 +25,9 @@ import (
 type logFiles struct {
 	vfs.FS
 	afresh atomic.Bool // no old file is written over: it is removed
+
+	filled atomic.Int64        // bytes of entries since Pebble began its newest memtable; see logpace.go
+	rest   func(time.Duration) // time.Sleep
 }
 
 // ReuseForWrite satisfies vfs.FS, which lets it make a new file instead.

@@ -33,6 +33,7 @@ type logStore struct {
 	prog     *progress
 	met      *groupMetrics
 	notes    *syncNotes
+	files    *logFiles
 
 	// boundary is the term of the entry that the newest snapshot ends with. The log begins
 	// behind it where a snapshot was loaded, and raft asks for the term when it compares
@@ -196,6 +197,7 @@ func (s *logStore) newBatch() (b *pebble.Batch, file uint64) {
 
 // commit makes the batch durable or ends the process.
 func (s *logStore) commit(b *pebble.Batch, file uint64, what string) {
+	s.files.filled.Add(int64(b.Len()))
 	s.watch.begin()
 	err := b.Commit(pebble.Sync)
 	s.watch.end()

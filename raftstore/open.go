@@ -67,7 +67,7 @@ func (g *Group[R]) openStorage(watch *stallWatch, m Machine[R]) error {
 		return err
 	}
 	g.mark = mark
-	g.log = &logStore{group: id, db: h.db, failStop: h.failStop, watch: watch, mark: mark, prog: g.prog, met: g.met, notes: &h.notes}
+	g.log = &logStore{group: id, db: h.db, failStop: h.failStop, watch: watch, mark: mark, prog: g.prog, met: g.met, notes: &h.notes, files: h.logFiles}
 	g.stable = &stableStore{group: id, db: h.db, failStop: h.failStop, watch: watch, mark: mark, notes: &h.notes}
 	g.snapshots = &snapshotStore{
 		fs: h.FS(), dir: fs.PathJoin(h.cfg.Dir, snapshotsDir, base), group: id, keep: h.cfg.SnapshotsKept, room: h.cfg.Disk,

@@ -44,7 +44,7 @@ func storesOf(t testing.TB, h *Host, x *exits, group uint32) *stores {
 	}
 	s := &stores{
 		host: h, exits: x,
-		log:    &logStore{group: group, db: h.db, failStop: h.failStop, watch: newStallWatch(time.Now), mark: mark, prog: new(progress), met: h.met.group("test"), notes: &h.notes},
+		log:    &logStore{group: group, db: h.db, failStop: h.failStop, watch: newStallWatch(time.Now), mark: mark, prog: new(progress), met: h.met.group("test"), notes: &h.notes, files: h.logFiles},
 		stable: &stableStore{group: group, db: h.db, failStop: h.failStop, watch: newStallWatch(time.Now), mark: mark, notes: &h.notes},
 	}
 	if err := errors.Join(openLogStore(s.log), openStableStore(s.stable)); err != nil {
