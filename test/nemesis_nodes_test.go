@@ -170,16 +170,21 @@ func (c *cluster) revive() {
 func (c *cluster) ready() {
 	c.t.Helper()
 	for _, n := range c.nodes {
-		if n.down {
-			continue
+		if !n.down {
+			c.serving(n)
 		}
-		eventually(c.t, c.name(n.i)+" to be ready", func() bool {
-			if n.gone() {
-				n.launch()
-			}
-			return n.get("/readyz", nil)
-		})
 	}
+}
+
+// serving waits until a node answers. One that has ended by itself is started again.
+func (c *cluster) serving(n *node) {
+	c.t.Helper()
+	eventually(c.t, c.name(n.i)+" to be ready", func() bool {
+		if n.gone() {
+			n.launch()
+		}
+		return n.get("/readyz", nil)
+	})
 }
 
 // get asks the operators' port; false: there was no answer, or a refusal.

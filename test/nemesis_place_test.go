@@ -105,6 +105,19 @@ func (p *place) send(from, to int, mac string) {
 // cut loses all that goes from one node to another, in this direction.
 func (p *place) cut(from, to int) { p.send(from, to, nowhere) }
 
+// detour adds or deletes ("add", "del") routes by which all between a node and the others goes to nobody. heal leaves them.
+func (p *place) detour(i int, how string) {
+	nobody := p.subnet(0xee)
+	for o := range p.nodes {
+		if o == i {
+			continue
+		}
+		for _, way := range [][2]int{{i, o}, {o, i}} {
+			p.in(way[0], "neigh replace "+nobody+" lladdr "+nowhere+" dev eth0 nud permanent", "route "+how+" "+p.address(way[1])+" via "+nobody)
+		}
+	}
+}
+
 // unplug ends all that goes to a node and from it, and says nothing to anybody.
 func (p *place) unplug(i int) { p.ip("link set " + p.name(i) + " down") }
 

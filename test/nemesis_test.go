@@ -29,6 +29,7 @@ func TestNemesisShort(t *testing.T) {
 		chance = seed(t)
 	}
 	s := newStrikes(t, chance, nodesOf(t))
+	s.invite(s.guests...)
 	all := faults()
 	s.rng.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
 	for _, f := range all {
@@ -60,10 +61,23 @@ func TestNemesis(t *testing.T) {
 // strikesOfRound bound a round: its histories have to be searched.
 const strikesOfRound = 12
 
+// round has some strikes while nodes are away for minutes, and the others when these are back.
 func round(t *testing.T, seed uint64) {
 	s := newStrikes(t, seed, nodesOf(t))
+	s.invite(s.guests[1:]...)
+	back := s.awayForMinutes(s.guests[0])
+	meanwhile := s.rng.IntN(strikesOfRound / 2)
+	s.strikeTogether(meanwhile)
+	back()
+	s.invite(s.guests[0])
+	s.strikeTogether(strikesOfRound - meanwhile)
+	s.finish()
+}
+
+// strikeTogether has up to three faults at once, so many times.
+func (s *strikes) strikeTogether(times int) {
 	all := faults()
-	for range strikesOfRound {
+	for range times {
 		var ends, last []func()
 		for range 1 + s.rng.IntN(3)*s.rng.IntN(2) {
 			f := all[s.rng.IntN(len(all))]
@@ -87,10 +101,9 @@ func round(t *testing.T, seed uint64) {
 			s.revive()
 		}
 		if s.rng.IntN(2) == 0 {
-			s.load.getsOn(t, 100)
+			s.load.getsOn(s.t, 100)
 		}
 	}
-	s.finish()
 }
 
 func nodesOf(t *testing.T) int {
@@ -106,8 +119,8 @@ func nodesOf(t *testing.T) int {
 func newStrikes(t *testing.T, seed uint64, nodes int) *strikes {
 	c := newCluster(t, nodes, 1, nemesisGuests)
 	s := &strikes{cluster: c, rng: rand.New(rand.NewPCG(seed, 77)), load: c.begin(seed)}
-	for i, n := range c.guests {
-		s.visits.Go(func() { s.visit(n, rand.New(rand.NewPCG(seed, uint64(i)))) })
+	for _, n := range c.guests {
+		n.launch()
 	}
 	t.Cleanup(func() { s.load.stops(); s.visits.Wait() }) // before the nodes are killed, also when the test ended early
 	return s
@@ -279,12 +292,7 @@ func (s *strikes) finish() {
 	l.orders.audit(t, l.c)
 	checkHistories(t, l.run)
 	for _, n := range s.guests {
-		eventually(t, s.name(n.i)+" to be ready", func() bool {
-			if n.gone() {
-				n.launch()
-			}
-			return n.get("/readyz", nil)
-		})
+		s.serving(n)
 	}
 	s.equal()
 	s.goodbye()
