@@ -12,6 +12,11 @@ export GOTOOLCHAIN := local
 export GOFLAGS := -trimpath -buildvcs=false
 export CGO_ENABLED := 0
 
+# With SHARDS=1 whatever a target builds has one shard of memory.
+ifneq ($(SHARDS),)
+GOFLAGS += $(or $(shell scripts/shards.sh $(SHARDS)),$(error SHARDS=$(SHARDS) cannot be built))
+endif
+
 # The version is given to the linker, so git's own stamp is not needed; it would
 # also refuse a tree that belongs to another user, as in a container.
 VERSION ?= $(shell scripts/version.sh)
@@ -66,6 +71,11 @@ test-deps: ## install what the tests need: npm packages inside the repository, a
 test: build test-deps ## run all tests, what is concurrent under the race detector
 	@scripts/test.sh -timeout $(TEST_TIMEOUT)
 
+.PHONY: test-shards
+test-shards: ## run all tests with one shard of memory everywhere, and again with four
+	$(MAKE) test SHARDS=1
+	$(MAKE) test SHARDS=4
+
 .PHONY: test-measure
 test-measure: build ## run the tests of what compares Scrip with other databases
 	cd bench/measure && CGO_ENABLED=1 ../../scripts/gotest.sh -race -tags pebblegozstd -timeout $(TEST_TIMEOUT) ./...
@@ -93,7 +103,7 @@ nemesis-short: bin/scrip-wrongclock ## a cluster of three processes under load m
 TIME ?= 30m
 SEED ?=
 .PHONY: nemesis
-nemesis: bin/scrip-wrongclock ## clusters under load meet faults together, for TIME (30m); SEED repeats a round
+nemesis: bin/scrip-wrongclock ## clusters under load meet faults together, for TIME (30m); SEED repeats a round, SHARDS=1 has one shard of memory
 	SCRIP_NEMESIS_TIME=$(TIME) SCRIP_SEED=$(SEED) scripts/nemesis.sh go test -tags nemesis -count=1 -timeout 24h -v -run '^TestNemesis$$' ./test
 
 .PHONY: check
