@@ -5,6 +5,7 @@ package test
 import (
 	"fmt"
 	"math/rand/v2"
+	"net"
 	"os"
 	"os/exec"
 	"strings"
@@ -206,6 +207,9 @@ func (r *relay) carry() {
 		}
 		if n < ethernet+20 || buf[12] != 8 || buf[13] != 0 || buf[destination] != 10 || buf[destination+3] < 0x10 {
 			continue // not IPv4 to a node
+		}
+		if net.HardwareAddr(buf[:6]).String() != relayMAC {
+			continue // the bridge sends what is for nobody to all ports: to carry it would undo every cut
 		}
 		frame := append([]byte(nil), buf[:n]...)
 		copy(frame, []byte{2, 0, 0, 0, 0, frame[destination+3]})
