@@ -148,8 +148,8 @@ bench-scale: build bin/measure ## Scrip with up to 50 million codes, into docs/B
 	bin/measure scale $(BENCH_FLAGS)
 
 .PHONY: bench-cluster
-bench-cluster: build bin/scrip-wrongclock ## how long a cluster is silent when its leader fails, and the processor time of a redemption in it, by who is asked, into docs/BENCHMARKS.md (a quarter of an hour)
-	scripts/bench-cluster.sh
+bench-cluster: build bin/scrip-wrongclock ## a cluster: its silence when the leader fails, the processor time of a redemption and of a node that joins, into docs/BENCHMARKS.md (PARTS; twenty minutes)
+	scripts/bench-cluster.sh $(PARTS)
 
 # A module of its own, so that the drivers of other databases are none of the product's.
 .PHONY: bin/measure

@@ -1,5 +1,5 @@
 # Makes the tables of bench-cluster.sh. A line has the connections to each node, the nodes that were asked (0 is alone, 1 leads
-# the others), redemptions a second, and the microseconds of processor time of one in the nodes 0 to 3.
+# the others), redemptions a second, and the microseconds of processor time of one in the nodes 0 to 3, and the commands in an entry.
 #
 # What follows for more machines is the time of one redemption in all of them, if each node is asked as often as keeps all equally
 # busy: in the node that is asked, in the leader, and in each that only follows. thread is what one shard does at most, in thousands
@@ -8,7 +8,7 @@
 function middle(all, n,    i, j, swap) {
 	for (i = 2; i <= n; i++) for (j = i; j > 1 && all[j - 1] > all[j]; j--) {swap = all[j]; all[j] = all[j - 1]; all[j - 1] = swap}
 	least = all[1]; most = all[n]
-	return all[int((n + 1) / 2)]
+	return (all[int((n + 1) / 2)] + all[int(n / 2) + 1]) / 2
 }
 function figure(of,    n, list, i) {
 	n = rounds
@@ -16,7 +16,7 @@ function figure(of,    n, list, i) {
 	return middle(list, n)
 }
 function row(who, nodes,    text) {
-	text = sprintf("| %d | %s | %.0f", connections, who, figure(connections " " nodes " rate"))
+	text = sprintf("| %d | %s | %.0f | %.0f", connections, who, figure(connections " " nodes " rate"), figure(connections " " nodes " entry"))
 	text = text sprintf(" | %.2f | %.2f–%.2f", figure(connections " " nodes " lead"), least, most)
 	print text sprintf(" | %.2f | %.2f–%.2f |", figure(connections " " nodes " all"), least, most)
 }
@@ -30,20 +30,23 @@ function less(a, b) {return a < b ? a : b}
 	value[key " rate", round] = $3
 	value[key " lead", round] = $5 / alone[$1, round]
 	value[key " all", round] = ($5 + $6 + $7) / alone[$1, round]
+	value[key " entry", round] = $8
 	value[key " leader", round] = $5
 	value[key " other", round] = ($6 + $7) / 2
 }
 END {
-	print "\nThe processor time of a redemption in three nodes, as a part of what it takes one node that is alone. Middle of " rounds " rounds:\n"
-	print "| connections to each node | clients ask | redemptions/s | the leader | min–max | all three | min–max |"
-	print "| ---: | --- | ---: | ---: | ---: | ---: | ---: |"
+	print "The processor time of a redemption in three nodes, as a part of what it takes one node that is alone. Middle of " rounds " rounds of " seconds " s:\n"
+	print "| connections to each node | clients ask | redemptions/s | in an entry | the leader | min–max | all three | min–max |"
+	print "| ---: | --- | ---: | ---: | ---: | ---: | ---: | ---: |"
 	for (i = 1; i <= 2; i++) {
 		connections = i == 1 ? 64 : 512
-		printf "| %d | one node, alone: %.1f µs | %.0f | | | 1 | |\n", connections, figure(connections " 0 time"), figure(connections " 0 rate")
+		printf "| %d | one node, alone: %.1f µs | %.0f | | | | 1 | |\n", connections, figure(connections " 0 time"), figure(connections " 0 rate")
 		row("the leader", "1")
 		row("the two others", "2+3")
 		row("all three", "1+2+3")
 	}
+	printf "\nThree machines have three times the processors. If clients ask all of them, they redeem %.1f times as much as one with 64 connections to each, and %.1f times with 512.\n",
+		3 / figure("64 1+2+3 all"), 3 / figure("512 1+2+3 all")
 	lead = figure("512 2+3 leader"); follow = figure("512 1 other"); one = figure("512 0 time")
 	asked = 2 * (figure("512 2+3 other") - follow)
 	print "\n**Machines for a sale.** Thousands of redemptions a second, *computed from one machine, not tried on several*. Plan with half:\n"

@@ -5,7 +5,6 @@ package test
 import (
 	"context"
 	"fmt"
-	"math"
 	"os"
 	"slices"
 	"strings"
@@ -75,12 +74,7 @@ func (s *strikes) silence(what string, begin, end func(*node)) {
 
 func (s *strikes) tell(what string, took []time.Duration) {
 	slices.Sort(took)
-	at := func(q float64) float64 { return took[int(math.Ceil(q*float64(len(took))))-1].Seconds() }
-	p99 := "-" // of fewer it is the longest
-	if len(took) >= 100 {
-		p99 = fmt.Sprintf("%.3f", at(0.99))
-	}
-	s.t.Logf("| %s | %d | %.3f | %s | %.3f |", what, len(took), at(0.5), p99, at(1)) // scripts/bench-cluster.sh reads it
+	s.t.Logf("| %s | %d | %.3f | %.3f |", what, len(took), took[(len(took)-1)/2].Seconds(), took[len(took)-1].Seconds()) // scripts/bench-cluster.sh reads it
 }
 
 // restarts stops one node after the other under clients that retry as the Go client does by itself.
