@@ -198,9 +198,7 @@ func (s *strikes) rollingRestart() func() {
 			continue
 		}
 		n.busy = true
-		// A process that has not come to its own first line yet knows no Ctrl-C.
-		eventually(s.t, fmt.Sprint(s.name(n.i), " to have begun"), func() bool { return n.gone() || n.get("/livez", nil) })
-		n.stop()
+		n.interrupt()
 		n.launch()
 		eventually(s.t, fmt.Sprint(s.name(n.i), " to be ready"), func() bool { return n.gone() || n.get("/readyz", nil) })
 		n.busy = false

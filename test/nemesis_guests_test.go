@@ -36,7 +36,7 @@ func (s *strikes) visit(n *node, rng *rand.Rand) {
 			s.load.pause(away)
 			n.launch()
 		case what == 1:
-			n.stop()
+			n.interrupt()
 			s.load.pause(away)
 			n.launch()
 		case what == 2:

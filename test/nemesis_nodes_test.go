@@ -147,6 +147,13 @@ func (n *node) crash() {
 	n.kill()
 }
 
+// interrupt is stop for a node that may just have been started. A process that has not come to its own first line yet knows no Ctrl-C.
+func (n *node) interrupt() {
+	n.t.Helper()
+	eventually(n.t, n.c.name(n.i)+" to have begun", func() bool { return n.gone() || n.get("/livez", nil) })
+	n.stop()
+}
+
 func (n *node) pause() { n.tell(syscall.SIGSTOP) }
 func (n *node) goOn()  { n.tell(syscall.SIGCONT) }
 
