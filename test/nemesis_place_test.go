@@ -109,12 +109,13 @@ func (p *place) cut(from, to int) { p.send(from, to, nowhere) }
 // detour adds or deletes ("add", "del") routes by which all between a node and the others goes to nobody. heal leaves them.
 func (p *place) detour(i int, how string) {
 	nobody := p.subnet(0xee)
+	own := fmt.Sprint(" metric ", i+1) // between two nodes that are both away there are two routes
 	for o := range p.nodes {
 		if o == i {
 			continue
 		}
 		for _, way := range [][2]int{{i, o}, {o, i}} {
-			p.in(way[0], "neigh replace "+nobody+" lladdr "+nowhere+" dev eth0 nud permanent", "route "+how+" "+p.address(way[1])+" via "+nobody)
+			p.in(way[0], "neigh replace "+nobody+" lladdr "+nowhere+" dev eth0 nud permanent", "route "+how+" "+p.address(way[1])+" via "+nobody+own)
 		}
 	}
 }
