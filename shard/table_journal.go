@@ -139,8 +139,9 @@ func (s *Shard) newRecord(h *Header) *Record {
 func (s *Shard) commit(slot uint16, r *Record) coupon.ID {
 	t := &s.slots[slot]
 	r.ID = s.nextID(slot, uint32(t.events.len())+1)
+	r.Seq = s.journal.rows.len() + 1
+	s.noteNewest(r) // first: a reader who finds the journal this long takes for granted that these tables know the record
 	s.journal.append(r)
-	s.noteNewest(r)
 	s.weigh(s.journal.scratch, 1)
 	binary.LittleEndian.PutUint64(t.events.add(t.a, eventRowBytes), r.Seq)
 	return r.ID
