@@ -159,7 +159,7 @@ func (e *Engine) UndoJob(ctx context.Context, c Call, id string) (*wire.Accepted
 type KnownRedemption = bulk.KnownRedemption
 
 // KnownCredits are money or points that were put on a card or taken off it, but by a redemption. Code and Amount are
-// required, and one of ID and Source.
+// required, and one of ID, Source and Key.
 type KnownCredits = bulk.KnownCredits
 
 // ErrPaidNothing: a card that paid nothing has no redemption. Not done, and nothing is missing.

@@ -33,7 +33,7 @@ func serveOn(t *testing.T, dir, credentialsIn string, args ...string) *served {
 }
 
 // wants asks, compares the status and returns the answer.
-func (s *served) wants(t *testing.T, status int, method, path, body string) string {
+func (s *served) wants(t *testing.T, status int, method, path, body string, headers ...string) string {
 	t.Helper()
 	r, err := http.NewRequest(method, s.url+path, strings.NewReader(body))
 	if err != nil {
@@ -43,6 +43,9 @@ func (s *served) wants(t *testing.T, status int, method, path, body string) stri
 	r.Header.Set("X-App-Id", s.app)
 	r.Header.Set("X-App-Token", s.token)
 	r.Header.Set("Content-Type", "application/json")
+	for i := 0; i < len(headers); i += 2 {
+		r.Header.Set(headers[i], headers[i+1])
+	}
 	answer, err := http.DefaultClient.Do(r)
 	if err != nil {
 		t.Fatal(err)

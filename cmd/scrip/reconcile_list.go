@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -191,10 +192,7 @@ func (r *reconciled) name() rowName {
 	name := rowName{kind: r.Kind, code: r.Code}
 	switch r.Kind {
 	case kindCredits:
-		name.id = r.credits.Source
-		if name.id == "" {
-			name.id = r.credits.ID
-		}
+		name.id = cmp.Or(r.credits.Source, r.credits.ID, r.credits.Key)
 	case kindRefund:
 		name.id = r.refund
 	default:
@@ -255,7 +253,7 @@ func (l *knownList) fillUse(row *reconciled) {
 
 // fillRefund reads what was given back of a redemption: the amount, or all of it.
 func (l *knownList) fillRefund(row *reconciled) (why string) {
-	row.use = engine.KnownRedemption{ID: l.cell("id"), Code: row.Code, Order: row.Order, Project: l.project, BackOnly: true}
+	row.use = engine.KnownRedemption{Key: l.cell("key"), ID: l.cell("id"), Code: row.Code, Order: row.Order, Project: l.project, BackOnly: true}
 	if of := l.cell("of"); of != "" || strings.HasPrefix(row.use.ID, coupon.PrefixRollback) {
 		row.use.ID, row.refund = of, row.use.ID // and id is that of the refund
 	}
@@ -271,7 +269,7 @@ func (l *knownList) fillRefund(row *reconciled) (why string) {
 
 // fillCredits reads what was put on a card, or taken off it.
 func (l *knownList) fillCredits(row *reconciled) (why string) {
-	row.credits = engine.KnownCredits{ID: l.cell("id"), Source: row.Order, Code: row.Code, Currency: strings.ToUpper(l.cell("currency")),
+	row.credits = engine.KnownCredits{ID: l.cell("id"), Source: row.Order, Key: l.cell("key"), Code: row.Code, Currency: strings.ToUpper(l.cell("currency")),
 		Reason: l.cell("reason"), Project: l.project}
 	if !strings.HasPrefix(row.credits.ID, coupon.PrefixTransaction) && row.credits.Source == "" {
 		row.credits.Source = row.credits.ID

@@ -184,7 +184,8 @@ func TestExportsBringBackWhatCardsHad(t *testing.T) {
 	s.stop(t)
 }
 
-// Without it: a card that was sold after the moment gets its value twice, and one that has ended since keeps what it has paid.
+// Without it: a card that was sold after the moment gets its value twice, one that has ended since keeps what it has paid,
+// or a refund that the shop sends again is given twice.
 func TestCardsThatWereSoldOrEndedSince(t *testing.T) {
 	t.Parallel()
 	tmp := t.TempDir()
@@ -220,8 +221,20 @@ func TestCardsThatWereSoldOrEndedSince(t *testing.T) {
 			t.Error(r)
 		}
 	}
+	later := write(t, "later.csv", "type,order_id,code,amount,idempotency_key\nrefund,1,NEW,100,back-1\ntopup,,NEW,700,top-1\n")
+	for range 2 {
+		if r := call(t, "restore", "--data", in("new"), "--reconcile", later, "--yes"); r.code != codeDone {
+			t.Error(r)
+		}
+	}
 	s = serveOn(t, in("new"), in("new"))
-	for code, want := range map[string]int64{"NEW": 4000, "ENDED": 3000} {
+	var uses struct{ Redemptions []struct{ ID, Object string } }
+	if err := json.Unmarshal([]byte(s.wants(t, 200, "GET", "/v1/redemptions?voucher=NEW&order=created_at", "")), &uses); err != nil || len(uses.Redemptions) == 0 {
+		t.Fatal(uses, err)
+	}
+	s.wants(t, 200, "POST", "/v1/redemptions/"+uses.Redemptions[0].ID+"/rollback", `{"amount":100}`, "Idempotency-Key", "back-1") // the shop's retries
+	s.wants(t, 200, "POST", "/v1/vouchers/NEW/balance", `{"amount":700}`, "Idempotency-Key", "top-1")
+	for code, want := range map[string]int64{"NEW": 4800, "ENDED": 3000} {
 		var v wire.Voucher
 		if err := json.Unmarshal([]byte(s.wants(t, 200, "GET", "/v1/vouchers/"+code, "")), &v); err != nil || v.Gift.Balance.Value != want {
 			t.Errorf("%s has %+v, %v", code, v.Gift, err)

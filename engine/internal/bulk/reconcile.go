@@ -1,6 +1,7 @@
 package bulk
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -54,10 +55,11 @@ var ErrPaidNothing = errors.New("the card paid nothing")
 var ErrNoCode = errors.New("there is no such code")
 
 // KnownCredits are money or points that were put on a card or taken off it, but by a redemption. Code and Amount are
-// required, and one of ID and Source.
+// required, and one of ID, Source and Key.
 type KnownCredits struct {
 	ID       string // of the entry in the card's ledger
 	Source   string // the caller's own id of the change
+	Key      string // its idempotency key, if it had no such id
 	Code     string
 	Amount   int64  // in minor units or points; negative for what was taken off
 	Currency string // of the amount; empty for the card's
@@ -247,7 +249,9 @@ func (e *Bulk) giveBackKnown(ctx context.Context, c core.Call, k *KnownRedemptio
 	case !k.RolledBack:
 		req.Amount = wire.Some(missing)
 	}
-	c.Key = reconcileKey("back", r.Now, fmt.Sprint(k.RolledBack, k.GivenBack))
+	if c.Key = k.Key; c.Key == "" || !k.BackOnly { // else it is that of the refund, which the shop may send again
+		c.Key = reconcileKey("back", r.Now, fmt.Sprint(k.RolledBack, k.GivenBack))
+	}
 	_, err = e.offers.Rollback(ctx, c, r.Now, req)
 	return false, err
 }
@@ -267,7 +271,8 @@ func (e *Bulk) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool
 	case v.Gift != nil && k.Currency != "" && k.Currency != v.Gift.Currency:
 		return false, fmt.Errorf("the card is in %s, not in %s", v.Gift.Currency, k.Currency)
 	}
-	amount, there, err := e.offers.KnownEntry(ctx, c, v.Code, k.ID, k.Source)
+	source := cmp.Or(k.Source, k.Key)
+	amount, there, err := e.offers.KnownEntry(ctx, c, v.Code, k.ID, source)
 	if there && amount.Or(k.Amount) != k.Amount {
 		return false, fmt.Errorf("the ledger of the card has it with %d, not with %d", amount.Value, k.Amount)
 	}
@@ -277,8 +282,10 @@ func (e *Bulk) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool
 	if there || err != nil || !apply {
 		return there, err
 	}
-	c.Key = reconcileKey("credits", v.Code, k.ID)
-	_, err = e.offers.ChangeBalance(ctx, c, v.Code, &wire.BalanceChange{Amount: wire.Some(k.Amount), SourceID: k.Source, Reason: k.Reason})
+	if c.Key = reconcileKey("credits", v.Code, k.ID); k.Source == "" && k.Key != "" {
+		c.Key, core.Proof(&c.Caller).Listed.ByKey = k.Key, true
+	}
+	_, err = e.offers.ChangeBalance(ctx, c, v.Code, &wire.BalanceChange{Amount: wire.Some(k.Amount), SourceID: source, Reason: k.Reason})
 	return false, err
 }
 

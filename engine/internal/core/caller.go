@@ -74,6 +74,8 @@ type Listed struct {
 	Former [2]coupon.ID
 	// OrderAmount is what its order cost; 0 if the list does not say it.
 	OrderAmount int64
+	// ByKey: a change of a balance had a key and no source id. The ledger has the key as its source id, to know it again.
+	ByKey bool
 }
 
 // Proof is what a caller has proven, to read and to change.

@@ -36,9 +36,13 @@ func (e *Offers) ChangeBalanceUntil(ctx context.Context, c core.Call, ref string
 	if ends.ExpirationDate != 0 {
 		whole = binary.LittleEndian.AppendUint64(whole, uint64(ends.ExpirationDate))
 	}
-	said := e.core.FingerprintOf(core.OpBalance, whole, []byte(req.SourceID))
+	source := req.SourceID
+	if listed := core.Proof(&c.Caller).Listed; listed != nil && listed.ByKey {
+		source = ""
+	}
+	said := e.core.FingerprintOf(core.OpBalance, whole, []byte(source))
 	id := e.core.Identify(&c, core.OpBalance, said)
-	if !wire.Unnamed(req.SourceID) {
+	if !wire.Unnamed(source) {
 		id = core.Identity{Key: e.core.KeyHash(c.Caller.Project, core.OpBalance, "\x00source_id\x00"+req.SourceID), Fingerprint: said}
 	}
 	r, l, err := e.FindToChange(ctx, &c, ref, shard.KindBalance, id.Key)
