@@ -145,6 +145,11 @@ func TestAReturnRefundsNoMoreThanTheGoodsCost(t *testing.T) {
 	w.shop().Wants(err, wire.KeyOrderRulesViolated)
 	w.changes("3", `{"reason":"as it was paid"}`, "1200 0")
 	refunds(id, "shirt", "KEEP", 3200)
+
+	id, _ = w.sold("4", "P20", `,"amount":10000`)
+	w.shop().PutOrder(`{"source_id":"4","status":"PAID","amount":5000}`)
+	_, err = w.sendsBack("early", id, `{"rest":true}`)
+	w.shop().Wants(err, wire.KeyOrderRulesViolated)
 }
 
 // Without this an order whose free gift was lost by a return says that the customer pays less than she does.
@@ -152,18 +157,90 @@ func TestAGiftThatIsPaidForIsInTheOrder(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Product(`{"source_id":"tote","name":"Tote","price":900}`)
 	from80 := w.rule(`{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[8000]}}}`)
-	w.shop().Create("TOTE", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"tote","effect":"ADD_NEW_ITEMS"},"validation_rules":["`+from80.ID+`"]}`)
+	w.shop().Create("TOTE", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"tote","effect":"ADD_NEW_ITEMS"},"redemption":{"quantity":null},"validation_rules":["`+from80.ID+`"]}`)
 	w.shop().Create("P20", twentyOff)
-	id, out := w.sold("1", "P20 TOTE", `,"items":[`+coatInM+`,`+goodsLine("shirt", 1, 4000)+`]`)
-	w.shop().PutOrder(`{"source_id":"1","status":"PAID"}`)
-	paid := out.Order.TotalAmount
-	for _, body := range []string{`{"policy":"RECOMPUTE","items":[{"product_id":"coat"}]}`, `{"items":[{"product_id":"shirt"}]}`} {
-		back, err := w.sendsBack(body, id, body)
-		w.ok(err)
-		paid -= back.Amount
-		o, err := w.Order(t.Context(), w.c, "1")
-		if w.ok(err); o.TotalAmount-o.ReturnedAmount.Value != paid {
-			t.Errorf("she has paid %d, and the order says %s", paid, jsonOf(t, o))
+	for _, codes := range []string{"P20 TOTE", "TOTE"} {
+		id, out := w.sold(codes, codes, `,"items":[`+coatInM+`,`+goodsLine("shirt", 1, 4000)+`]`)
+		w.shop().PutOrder(`{"source_id":"` + codes + `","status":"PAID","items":[` + coatInM + `,` + goodsLine("shirt", 1, 4000) + `]}`)
+		paid := out.Order.TotalAmount
+		returns := func(body string) {
+			t.Helper()
+			back, err := w.sendsBack(body, id, body)
+			w.ok(err)
+			paid -= back.Amount
+			o, err := w.Order(t.Context(), w.c, codes)
+			if w.ok(err); o.TotalAmount-o.ReturnedAmount.Value != paid {
+				t.Errorf("she has paid %d, and the order says %s", paid, jsonOf(t, o))
+			}
 		}
+		returns(`{"policy":"RECOMPUTE","items":[{"product_id":"coat"}]}`)
+		if codes == "TOTE" { // an exchange keeps it in the order
+			w.changes(codes, `{"order":`+items(`{"product_id":"shirt","sku_id":"L","price":4000}`)+`}`, "0 0")
+		}
+		returns(`{"items":[{"product_id":"shirt"},{"product_id":"tote"}]}`)
+		if paid != 0 {
+			t.Errorf("%s: %d were not refunded", codes, paid)
+		}
+	}
+}
+
+// Without this no order can be changed once its code was edited.
+func TestAnOrderIsChangedWhoseCodeWasEdited(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Create("P20", twentyOff)
+	w.sold("before", "P20", `,"items":[`+coatInM+`]`)
+	_, err := w.update("P20", `{"discount":{"percent_off":25}}`)
+	w.ok(err)
+	w.sold("after", "P20", `,"items":[`+coatInM+`]`)
+	for number, more := range map[string]string{"before": "800 0", "after": "750 0"} {
+		w.changes(number, `{"order":`+items(coatInL)+`}`, "0 0")
+		w.changes(number, `{"order":`+items(coatInL, goodsLine("hat", 1, 1000))+`}`, more)
+	}
+}
+
+// Without this a customer pays once more for what she has kept, or for what she has sent back, however the shop says it.
+func TestGoodsThatCameBackAreLeftOutOnce(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Create("P20", twentyOff)
+	shirts := goodsLine("shirt", 2, 2000)
+	for i, put := range []string{``, `,"items":[` + shirts + `]`, `,"amount":4000`, `,"amount":4000,"items":[` + shirts + `]`} {
+		number := fmt.Sprint("o", i)
+		id, _ := w.sold(number, "P20", `,"items":[`+coatInM+`,`+shirts+`]`)
+		w.shop().PutOrder(`{"source_id":"` + number + `","status":"PAID"}`)
+		_, err := w.sendsBack("coat", id, `{"items":[{"product_id":"coat"}]}`)
+		w.ok(err)
+		w.shop().PutOrder(`{"source_id":"` + number + `"` + put + `}`)
+		read, err := w.Order(t.Context(), w.c, number)
+		if w.ok(err); read.TotalAmount-read.ReturnedAmount.Value != 3200 {
+			t.Errorf("after %s: %s", put, jsonOf(t, read))
+		}
+		w.changes(number, `{"order":`+jsonOf(t, read)+`}`, "0 0")
+		w.changes(number, `{"order":`+items(`{"product_id":"shirt","sku_id":"L","quantity":2,"price":2000}`)+`}`, "0 0")
+	}
+}
+
+// Without this a shop that sends a paid order again takes the money of a card that a change has taken off it.
+func TestARedemptionThatComesAgainUndoesNoChange(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Create("P20", twentyOff)
+	w.shop().Create("P10", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
+	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
+	for i, codes := range []string{"CARD", "P10", "P10 CARD"} {
+		number, order := fmt.Sprint("o", i), `,"items":[`+coatInM+`]`
+		first, _ := w.sold(number, codes, order)
+		change, err := w.reorder("", number, `{"redeemables":[{"object":"voucher","id":"P20"}]}`)
+		w.ok(err)
+		if again, _ := w.sold(number, codes, order); again != first {
+			t.Errorf("%s is redeemed again", codes)
+		}
+		w.ledger("CARD", 5000)
+		_, err = w.offers.Rollback(t.Context(), w.c, change.Parent.ID, &wire.RollbackRequest{})
+		w.ok(err)
+		anew, _ := w.sold(number, codes, order)
+		if anew == first {
+			t.Errorf("%s is not redeemed for the order that is placed again", codes)
+		}
+		_, err = w.offers.Rollback(t.Context(), w.c, anew, &wire.RollbackRequest{})
+		w.ok(err)
 	}
 }

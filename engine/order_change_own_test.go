@@ -30,6 +30,8 @@ func TestASessionReservesWhatAnOrderTakesMore(t *testing.T) {
 	if locked := w.shop().Voucher("CARD").Gift.LockedBalance.Value; locked != 0 {
 		t.Errorf("%d are still reserved", locked)
 	}
+	reserves("CARD", "9000", 0, 1000) // and then TEN goes, so that the card pays more than was reserved
+	w.changes("7", `{"session":{"key":"edit"},"order":{"amount":9000},"redeemables":[{"object":"voucher","id":"NEW"},{"object":"voucher","id":"CARD"}]}`, "0 2000")
 }
 
 // Without this nothing can be exchanged after a sale whose budget counts what orders cost, or the budget is passed by changes.

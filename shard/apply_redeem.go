@@ -161,7 +161,7 @@ func (s *Shard) readCodes(o *redemption) (fence uint64) {
 func (s *Shard) holdsStill(h *Header, o *redemption) bool {
 	for i := range o.Parts {
 		p, c := &o.Parts[i], &o.codes[i]
-		if c.row != nil && (p.outdated(&c.view) || p.Campaign != c.view.Campaign && !c.view.Deleted) {
+		if c.row != nil && (!p.Keeps && p.outdated(&c.view) || p.Campaign != c.view.Campaign && !c.view.Deleted) {
 			return false
 		}
 	}

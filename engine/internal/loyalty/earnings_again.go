@@ -72,11 +72,17 @@ func (e *Loyalty) followTurns(ctx context.Context, c *core.Call, o *earningOrder
 		if err != nil {
 			return nil, err
 		}
-		if !t.placed && (then.amount == by.newest.Of || then.amount < by.newest.Of && then.returned > 0) {
+		same := !t.placed && then.amount == by.newest.Of
+		if same && !t.rec.IsChanged() || !t.placed && then.amount < by.newest.Of && then.returned > 0 {
 			continue
 		}
+		before := *by
 		if err := e.earnAnew(ctx, c, then, by, t.rec); err != nil {
 			return nil, err
+		}
+		if same && by.newest.First == before.newest.First { // other codes or goods, which earn the same
+			*by = before
+			continue
 		}
 		if by.anew {
 			cause = t.rec

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -82,5 +83,24 @@ func TestPointsOfAChangedOrderForgetWhatCameBackBefore(t *testing.T) {
 			w.points(210)
 			back("jacket", 110)
 		})
+	}
+}
+
+// Without this an order that earns by what is paid keeps its points when a change gives it other codes.
+func TestPointsFollowAChangeOfCodes(t *testing.T) {
+	w := newWorld(t, 1)
+	w.club(`[{"loyalty":{"type":"PROPORTIONAL","calculation_type":"ORDER_TOTAL_AMOUNT","order":{"total_amount":{"every":100,"points":1}}}}]`)
+	w.Create("P10", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+	w.Create("P50", `{"discount":{"type":"PERCENT","percent_off":50}}`)
+	w.Redeem("P10", `,"customer":{"source_id":"ann"},"order":{"source_id":"o-1","amount":10000}`)
+	w.sell("o-1", `,"status":"PAID"`)
+	w.points(90)
+	for _, step := range []struct {
+		code string
+		want int64
+	}{{"P50", 50}, {"P10", 90}} {
+		change := basetest.Decode[wire.OrderChange](t, `{"redeemables":[{"object":"voucher","id":"`+step.code+`"}]}`)
+		w.OK(w.Offers.ChangeOrder(t.Context(), w.Call, "o-1", change, new(wire.RedeemResponse)))
+		w.points(step.want)
 	}
 }

@@ -250,18 +250,14 @@ func (r *Redemption) payCredits(p *part) coupon.Outcome {
 
 // promised has a card that the session has reserved pay what it was reserved for and no
 // more: what else the order costs, the customer has been asked to pay otherwise by now. It
-// returns the most that the card may pay.
+// returns the most that the card may pay. A change of an order has difference_due for that.
 func (r *Redemption) promised(p *part, g *promo.Gift) int64 {
 	v := &p.Look.View
-	if r.validates || g.HasCredits || v.OwnReservedBalance == 0 {
+	if r.validates || r.replaces != nil || g.HasCredits || v.OwnReservedBalance == 0 {
 		return coupon.AmountMax
 	}
-	most := v.OwnReservedBalance
-	if p.was != nil { // it was reserved on top of what the card has paid
-		most += p.was.left
-	}
-	g.Balance = min(g.Balance, most)
-	return most
+	g.Balance = min(g.Balance, v.OwnReservedBalance)
+	return v.OwnReservedBalance
 }
 
 func (r *Redemption) lastStep() *promo.Step {

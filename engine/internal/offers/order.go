@@ -85,7 +85,10 @@ func (e *Offers) changedOrder(ctx context.Context, c *core.Call, ch *OrderChange
 		}
 	}
 	said := *ch
-	if said.Req, err = was.writtenAs(ch.Req); err != nil {
+	if said.Req, err = was.writtenAs(ch.Req); err == nil && EvaluationOf(p) == wire.EvaluationOfGoods {
+		said.Req, err = was.withReturned(said.Req)
+	}
+	if err != nil {
 		return nil, HistoryError(c, err)
 	}
 	said.Req = paidInThePast(said.Req, was)
@@ -159,8 +162,17 @@ func (o *ShopOrder) costsAnother(sale *shard.Record) (notice string, err error) 
 	if sale.IsCancelled() || sale.IsChanged() {
 		return "", nil
 	}
+	fits := map[coupon.ID]bool{} // before codes have added anything
+	for i := range o.Redemptions {
+		on := &o.Redemptions[i]
+		s, err := SaleOf(on.G, on.Rec.ID, on.Rec.Project)
+		if err != nil {
+			return "", err
+		}
+		fits[on.Rec.ID] = s != nil && s.Order.Amount == sale.Order
+	}
 	err = o.EachCode(func(red *shard.Record, _ int64, stands bool) error {
-		if stands && red.Order != 0 && red.Order != sale.Order {
+		if stands && red.Order != 0 && red.Order != sale.Order && !fits[requestOf(red)] {
 			notice = "What was redeemed on this order was computed for another amount, and stays so. POST /v1/orders/{id}/changes changes the order together with its codes."
 		}
 		return nil

@@ -185,6 +185,25 @@ func (r *Redemption) meansBought(o *ShopOrder) bool {
 	})
 }
 
+// withReturned is what a shop means that writes an order down as it is after a return: the order has the goods that came back,
+// and says so. Else they would be left out twice.
+func (o *ShopOrder) withReturned(req *wire.OrderPut) (*wire.OrderPut, error) {
+	if len(req.Items) == 0 && !req.Amount.Set {
+		return req, nil
+	}
+	b, err := o.bought()
+	if err != nil || !b.returned {
+		return req, err
+	}
+	kept := len(req.Items) == 0 || areSameGoods(req.Items, b.order.Items)
+	if !kept || req.Amount.Or(b.order.Amount.Value) != b.order.Amount.Value {
+		return req, nil
+	}
+	own := wire.OrderPut{Order: req.Order, Customer: req.Customer, Copied: req.Copied, Past: req.Past}
+	own.Items, own.Amount = nil, wire.Opt[int64]{}
+	return &own, nil
+}
+
 // writtenAs is what a shop means that writes an order down with what the customer has paid, as its amount: the order costs
 // what it did.
 func (o *ShopOrder) writtenAs(req *wire.OrderPut) (*wire.OrderPut, error) {

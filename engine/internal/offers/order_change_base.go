@@ -139,13 +139,12 @@ func (x *replacement) compose(e *Offers, c *core.Call) error {
 	if err != nil {
 		return HistoryError(c, err)
 	}
-	_, gifts, err := x.order.returnedBeside(shown.Items) // they stay hers, and paid for
+	_, gifts, err := x.order.returnedBeside(shown.Items)
 	if err != nil {
 		return HistoryError(c, err)
 	}
-	returned := shown.ReturnedAmount.Or(0) + gifts
-	x.paid = max(shown.TotalAmount-returned-rolledBack, 0)
-	was, err := x.base(returned)
+	x.paid = max(shown.TotalAmount-shown.ReturnedAmount.Or(0)-rolledBack, 0)
+	was, err := x.base(shown.ReturnedAmount.Or(0) + saidAmount(&wire.Order{Items: gifts}))
 	if err != nil {
 		return HistoryError(c, err)
 	}
@@ -154,11 +153,37 @@ func (x *replacement) compose(e *Offers, c *core.Call) error {
 	}
 	x.now = was
 	if said := x.req.Order; said != nil {
-		if err := x.edit(e, c, said); err != nil {
+		if err := x.edit(e, c, notAsRead(said, shown)); err != nil {
 			return err
 		}
 	}
+	x.keepGifts(gifts)
 	return x.composeSale(e, c)
+}
+
+// notAsRead is what a request says beyond a copy of the order: the amount of that has the goods that came back.
+func notAsRead(said *wire.Order, shown *wire.OrderCalculated) *wire.Order {
+	isCopy := said.ID != "" || slices.ContainsFunc(said.Items, func(it wire.OrderItem) bool { return it.ReturnedQuantity.Or(0) > 0 })
+	if !isCopy || !shown.ReturnedAmount.Set || said.Amount.Value != shown.Amount {
+		return said
+	}
+	own := *said
+	own.Amount = wire.Opt[int64]{}
+	return &own
+}
+
+// keepGifts puts what was free and is paid for by now into the order, as goods that she has bought.
+func (x *replacement) keepGifts(gifts []wire.OrderItem) {
+	o := x.now
+	for _, gift := range gifts {
+		one := toItem(&gift)
+		if slices.ContainsFunc(o.Items, func(line wire.OrderItem) bool { it := toItem(&line); return it.IsSame(&one) }) {
+			continue
+		}
+		if o.Amount.Value += gift.Amount.Value; len(o.Items) > 0 {
+			o.Items = append(o.Items, gift)
+		}
+	}
 }
 
 // rolledBack is what rollbacks gave back since the customer paid, but for goods that came back. A rollback asks for nothing, so

@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A change gives the redemptions of an order new ids. Two things stay with the old ones: the answers that keys of returns and
-// rollbacks got, and points that were spent.
+// A change gives the redemptions of an order new ids. Two things stay with the old ones: the answers that redemptions, returns
+// and rollbacks got, and points that were spent.
 
 // answeredBefore finds what a key was answered with for a redemption that a change has replaced since, on the way from the one
 // that the caller names to the one that has its place now. nil is nothing. goods: it is the key of a return.
@@ -33,6 +33,51 @@ func answeredBefore(g *core.ShardGroup, id coupon.ID, key coupon.Hash, goods boo
 		id = next
 	}
 	return nil, nil
+}
+
+// findReplaced finds the answer for a request without a key that comes again after a change has taken its codes off the order.
+// It redeems anew only when the order was rolled back since.
+func (r *Redemption) findReplaced() error {
+	if r.receipt != nil || r.known.order == nil || !once(&r.id) || r.id.IsKeyed() || r.isPast {
+		return nil
+	}
+	for i := range r.known.order.Redemptions {
+		on := &r.known.order.Redemptions[i]
+		several := on.Rec.Kind == shard.KindOrder
+		if on.G != r.group || several != r.several() || !several && r.named(&on.Rec) == nil || IsChange(&on.Rec) || !r.sameRequest(&on.Rec) {
+			continue
+		}
+		now, err := saleNow(on.G, on.Rec.ID)
+		if err != nil {
+			return err
+		}
+		if now == on.Rec.ID {
+			continue
+		}
+		if stands, err := allStand(on.G, on.Rec.ID, now); !stands {
+			return err
+		}
+		r.receipt = &on.Rec
+	}
+	return nil
+}
+
+// allStand reports that none of the requests was rolled back as a whole.
+func allStand(g *core.ShardGroup, requests ...coupon.ID) (bool, error) {
+	for _, id := range requests {
+		var rec shard.Record
+		if ok, err := Event(g, id, &rec); !ok {
+			return false, err
+		}
+		codes := []coupon.ID{id}
+		if rec.Kind == shard.KindOrder {
+			codes = shard.Children(nil, &rec)
+		}
+		if back, err := rolledBack(g, codes); err != nil || back > 0 && back == len(codes) {
+			return false, err
+		}
+	}
+	return true, nil
 }
 
 // requestOf is the redemption that stands for all codes of the request.

@@ -87,24 +87,34 @@ func (o *ShopOrder) takenBeside(lines []wire.OrderItemCalculated) (sum int64, er
 	return sum, nil
 }
 
-// returnedBeside is what units cost that came back of those that the lines of an order do not have. charged is what
-// the customer pays for those that she keeps, since a return has taken the code's claim to them away.
-func (o *ShopOrder) returnedBeside(lines []wire.OrderItemCalculated) (sum, charged int64, err error) {
+// returnedBeside is what units cost that came back of those that the lines of an order do not have. charged are those
+// that the customer keeps and pays for, since a return has taken the code's claim to them away.
+func (o *ShopOrder) returnedBeside(lines []wire.OrderItemCalculated) (sum int64, charged []wire.OrderItem, err error) {
 	err = o.eachReturn(func(g *core.ShardGroup, back *shard.Record, done *returned) error {
 		s, err := saleOfReturn(g, back)
 		if err != nil || s == nil {
 			return errors.Join(node.ErrHistory, err)
 		}
 		for k := range s.Steps {
-			var cost, gone int64
+			lapsed := int64(0)
+			if k < len(done.Sum.Steps) {
+				lapsed = done.Sum.Steps[k]
+			}
+			var kept []addedUnits
 			for _, one := range s.addedBy(k) {
 				if one.line < len(done.Sum.Units) && one.isBeside(lines) {
-					part, _ := coupon.MulDivHalfUp(one.cost, min(done.Sum.Units[one.line], one.units), one.units)
-					cost, gone = cost+one.cost, gone+part
+					gone := min(done.Sum.Units[one.line], one.units)
+					part, _ := coupon.MulDivHalfUp(one.cost, gone, one.units)
+					one.units, one.cost = one.units-gone, one.cost-part
+					sum, lapsed, kept = sum+part, lapsed-part, append(kept, one)
 				}
 			}
-			if sum += gone; k < len(done.Sum.Steps) {
-				charged += max(min(done.Sum.Steps[k], cost)-gone, 0)
+			for _, one := range kept {
+				if pays := min(lapsed, one.cost); pays > 0 {
+					lapsed -= pays
+					charged = append(charged, wire.OrderItem{SourceID: one.of.SourceID, ProductID: one.of.ProductID, SKUID: one.of.SKUID,
+						Quantity: wire.Some(one.units), Amount: wire.Some(pays)})
+				}
 			}
 		}
 		return nil

@@ -192,7 +192,7 @@ func (e *Offers) ShowOrder(o *ShopOrder) (*wire.OrderCalculated, error) {
 		if err != nil {
 			return nil, err
 		}
-		out.ReturnedAmount = wire.Some(returned - beside - charged)
+		out.ReturnedAmount = wire.Some(returned - beside - saidAmount(&wire.Order{Items: charged}))
 		if err := showReturned(o, out.Items); err != nil {
 			return nil, err
 		}

@@ -109,5 +109,5 @@ func (r *Redemption) lookBack() error {
 			r.findReceipt()
 		}
 	}
-	return nil
+	return OrNil(r.C, r.findReplaced())
 }

@@ -49,23 +49,25 @@ func (r *GoodsReturn) wholeSale(ctx context.Context) error {
 	return nil
 }
 
-// paidAsSold refuses an order of which the shop took lines out after it was redeemed on, and before it was paid. Its codes were
-// not computed anew, so a return would refund goods that nobody has paid for. Older projects refund by the redemption.
+// paidAsSold refuses an order that the shop made cheaper after it was redeemed on, and before it was paid. Its codes were not
+// computed anew, so a return would refund what nobody has paid. Older projects refund by the redemption.
 func (r *GoodsReturn) paidAsSold(all []*soldOnOrder) error {
-	sold, p := r.named, ProjectOf(r.C, r.E.core.Catalog.View())
+	p := ProjectOf(r.C, r.E.core.Catalog.View())
 	if EvaluationOf(p) != wire.EvaluationOfGoods || len(all) == 0 || lastReturn(all, nil) != nil {
 		return nil
 	}
-	said, err := r.E.saidPaid(p.Ordinal, sold.parent.OrderName())
-	if err != nil || said.as == nil || said.as.Order >= sold.Order.Amount || all[len(all)-1].at().Compare(said.paid) > 0 {
+	said, err := r.E.saidPaid(p.Ordinal, r.named.parent.OrderName())
+	if err != nil || said.as == nil {
 		return OrNil(r.C, err)
 	}
-	lines, err := storedItems(said.as)
-	if err != nil || len(lines) == 0 || lacksPrice(lines) || saidAmount(&wire.Order{Items: lines}) >= saidAmount(&wire.Order{Items: sold.bought()}) {
-		return OrNil(r.C, err)
+	for _, s := range all {
+		gifts := saidAmount(&wire.Order{Items: s.items}) - saidAmount(&wire.Order{Items: withoutAdded(s.items)})
+		if s.stands() && s.at().Compare(said.paid) < 0 && !IsChange(said.as) && said.as.Order < s.Order.Amount-gifts {
+			return core.Refused(r.C, coupon.OrderRules, "The order cost less when it was paid than when it was redeemed on. Change it first, with "+
+				"POST /v1/orders/{id}/changes, which computes its codes anew and says what is due")
+		}
 	}
-	return core.Refused(r.C, coupon.OrderRules, "The order had fewer goods when it was paid than when it was redeemed on. Change it first, with "+
-		"POST /v1/orders/{id}/changes, which computes its codes anew and says what is due")
+	return nil
 }
 
 // orderOf reads the order of the named redemption; nil where that alone says everything.
