@@ -20,7 +20,7 @@
 //
 //	redeem.go                 the steps of a redemption, and when a request is evaluated again
 //	code.go                   which code a text or an id means
-//	code_pasted.go            typing errors that are forgiven: a missing hyphen (dash), spaces, O for 0, what nobody sees
+//	code_pasted.go            spellings that are forgiven: other dashes for a hyphen, spaces, full-width signs, what nobody sees
 //	customer_of_request.go    whose request it is: by id, source id, e-mail address or phone; guests
 //	receipt.go                where the key of a request belongs, and what it was answered with
 //	lookup.go                 what is read for a decision, when it is read again, and when a refusal is certain
