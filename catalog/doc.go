@@ -52,7 +52,7 @@
 //	job.go              jobs, and how far they are
 //	document.go         objects that are only stored: products, rewards, the team, webhooks. A new kind begins here
 //	document_bulk.go    many of them at once; document_view.go reads them
-//	object.go           the fields of all others
+//	object.go           the fields of projects, campaigns, keys and jobs
 //
 // What concerns every command:
 //
