@@ -47,7 +47,8 @@ var hiddenFields = [...]string{"id", "ordinal", "project", "kind", "created", "u
 // auditedDocuments are the kinds whose values are recorded. Others may hold customers: of these the names of
 // fields are, so that a customer can be erased.
 var auditedDocuments = [...]DocumentKind{DocumentProduct, DocumentSKU, DocumentCategory, DocumentSchema, DocumentTier, DocumentStack,
-	DocumentReward, DocumentEarningRule, DocumentAssignment, DocumentTerms, DocumentStaff, DocumentMailText, DocumentWebhook, DocumentSink, DocumentSource}
+	DocumentReward, DocumentEarningRule, DocumentAssignment, DocumentTerms, DocumentStaff, DocumentMailText, DocumentWebhook, DocumentSink, DocumentSource,
+	DocumentAutomations}
 
 // Note records what a shard did, or a customer's change: what no command of the catalog says.
 type Note struct {

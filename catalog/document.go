@@ -74,6 +74,7 @@ const (
 	DocumentDueState     DocumentKind = 36 // how far the server has come with what is due in a project
 	DocumentTimer        DocumentKind = 37 // when an order has something due
 	DocumentCardSales    DocumentKind = 38 // what a key or a member has sold in gift cards today
+	DocumentAutomations  DocumentKind = 39 // what happens by itself in a project
 )
 
 // documentKinds has the prefix of the ids, and the name in the catalog's journal. quiet is the active
@@ -121,6 +122,7 @@ var documentKinds = [...]struct {
 	DocumentDueState:     {prefix: coupon.PrefixDue, name: "due_state", quiet: 1},
 	DocumentTimer:        {prefix: coupon.PrefixDue, name: "timer", quiet: 1},
 	DocumentCardSales:    {prefix: coupon.PrefixDue, name: "card_sales", quiet: 1},
+	DocumentAutomations:  {prefix: coupon.PrefixDue, name: "automations"},
 }
 
 func (k DocumentKind) known() bool { return int(k) < len(documentKinds) && documentKinds[k].name != "" }

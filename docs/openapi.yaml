@@ -5967,6 +5967,65 @@ paths:
       responses:
         '204': {description: Its wrong guesses are forgotten.}
         default: {$ref: '#/components/responses/Error'}
+  /v1/automations:
+    get:
+      operationId: getAutomations
+      tags: [customers]
+      summary: Read what happens by itself
+      description: 'An addition to the Voucherify API.'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Automations'}
+        default: {$ref: '#/components/responses/Error'}
+    put:
+      operationId: updateAutomations
+      tags: [customers]
+      summary: Switch automations on and off
+      description: 'An addition to the Voucherify API. A kind that is switched on begins with what is due from then on.'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/AutomationsUpdate'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Automations'}
+        default: {$ref: '#/components/responses/Error'}
+  /stop/{pageId}:
+    get:
+      operationId: getStopPage
+      tags: [customers]
+      summary: The page on which a customer ends the messages of automations
+      description: 'An addition to the Voucherify API. stop_url of an event is the address. It needs no key, and changes nothing.'
+      security: []
+      parameters:
+        - {name: pageId, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: Done.
+          content:
+            text/html: {schema: {type: string}}
+        default: {$ref: '#/components/responses/Error'}
+    post:
+      operationId: stopMessages
+      tags: [customers]
+      summary: End the messages of automations to a customer
+      description: 'An addition to the Voucherify API. Her consent becomes false. Mail programs ask for it by RFC 8058; the body is not read.'
+      security: []
+      parameters:
+        - {name: pageId, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: Done.
+          content:
+            text/html: {schema: {type: string}}
+        default: {$ref: '#/components/responses/Error'}
   /gift-cards/{pageId}:
     get:
       operationId: getCardPage
@@ -8251,6 +8310,56 @@ components:
         taken_back: {type: integer, description: 'What was unspent when it ended.'}
         error: {type: string, description: 'Why it has failed.'}
         object: {type: string, const: sold_gift_card}
+    Automations:
+      description: 'Automations are what happens by itself in a project. A kind that is null is off.'
+      type: object
+      required: [consent, messages_an_hour, hour, language, birthday, after_order, absence, balance_ends, points_end, code_ends, budget, object]
+      properties:
+        consent: {type: [string, 'null'], description: 'The one that customers give to such messages, and take back by their link.'}
+        messages_an_hour: {type: integer, description: 'Bounds all kinds together.'}
+        hour: {type: integer, description: 'When, by the clocks of the project, birthdays, absences and ends are looked for each day.'}
+        language: {type: string, description: 'That of mails to whom metadata.language names none.'}
+        birthday: {oneOf: [{$ref: '#/components/schemas/Automation'}, {type: 'null'}]}
+        after_order: {oneOf: [{$ref: '#/components/schemas/Automation'}, {type: 'null'}]}
+        absence: {oneOf: [{$ref: '#/components/schemas/Automation'}, {type: 'null'}]}
+        balance_ends: {oneOf: [{$ref: '#/components/schemas/Automation'}, {type: 'null'}]}
+        points_end: {oneOf: [{$ref: '#/components/schemas/Automation'}, {type: 'null'}]}
+        code_ends: {oneOf: [{$ref: '#/components/schemas/Automation'}, {type: 'null'}]}
+        budget: {oneOf: [{$ref: '#/components/schemas/Automation'}, {type: 'null'}]}
+        object: {type: string, const: automations}
+    Automation:
+      description: 'Automation is a kind that is switched on.'
+      type: object
+      required: [days, channel, since]
+      properties:
+        campaign: {type: string, description: 'The id of the one whose codes it gives.'}
+        days: {type: integer}
+        channel: {type: string, enum: [mail, event]}
+        since: {type: string, format: date-time, description: 'When it was switched on: nothing of before is due.'}
+        error: {type: string, description: 'Why a customer got no code, the last time that one got none.'}
+        error_at: {type: string, format: date-time}
+    AutomationsUpdate:
+      description: 'AutomationsUpdate is the body of PUT /v1/automations. What is absent stays, and null switches a kind off.'
+      type: object
+      properties:
+        consent: {type: string, maxLength: 255}
+        messages_an_hour: {type: integer, minimum: 1, maximum: 100000}
+        hour: {type: integer, minimum: 0, maximum: 23}
+        language: {type: string, maxLength: 35}
+        birthday: {oneOf: [{$ref: '#/components/schemas/AutomationPut'}, {type: 'null'}]}
+        after_order: {oneOf: [{$ref: '#/components/schemas/AutomationPut'}, {type: 'null'}]}
+        absence: {oneOf: [{$ref: '#/components/schemas/AutomationPut'}, {type: 'null'}]}
+        balance_ends: {oneOf: [{$ref: '#/components/schemas/AutomationPut'}, {type: 'null'}]}
+        points_end: {oneOf: [{$ref: '#/components/schemas/AutomationPut'}, {type: 'null'}]}
+        code_ends: {oneOf: [{$ref: '#/components/schemas/AutomationPut'}, {type: 'null'}]}
+        budget: {oneOf: [{$ref: '#/components/schemas/AutomationPut'}, {type: 'null'}]}
+    AutomationPut:
+      description: 'AutomationPut says all of one kind.'
+      type: object
+      properties:
+        campaign: {type: string, maxLength: 255, description: 'Of birthday, after_order and absence: the one whose codes are given, by its id or name.'}
+        days: {type: integer, minimum: 0, maximum: 3650, description: 'After the order, without an order, or before the last day.'}
+        channel: {type: string, enum: [mail, event], description: 'Absent is mail.'}
     SoldCardList:
       description: One page of a list.
       type: object
@@ -9969,6 +10078,11 @@ components:
         card_number: {type: integer, description: 'Among the gift cards that the order has sold.'}
         channel: {type: string, description: 'By which somebody is told: mail, page or event.'}
         page_url: {type: string, description: 'Of a gift card, to print.'}
+        stop_url: {type: string, description: 'By which the customer ends such messages.'}
+        ends_at: {type: string, format: date-time, description: 'When the code, the balance or the points end.'}
+        percent: {type: integer, description: 'Of a budget that is taken: 50, 80 or 100.'}
+        limit: {type: integer, description: 'The whole of that budget.'}
+        measure: {type: string, description: 'What it counts: redemptions, discount_amount, gift_amount or order_amount.'}
     ExplainResponse:
       description: 'ExplainResponse shows the decision with every check that led to it, in the order in which refusals take precedence (P6). Nothing is changed.'
       type: object

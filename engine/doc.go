@@ -32,7 +32,7 @@
 //	bulk     imports, exports, and other changes of many things
 //	people   keys, the team, customers' own pages, mails, the audit log
 //	events   events and webhooks
-//	due      what is due: gift cards that orders sell
+//	due      what is due: gift cards that orders sell, birthdays, reminders
 //
 // Each imports those above it in this list and none of the last five another, which internal/lint holds. What a part
 // needs of one that it does not know is a function among its fields, which connect fills. Handout is no equal of the

@@ -6,12 +6,10 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/due"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -414,7 +412,7 @@ func TestTheWishesOfAnErasedBuyerAreGone(t *testing.T) {
 
 // Without it the mail with her words waits for days after she is erased, since it goes to somebody else.
 func TestTheMailOfAnErasedBuyerIsDropped(t *testing.T) {
-	w := newWorld(t, 1, func(c *Config) { c.ShowMails = true })
+	w := newWorld(t, 1, keepsMails)
 	w.sellsPresents()
 	w.ok(w.orderAs(w.c, bobs("17", "PAID", present(1, 5000, forAnn))))
 	waiting := func() int { return w.core.Catalog.View().CountDocuments(w.c.Caller.Project, catalog.DocumentMail) }
@@ -439,24 +437,10 @@ func TestACardThatCannotBeMadeIsTold(t *testing.T) {
 
 // D1, D3. Without it two nodes that work at once make two cards, take the money off twice, or send two mails.
 func TestTwoLeadersMakeAndSendACardOnce(t *testing.T) {
-	in := new(inbox)
-	c := newCluster(t, 3, in.serves)
+	c := newCluster(t, 3, keepsMails)
 	a := c.lead(0)
 	a.sellsPresents()
-	stop := make(chan struct{})
-	var others sync.WaitGroup
-	for _, w := range c.nodes { // each works as if it led, and no fence stops it
-		others.Go(func() {
-			for {
-				select {
-				case <-stop:
-					return
-				case <-time.After(time.Millisecond):
-					_ = w.due.Round(c.ctx, due.Memory{}) // most lose a race
-				}
-			}
-		})
-	}
+	stop := c.allWork()
 	const orders = 12
 	for i := range orders {
 		if i%4 == 3 {
@@ -466,16 +450,15 @@ func TestTwoLeadersMakeAndSendACardOnce(t *testing.T) {
 		c.until("the order is written", func() bool { return a.orderAs(a.c, body) == nil })
 	}
 	c.advance(60_000)
-	c.until("all have their card", func() bool { return len(in.to("")) >= orders })
+	c.until("all have their card", func() bool { return a.mailsTo("") >= orders })
 	for i := range orders / 2 {
 		a.ok(a.orderAs(a.c, fmt.Sprintf(`{"source_id":"%d","status":"CANCELED"}`, i)))
 	}
 	c.until("cards have ended", func() bool { return len(a.eventsOf(wire.EventCardEnded)) >= orders/2 })
-	close(stop)
-	others.Wait()
+	stop()
 	a.settle()
 	for i := range orders {
-		same(t, "mails to one recipient", len(in.to(fmt.Sprint(i, "@customer.example"))), 1)
+		same(t, "mails to one recipient", a.mailsTo(fmt.Sprint(i, "@customer.example")), 1)
 		a.cardsAre(fmt.Sprint(i), map[bool]string{true: "ENDED 0", false: "DELIVERED 5000"}[i < orders/2])
 	}
 	same(t, "cards", len(a.eventsOf(wire.EventVoucherCreated)), orders)

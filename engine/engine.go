@@ -126,7 +126,7 @@ func newEngine(cfg Config) *Engine {
 	e.core, e.node, e.offers, e.handout = c, n, o, h
 	e.loyalty, e.bulk = loyalty.New(c, n, o, h), bulk.New(c, n, o, h)
 	e.people, e.events = people.New(c, n, o, h, cfg.Mail, cfg.ShowMails), events.New(c, n, o, cfg.Webhooks)
-	e.events.Queues, e.due = cfg.Queues, due.New(c, o)
+	e.events.Queues, e.due = cfg.Queues, due.New(c, o, h)
 	e.connect()
 	e.collect = newCollector(e)
 	return e
@@ -136,7 +136,7 @@ func newEngine(cfg Config) *Engine {
 func (e *Engine) connect() {
 	e.offers.Above = offers.Above{UnknownCode: e.people.UnknownCode, WrongGuess: e.people.WrongGuess, Goodwill: e.people.GiveGoodwill,
 		DropMailsTo: e.people.DropMailsTo, Generation: e.bulk.Generation, WakeJobs: e.bulk.WakeJobs, SellsCards: e.due.SellsCards}
-	e.due.Post = due.Post{Room: e.people.RoomForLetters, Envelope: e.people.Envelope, Wording: e.people.Wording, Address: e.people.PublicAddress}
+	e.due.Post = due.Post{Room: e.people.RoomForLetters, Envelope: e.people.Envelope, Wording: e.people.Wording, Address: e.people.PublicAddress, Admins: e.people.Admins}
 	e.people.Track = e.events.TrackEvent
 	e.events.Tells, e.events.Referral, e.events.EventCard = e.people.TellAdmins, e.loyalty.ReferredBy, e.loyalty.CardNamed
 	e.events.ActsAs = e.people.ActsAs

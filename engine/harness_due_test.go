@@ -3,12 +3,13 @@ package engine
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/due"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
@@ -16,8 +17,9 @@ import (
 
 // inbox is a mail server that takes everything.
 type inbox struct {
-	mu  sync.Mutex
-	all []mails.Message // guarded by mu
+	mu   sync.Mutex
+	all  []mails.Message // guarded by mu
+	read int             // guarded by mu
 }
 
 func (in *inbox) Name() string { return "Tea House" }
@@ -38,6 +40,54 @@ func (in *inbox) to(address string) []mails.Message {
 	return slices.DeleteFunc(slices.Clone(in.all), func(m mails.Message) bool { return address != "" && m.To != address })
 }
 
+// news are the mails that have come since the last call.
+func (in *inbox) news() []mails.Message {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	fresh := slices.Clone(in.all[in.read:])
+	in.read = len(in.all)
+	return fresh
+}
+
+// keepsMails has every mail stay in the queue. One that a leader was about to send waits for minutes when another one leads.
+func keepsMails(c *Config) { c.ShowMails = true }
+
+// mailsTo counts those in the queue; "" is all.
+func (w *world) mailsTo(address string) (n int) {
+	w.core.Catalog.View().EachDocument(w.c.Caller.Project, catalog.DocumentMail, func(d *catalog.Document) {
+		if address == "" || strings.Contains(string(d.Body), `"to":"`+address+`"`) {
+			n++
+		}
+	})
+	return n
+}
+
+// allWork has each node do what is due as if it led, and no fence stops it.
+func (c *cluster) allWork() (stop func()) {
+	stopped := make(chan struct{})
+	var all sync.WaitGroup
+	for _, w := range c.nodes {
+		all.Go(func() {
+			t := time.NewTicker(time.Millisecond)
+			defer t.Stop()
+			for {
+				select {
+				case <-stopped:
+					return
+				case <-t.C:
+					_ = w.due.Round(c.ctx) // most lose a race
+				}
+			}
+		})
+	}
+	stop = sync.OnceFunc(func() {
+		close(stopped)
+		all.Wait()
+	})
+	c.t.Cleanup(stop)
+	return stop
+}
+
 // settle returns when all is done that is due, and its mails are sent. It works beside the engine's own worker, as a second
 // leader that remembers nothing would.
 func (w *world) settle() {
@@ -50,9 +100,12 @@ func (w *world) settle() {
 			return n + w.core.Catalog.View().Index()
 		}
 		before := state()
-		err := w.due.Round(w.t.Context(), due.Memory{}) // it may lose a race with the other one
-		w.people.UseMailer(w.cfg.Mail)                  // wakes who sends
-		return err == nil && state() == before && w.core.Catalog.View().CountDocuments(w.c.Caller.Project, catalog.DocumentMail) == 0
+		err := w.due.Round(w.t.Context()) // it may lose a race with the other one
+		if w.cfg.ShowMails {
+			return err == nil && state() == before
+		}
+		w.people.UseMailer(w.cfg.Mail) // wakes who sends
+		return err == nil && state() == before && w.mailsTo("") == 0
 	})
 }
 

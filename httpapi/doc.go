@@ -62,7 +62,7 @@
 //	catalog.go           products, collections, segments, categories, metadata schemas
 //	customers.go         customers; consents.go what they agree to
 //	orders.go            orders, and events that a shop sends
-//	due.go               gift cards that are sold, and their pages
+//	due.go               gift cards that are sold, automations, and their pages
 //	publications.go      codes that are given to customers; a customer's wallet
 //	loyalties.go         loyalty programs and their members
 //	earning_rules.go     for what there are points; rewards.go what there is for them

@@ -15,6 +15,9 @@ type dueKeeper interface {
 	SendCard(ctx context.Context, c engine.Call, order, number string) (*wire.SoldCard, error)
 	ActivateCard(ctx context.Context, c engine.Call, code string, req *wire.CardActivation) (*wire.SoldCard, error)
 	CardPage(ctx context.Context, name, languages string) (html string, err error)
+	Automations(ctx context.Context, c engine.Call) (*wire.Automations, error)
+	UpdateAutomations(ctx context.Context, c engine.Call, req *wire.AutomationsUpdate) (*wire.Automations, error)
+	StopPage(ctx context.Context, name, languages string, stops bool) (html string, err error)
 }
 
 func dueRoutes() []route {
@@ -24,6 +27,11 @@ func dueRoutes() []route {
 		{method: post, path: "/v1/orders/{orderId}/gift-cards/{cardNumber}/send", name: "orders.send_gift_card", access: accessChange, area: staff.HandOut, body: bodyNone, handle: sendCard},
 		{method: post, path: "/v1/vouchers/{code}/activation", name: "vouchers.activate", access: accessChange, area: staff.Redeem, body: bodyJSON, handle: activateCard},
 		{method: get, path: "/gift-cards/{pageId}", name: "gift_cards.page", access: accessPublic, body: bodyNone, handle: getCardPage},
+
+		{method: get, path: "/v1/automations", name: "automations.get", access: accessRead, area: staff.Offers, body: bodyNone, handle: getAutomations},
+		{method: put, path: "/v1/automations", name: "automations.update", access: accessChange, area: staff.Offers, body: bodyJSON, handle: updateAutomations},
+		{method: get, path: "/stop/{pageId}", name: "stop.page", access: accessPublic, body: bodyNone, handle: stopPage},
+		{method: post, path: "/stop/{pageId}", name: "stop.stop", access: accessPublic, body: bodyNone, handle: stopPage},
 	}
 }
 
@@ -57,6 +65,21 @@ func getCardPage(x *exchange) error {
 		return err
 	}
 	return x.plainPage(x.server.engine.CardPage(x.ctx, name, string(x.http.Request.Header.Peek(fasthttp.HeaderAcceptLanguage))))
+}
+
+// getAutomations is GET /v1/automations.
+func getAutomations(x *exchange) error { return x.answer(x.server.engine.Automations(x.ctx, x.call)) }
+
+// updateAutomations is PUT /v1/automations.
+func updateAutomations(x *exchange) error { return answered(x, x.server.engine.UpdateAutomations) }
+
+// stopPage is GET and POST /stop/{pageId}. Mail programs post there by themselves when their reader says so (RFC 8058).
+func stopPage(x *exchange) error {
+	name, err := x.idParam()
+	if err != nil {
+		return err
+	}
+	return x.plainPage(x.server.engine.StopPage(x.ctx, name, string(x.http.Request.Header.Peek(fasthttp.HeaderAcceptLanguage)), x.http.IsPost()))
 }
 
 // plainPage answers with a page that has no script, and whose address is a secret.

@@ -24,3 +24,15 @@ func (f *fake) ActivateCard(_ context.Context, c engine.Call, code string, req *
 func (f *fake) CardPage(_ context.Context, name, _ string) (string, error) {
 	return "<!doctype html>", f.saw(engine.Call{}, "CardPage", name)
 }
+
+func (f *fake) Automations(_ context.Context, c engine.Call) (*wire.Automations, error) {
+	return new(wire.Automations), f.saw(c, "Automations")
+}
+
+func (f *fake) UpdateAutomations(_ context.Context, c engine.Call, req *wire.AutomationsUpdate) (*wire.Automations, error) {
+	return new(wire.Automations), f.saw(c, "UpdateAutomations", req.Consent)
+}
+
+func (f *fake) StopPage(_ context.Context, name, _ string, stops bool) (string, error) {
+	return "<!doctype html>", f.saw(engine.Call{}, "StopPage", name, stops)
+}

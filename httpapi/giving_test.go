@@ -86,6 +86,7 @@ var givingCases = []givingCase{
 	{"orders.put", post, "/v1/orders", `{"source_id":"card","status":"PAID","items":[{"source_id":"present","price":5000}]}`},
 	{"orders.update", put, "/v1/orders/card", `{"items":[{"source_id":"present","quantity":2,"price":5000}]}`},
 	{"vouchers.activate", post, "/v1/vouchers/CARD-BLANK/activation", `{"amount":2500,"source_id":"17"}`},
+	{"automations.update", put, "/v1/automations", `{"consent":"offers","birthday":{"campaign":"Thanks","channel":"event"}}`},
 
 	{"project.update", put, "/v1/project", `{"card_sales_a_day":100}`},
 	{"project.update", put, "/v1/project", `{"goodwill_a_day":100}`},
@@ -238,6 +239,8 @@ func (n *realServer) finished(job string) {
 
 func (n *realServer) prepare() {
 	n.t.Helper()
+	n.must("PROJECT", "id", get, "/v1/project", ``)
+	n.must("", "", post, "/management/v1/projects/{PROJECT}/metadata-schemas", `{"related_object":"customer","properties":{"offers":{"type":"boolean","optional":true}}}`)
 	const gift, coupon = `"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`, `"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}`
 	n.must("", "", post, "/v1/customers", `{"source_id":"ann"}`)
 	n.must("RULE", "id", post, "/v1/validation-rules", `{"name":"r","rules":{"1":{"name":"order.amount","conditions":{"$more_than":[1000]}},"logic":"1"}}`)

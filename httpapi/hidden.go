@@ -166,6 +166,8 @@ func tellsCustomer(v map[string]any, name string) bool {
 	switch name {
 	case "holder":
 		return v["object"] == "voucher"
+	case "stop_url":
+		return true // it changes her
 	case "source_id":
 		return v["object"] == nil && v["customer_id"] != nil // of an event
 	case "tracking_id":

@@ -2,7 +2,8 @@
 // nothing: the queue is in engine/internal/people.
 //
 //	text.go            what each mail says, in English and German, and the fields of a text
-//	text_customers.go  those about a code, a card or points
+//	text_customers.go  those of gift cards that were bought
+//	text_automations.go  those that go out by themselves: birthdays, reminders, budgets
 //	render.go          a text with its fields filled in, as plain text and as HTML
 //	page.go            a text as a page for a browser
 //	smtp.go            the mail server

@@ -15,6 +15,11 @@ func (t Text) Page(language string, values map[string]string, picture []byte) st
 	return t.framed(language, values, below)
 }
 
+// Question is Page with a button below it, which says the subject and posts to the page's own address.
+func (t Text) Question(language string, values map[string]string) string {
+	return t.framed(language, values, `<form method="post"><button style="font:inherit;padding:12px 24px">`+html.EscapeString(t.Fill(values).Subject)+`</button></form>`)
+}
+
 const styleFrame = "max-width:560px;margin:auto;padding:32px;border:1px solid #8b8d98;border-radius:16px;text-align:center;overflow-wrap:anywhere"
 
 func (t Text) framed(language string, values map[string]string, below string) string {

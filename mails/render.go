@@ -18,6 +18,8 @@ type Message struct {
 	Subject string
 	// Text and HTML say the same.
 	Text, HTML string
+	// Stop is the address at which one request ends such mails (RFC 8058); "" for none.
+	Stop string
 }
 
 // valueBytesMax bounds what fills a field: the longest is a link.
@@ -27,6 +29,7 @@ const valueBytesMax = 2 << 10
 func (t Text) Fill(values map[string]string) Message {
 	body, plain := t.bodyFor(values)
 	return Message{
+		Stop:    plain(fieldStop),
 		Subject: strings.TrimSpace(fill(clean(t.Subject), func(name string) string { return clean(values[name]) })),
 		Text:    tidy(fill(body, plain)),
 		HTML:    pageHead + `</head><body style="` + styleBody + `"><div style="max-width:560px">` + paragraphs(body, plain) + pageFoot,
@@ -48,7 +51,7 @@ func (t Text) bodyFor(values map[string]string) (body string, value func(name st
 			return strings.Contains(line, "{"+name+"}") && strings.TrimSpace(value(name)) == ""
 		}
 		switch {
-		case slices.ContainsFunc(optional[:], isEmpty) && !strings.Contains(line, "{"+fieldCode+"}"):
+		case slices.ContainsFunc(optional[:], isEmpty) && !strings.Contains(line, "{"+fieldCode+"}") && !strings.Contains(line, "{"+fieldStop+"}"):
 			dropped = true
 		case dropped && line == "\n" && (len(kept) == 0 || kept[len(kept)-1] == "\n"): // it was a paragraph
 		default:
@@ -71,11 +74,17 @@ func Day(language string, t time.Time) string {
 
 // Money is how a mail says an amount in minor units.
 func Money(language string, currency coupon.Currency, amount int64) string {
-	number := currency.Decimal(amount)
+	return decimal(language, currency.Decimal(amount)) + " " + currency.String()
+}
+
+// Percent is how a mail says one.
+func Percent(language string, p coupon.Percent) string { return decimal(language, p.String()) + " %" }
+
+func decimal(language, number string) string {
 	if language == "de" {
-		number = strings.Replace(number, ".", ",", 1)
+		return strings.Replace(number, ".", ",", 1)
 	}
-	return number + " " + currency.String()
+	return number
 }
 
 // Time is how a mail says an instant, in the zone of t.
@@ -147,7 +156,7 @@ func paragraphs(body string, value func(name string) string) string {
 		text := fill(html.EscapeString(paragraph), func(name string) string {
 			v := html.EscapeString(value(name))
 			switch {
-			case name == fieldLink && v != "":
+			case (name == fieldLink || name == fieldStop) && v != "":
 				return `<a href="` + v + `">` + v + `</a>`
 			case name == fieldMessage:
 				return `<i>` + v + `</i>`

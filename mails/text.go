@@ -32,6 +32,10 @@ const (
 	GiftCard = "gift_card"
 	// GiftCardPage is no mail: it is such a card as a page to print.
 	GiftCardPage = "gift_card_page"
+	// StopPage and StoppedPage are pages, too: where a customer ends the mails of automations, which have the names of their
+	// kinds in package wire.
+	StopPage    = "stop_page"
+	StoppedPage = "stopped_page"
 )
 
 // Kind is a mail that the server sends.
@@ -57,12 +61,14 @@ const (
 const (
 	fieldLink = "link"
 	fieldCode = "code"
+	// fieldStop is the link that ends such mails. A mail that has it says so in its head, too.
+	fieldStop = "stop"
 	// fieldMessage keeps its lines, and is shown as somebody else's words.
 	fieldMessage = "message"
 )
 
 // optional are fields without which a line says nothing: it is left out.
-var optional = [...]string{"from", fieldMessage, "ends"}
+var optional = [...]string{"from", fieldMessage, "ends", "worth"}
 
 // Bounds of a text that a project has of its own.
 const (
@@ -210,7 +216,7 @@ Keiner geht verloren. Sie werden ausgeführt, wenn das behoben ist: {link}
 }
 
 // Kinds returns all mails, in the order in which people see them.
-func Kinds() []Kind { return slices.Concat(accessKinds[:], customerKinds[:]) }
+func Kinds() []Kind { return slices.Concat(accessKinds[:], customerKinds[:], automationKinds[:]) }
 
 // Find returns a mail by its name.
 func Find(name string) (*Kind, error) {
@@ -236,9 +242,11 @@ func (k *Kind) Check(t Text) (part string, err error) {
 		return "subject", fmt.Errorf("must be one line of 1 to %d characters", SubjectCharsMax)
 	case len(t.Body) > BodyBytesMax || !utf8.ValidString(t.Body):
 		return "body", fmt.Errorf("must have at most %d bytes", BodyBytesMax)
+	case slices.Contains(k.Fields, fieldStop) && !strings.Contains(t.Body, "{"+fieldStop+"}"):
+		return "body", fmt.Errorf("must have {%s}: by it a customer ends such mails", fieldStop)
 	case !strings.Contains(t.Body, "{"+k.Need+"}"):
 		return "body", fmt.Errorf("must have {%s}: without it the mail is of no use", k.Need)
-	case strings.Contains(t.Subject, "{"+k.Need+"}"):
+	case k.Need != Shop && strings.Contains(t.Subject, "{"+k.Need+"}"):
 		return "subject", fmt.Errorf("must not have {%s}: phones show subjects while they are locked", k.Need)
 	}
 	for _, in := range []struct{ part, text string }{{"subject", t.Subject}, {"body", t.Body}} {

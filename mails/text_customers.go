@@ -1,6 +1,6 @@
 package mails
 
-// customerKinds are about a code, a card or points.
+// customerKinds are gift cards that were bought.
 var customerKinds = [...]Kind{
 	{Name: GiftCard, Fields: []string{Shop, "name", "from", fieldMessage, "amount", fieldCode, "ends", fieldLink}, Need: fieldCode, In: map[string]Text{
 		English: {"A gift card of {shop} for you", `Hello {name},

@@ -11,7 +11,7 @@ type Deed struct {
 	Campaign       uint32
 	// Code is the one that it is about, unless the change has made that.
 	Code []CodePlace
-	// Sale is a record of the order that it is about, and Card which of the cards that it lists.
+	// Sale is a record of the order that it is about: one that lists the card with the number Card, or else its first.
 	Sale coupon.ID
 	Card int64
 	// Amount is money, points or uses, of Most at most. At is when something ends.

@@ -18,43 +18,64 @@ import (
 
 // Without this a crash between two writes makes a second card, or a second mail, or none.
 func TestKillNineSoldCards(t *testing.T) {
+	killWhileDue(t, sellPresents, func(name string) *wire.OrderPut {
+		return presentFor(t, name, wire.CardWish{Email: name + "@customer.example"})
+	}, wire.EventCardSold, wire.EventVoucherCreated, wire.EventCardDue)
+}
+
+// Without this a crash gives a customer two codes, or one of which she is not told.
+func TestKillNineAutomations(t *testing.T) {
+	post := killWhileDue(t, func(t testing.TB, c *client.Client) { treatAfterOrders(t, c, wire.ChannelMail) }, paidBy, wire.EventVoucherPublished, wire.EventAfterOrder)
+	eventually(t, "a mail", func() bool { return len(post.Mails()) > 0 })
+	read, err := mail.ReadMessage(strings.NewReader(post.Mails()[0].Data))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if h := read.Header; !strings.HasPrefix(h.Get("List-Unsubscribe"), "<"+publicAddress+"/stop/") || h.Get("List-Unsubscribe-Post") != "List-Unsubscribe=One-Click" {
+		t.Errorf("no click ends it: %v", h)
+	}
+}
+
+// killWhileDue writes orders, kills the server while it makes what they bring, and wants one mail and one event of each
+// kind for an order. The first kind says how far the server is.
+func killWhileDue(t *testing.T, prepare func(testing.TB, *client.Client), order func(name string) *wire.OrderPut, kinds ...string) *mailtest.Server {
 	const orders = 120
 	chance := rand.New(rand.NewPCG(seed(t), 1))
 	post := mailtest.Start(t, nil)
 	s := start(t, t.TempDir(), "--mail-server", post.Addr, "--mail-from", "shop@shop.example", "--mail-tls", "none", "--public-url", publicAddress)
-	sellPresents(t, s.client())
+	prepare(t, s.client())
 	c := s.once()
 	var buyers sync.WaitGroup
 	for who := range 4 {
 		buyers.Go(func() {
 			for i := who; i < orders; i += 4 {
 				settled(t, func(ctx context.Context) error {
-					_, err := c.PutOrder(ctx, presentFor(t, fmt.Sprint(i), wire.CardWish{Email: fmt.Sprint(i, "@customer.example")}))
+					_, err := c.PutOrder(ctx, order(fmt.Sprint("buyer-", i)))
 					return err
 				})
 			}
 		})
 	}
-	made := func() int { return len(eventsOf(t, s.client(), wire.EventCardSold)) }
+	count := func(kind string) int { return len(eventsOf(t, s.client(), kind)) }
 	for range 5 {
-		goal := min(made()+1+chance.IntN(15), orders)
-		eventually(t, "cards to be made", func() bool { s.running(); return made() >= goal || t.Failed() })
+		goal := min(count(kinds[0])+1+chance.IntN(15), orders)
+		eventually(t, "the server to get on", func() bool { s.running(); return count(kinds[0]) >= goal || t.Failed() })
 		s.kill()
 		s.begin()
 	}
 	buyers.Wait()
-	eventually(t, "all cards to be due", func() bool { return len(eventsOf(t, s.client(), wire.EventCardDue)) >= orders })
-	for _, kind := range []string{wire.EventVoucherCreated, wire.EventCardSold, wire.EventCardDue} {
-		if n := len(eventsOf(t, s.client(), kind)); n != orders {
+	eventually(t, "a mail for each order", func() bool { return len(mailsByAddress(t, s, post)) == orders })
+	for _, kind := range kinds {
+		if n := count(kind); n != orders {
 			t.Errorf("%d orders, and %d times %s", orders, n, kind)
 		}
 	}
-	eventually(t, "a mail for each card", func() bool { return len(mailsByAddress(t, s, post)) == orders })
 	for to, ids := range mailsByAddress(t, s, post) {
 		if len(ids) != 1 {
 			t.Errorf("%s gets the mails %v", to, ids)
 		}
 	}
+	return post
 }
 
 func eventsOf(t testing.TB, c *client.Client, kind string) (all []wire.EventData) {

@@ -76,3 +76,70 @@ func tellSoldCards(s *surface) {
 		return list.Data[0].TakenBack.Value == 5000 && list.Data[1].Status == wire.CardFailed
 	})
 }
+
+// treatAfterOrders has each paid order bring a code of the campaign "treats".
+func treatAfterOrders(t testing.TB, c *client.Client, channel string) {
+	t.Helper()
+	project, err := c.Project(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, err = c.CreateCampaign(t.Context(), &wire.CampaignCreate{Name: "treats", Type: wire.CampaignAutoUpdate,
+		Voucher: &wire.CampaignVoucher{Type: wire.VoucherDiscount, Discount: &wire.Discount{Type: wire.DiscountAmount, AmountOff: wire.Some[int64](500)}}})
+	if err == nil {
+		_, err = c.PutMetadataSchema(t.Context(), project.ID, &wire.MetadataSchemaPut{RelatedObject: "customer", Properties: wire.Raw(`{"offers":{"type":"boolean","optional":true}}`)})
+	}
+	if err == nil {
+		_, err = c.UpdateAutomations(t.Context(), &wire.AutomationsUpdate{Consent: "offers", AfterOrder: wire.Some(wire.AutomationPut{Campaign: "treats", Channel: channel})})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func paidBy(name string) *wire.OrderPut {
+	return &wire.OrderPut{Customer: &wire.Customer{SourceID: name, Email: name + "@customer.example"},
+		Order: wire.Order{SourceID: "of-" + name, Status: wire.OrderPaid, Amount: wire.Some[int64](1000)}}
+}
+
+// tellAutomations is a code after an order, and a customer whose mail program ends such messages; then a budget that is half taken.
+func tellAutomations(s *surface) {
+	treatAfterOrders(s.T, s.c, wire.ChannelEvent)
+	_, err := s.c.PutOrder(s.ctx, paidBy("treated"))
+	s.ok(err)
+	var told []wire.EventData
+	eventually(s.T, "the code", func() bool { told = eventsOf(s.T, s.c, wire.EventAfterOrder); return len(told) > 0 })
+	stop := strings.TrimPrefix(told[0].StopURL, publicAddress)
+	if status, page := s.send(http.MethodGet, stop, "", ""); status != http.StatusOK || !strings.Contains(page, "<button") {
+		s.Errorf("the page: %d %s", status, page)
+	}
+	if status, page := s.send(http.MethodPost, stop, "application/x-www-form-urlencoded", "List-Unsubscribe=One-Click"); status != http.StatusOK {
+		s.Errorf("the click: %d %s", status, page)
+	}
+	who, err := s.c.Customer(s.ctx, "treated")
+	if s.ok(err); string(who.Metadata) != `{"offers":false}` {
+		s.Errorf("she has %s", who.Metadata)
+	}
+	_, err = s.c.UpdateAutomations(s.ctx, &wire.AutomationsUpdate{AfterOrder: wire.Cleared[wire.AutomationPut]()})
+	s.ok(err)
+	now, err := s.c.Automations(s.ctx)
+	if s.ok(err); now.AfterOrder != nil || now.Consent != "offers" {
+		s.Errorf("%+v", now)
+	}
+	project, err := s.c.Project(s.ctx)
+	s.ok(err)
+	s.ok(s.c.DeleteMetadataSchema(s.ctx, project.ID, "customer"))
+
+	_, err = s.c.UpdateAutomations(s.ctx, &wire.AutomationsUpdate{Budget: wire.Some(wire.AutomationPut{Channel: wire.ChannelEvent})})
+	s.ok(err)
+	_, err = s.c.CreateCampaign(s.ctx, &wire.CampaignCreate{Name: "halved", CampaignTerms: wire.CampaignTerms{Limits: []wire.CampaignLimit{{Scope: wire.ScopePerCampaign, Redemptions: wire.Some[int64](2)}}},
+		Voucher: &wire.CampaignVoucher{Type: wire.VoucherDiscount, Discount: &wire.Discount{Type: wire.DiscountAmount, AmountOff: wire.Some[int64](500)}}})
+	s.ok(err)
+	_, err = s.c.AddVoucher(s.ctx, "halved", "HALVED", &wire.GenerateRequest{})
+	s.ok(err)
+	_, err = s.redeem("HALVED", "treated", 1000)
+	s.ok(err)
+	eventually(s.T, "the budget", func() bool { return len(eventsOf(s.T, s.c, wire.EventBudget)) == 1 })
+	_, err = s.c.UpdateAutomations(s.ctx, &wire.AutomationsUpdate{Budget: wire.Cleared[wire.AutomationPut]()})
+	s.ok(err)
+}

@@ -3,6 +3,7 @@ package test
 import (
 	"encoding/json"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
@@ -36,8 +37,10 @@ func fitEvents(s *surface) (cursor string) {
 		}
 		cursor, more = page.Next, page.HasMore
 	}
+	// The first takes a queue: engine/internal/events has its test. The others take a day: TestEventsOfTheDayHaveTheirFields.
+	elsewhere := []string{wire.EventMessageRefused, wire.EventBirthday, wire.EventAbsence, wire.EventBalanceEnds, wire.EventPointsEnd, wire.EventCodeEnds}
 	for _, kind := range wire.EventTypes() {
-		if !seen[kind] && kind != wire.EventMessageRefused { // that takes a queue: engine/internal/events has its test
+		if !seen[kind] && !slices.Contains(elsewhere, kind) {
 			s.Errorf("no story has made an event %s", kind)
 		}
 	}

@@ -62,6 +62,7 @@ func TestGoClient(t *testing.T) {
 		{"loyalty", tellLoyalty},
 		{"orders", tellOrders},
 		{"gift cards that are sold", tellSoldCards},
+		{"automations", tellAutomations},
 		{"keys", tellKeys},
 		{"public keys", tellPublicKeys},
 		{"people", tellPeople},

@@ -117,6 +117,7 @@
 //	event.go              the types of events, and what an event says
 //	trial_event.go        test events
 //	webhook.go            webhooks; sink.go queues and tables
+//	automation.go         what happens by itself: birthdays, reminders, budgets
 //	sold_card.go          gift cards that are sold: their product, what the buyer says, what has become of them
 //	source.go             queues that commands come from, and the types of commands
 //	mail.go               waiting mails, and their texts

@@ -37,6 +37,16 @@ const (
 	EventCardDue              = "gift_card.due"
 	EventCardEnded            = "gift_card.ended"
 	EventCardFailed           = "gift_card.failed"
+
+	// EventOfAutomation begins the types of what happens by itself.
+	EventOfAutomation = "automation."
+	EventBirthday     = EventOfAutomation + AutomationBirthday
+	EventAfterOrder   = EventOfAutomation + AutomationAfterOrder
+	EventAbsence      = EventOfAutomation + AutomationAbsence
+	EventBalanceEnds  = EventOfAutomation + AutomationBalanceEnds
+	EventPointsEnd    = EventOfAutomation + AutomationPointsEnd
+	EventCodeEnds     = EventOfAutomation + AutomationCodeEnds
+	EventBudget       = EventOfAutomation + AutomationBudget
 )
 
 // EventTypes are all that a webhook or a queue can be for.
@@ -50,6 +60,7 @@ func EventTypes() []string {
 		EventOrderCreated, EventOrderUpdated, EventOrderPaid, EventOrderCanceled,
 		EventMessageRefused,
 		EventCardSold, EventCardDue, EventCardEnded, EventCardFailed,
+		EventBirthday, EventAfterOrder, EventAbsence, EventBalanceEnds, EventPointsEnd, EventCodeEnds, EventBudget,
 	}
 }
 
@@ -118,4 +129,9 @@ type EventData struct {
 	CardNumber    Opt[int64] `json:"card_number,omitzero"` // among the gift cards that the order has sold
 	Channel       string     `json:"channel,omitempty"`    // by which somebody is told
 	PageURL       string     `json:"page_url,omitempty"`   // of a gift card, to print
+	StopURL       string     `json:"stop_url,omitempty"`   // by which the customer ends such messages
+	EndsAt        Time       `json:"ends_at,omitzero"`     // when the code, the balance or the points end
+	Percent       Opt[int64] `json:"percent,omitzero"`     // of a budget that is taken: 50, 80 or 100
+	Limit         Opt[int64] `json:"limit,omitzero"`       // the whole of that budget
+	Measure       string     `json:"measure,omitempty"`    // what it counts: redemptions, discount_amount, gift_amount or order_amount
 }

@@ -55,6 +55,9 @@ var (
 	ofSold = []string{"order_id", "card_number", "amount", "currency"}
 	// Its code may have been deleted since, and its buyer erased.
 	ofSoldCode = []string{"voucher_id", "code", "campaign_id", "customer_id"}
+	// What a customer is told by itself.
+	ofMessage = []string{"customer_id", "channel", "stop_url"}
+	ofItsCode = []string{"voucher_id", "code", "campaign_id", "currency"}
 )
 
 // The parts of the examples.
@@ -67,6 +70,7 @@ const (
 	exampleOrder    = coupon.PrefixOrder + "example"
 	exampleCurrency = "EUR"
 	examplePage     = "https://codes.shop.example/gift-cards/example"
+	exampleEnd      = wire.Time(1_893_456_000_000) // when 2030 begins
 )
 
 // table has a row for each type, which docs/events.md lists, too.
@@ -126,6 +130,23 @@ var table = []Type{
 		Always: ofSold, Sometimes: ofSoldCode, Example: sold(func(d *wire.EventData) { d.Amount = wire.Some[int64](2000) })},
 	{Name: wire.EventCardFailed, When: "a gift card that was paid for cannot be made",
 		Always: slices.Concat(ofSold, []string{"error"}), Sometimes: ofSoldCode, Example: sold(func(d *wire.EventData) { d.Error = "The code is a card that was sold already" })},
+
+	{Name: wire.EventBirthday, When: "a customer was given a code on her birthday", Always: ofMessage, Sometimes: ofItsCode, Example: message(nil)},
+	{Name: wire.EventAfterOrder, When: "a customer was given a code after an order", Always: slices.Concat(ofMessage, []string{"order_id"}), Sometimes: ofItsCode,
+		Example: message(func(d *wire.EventData) { d.OrderID = exampleOrder })},
+	{Name: wire.EventAbsence, When: "a customer was given a code after a long time without an order", Always: ofMessage, Sometimes: ofItsCode, Example: message(nil)},
+	{Name: wire.EventBalanceEnds, When: "a customer's gift card ends soon; amount is on it", Always: slices.Concat(ofMessage, []string{"ends_at", "amount"}), Sometimes: ofItsCode,
+		Example: message(func(d *wire.EventData) {
+			d.Code, d.EndsAt, d.Amount, d.Currency = exampleCard, exampleEnd, wire.Some[int64](2500), exampleCurrency
+		})},
+	{Name: wire.EventPointsEnd, When: "points of a customer end soon; amount says how many", Always: slices.Concat(ofMessage, []string{"ends_at", "amount"}), Sometimes: ofItsCode,
+		Example: message(func(d *wire.EventData) { d.Code, d.EndsAt, d.Amount = exampleCard, exampleEnd, wire.Some[int64](100) })},
+	{Name: wire.EventCodeEnds, When: "a customer's code that can still be used ends soon", Always: slices.Concat(ofMessage, []string{"ends_at"}), Sometimes: ofItsCode,
+		Example: message(func(d *wire.EventData) { d.EndsAt = exampleEnd })},
+	{Name: wire.EventBudget, When: "a campaign has taken 50, 80 or 100 % of a limit that counts all its codes; amount is what it has taken",
+		Always: []string{"campaign_id", "channel", "percent", "amount", "limit", "measure"},
+		Example: wire.EventData{CampaignID: exampleCampaign, Channel: wire.ChannelEvent, Percent: wire.Some[int64](80), Amount: wire.Some[int64](80500),
+			Limit: wire.Some[int64](100000), Measure: wire.MeasureDiscountAmount}},
 }
 
 var (
@@ -157,5 +178,15 @@ func sold(change func(*wire.EventData)) wire.EventData {
 	d.VoucherID, d.Code, d.CampaignID = exampleVoucher, exampleCard, exampleCampaign
 	d.CardNumber, d.Amount = wire.Some[int64](1), wire.Some[int64](5000)
 	change(&d)
+	return d
+}
+
+// message is one to the example's customer, about its code.
+func message(change func(*wire.EventData)) wire.EventData {
+	d := code
+	d.CustomerID, d.Channel, d.StopURL = exampleCustomer, wire.ChannelEvent, "https://codes.shop.example/stop/example"
+	if change != nil {
+		change(&d)
+	}
 	return d
 }

@@ -24,7 +24,7 @@ var forTests = map[string]string{
 		"LookUp MustLookAgain MustPropose NoteMissing OrderChange OrderOf OrderToChange Past Prepare Propose ReadAlone RuleOfTier " +
 		"Run SessionName Settle Slot SlotOfOrder Verdict",
 	"engine/internal/base": "FinishProject",
-	"engine/internal/due":  "Memory Round",
+	"engine/internal/due":  "Round",
 }
 
 // Without this a name is exported for a test of the whole engine, and next year another part stands on it.

@@ -68,6 +68,7 @@ const routes = top.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/keys', component: lazyRouteComponent(() => import('./pages/people/keys'), 'Keys'), validateSearch: texts('show') }),
     createRoute({ getParentRoute: () => inside, path: '/projects', component: lazyRouteComponent(() => import('./pages/people/projects'), 'Projects') }),
     createRoute({ getParentRoute: () => inside, path: '/audit', component: lazyRouteComponent(() => import('./pages/people/audit'), 'Audit'), validateSearch: (s) => ({ by: text(s['by']), event: text(s['event']), resource: text(s['resource']), cursor: text(s['cursor']) }) }),
+    createRoute({ getParentRoute: () => inside, path: '/automations', component: lazyRouteComponent(() => import('./pages/offers/automations'), 'Automations') }),
     createRoute({ getParentRoute: () => inside, path: '/mail', component: lazyRouteComponent(() => import('./pages/people/mail'), 'Mail') }),
     createRoute({ getParentRoute: () => inside, path: '/account', component: Account }),
   ]),

@@ -82,6 +82,7 @@ const (
 	OpDeadLetter   Operation = 65
 	opDue          Operation = 66 // what the server does by itself
 	opOwnDocument  Operation = 67
+	OpAutomations  Operation = 68
 )
 
 // KeyHash hashes (project, operation, key). The anchor is not part of it: the

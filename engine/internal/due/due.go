@@ -7,17 +7,21 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/handout"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/mails"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // Due does for one engine what the package promises.
 type Due struct {
-	core   *core.Core
-	offers *offers.Offers
-	Post   Post
+	core    *core.Core
+	offers  *offers.Offers
+	handout *handout.Handout
+	Post    Post
 
-	timers core.DocumentCache[timer]
+	timers      core.DocumentCache[timer]
+	automations core.DocumentCache[automations]
 }
 
 // Post is what this package asks of the one that has the mails.
@@ -30,11 +34,13 @@ type Post struct {
 	Wording func(project uint32, template, languages string) (text mails.Text, language, shop string, err error)
 	// Address is that of a path for who reads it in a mail.
 	Address func(path string) string
+	// Admins are who is told of budgets.
+	Admins func() []wire.StaffMember
 }
 
 // New returns it for what is on offer.
-func New(c *core.Core, o *offers.Offers) *Due {
-	e := &Due{core: c, offers: o}
+func New(c *core.Core, o *offers.Offers, h *handout.Handout) *Due {
+	e := &Due{core: c, offers: o, handout: h}
 	e.timers.Most = catalog.DocumentsMax
 	return e
 }
@@ -42,27 +48,32 @@ func New(c *core.Core, o *offers.Offers) *Due {
 // roundEvery is how long a till waits for its card at most.
 const roundEvery = 200 * time.Millisecond
 
-// Lead is the work of the node that leads.
-func (e *Due) Lead() []func(context.Context) { return []func(context.Context){e.run} }
+// Lead is the work of the node that leads. No card waits for ten thousand birthdays.
+func (e *Due) Lead() []func(context.Context) {
+	return []func(context.Context){
+		func(ctx context.Context) { e.run(ctx, (*project).serve) },
+		func(ctx context.Context) { e.run(ctx, (*project).automate) },
+	}
+}
 
 // run runs until ctx ends.
-func (e *Due) run(ctx context.Context) {
+func (e *Due) run(ctx context.Context, work func(*project, context.Context) error) {
 	t := time.NewTicker(roundEvery)
 	defer t.Stop()
-	for memory := (Memory{}); ; {
+	for known := (memory{}); ; {
 		select {
 		case <-ctx.Done():
 			return
 		case <-t.C:
 		}
-		if err := e.Round(ctx, memory); err != nil && ctx.Err() == nil {
+		if err := e.round(ctx, known, work); err != nil && ctx.Err() == nil {
 			e.core.WarnSeldom("due", "something that is due waits", "error", err)
 		}
 	}
 }
 
-// Memory is what a leader remembers from one round to the next, by project. It saves work, and decides nothing.
-type Memory map[uint32]*project
+// memory is what a leader remembers from one round to the next, by project. It saves work, and decides nothing.
+type memory map[uint32]*project
 
 // project is one in which something may be due.
 type project struct {
@@ -71,10 +82,16 @@ type project struct {
 	call    core.Call
 	places  map[string]*place
 	timers  timersSeen
+	budgets budgetsSeen
 }
 
-// Round does some of what is due in each project. What fails holds up nothing else, and is found again.
-func (e *Due) Round(ctx context.Context, memory Memory) (err error) {
+// Round does some of all that is due, as a leader would that has just begun.
+func (e *Due) Round(ctx context.Context) error {
+	return errors.Join(e.round(ctx, memory{}, (*project).automate), e.round(ctx, memory{}, (*project).serve))
+}
+
+// round does some work in each project. What fails holds up nothing else, and is found again.
+func (e *Due) round(ctx context.Context, known memory, work func(*project, context.Context) error) (err error) {
 	v := e.core.Catalog.View()
 	if !v.HasDocuments() {
 		return nil
@@ -83,11 +100,29 @@ func (e *Due) Round(ctx context.Context, memory Memory) (err error) {
 		if !p.Active || v.CountDocuments(p.Ordinal, catalog.DocumentDueState) == 0 {
 			continue
 		}
-		if memory[p.Ordinal] == nil {
-			memory[p.Ordinal] = e.project(p.Ordinal)
+		if known[p.Ordinal] == nil {
+			known[p.Ordinal] = e.project(p.Ordinal)
 		}
-		of := memory[p.Ordinal]
-		err = errors.Join(err, of.followOrders(ctx), of.ringTimers(ctx), of.postLetters(ctx))
+		err = errors.Join(err, work(known[p.Ordinal], ctx))
+	}
+	return err
+}
+
+// serve does what somebody waits for: cards and mails.
+func (p *project) serve(ctx context.Context) error {
+	return errors.Join(p.followOrders(ctx), p.ringTimers(ctx), p.postLetters(ctx))
+}
+
+// automate does what the project has switched on. The team comes first where the hour has few messages left.
+func (p *project) automate(ctx context.Context) (err error) {
+	a := p.switchedOn(p.ordinal)
+	for _, work := range [...]func(context.Context, *automations) error{p.watchBudgets, p.followPaid, p.goThroughCustomers} {
+		if len(a.Kinds) == 0 || !p.mayTell(a) {
+			break
+		}
+		if failed := work(ctx, a); !errors.Is(failed, errLater) {
+			err = errors.Join(err, failed)
+		}
 	}
 	return err
 }

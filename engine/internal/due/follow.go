@@ -21,6 +21,7 @@ import (
 const (
 	forOrders  = "orders"
 	forLetters = "letters"
+	forPaid    = "after_order"
 )
 
 const (
@@ -81,7 +82,7 @@ func (p *project) placeFor(purpose string) (*place, error) {
 	return at, nil
 }
 
-// errLater is for a record whose time has not come: it is shown again.
+// errLater is for something whose time has not come, or for which there is no room: it is looked at again.
 var errLater = errors.New("not yet")
 
 // read shows the next records of the project that are of some kinds, and moves the place behind those that were taken.

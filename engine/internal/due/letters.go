@@ -69,10 +69,13 @@ func (p *project) nextLetters(at *place) (letters []catalog.DocumentEntry, err e
 
 // lettersOf are the mails that tell of a deed.
 func (p *project) lettersOf(d *done) ([]*core.Letter, error) {
-	if d.Event == wire.EventCardDue {
+	switch d.Event {
+	case wire.EventCardDue:
 		return p.letterOfCard(d)
+	case wire.EventBudget:
+		return p.lettersOfBudget(d)
 	}
-	return nil, nil
+	return p.letterOfMessage(d)
 }
 
 func (p *project) post(ctx context.Context, at *place, letters []catalog.DocumentEntry) error {

@@ -147,7 +147,7 @@ func (e *Offers) campaignNotices(ctx context.Context, c *core.Call, was *catalog
 	if body.Limits.IsZero() {
 		return out
 	}
-	for _, l := range e.limitsUsed(ctx, c, ProjectOf(c, e.core.Catalog.View()), now) {
+	for _, l := range e.LimitsUsed(ctx, c, ProjectOf(c, e.core.Catalog.View()), now) {
 		for _, m := range limitMeasures(&l.CampaignLimit) {
 			if most, ok := m.most.Get(); ok && l.Used >= most {
 				out = append(out, fmt.Sprintf("The limit of %d %s is reached: it counts %d. No code of the campaign can take more of it.", most, m.name, l.Used))

@@ -220,7 +220,7 @@
 //	render_voucher.go         a code; render_campaign.go a campaign
 //	render_promotion.go       a promotion tier
 //	render_event.go           the type of an event, and what it says
-//	render_deed.go            the events of what the server has done by itself; the address of a card to print
+//	render_deed.go            the events of what the server has done by itself; the addresses of the pages that they name
 //	actor.go                  who made a change, also a former member of the team
 //	refusals.go               the list of refused redemptions, and their counts; refusals_nodes.go those of other nodes
 //	metrics.go                the metrics of redemptions

@@ -138,9 +138,9 @@ func (e *Offers) meterOf(l *limit, v *shard.CodeView, subject string) coupon.Has
 	return e.core.Secret.KeyHash(b).In(v.Slot) // it lives with its code
 }
 
-// limitsUsed shows how much is taken of a campaign's limits that count all of its codes.
+// LimitsUsed shows how much is taken of a campaign's limits that count all of its codes.
 // A day, week or month is that of replicated time, in which the next redemption counts.
-func (e *Offers) limitsUsed(ctx context.Context, call *core.Call, p *catalog.Project, c *catalog.Campaign) (out []wire.LimitUsage) {
+func (e *Offers) LimitsUsed(ctx context.Context, call *core.Call, p *catalog.Project, c *catalog.Campaign) (out []wire.LimitUsage) {
 	g, zone := e.core.Shards[0], e.ZoneOf(p, c)
 	for i := range c.Limits {
 		if LimitAt(&c.Limits[i], g.State.Now(), zone).within.Until <= e.core.Clock.UnixMilli() {

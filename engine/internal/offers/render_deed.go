@@ -57,12 +57,21 @@ func (e *Offers) NameOfCardPage(order coupon.ID, card int64) string {
 	return name + "_" + e.pictureSignature(CardPagesAt+name)
 }
 
+// StopPagesAt begins the paths of the pages on which customers end messages.
+const StopPagesAt = "/stop/"
+
+// NameOfStopPage names that of a customer. It is signed, too.
+func (e *Offers) NameOfStopPage(customer coupon.ID) string {
+	name := strings.TrimPrefix(e.CustomerID(customer), coupon.PrefixCustomer)
+	return name + "_" + e.pictureSignature(StopPagesAt+name)
+}
+
 // AddressOf is that of a path in an answer or an event, as those of pictures are.
 func (e *Offers) AddressOf(path string) string { return strings.TrimSuffix(e.PublicURL, "/") + path }
 
 // deedData fills in what the event of a deed says.
 func (e *Offers) deedData(rec *shard.Record, d *shard.Deed, out *wire.EventData) error {
-	out.Channel, out.Amount = d.Channel, wire.Some(d.Amount)
+	out.Channel = d.Channel
 	if m := e.core.Catalog.View().Campaign(d.Campaign); m != nil {
 		out.CampaignID = m.ID
 	}
@@ -76,7 +85,34 @@ func (e *Offers) deedData(rec *shard.Record, d *shard.Deed, out *wire.EventData)
 	if code.Found {
 		out.VoucherID, out.Code = e.VoucherID(code.Slot, code.Ordinal), string(code.Code)
 	}
-	return e.cardData(d, out)
+	switch {
+	case !strings.HasPrefix(d.Event, wire.EventOfAutomation):
+		return e.cardData(d, out)
+	case d.Event == wire.EventBudget:
+		out.Amount, out.Limit, out.Percent, out.Measure = wire.Some(d.Amount), wire.Some(d.Most), wire.Some(BudgetStep(d.Amount, d.Most)), d.Text
+		return nil
+	}
+	out.StopURL, out.EndsAt = e.AddressOf(StopPagesAt+e.NameOfStopPage(d.Customer)), wire.Time(d.At)
+	if d.Amount != 0 {
+		out.Amount, out.Currency = wire.Some(d.Amount), coupon.Currency(code.Currency).String()
+	}
+	if d.Sale != (coupon.ID{}) {
+		out.OrderID = e.core.Secret.FormatID(coupon.PrefixOrder, d.Sale)
+	}
+	return nil
+}
+
+// BudgetSteps are the per cents of a budget at which somebody is told, the highest first.
+var BudgetSteps = [...]int64{100, 80, 50}
+
+// BudgetStep is the highest that is reached; 0 for none.
+func BudgetStep(used, most int64) int64 {
+	for _, step := range BudgetSteps {
+		if min(used, most)*100 >= step*most { // an amount has 53 bits
+			return step
+		}
+	}
+	return 0
 }
 
 // cardData fills in what is said of a gift card that was sold.
@@ -86,7 +122,7 @@ func (e *Offers) cardData(d *shard.Deed, out *wire.EventData) error {
 		return err
 	}
 	out.OrderID, out.CardNumber = e.core.Secret.FormatID(coupon.PrefixOrder, sale.OrderID()), wire.Some(d.Card+1)
-	out.Currency, out.Error = coupon.Currency(sale.Currency).String(), d.Text
+	out.Amount, out.Currency, out.Error = wire.Some(d.Amount), coupon.Currency(sale.Currency).String(), d.Text
 	if d.Event == wire.EventCardSold || d.Event == wire.EventCardDue {
 		out.PageURL = e.AddressOf(CardPagesAt + e.NameOfCardPage(sale.OrderID(), d.Card))
 	}

@@ -81,7 +81,7 @@ func (e *Offers) checkWish(wish *wire.CardWish) *wishError {
 	if _, err := language.Parse(wish.Language); wish.Language != "" && err != nil {
 		return &wishError{"language", "is no language such as de or pt-BR"}
 	}
-	if wish.Email != "" && !isAddress(wish.Email) {
+	if wish.Email != "" && !IsAddress(wish.Email) {
 		return &wishError{"email", "must be one e-mail address, without a name"}
 	}
 	if wish.Channel == "" {
@@ -94,17 +94,17 @@ func (e *Offers) checkWish(wish *wire.CardWish) *wishError {
 		return &wishError{"channel", "must be mail, page or event"}
 	case wish.Channel == wire.ChannelMail && wish.Email == "":
 		return &wishError{"email", "is required for a card that goes by mail"}
-	case wish.Channel == wire.ChannelMail && !e.sendsMail():
+	case wish.Channel == wire.ChannelMail && !e.SendsMail():
 		return &wishError{"channel", "is mail, and this server has no mail server: see --mail-server. Or say page or event"}
 	}
 	return nil
 }
 
-// sendsMail reports whether mails reach anybody.
-func (e *Offers) sendsMail() bool { return e.node.SendsMail != nil && e.node.SendsMail() }
+// SendsMail reports whether mails reach anybody.
+func (e *Offers) SendsMail() bool { return e.node.SendsMail != nil && e.node.SendsMail() }
 
-// isAddress reports one e-mail address that a mail can go to.
-func isAddress(text string) bool {
+// IsAddress reports one e-mail address that a mail can go to.
+func IsAddress(text string) bool {
 	a, err := mail.ParseAddress(text)
 	return err == nil && a.Address == text && len(text) <= catalog.RefBytesMax
 }

@@ -189,7 +189,7 @@ func (e *Offers) CampaignSummary(ctx context.Context, c core.Call, ref string) (
 			DiscountAmount: n.Discount - n.DiscountBack, GiftAmount: n.Gift - n.GiftBack, OrderAmount: n.Order - n.OrderBack, OtherGifts: wire.ListOrNil(gifts.others),
 			Others: n.Foreign - n.ForeignBack,
 			Locked: wire.Some(held), LockedGiftAmount: wire.Some(credits)},
-		Limits: e.limitsUsed(ctx, &c, ProjectOf(&c, e.core.Catalog.View()), campaign), AsOf: wire.Time(asOf)}
+		Limits: e.LimitsUsed(ctx, &c, ProjectOf(&c, e.core.Catalog.View()), campaign), AsOf: wire.Time(asOf)}
 	if campaign.Voucher.Type == wire.VoucherLoyalty {
 		r := &out.Redemptions
 		r.RedeemedPoints, r.LockedPoints, r.LockedGiftAmount = wire.Some(spent), wire.Some(credits), wire.Some[int64](0)

@@ -15,13 +15,19 @@ func (e *People) TellAdmins(ctx context.Context, template, page string, values m
 		return
 	}
 	values["link"] = e.PublicAddress(page)
-	e.core.Catalog.View().EachDocument(c.Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
-		m := e.renderMember(d)
-		if m.State != wire.StaffActive || m.Role != staff.Owner.String() && m.Role != staff.Admin.String() {
-			return
-		}
+	for _, m := range e.Admins() {
 		if err := e.SendMail(ctx, &c, &Mail{To: m.Email, Template: template, Values: values}); err != nil {
 			e.core.WarnSeldom("mails-tell", "an admin gets no mail", "member", m.ID, "error", err)
 		}
+	}
+}
+
+// Admins are the owners and admins of the team, which is one for all projects.
+func (e *People) Admins() (all []wire.StaffMember) {
+	e.core.Catalog.View().EachDocument(e.offers.Default().Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
+		if m := e.renderMember(d); m.State == wire.StaffActive && (m.Role == staff.Owner.String() || m.Role == staff.Admin.String()) {
+			all = append(all, m)
+		}
 	})
+	return all
 }

@@ -233,7 +233,7 @@ func TestTextsOfMails(t *testing.T) {
 	w.OK(put("sign_in_code.fr", "Votre code", "Le voici : {code}"))
 	w.Wants(put("sign_in_code.fr", "Votre code", "Bonjour"), wire.KeyInvalidPayload)
 	w.Wants(put("sign_in_code.klingonisch-sehr", "a", "{code}"), wire.KeyNotFound)
-	w.Wants(put("birthday.fr", "a", "{code}"), wire.KeyNotFound)
+	w.Wants(put("newsletter.fr", "a", "{code}"), wire.KeyNotFound)
 	w.mail(0)
 	w.waits("the mail", func() bool { sent, _ := p.all(); return len(sent) == 1 })
 	if sent, _ := p.all(); sent[0].Text != "Le voici : 123456" {

@@ -1,4 +1,25 @@
 export const en = {
+  automations: 'Automations',
+  auto: {
+    lead: 'What happens by itself. Each begins with what is due after you switch it on.',
+    kinds: {
+      birthday: 'A code on a birthday', after_order: 'A code after an order', absence: 'A code after a long absence', balance_ends: 'Remind of a gift card that ends soon',
+      points_end: 'Remind of points that end soon', code_ends: 'Remind of a code that ends soon', budget: 'Tell owners and admins of budgets at 50, 80 and 100 %',
+    },
+    days: { after: 'Days after it was paid', without: 'Days without an order', before: 'Days before the last one' },
+    campaign: 'Campaign whose codes are given',
+    channel: 'How is it told?',
+    channels: { mail: 'Scrip sends a mail', event: 'Only as an event, for your own system' },
+    failed: (when: string, why: string) => `On ${when} a customer got no code: ${why}`,
+    consent: 'Consent of customers',
+    consentHelp: 'Birthdays and absences are only for who has given it. The link in each message takes it back, and ends all of them.',
+    noConsents: 'Messages to customers need a consent. Your developers add one as a yes-or-no field to the metadata of customers.',
+    anHour: 'Messages in an hour, at most',
+    hour: 'Hour of the day, from 0 to 23',
+    language: 'Language of mails, where the customer has none',
+    badNumber: 'Write a whole number.',
+    saved: 'Saved.',
+  },
   sold: {
     isCard: 'Is it a gift card?',
     none: 'No',
@@ -25,6 +46,27 @@ export const en = {
 }
 
 export const de: typeof en = {
+  automations: 'Automatik',
+  auto: {
+    lead: 'Was von selbst geschieht. Jedes beginnt mit dem, was nach dem Einschalten fällig wird.',
+    kinds: {
+      birthday: 'Ein Code zum Geburtstag', after_order: 'Ein Code nach einer Bestellung', absence: 'Ein Code nach langer Pause', balance_ends: 'An eine Geschenkkarte erinnern, die bald abläuft',
+      points_end: 'An Punkte erinnern, die bald verfallen', code_ends: 'An einen Code erinnern, der bald abläuft', budget: 'Inhabern und Admins Budgets bei 50, 80 und 100 % melden',
+    },
+    days: { after: 'Tage nach der Zahlung', without: 'Tage ohne Bestellung', before: 'Tage vor dem letzten' },
+    campaign: 'Kampagne, deren Codes ausgegeben werden',
+    channel: 'Wie wird es mitgeteilt?',
+    channels: { mail: 'Scrip schickt eine Mail', event: 'Nur als Ereignis, für Ihr eigenes System' },
+    failed: (when, why) => `Am ${when} bekam ein Kunde keinen Code: ${why}`,
+    consent: 'Einwilligung der Kunden',
+    consentHelp: 'Geburtstage und lange Pausen gelten nur für Kunden, die sie gegeben haben. Der Link in jeder Nachricht widerruft sie und beendet alle.',
+    noConsents: 'Nachrichten an Kunden brauchen eine Einwilligung. Ihre Entwickler legen sie als Ja-Nein-Feld in den Metadaten der Kunden an.',
+    anHour: 'Nachrichten in einer Stunde, höchstens',
+    hour: 'Stunde des Tages, von 0 bis 23',
+    language: 'Sprache der Mails, wo der Kunde keine hat',
+    badNumber: 'Schreiben Sie eine ganze Zahl.',
+    saved: 'Gespeichert.',
+  },
   sold: {
     isCard: 'Ist es eine Geschenkkarte?',
     none: 'Nein',

@@ -20,6 +20,8 @@ export const en = {
     invitation: 'Invitation to the team', reset: 'New password', sign_in_code: 'Code for customers',
     webhook_ended: 'A webhook was switched off', webhook_refused: 'Events do not arrive at a webhook',
     source_stopped: 'Commands from a queue wait', gift_card: 'A gift card that was bought', gift_card_page: 'A gift card to print',
+    birthday: 'Code on a birthday', after_order: 'Code after an order', absence: 'Code after a long absence', balance_ends: 'A gift card ends soon', points_end: 'Points end soon',
+    code_ends: 'A code ends soon', budget: 'A budget runs out', stop_page: 'Page that ends messages', stopped_page: 'Page after messages were ended',
   } as Record<string, string>,
   ownWords: 'Your own words',
   subject: 'Subject',
@@ -59,7 +61,7 @@ export const en = {
   } as Record<string, string>,
   auditAreas: {
     campaign: 'Campaigns', voucher: 'Codes and balances', vouchers: 'Many codes at once', validation_rule: 'Rules', promotion_tier: 'Promotions', product: 'Products', segment: 'Segments',
-    customer: 'Customers', project: 'Settings', key: 'Keys', staff_member: 'Team', staff_session: 'Sign-ins', mail_text: 'Texts of mails', job: 'Jobs', code_list: 'Lists of codes',
+    customer: 'Customers', project: 'Settings', key: 'Keys', staff_member: 'Team', staff_session: 'Sign-ins', mail_text: 'Texts of mails', automations: 'Automations', job: 'Jobs', code_list: 'Lists of codes',
   } as Record<string, string>,
   /** An event of the API, as campaign.updated. */
   auditHappened: (event: string) => {
@@ -142,6 +144,8 @@ export const de: typeof en = {
     invitation: 'Einladung ins Team', reset: 'Neues Passwort', sign_in_code: 'Code für Kunden',
     webhook_ended: 'Ein Webhook wurde abgeschaltet', webhook_refused: 'Ereignisse kommen bei einem Webhook nicht an',
     source_stopped: 'Befehle aus einer Queue warten', gift_card: 'Eine gekaufte Geschenkkarte', gift_card_page: 'Eine Geschenkkarte zum Ausdrucken',
+    birthday: 'Code zum Geburtstag', after_order: 'Code nach einer Bestellung', absence: 'Code nach langer Pause', balance_ends: 'Eine Geschenkkarte läuft bald ab', points_end: 'Punkte verfallen bald',
+    code_ends: 'Ein Code läuft bald ab', budget: 'Ein Budget geht zur Neige', stop_page: 'Seite zum Abbestellen', stopped_page: 'Seite nach dem Abbestellen',
   },
   ownWords: 'Ihre eigenen Worte',
   subject: 'Betreff',
@@ -180,7 +184,7 @@ export const de: typeof en = {
   },
   auditAreas: {
     campaign: 'Kampagnen', voucher: 'Codes und Guthaben', vouchers: 'Viele Codes auf einmal', validation_rule: 'Regeln', promotion_tier: 'Aktionen', product: 'Produkte', segment: 'Segmente',
-    customer: 'Kunden', project: 'Einstellungen', key: 'Schlüssel', staff_member: 'Team', staff_session: 'Anmeldungen', mail_text: 'Texte der Mails', job: 'Aufträge', code_list: 'Listen von Codes',
+    customer: 'Kunden', project: 'Einstellungen', key: 'Schlüssel', staff_member: 'Team', staff_session: 'Anmeldungen', mail_text: 'Texte der Mails', automations: 'Automatik', job: 'Aufträge', code_list: 'Listen von Codes',
   },
   auditHappened: (event) => {
     const [object = '', what = ''] = event.split('.')

@@ -51,6 +51,7 @@ export const en = {
       'customer.created': 'New customer', 'customer.updated': 'Customer changed', 'customer.deleted': 'Customer deleted', 'customer.custom_event': 'Something that you told about a customer',
       'order.created': 'New order', 'order.updated': 'Order changed', 'order.paid': 'Order paid', 'order.canceled': 'Order cancelled', 'message.refused': 'Command from a queue refused',
       'gift_card.sold': 'Gift card sold', 'gift_card.due': 'Gift card to be delivered', 'gift_card.ended': 'Sold gift card ended', 'gift_card.failed': 'Gift card could not be made',
+      'automation.birthday': 'Code on a birthday', 'automation.after_order': 'Code after an order', 'automation.absence': 'Code after a long absence', 'automation.balance_ends': 'Gift card ends soon', 'automation.points_end': 'Points end soon', 'automation.code_ends': 'Code ends soon', 'automation.budget': 'Budget runs out',
     } as Record<string, string>,
   },
 }
@@ -106,6 +107,7 @@ export const de: typeof en = {
       'customer.created': 'Neuer Kunde', 'customer.updated': 'Kunde geändert', 'customer.deleted': 'Kunde gelöscht', 'message.refused': 'Befehl aus einer Warteschlange abgelehnt', 'customer.custom_event': 'Etwas, das Sie über einen Kunden gemeldet haben',
       'order.created': 'Neue Bestellung', 'order.updated': 'Bestellung geändert', 'order.paid': 'Bestellung bezahlt', 'order.canceled': 'Bestellung storniert',
       'gift_card.sold': 'Geschenkkarte verkauft', 'gift_card.due': 'Geschenkkarte ist zuzustellen', 'gift_card.ended': 'Verkaufte Geschenkkarte beendet', 'gift_card.failed': 'Geschenkkarte ließ sich nicht anlegen',
+      'automation.birthday': 'Code zum Geburtstag', 'automation.after_order': 'Code nach einer Bestellung', 'automation.absence': 'Code nach langer Pause', 'automation.balance_ends': 'Geschenkkarte läuft bald ab', 'automation.points_end': 'Punkte verfallen bald', 'automation.code_ends': 'Code läuft bald ab', 'automation.budget': 'Budget geht zur Neige',
     },
   },
 }

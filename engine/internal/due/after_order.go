@@ -1,0 +1,39 @@
+package due
+
+import (
+	"context"
+	"time"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// followPaid gives a code for each order that the shop has written down as paid, and that still is some days later. It reads
+// the journal by so many days behind its end, so nothing is kept for an order that waits.
+func (p *project) followPaid(ctx context.Context, a *automations) error {
+	on, ok := a.Kinds[wire.AutomationAfterOrder]
+	if !ok {
+		return nil
+	}
+	return p.follow(ctx, forPaid, []shard.Kind{shard.KindSale}, func(rec *shard.Record) error {
+		if rec.Uses == 0 || rec.Before().Orders > 0 || rec.Customer == (coupon.ID{}) || rec.IsPast() || rec.IsEarlierOrders() {
+			return nil
+		}
+		if on.Days > 0 && p.now() < rec.Stamp+on.Days*(24*time.Hour).Milliseconds() {
+			return errLater
+		}
+		if err := p.offers.KnowsMessages(ctx, &p.call); err != nil {
+			return err
+		}
+		o, err := p.offers.FindOrder(ctx, &p.call, p.settings(), p.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()))
+		if err != nil || o.Sale == nil || o.Sale.Uses == 0 {
+			return err
+		}
+		who, err := p.customerOf(rec.Customer)
+		if who == nil || err != nil {
+			return err
+		}
+		return p.tell(ctx, a, wire.AutomationAfterOrder, who, string(o.Name), shard.Deed{Sale: o.ID})
+	})
+}

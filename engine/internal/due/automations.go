@@ -1,0 +1,231 @@
+package due
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"golang.org/x/text/language"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/mails"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// automations is what the catalog keeps of what a project has switched on.
+type automations struct {
+	Consent  string `json:"consent,omitempty"`
+	AnHour   int64  `json:"messages_an_hour"`
+	Hour     int64  `json:"hour"`
+	Language string `json:"language"`
+	// Kinds are those that are on, by their names.
+	Kinds map[string]wire.Automation `json:"kinds"`
+}
+
+var automationsKind = core.DocumentKind{Kind: catalog.DocumentAutomations, Name: "automations", Op: core.OpAutomations, Invalid: wire.KeyInvalidPayload}
+
+const (
+	// automationsKey names the one document of a project.
+	automationsKey = "automations"
+	// anHourMax is some thirty a second, each of which is two writes to the disk.
+	anHourMax = 100_000
+	// daysMax is ten years.
+	daysMax = 3650
+)
+
+// newAutomations has nothing switched on. A mistake reaches a thousand customers before the hour is over.
+func newAutomations() *automations {
+	return &automations{AnHour: 1000, Hour: 9, Language: mails.English, Kinds: map[string]wire.Automation{}}
+}
+
+// switchedOn is what a project has by now. Nothing is on of what a later version wrote.
+func (e *Due) switchedOn(project uint32) *automations {
+	d, _ := e.core.Catalog.View().DocumentByRef(project, catalog.DocumentAutomations, automationsKey)
+	if a, ok := e.automations.Of(d); ok {
+		return a
+	}
+	return newAutomations()
+}
+
+// kind is what one kind of automation takes.
+type kind struct {
+	name      string
+	givesCode bool
+	// leastDays is -1 for one that has no days.
+	leastDays int64
+	said      *wire.Opt[wire.AutomationPut]
+	shown     **wire.Automation
+}
+
+func kindsOf(req *wire.AutomationsUpdate, out *wire.Automations) []kind {
+	return []kind{
+		{wire.AutomationBirthday, true, -1, &req.Birthday, &out.Birthday},
+		{wire.AutomationAfterOrder, true, 0, &req.AfterOrder, &out.AfterOrder},
+		{wire.AutomationAbsence, true, 1, &req.Absence, &out.Absence},
+		{wire.AutomationBalanceEnds, false, 1, &req.BalanceEnds, &out.BalanceEnds},
+		{wire.AutomationPointsEnd, false, 1, &req.PointsEnd, &out.PointsEnd},
+		{wire.AutomationCodeEnds, false, 1, &req.CodeEnds, &out.CodeEnds},
+		{wire.AutomationBudget, false, -1, &req.Budget, &out.Budget},
+	}
+}
+
+// Automations says what happens by itself in the caller's project.
+func (e *Due) Automations(ctx context.Context, c core.Call) (*wire.Automations, error) {
+	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
+		return nil, err
+	}
+	if err := core.StillAllowed(&c, e.core.Catalog.View()); err != nil {
+		return nil, err
+	}
+	a := e.switchedOn(c.Caller.Project)
+	var failed troubles
+	if _, err := e.project(c.Caller.Project).state(troublesKey, &failed); err != nil {
+		return nil, core.AsWire(&c, err)
+	}
+	out := &wire.Automations{Consent: wire.Nullable(a.Consent), MessagesAnHour: a.AnHour, Hour: a.Hour, Language: a.Language, Object: "automations"}
+	for _, k := range kindsOf(new(wire.AutomationsUpdate), out) {
+		if on, ok := a.Kinds[k.name]; ok {
+			if last := failed[k.name]; last.At >= on.Since {
+				on.Error, on.ErrorAt = last.Error, last.At
+			}
+			*k.shown = &on
+		}
+	}
+	return out, nil
+}
+
+// UpdateAutomations switches kinds on and off. One that is switched on begins with what is due from then on.
+func (e *Due) UpdateAutomations(ctx context.Context, c core.Call, req *wire.AutomationsUpdate) (*wire.Automations, error) {
+	p := e.project(c.Caller.Project)
+	_, err := e.offers.UpsertDocument(ctx, &c, automationsKind, offers.Upsert{Key: automationsKey, Said: req, Edit: func(body []byte) ([]byte, error) {
+		a := newAutomations()
+		if err := offers.ReadContent(body, a); err != nil {
+			return nil, err
+		}
+		begun, err := p.editAutomations(ctx, &c, a, req)
+		if err == nil {
+			err = p.prepare(ctx, begun)
+		}
+		if err != nil {
+			return nil, err
+		}
+		return json.Marshal(a)
+	}})
+	if err != nil {
+		return nil, err
+	}
+	return e.Automations(ctx, c)
+}
+
+// editAutomations writes what a request says over what there is, and returns the kinds that it switches on.
+func (p *project) editAutomations(ctx context.Context, c *core.Call, a *automations, req *wire.AutomationsUpdate) (begun []string, err error) {
+	a.Consent, a.Language = cmp.Or(req.Consent, a.Consent), cmp.Or(req.Language, a.Language)
+	a.AnHour, a.Hour = req.MessagesAnHour.Or(a.AnHour), req.Hour.Or(a.Hour)
+	if a.AnHour < 1 || a.AnHour > anHourMax {
+		return nil, core.Field(c, wire.KeyInvalidPayload, "messages_an_hour", fmt.Sprintf("must be from 1 to %d", anHourMax))
+	}
+	if a.Hour < 0 || a.Hour > 23 {
+		return nil, core.Field(c, wire.KeyInvalidPayload, "hour", "must be from 0 to 23")
+	}
+	if _, err := language.Parse(a.Language); err != nil {
+		return nil, core.Field(c, wire.KeyInvalidPayload, "language", "is no language such as de or pt-BR")
+	}
+	asksConsent := req.Consent != ""
+	for _, k := range kindsOf(req, new(wire.Automations)) {
+		said, ok := k.said.Get()
+		if k.said.Null {
+			delete(a.Kinds, k.name)
+		}
+		if !ok {
+			continue
+		}
+		on, err := p.checkKind(c, &k, &said)
+		if err != nil {
+			return nil, err
+		}
+		was, wasOn := a.Kinds[k.name]
+		if on.Since = was.Since; !wasOn {
+			on.Since, begun = wire.Time(p.now()), append(begun, k.name)
+		}
+		a.Kinds[k.name], asksConsent = on, asksConsent || k.name != wire.AutomationBudget
+	}
+	if asksConsent {
+		err = p.checkConsent(ctx, c, a.Consent)
+	}
+	return begun, err
+}
+
+func (p *project) checkKind(c *core.Call, k *kind, said *wire.AutomationPut) (wire.Automation, error) {
+	on := wire.Automation{Days: said.Days, Channel: cmp.Or(said.Channel, wire.ChannelMail)}
+	bad := func(field, why string) (wire.Automation, error) {
+		return on, core.Field(c, wire.KeyInvalidPayload, k.name+"."+field, why)
+	}
+	switch {
+	case k.leastDays < 0 && said.Days != 0:
+		return bad("days", "means nothing here")
+	case said.Days < k.leastDays || said.Days > daysMax:
+		return bad("days", fmt.Sprintf("must be from %d to %d", k.leastDays, daysMax))
+	case on.Channel == wire.ChannelMail && !p.offers.SendsMail():
+		return bad("channel", "is mail, and this server has no mail server: see --mail-server. Or say event")
+	case !k.givesCode && said.Campaign != "":
+		return bad("campaign", "means nothing here: no code is given")
+	case !k.givesCode:
+		return on, nil
+	case said.Campaign == "":
+		return bad("campaign", "is required: the campaign whose codes are given")
+	}
+	m, ok := p.core.Catalog.View().CampaignByRef(p.ordinal, said.Campaign)
+	switch {
+	case !ok:
+		return on, core.MissingRef(c, "campaign", said.Campaign, k.name+".campaign")
+	case offers.IsPromotion(m):
+		return bad("campaign", "is a promotion, which has no codes")
+	}
+	on.Campaign = m.ID
+	return on, offers.MayGiveCards(c, offers.IsOfCards(m))
+}
+
+// checkConsent refuses a name by which no customer could agree, or end her messages.
+func (p *project) checkConsent(ctx context.Context, c *core.Call, name string) error {
+	known, err := p.offers.Consents(ctx, p.call)
+	if err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(known.Consents.Data, func(one wire.Consent) bool { return one.ID == name }) {
+		return core.Field(c, wire.KeyInvalidPayload, "consent", "must name a consent, by which customers agree to messages and end them: a boolean in the metadata schema of customers")
+	}
+	return nil
+}
+
+// prepare puts behind the kinds that are switched on what has happened until now.
+func (p *project) prepare(ctx context.Context, begun []string) error {
+	if err := p.offers.KnowsMessages(ctx, &p.call); err != nil {
+		return err
+	}
+	if err := p.begin(ctx, p.ordinal, forLetters); err != nil {
+		return err
+	}
+	if slices.Contains(begun, wire.AutomationAfterOrder) {
+		old, _ := p.core.Catalog.View().DocumentByRef(p.ordinal, catalog.DocumentDueState, forPaid)
+		if err := p.core.PutOwn(ctx, p.ordinal, catalog.DocumentDueState, forPaid, old, p.journalEnd()); err != nil && !core.IsOvertaken(err) {
+			return err
+		}
+	}
+	if !slices.Contains(begun, wire.AutomationBudget) {
+		return nil
+	}
+	return p.eachBudget(ctx, func(name string, _ *catalog.Campaign, _ *wire.LimitUsage) error { return p.note(ctx, name, nil) })
+}
+
+// state reads a document in which the project keeps how far it is; nil, and nothing read, if there is none yet.
+func (p *project) state(key string, into any) (*catalog.Document, error) {
+	d, ok := p.core.Catalog.View().DocumentByRef(p.ordinal, catalog.DocumentDueState, key)
+	if !ok {
+		return nil, nil
+	}
+	return d, json.Unmarshal(d.Body, into)
+}

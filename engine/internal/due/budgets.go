@@ -1,0 +1,114 @@
+package due
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A budget is a limit that counts all codes of a campaign. Each step of it is told once for a period and a number, and only the
+// highest that is reached: who hears of 80 % need not hear of 50. The leader reads the counters, so a redemption does nothing for it.
+
+// budgetsSeen saves a look at all campaigns while nothing happens, and at the history for what was told.
+type budgetsSeen struct {
+	at   uint64 // the sum of the places in all logs
+	told map[string]bool
+}
+
+// toldMax bounds that memory, at some 100 bytes each.
+const toldMax = 10_000
+
+func (p *project) watchBudgets(ctx context.Context, a *automations) error {
+	on, ok := a.Kinds[wire.AutomationBudget]
+	at := p.core.Catalog.View().Index()
+	for _, g := range p.core.Shards {
+		at += g.State.LastSeq()
+	}
+	if !ok || at == p.budgets.at {
+		return nil
+	}
+	err := p.eachBudget(ctx, func(name string, m *catalog.Campaign, l *wire.LimitUsage) error {
+		if err := p.countMessage(ctx, a, name); err != nil {
+			return err
+		}
+		measure, most := measureOf(l)
+		return p.note(ctx, name, &shard.Deed{Event: wire.EventBudget, Channel: on.Channel, Campaign: m.Ordinal, Amount: l.Used, Most: most, Text: measure})
+	})
+	if err == nil {
+		p.budgets.at = at
+	}
+	return err
+}
+
+func measureOf(l *wire.LimitUsage) (measure string, most int64) {
+	measure = wire.MeasureRedemptions
+	switch {
+	case l.DiscountAmount.Set:
+		measure = wire.MeasureDiscountAmount
+	case l.GiftAmount.Set:
+		measure = wire.MeasureGiftAmount
+	case l.OrderAmount.Set:
+		measure = wire.MeasureOrderAmount
+	}
+	return measure, cmp.Or(l.Redemptions.Value, l.DiscountAmount.Value, l.GiftAmount.Value, l.OrderAmount.Value)
+}
+
+// eachBudget shows the budgets that have reached a step of which nobody was told, with the name of that deed.
+func (p *project) eachBudget(ctx context.Context, show func(name string, m *catalog.Campaign, l *wire.LimitUsage) error) error {
+	v := p.core.Catalog.View()
+	q := catalog.Query[catalog.Campaign]{Project: p.ordinal, Limit: catalog.PageMax, Match: func(m *catalog.Campaign) bool {
+		return slices.ContainsFunc(m.Limits, func(l catalog.Limit) bool { return l.Scope == wire.ScopePerCampaign })
+	}}
+	for more := true; more; {
+		page := v.ListCampaigns(q)
+		for _, m := range page.Items {
+			for _, l := range p.offers.LimitsUsed(ctx, &p.call, p.settings(), m) {
+				name, err := p.untold(m, &l)
+				if name != "" {
+					err = show(name, m, &l)
+				}
+				if err != nil {
+					return err
+				}
+			}
+			q.After = m.Ordinal
+		}
+		more = page.More
+	}
+	return nil
+}
+
+// untold names the step that a budget has reached; "" if there is none, or it or a higher one was told.
+func (p *project) untold(m *catalog.Campaign, l *wire.LimitUsage) (name string, err error) {
+	measure, most := measureOf(l)
+	reached := offers.BudgetStep(l.Used, most)
+	nameOf := func(step int64) string {
+		return fmt.Sprintf("%s %d %s %s %d %d %d", wire.AutomationBudget, m.Ordinal, measure, l.Period, int64(l.Until), most, step)
+	}
+	if reached == 0 || p.budgets.told[nameOf(reached)] {
+		return "", nil
+	}
+	for _, step := range offers.BudgetSteps {
+		if step < reached {
+			break
+		}
+		d, err := p.find(nameOf(step))
+		if err != nil {
+			return "", err
+		}
+		if d != nil {
+			if p.budgets.told == nil || len(p.budgets.told) >= toldMax {
+				p.budgets.told = map[string]bool{}
+			}
+			p.budgets.told[nameOf(reached)] = true
+			return "", nil
+		}
+	}
+	return nameOf(reached), nil
+}

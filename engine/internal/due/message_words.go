@@ -1,0 +1,104 @@
+package due
+
+import (
+	"cmp"
+	"encoding/json"
+	"strconv"
+	"strings"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/mails"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// adminsMax keeps the mails of one budget within a command.
+const adminsMax = 100
+
+// letterOfMessage is the mail to a customer. There is none if she was erased since, or has ended such messages.
+func (p *project) letterOfMessage(d *done) ([]*core.Letter, error) {
+	a, kind := p.switchedOn(p.ordinal), strings.TrimPrefix(d.Event, wire.EventOfAutomation)
+	who, err := p.customerOf(d.Customer)
+	if who == nil || err != nil || !who.takes(a, kind, wire.ChannelMail) {
+		return nil, err
+	}
+	code, err := p.offers.CodeOfDeed(&d.rec, &d.Deed)
+	if err != nil || !code.Found || p.offers.Gone(code) {
+		return nil, err
+	}
+	w, err := p.wordCode(kind, who.languages(a), code)
+	if err != nil {
+		return nil, err
+	}
+	w.values["name"], w.values["stop"] = who.Name, p.Post.Address(offers.StopPagesAt+p.offers.NameOfStopPage(who.id))
+	if d.At != 0 {
+		w.values["ends"] = p.lastDay(w.language, code, d.At)
+	}
+	switch kind {
+	case wire.AutomationBalanceEnds:
+		w.values["amount"] = mails.Money(w.language, coupon.Currency(code.Currency), d.Amount)
+	case wire.AutomationPointsEnd:
+		w.values["points"] = strconv.FormatInt(d.Amount, 10)
+	default:
+		w.values["worth"] = p.worth(w.language, code)
+	}
+	return []*core.Letter{{To: who.Email, Template: kind, Language: w.language, Values: w.values, Customer: who.id}}, nil
+}
+
+// languages are hers and then the project's, as in Accept-Language.
+func (who *customer) languages(a *automations) string {
+	var own string
+	if said, ok := who.Metadata.Field("language"); !ok || json.Unmarshal(said, &own) != nil || own == "" {
+		return a.Language
+	}
+	return own + "," + a.Language
+}
+
+// worth is what a code gives in a word; "" where that takes more.
+func (p *project) worth(language string, code *shard.CodeView) string {
+	if code.IsGift {
+		if code.InPoints() {
+			return ""
+		}
+		return mails.Money(language, coupon.Currency(code.Currency), code.Balance)
+	}
+	d := p.offers.RenderVoucher(p.core.Catalog.View(), code).Discount
+	switch {
+	case d == nil:
+	case d.Type == wire.DiscountPercent:
+		return mails.Percent(language, coupon.Percent(d.PercentOff.Value))
+	case d.Type == wire.DiscountAmount:
+		if in, err := coupon.ParseCurrency(cmp.Or(d.Currency, p.settings().Currency)); err == nil {
+			return mails.Money(language, in, d.AmountOff.Value)
+		}
+	}
+	return ""
+}
+
+// lettersOfBudget are the mails to owners and admins.
+func (p *project) lettersOfBudget(d *done) (letters []*core.Letter, err error) {
+	_, language, _, err := p.Post.Wording(p.ordinal, wire.AutomationBudget, p.switchedOn(p.ordinal).Language)
+	if err != nil {
+		return nil, err
+	}
+	in, err := coupon.ParseCurrency(p.settings().Currency)
+	if err != nil {
+		return nil, err
+	}
+	number := func(n int64) string {
+		if d.Text == wire.MeasureRedemptions {
+			return strconv.FormatInt(n, 10)
+		}
+		return mails.Money(language, in, n)
+	}
+	m := p.core.Catalog.View().Campaign(d.Campaign)
+	values := map[string]string{"campaign": m.Name, "percent": strconv.FormatInt(offers.BudgetStep(d.Amount, d.Most), 10),
+		"used": number(d.Amount), "limit": number(d.Most), "link": p.Post.Address("/console/campaigns/" + m.ID)}
+	admins := p.Post.Admins()
+	for _, admin := range admins[:min(len(admins), adminsMax)] {
+		letters = append(letters, &core.Letter{To: admin.Email, Template: wire.AutomationBudget, Language: language, Values: values})
+	}
+	return letters, nil
+}
