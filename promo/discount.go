@@ -22,7 +22,7 @@ import "github.com/scrip-engine/scrip/coupon"
 //	promo/buy.go, promo/currency.go, promo/most.go, promo/ref.go, promo/stack.go
 //	wire/csv_cells.go, wire/csv_checks.go, wire/csv_finish.go, wire/csv_kinds.go, wire/unknown_fields.go
 //	offers/discount_apply.go, offers/discount_change.go, offers/evaluate.go, offers/goods.go, offers/paid_steps.go
-//	offers/redeem_past.go, offers/refuse.go, bulk/export_rows.go
+//	offers/redeem_past.go, offers/refuse.go, bulk/export_rows.go, due/message_words.go
 //
 // TestEveryKindTakesPart names what was forgotten in the first list, the tests of wire ask for the field in
 // docs/openapi.yaml, and TestWhoKnowsTypesOfDiscountsIsListed keeps both lists whole.
