@@ -86,3 +86,10 @@ export async function test(steps, args = []) {
   for (const line of wrong) console.log(line)
   process.exitCode = wrong.length > 0 ? 1 : 0
 }
+
+/** The test has caused one answer with this status, of which the browser has complained. */
+export function provoked(status) {
+  const at = wrong.findIndex((line) => line.includes(`the server responded with a status of ${status}`))
+  if (at < 0) wrong.push(`no request was answered with ${status}`)
+  else wrong.splice(at, 1)
+}

@@ -46,7 +46,7 @@ await test(async () => {
     await olga.goto(`${address}/console/p/${id}/gift-cards`)
     await says(rest, olga.getByRole('rowheader', { name: 'Closing' }))
     const paid = full - left
-    const campaign = await asks(olga, 'POST', '/v1/campaigns', { name: 'Sale', voucher: { discount: { type: 'AMOUNT', amount_off: paid } }, limits: [{ scope: 'per_campaign', discount_amount: full }] }, id)
+    const campaign = await asks(olga, 'POST', '/v1/campaigns', { name: 'Sale', voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: paid } }, limits: [{ scope: 'per_campaign', discount_amount: full }] }, id)
     await asks(olga, 'POST', '/v1/campaigns/Sale/vouchers/OFF', {}, id)
     const sale = await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'OFF' }], customer: { source_id: 'ann' }, order: { source_id: 'o-1', amount: full } }, id)
     const off = shown.replace('5,000', '1,234')

@@ -3,7 +3,7 @@ import { writeFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { encode } from 'uqr'
-import { address, asks, examine, expect, owner, person, test } from './browser.mjs'
+import { address, asks, examine, expect, owner, person, provoked, test } from './browser.mjs'
 
 /** A film of a QR code, for the browser's camera. */
 function film(file, text) {
@@ -80,6 +80,7 @@ await test(async () => {
   await examine(tim, 'blank card')
   await tim.getByRole('button', { name: /^Activate/ }).click()
   await tim.getByRole('heading', { name: 'Activated', exact: true }).waitFor()
+  provoked(400)
   expect('the card is empty', (await asks(olga, 'GET', '/v1/vouchers/PLASTIC-1')).gift.balance === 2500)
   await tim.getByRole('button', { name: 'Next code' }).click()
 
