@@ -10,6 +10,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -49,20 +50,39 @@ var errNewerRun = errors.New("jobs: another node has begun with the job since")
 
 // copied is what the spool knows of a file that it takes from another node.
 type copied struct {
-	Standing        // that was written since this process started
-	least    uint64 // earlier runs are over
+	holders int // who hold mu, or wait for it; guarded by Runner.copying
+
+	mu       sync.Mutex // held while the file comes
+	Standing            // that was written since this process started
+	least    uint64     // earlier runs are over
+}
+
+// lockCopy waits for who takes the same file. Other files come meanwhile: a large one takes minutes.
+func (r *Runner) lockCopy(name string) (c *copied, unlock func()) {
+	r.copying.Lock()
+	if c = r.copies[name]; c == nil {
+		c = new(copied)
+		r.copies[name] = c
+	}
+	c.holders++
+	r.copying.Unlock()
+	c.mu.Lock()
+	return c, func() {
+		c.mu.Unlock()
+		r.copying.Lock()
+		defer r.copying.Unlock()
+		if c.holders--; c.holders == 0 && (spoolName(name) || c.least == 0 && c.Standing == Standing{}) { // of an upload the disk says all
+			delete(r.copies, name)
+		}
+	}
 }
 
 // Standing looks at a file. run is of somebody who is about to begin with the job: nothing of an
 // earlier run is taken from then on. It may be 0.
 func (r *Runner) Standing(name string, run uint64) (s Standing, err error) {
-	r.copying.Lock()
-	defer r.copying.Unlock()
-	if run > 0 {
-		c := r.copies[name]
-		c.least = max(c.least, run)
-		r.copies[name] = c
-	}
+	c, unlock := r.lockCopy(name)
+	defer unlock()
+	c.least = max(c.least, run)
 	return r.standing(name)
 }
 
@@ -90,9 +110,10 @@ func (r *Runner) standing(name string) (s Standing, err error) {
 	return Standing{head.Run, info.Size()}, nil
 }
 
-// Send writes the bytes of a file from one place to another.
+// Send writes the bytes of a file from one place to another. It waits for no Take: two nodes that take from each other would
+// wait for ever.
 func (r *Runner) Send(w io.Writer, name string, from, to int64) (err error) {
-	if s, err := r.Standing(name, 0); err != nil || s.Bytes < to || from < 0 || from > to {
+	if s, err := r.standing(name); err != nil || s.Bytes < to || from < 0 || from > to {
 		return errors.Join(err, fmt.Errorf("jobs: %s has %d bytes, not those from %d to %d", name, s.Bytes, from, to))
 	}
 	f, err := r.cfg.FS.Open(r.path(name), vfs.SequentialReadsOption)
@@ -108,13 +129,12 @@ func (r *Runner) Send(w io.Writer, name string, from, to int64) (err error) {
 // place. It is on disk on return. begins is for who begins with the job, and takes what an
 // earlier run has left.
 func (r *Runner) Take(name string, to Standing, begins bool, fetch func(w io.Writer, from int64) error) error {
-	r.copying.Lock()
-	defer r.copying.Unlock()
+	c, unlock := r.lockCopy(name)
+	defer unlock()
 	has, err := r.standing(name)
 	if err != nil {
 		return err
 	}
-	c := r.copies[name]
 	switch {
 	case spoolName(name) && has == to, !spoolName(name) && c.Run == to.Run && c.Bytes >= to.Bytes:
 		return nil
@@ -125,16 +145,17 @@ func (r *Runner) Take(name string, to Standing, begins bool, fetch func(w io.Wri
 	if err != nil {
 		return err
 	}
-	r.copies[name] = copied{least: c.least} // after an error the next one is whole
-	if c.Run == to.Run && c.Bytes > 0 {
-		err = r.addTo(name, c.Bytes, to.Bytes, fetch)
+	had := c.Standing
+	c.Standing = Standing{} // after an error the next one is whole
+	if had.Run == to.Run && had.Bytes > 0 && !spoolName(name) {
+		err = r.addTo(name, had.Bytes, to.Bytes, fetch)
 	} else if err = r.takeWhole(use.FS(r.cfg.FS), name, to.Bytes, fetch); err != nil {
 		r.remove(name + copySuffix)
 	}
 	if err != nil {
 		return fmt.Errorf("jobs: copy %s: %w", name, err)
 	}
-	r.copies[name] = copied{to, c.least}
+	c.Standing = to
 	return nil
 }
 

@@ -5,7 +5,10 @@ import (
 	"errors"
 	"io"
 	"math/rand/v2"
+	"runtime"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -14,6 +17,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/internal/clock"
+	"github.com/scrip-engine/scrip/internal/dev/await"
 )
 
 // spools are those of three nodes, which share a city.
@@ -166,6 +170,43 @@ func TestAnotherNodeGoesOnWithAnImport(t *testing.T) {
 			}
 		}
 		c.close()
+	}
+}
+
+// Without it two nodes that get an import at the same moment wait for each other until both refuse theirs, and a small file is
+// refused while a large one comes.
+func TestNodesCopyFromEachOtherAtOnce(t *testing.T) {
+	c, s := newCity(t, 1), &spools{}
+	defer c.close()
+	const each = 2
+	var begun, taken atomic.Int32
+	var takers sync.WaitGroup
+	for i := range 2 {
+		s.open(c, i, newDisk(t), false)
+		defer s.close(i)
+	}
+	for i := range 2 * each {
+		from, to := s.up[i%2], s.up[1-i%2]
+		name, _, size, err := from.Spool(t.Context(), strings.NewReader("code\nA\n"), 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		takers.Go(func() {
+			err := to.Take(name, Standing{Bytes: size}, false, func(w io.Writer, at int64) error {
+				for begun.Add(1); begun.Load() < 2*each && !t.Failed(); {
+					runtime.Gosched()
+				}
+				return from.Send(w, name, at, size)
+			})
+			if taken.Add(1); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	await.Until(t, "all files are copied", func() bool { return taken.Load() == 2*each })
+	takers.Wait()
+	if left := len(s.up[0].copies) + len(s.up[1].copies); left != 0 {
+		t.Errorf("%d uploads are still remembered", left)
 	}
 }
 

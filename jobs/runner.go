@@ -63,8 +63,8 @@ type Runner struct {
 
 	reading sync.Mutex // held by whoever has an upload in memory to compare it
 
-	copying sync.Mutex        // held while a file comes from another node
-	copies  map[string]copied // by name; guarded by copying
+	copying sync.Mutex
+	copies  map[string]*copied // by name; guarded by copying
 
 	// turns has a channel for each shard, which holds chunksAtOnce: whoever has put
 	// something in has its chunk on the way (J5). Set by the first Wake.
@@ -105,7 +105,7 @@ func New(cfg Config) (*Runner, error) {
 		return nil, fmt.Errorf("jobs: %w", err)
 	}
 	r := &Runner{
-		cfg: cfg, met: met, random: &lockedReader{in: cfg.Rand}, copies: make(map[string]copied),
+		cfg: cfg, met: met, random: &lockedReader{in: cfg.Rand}, copies: make(map[string]*copied),
 		wake:       make(chan struct{}, 1),
 		cut:        cut{Version: cutVersion, Codes: coupon.ImportChunkCodesMax, Bytes: chunkBytesMax},
 		retryFirst: retryFirst, rejectsDetailed: rejectsDetailedBytesMax, rejectsKept: rejectsKeptBytesMax,
