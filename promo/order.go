@@ -54,9 +54,12 @@ type Item struct {
 	Known Known
 }
 
-// IsSame reports two lines of one product.
+// IsSame reports two lines of one product. A redemption adds the ids of a known product to what its line says, and an order
+// that the shop writes down does not: so an id that only one of them has tells nothing, where a more exact one is the same.
 func (it *Item) IsSame(as *Item) bool {
-	return it.ProductID == as.ProductID && it.SKUID == as.SKUID && it.SourceID == as.SourceID
+	agree := func(a, b string, implied bool) bool { return a == b || implied && (a == "" || b == "") }
+	return it.SourceID == as.SourceID && agree(it.SKUID, as.SKUID, it.SourceID != "") &&
+		agree(it.ProductID, as.ProductID, it.SourceID != "" || it.SKUID != "")
 }
 
 // IsAtPriceOf reports two lines whose units cost the same.

@@ -37,11 +37,10 @@ func (o *ShopOrder) bought() (b boughtOrder, err error) {
 		if s == nil {
 			continue
 		}
-		off, ofCards, back, err := on.takes(s)
+		off, ofCards, err := on.takes(s)
 		if err != nil {
 			return b, err
 		}
-		b.returned = b.returned || back
 		if on.Over != (Moment{}) || !s.has || len(s.children) == 0 {
 			continue
 		}
@@ -59,31 +58,23 @@ func (o *ShopOrder) bought() (b boughtOrder, err error) {
 	}
 	b.order = wire.Order{Items: sale.bought(), Amount: wire.Some(sale.Order.Amount)}
 	b.whole, b.taken = sale.Order.Amount, append(b.taken, discounts)
-	if b.returned {
-		cost, err := returnedGoods(o)
-		if err == nil && cost > 0 {
-			err = o.leaveReturned(&b.order, cost)
-		}
-		if err != nil {
-			return b, err
-		}
-		b.returned = cost > 0
+	cost, err := returnedGoods(o) // also where no code has given anything back for them
+	if b.returned = cost > 0; b.returned && err == nil {
+		err = o.leaveReturned(&b.order, cost)
 	}
-	return b, nil
+	return b, err
 }
 
 // takes is what stands of a redemption, without what the units cost that its codes have added, and how much of that cards
-// have paid. back: some was given back.
-func (r *RedeemedOn) takes(s *storedOrder) (off, ofCards int64, back bool, err error) {
+// have paid.
+func (r *RedeemedOn) takes(s *storedOrder) (off, ofCards int64, err error) {
 	ended, over := 0, Moment{}
 	for k := range s.children {
 		var rec shard.Record
 		red := &s.children[k]
-		found, err := NewestRollback(r.G, red, &rec)
-		if err != nil {
-			return 0, 0, false, err
+		if _, err := NewestRollback(r.G, red, &rec); err != nil {
+			return 0, 0, err
 		}
-		back = back || found
 		if rec.Flags&shard.RecordEnd != 0 {
 			_, replaced := rec.Replaced()
 			r.Replaced = r.Replaced || replaced
@@ -101,7 +92,7 @@ func (r *RedeemedOn) takes(s *storedOrder) (off, ofCards int64, back bool, err e
 	if r.read = true; ended == len(s.children) && ended > 0 {
 		r.Over = over
 	}
-	return off, ofCards, back, nil
+	return off, ofCards, nil
 }
 
 // isLeft reports an amount that an answer has said is left to pay of what the order costs.

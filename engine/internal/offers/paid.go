@@ -42,7 +42,6 @@ type paidBefore struct {
 	addedBy coupon.ID // the request that was read last
 	added   int64     // what the units cost that it has added
 
-	back    bool  // something of it came back
 	initial int64 // the most that the order cost before any code
 	steps   []stepBefore
 	meant   *wire.Order // which order the request means; nil for what it says
@@ -87,7 +86,7 @@ func (r *Redemption) readPaid(ctx context.Context) error {
 		return OrNil(r.C, err)
 	}
 	bought, err := o.bought()
-	if err == nil && r.paid.back {
+	if err == nil {
 		err = r.paid.leaveReturned(o)
 	}
 	if err == nil {
@@ -222,7 +221,7 @@ func (r *Redemption) notePaid(red *shard.Record, back int64, stands bool) error 
 	if err != nil {
 		return err
 	}
-	r.paid.amount, r.paid.back = max(r.paid.amount, amount), r.paid.back || back > 0
+	r.paid.amount = max(r.paid.amount, amount)
 	if red.Currency == r.orderCurrency() {
 		r.paid.taken += max(red.Applied+red.Money()-back, 0)
 	}
