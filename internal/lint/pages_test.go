@@ -32,6 +32,8 @@ var (
 	// message is a text that the program prints: at least three plain words.
 	message = regexp.MustCompile(`^[a-z]+( [a-z]+){2,}$`)
 	metric  = regexp.MustCompile(`^scrip_[a-z_]+$`)
+	// placed is a name with the file that has it.
+	placed = regexp.MustCompile("`(\\w+)` (?:in|of) `([\\w/]+/\\w+\\.go)`")
 )
 
 // checkPages holds what pages link and quote against the tree.
@@ -46,6 +48,11 @@ func checkPages(tr *tree, exists func(name string) bool) (found []finding) {
 		for _, m := range linkTarget.FindAllStringSubmatch(text, -1) {
 			if problem := checkLink(tr, name, m[1], exists); problem != "" {
 				add("the link %s %s", m[1], problem)
+			}
+		}
+		for _, m := range placed.FindAllStringSubmatch(text, -1) {
+			if file, ok := tr.texts[m[2]]; ok && !strings.Contains(string(file), m[1]) {
+				add("%s is not in %s", m[1], m[2])
 			}
 		}
 		for _, m := range quoted.FindAllStringSubmatch(text, -1) {
@@ -131,12 +138,12 @@ func anchorOf(title string) string {
 func TestPageRule(t *testing.T) {
 	tr := sources(t, map[string]string{
 		"README.md": "# Its title, in `code`\n[a](docs/a.md) [b](docs/b.md) [c](#its-title-in-code) [d](docs/a.md#there) [e](docs/a.md#gone) [f](https://x.example/y)\n" +
-			"`shard/a.go` `shard/b.go` `some/where` `applyA` `applyB` `scrip_a_total` `scrip_b_total` `func apply is` `said by nobody here`\n```\n`shard/b.go`\n```\n",
+			"`shard/a.go` `shard/b.go` `some/where` `applyA` `applyB` `scrip_a_total` `scrip_b_total` `func apply is` `said by nobody here` `applyA` in `shard/a.go` `moved` in `shard/a.go`\n```\n`shard/b.go`\n```\n",
 		"docs/a.md":       "## There\n",
 		"docs/metrics.md": "`scrip_a_total`\n",
 		"shard/a.go":      "package shard\n\n// func apply is\nfunc applyA() {}\n",
 	})
 	there := func(name string) bool { return tr.texts[name] != nil || name == "docs" || name == "shard" }
 	expect(t, checkPages(tr, there), "README.md: the link docs/b.md leads nowhere", "README.md: the link docs/a.md#gone names a heading",
-		"README.md: there is no shard/b.go", "README.md: nothing in the code is called applyB", "README.md: there is no metric scrip_b_total", `README.md: no program prints "said by`)
+		"README.md: moved is not in shard/a.go", "README.md: there is no shard/b.go", "README.md: nothing in the code is called applyB", "README.md: there is no metric scrip_b_total", `README.md: no program prints "said by`)
 }
