@@ -6733,6 +6733,7 @@ components:
         difference_due: {type: integer, description: 'An addition to the Voucherify API. Only after a change of an order: what the customer still has to pay, below zero what she gets back.'}
         credits_due: {type: integer, description: 'An addition to the Voucherify API. The same for gift cards, which have moved already.'}
         rolled_back_due: {type: integer, description: 'An addition to the Voucherify API. The part of both that rollbacks had given back since the customer paid.'}
+        spent_of_cards: {type: integer, description: 'An addition to the Voucherify API. What their holders have spent of the sold gift cards that the change ends. difference_due does not count it.'}
     LeftOut:
       description: 'Redeemables that were not applied, with the reason for each. Absent when there are none.'
       type: array
@@ -7015,6 +7016,7 @@ components:
         rest_amount: {type: integer, description: 'Of amount, what no line names.'}
         redemptions: {type: array, items: {$ref: '#/components/schemas/ReturnedUse'}, description: 'Those that gave something back: credits, which are on their cards again, or a part of their discount.'}
         refundable_amount: {type: integer, description: 'What the customer paid and no return has refunded yet.'}
+        spent_of_cards: {type: integer, description: 'What their holders have spent of the sold gift cards that come back. amount does not leave it out. Only the answer to the return has it.'}
         customer_id: {type: [string, 'null']}
         reason: {type: [string, 'null']}
         tracking_id: {type: [string, 'null']}

@@ -109,6 +109,7 @@ func (v *RedeemResponse) append(w *writer) {
 	w.optInt("difference_due", v.DifferenceDue)
 	w.optInt("credits_due", v.CreditsDue)
 	w.optInt("rolled_back_due", v.RolledBackDue)
+	w.optInt("spent_of_cards", v.SpentOfCards)
 	w.close()
 }
 

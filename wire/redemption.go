@@ -96,6 +96,8 @@ type RedeemResponse struct {
 	CreditsDue    Opt[int64] `json:"credits_due,omitzero"`
 	// RolledBackDue is the part of both that rollbacks had given back since she paid.
 	RolledBackDue Opt[int64] `json:"rolled_back_due,omitzero"`
+	// SpentOfCards is what their holders have spent of the sold gift cards that the change ends. DifferenceDue does not count it.
+	SpentOfCards Opt[int64] `json:"spent_of_cards,omitzero"`
 }
 
 // Replayed reports that nothing was redeemed now: the answer repeats that to an earlier request with the

@@ -55,6 +55,8 @@ type Return struct {
 	Reason           Nullable `json:"reason"`
 	TrackingID       Nullable `json:"tracking_id"`
 	Metadata         Raw      `json:"metadata"`
+	// SpentOfCards is what their holders have spent of the sold gift cards that come back. Amount does not leave it out.
+	SpentOfCards Opt[int64] `json:"spent_of_cards,omitzero"`
 	// IdempotencyKey and Replayed are as in Redemption.
 	IdempotencyKey string `json:"idempotency_key,omitempty"`
 	Replayed       bool   `json:"replayed,omitempty"`

@@ -23,13 +23,14 @@ func (e *Due) SellsCards(ctx context.Context, project uint32) error {
 	return e.begin(ctx, project, forLetters, forOrders)
 }
 
-// followOrders looks at the orders that were written down with cards, or of which something came back.
+// followOrders looks at the orders that were written down with cards, or of which goods or what a card has paid came back.
 func (p *project) followOrders(ctx context.Context) error {
-	return p.follow(ctx, forOrders, []shard.Kind{shard.KindSale, shard.KindReturn}, func(rec *shard.Record) error {
-		if rec.Kind == shard.KindSale && !shard.HasField(rec.Details, shard.TagCards) {
+	return p.follow(ctx, forOrders, []shard.Kind{shard.KindSale, shard.KindReturn, shard.KindRollback}, func(rec *shard.Record) error {
+		const cardIsBack = shard.RecordIsGift | shard.RecordEnd
+		if rec.Kind == shard.KindSale && !shard.HasField(rec.Details, shard.TagCards) || rec.Kind == shard.KindRollback && rec.Flags&cardIsBack != cardIsBack {
 			return nil
 		}
-		for rec.Kind == shard.KindReturn || rec.Kind == shard.KindRedeem && rec.Flags&shard.RecordChild != 0 {
+		for rec.Kind == shard.KindReturn || rec.Kind == shard.KindRollback || rec.Kind == shard.KindRedeem && rec.Flags&shard.RecordChild != 0 {
 			of := rec.Ref
 			if ok, err := offers.Event(p.core.ShardOf(of.Slot), of, rec); !ok {
 				return errors.Join(node.ErrHistory, err)
@@ -164,7 +165,7 @@ func (p *project) turn(ctx context.Context, k *card) error {
 	case k.stands():
 		err = p.end(ctx, k, code)
 	default:
-		err = p.move(ctx, k, k.deed(wire.EventCardSold, k.last.Amount, code), k.last.Amount, "is paid again")
+		err = p.renew(ctx, k, code)
 	}
 	var refusal *wire.Error
 	// What is refused of a card that ends is a race with who spends it, and a conflict is one with another leader.
@@ -211,13 +212,47 @@ func (p *project) load(ctx context.Context, k *card) error {
 	return p.move(ctx, k, k.deed(wire.EventCardSold, k.Amount, code), k.Amount, "has sold the card")
 }
 
-// end takes off what is unspent. What its holder has put on the card stays there, and counts as spent last.
-func (p *project) end(ctx context.Context, k *card, code *shard.CodeView) error {
-	unspent := int64(0)
-	if code.Found && !p.offers.Gone(code) {
-		spent := code.Issued - code.Balance
-		unspent = max(0, min(k.Amount-spent, code.Balance))
+// unspent is what is left of a card that stands. What its holder has put on it is hers, and counts as spent last.
+func (p *project) unspent(k *card, code *shard.CodeView) int64 {
+	if !code.Found || p.offers.Gone(code) {
+		return 0
 	}
+	spent := code.Issued - code.Balance
+	return max(0, min(k.Amount-spent, code.Balance))
+}
+
+// SpentOfCards satisfies offers.Above. Of a card that has ended it is what could not be taken back.
+func (e *Due) SpentOfCards(o *offers.ShopOrder, cards []shard.SoldCard, which []int) (spent int64, err error) {
+	p := e.project(o.Sale.Project)
+	for _, n := range which {
+		k := &card{SoldCard: cards[n], order: o, number: int64(n)}
+		if err := p.readDeeds(k); err != nil {
+			return 0, err
+		}
+		code, err := p.codeOf(k)
+		switch {
+		case err != nil:
+			return 0, err
+		case k.stands():
+			spent += k.Amount - p.unspent(k, code)
+		case k.turns > 0 && !k.hasFailed():
+			spent += k.Amount - k.last.Amount
+		}
+	}
+	return spent, nil
+}
+
+// renew puts back what was taken off a card, unless that left a blank one of plastic which was sold anew.
+func (p *project) renew(ctx context.Context, k *card, code *shard.CodeView) error {
+	if wasBlank := len(k.Blank) > 0 && k.last.Amount == k.Amount && k.last.rec.Balance == 0; wasBlank && code.Issued != 0 {
+		return core.Fail(&p.call, wire.KeyInvalidOrder, "The card was sold anew while this order was not paid")
+	}
+	return p.move(ctx, k, k.deed(wire.EventCardSold, k.last.Amount, code), k.last.Amount, "is paid again")
+}
+
+// end takes off what is unspent.
+func (p *project) end(ctx context.Context, k *card, code *shard.CodeView) error {
+	unspent := p.unspent(k, code)
 	if unspent > code.Balance-code.ReservedBalance {
 		if err := p.offers.ReleaseCard(ctx, &p.call, code); err != nil {
 			return err

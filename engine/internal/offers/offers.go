@@ -71,6 +71,7 @@ var alone = Above{
 	Generation: func(c *core.Call, _ *catalog.Project, _ *catalog.Campaign, _ int64, _ *wire.GenerateRequest) (*catalog.NewJob, error) {
 		return nil, core.Fail(c, wire.KeyNotSupported, "Nothing here makes many codes")
 	},
-	WakeJobs:   func() {},
-	SellsCards: func(context.Context, uint32) error { return nil },
+	WakeJobs:     func() {},
+	SellsCards:   func(context.Context, uint32) error { return nil },
+	SpentOfCards: func(*ShopOrder, []shard.SoldCard, []int) (int64, error) { return 0, nil },
 }

@@ -336,7 +336,7 @@ func (e *Offers) editOrder(c *core.Call, p *catalog.Project, now *wire.Order, re
 	}
 	if req.HasItems() {
 		currency := cmp.Or(now.Currency, p.Currency)
-		now.Items = e.pricedItems(p, withoutDiscounts(withoutAdded(req.Items)), currency)
+		now.Items = e.pricedItems(p, e.atPricesOfCards(p, withoutDiscounts(withoutAdded(req.Items)), now.Items), currency)
 		if err := e.checkPriced(c, p, now.Items, currency); err != nil && !req.Amount.Set {
 			return err
 		}

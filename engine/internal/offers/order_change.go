@@ -40,6 +40,7 @@ type replacement struct {
 	paid   int64 // by the customer, for the order as it was
 	back   int64 // by rollbacks, since she paid
 	cards  int64 // the same by gift cards
+	spent  int64 // of the gift cards that it has sold, and that end
 	until  int64 // when the project's window for rollbacks closes
 	anchor anchor
 	sale   *shard.Sale  // as the shop has written the order down; nil where it has not

@@ -316,7 +316,7 @@ func (x *replacement) edit(e *Offers, c *core.Call, said *wire.Order) error {
 		if len(o.Items) == 0 {
 			beside = 0
 		}
-		o.Items = withoutReturned(said.Items)
+		o.Items = e.atPricesOfCards(x.p, withoutReturned(said.Items), o.Items)
 		priced := e.pricedItems(x.p, withoutDiscounts(o.Items), cmp.Or(o.Currency, x.p.Currency))
 		now := saidAmount(&wire.Order{Items: priced})
 		if beside < 0 && now < before { // what the shop took off itself goes with the lines
@@ -349,5 +349,5 @@ func (x *replacement) composeSale(e *Offers, c *core.Call) error {
 	if x.slot = e.SlotOfOrder(x.p, ch, x.order); e.core.ShardOf(x.slot) != x.g {
 		return core.Fail(c, wire.KeyNotSupported, "The order is on another shard than what it has redeemed, and this version changes only what is on one shard together")
 	}
-	return nil
+	return x.readSpent(e, c)
 }

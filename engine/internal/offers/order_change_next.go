@@ -19,11 +19,12 @@ import (
 type dues struct {
 	difference, credits int64
 	back                int64 // of both: what rollbacks had given back
+	spent               int64 // of sold gift cards that end
 }
 
 // due compares the evaluated order with what was paid for it.
 func (x *replacement) due(r *Redemption) dues {
-	d := dues{r.stack.Result().TotalAmount - x.paid, -x.cards, x.back}
+	d := dues{r.stack.Result().TotalAmount - x.paid, -x.cards, x.back, x.spent}
 	for _, p := range r.chosen {
 		d.credits += p.use.Gift
 	}
@@ -35,11 +36,14 @@ func (d dues) fill(out *wire.RedeemResponse) {
 	if d.back > 0 {
 		out.RolledBackDue = wire.Some(d.back)
 	}
+	if d.spent > 0 {
+		out.SpentOfCards = wire.Some(d.spent)
+	}
 }
 
 func (d dues) append(details []byte) []byte {
 	b := binary.AppendVarint(binary.AppendVarint(nil, d.difference), d.credits)
-	return shard.AppendDetail(details, shard.TagDue, binary.AppendVarint(b, d.back))
+	return shard.AppendDetail(details, shard.TagDue, binary.AppendVarint(binary.AppendVarint(b, d.back), d.spent))
 }
 
 func duesOf(rec *shard.Record) (d dues, ok bool) {
@@ -52,8 +56,9 @@ func duesOf(rec *shard.Record) (d dues, ok bool) {
 	if m <= 0 {
 		return d, false
 	}
-	back, _ := binary.Varint(b[n+m:])
-	return dues{difference, credits, back}, true
+	back, k := binary.Varint(b[n+m:])
+	spent, _ := binary.Varint(b[n+m+max(k, 0):])
+	return dues{difference, credits, back, spent}, true
 }
 
 // IsChange reports a record by which a redeemed order was changed.

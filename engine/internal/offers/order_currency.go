@@ -24,6 +24,7 @@ type knownOrder struct {
 	asked    bool            // the redemption rests on it
 	held     bool            // it was read for all offers that are tried
 	order    *ShopOrder      // nil where nothing is known of it
+	lined    *wire.Order     // that of the request with its lines, where those sell gift cards and the request has none
 }
 
 // orderCurrencyNamed is the currency of the order of the request; "" for the project's.
@@ -33,7 +34,7 @@ func (r *Redemption) orderCurrencyNamed() string {
 
 // orderSaid is the order that the request means, with its currency.
 func (r *Redemption) orderSaid() *wire.Order {
-	o := cmp.Or(r.paid.meant, r.req.Order)
+	o := cmp.Or(r.paid.meant, r.known.lined, r.req.Order)
 	if o == nil || o.Currency == r.orderCurrencyNamed() {
 		return o
 	}
@@ -69,6 +70,9 @@ func (r *Redemption) readKnownCurrency(ctx context.Context) error {
 	}
 	r.known.order = o
 	if r.known.currency, err = o.currency(r.project.Currency); err != nil {
+		return HistoryError(r.C, err)
+	}
+	if r.known.lined, err = r.withLinesOfCards(o); err != nil {
 		return HistoryError(r.C, err)
 	}
 	if r.req.Order.Currency == "" || r.listed() != nil {

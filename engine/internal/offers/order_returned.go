@@ -94,6 +94,7 @@ type returnedUnits struct {
 	of    *promo.Item
 	units int64
 	line  int // of the order as it was redeemed on
+	sold  *storedOrder
 }
 
 // returnedLines are the units that came back of an order as it is now. rest: so did what no line names.
@@ -106,7 +107,7 @@ func returnedLines(o *ShopOrder) (lines []returnedUnits, rest bool, err error) {
 		rest = rest || done.Sum.Rest
 		for line := range s.Order.Items {
 			if line < len(done.Sum.Units) && done.Sum.Units[line] > 0 {
-				lines = append(lines, returnedUnits{&s.Order.Items[line], done.Sum.Units[line], line})
+				lines = append(lines, returnedUnits{&s.Order.Items[line], done.Sum.Units[line], line, s})
 			}
 		}
 		return nil

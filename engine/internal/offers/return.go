@@ -55,7 +55,11 @@ func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.R
 	}
 	r := &GoodsReturn{E: e, C: &c, G: g, Sold: s, named: s, Req: req, id: e.core.Identify(&c, core.OpReturn, e.fingerprintOfReturn(req))}
 	if req.Dry {
-		return r.dryRun(ctx, id)
+		out, err := r.dryRun(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		return out, r.tellSpent(ctx, out)
 	}
 	reply, err := r.run(ctx, named)
 	if err != nil {
@@ -69,11 +73,15 @@ func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.R
 		return nil, HistoryError(&c, err)
 	}
 	out, err := e.returnOf(&c, g, &rec)
-	if err == nil {
-		out.Replayed = reply.Replayed
-		e.Metrics.returns.Inc()
+	if err != nil {
+		return nil, err
 	}
-	return out, err
+	out.Replayed = reply.Replayed
+	e.Metrics.returns.Inc()
+	if err := r.tellSpent(ctx, out); err != nil {
+		return nil, core.Fail(&c, wire.KeyOutcomeUnknown, "The goods are back, and what was spent of the gift cards among them could not be read; ask again with the same key: "+err.Error())
+	}
+	return out, nil
 }
 
 func (e *Offers) fingerprintOfReturn(req *wire.ReturnRequest) uint64 {

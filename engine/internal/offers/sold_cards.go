@@ -85,6 +85,7 @@ func (s *selling) keep() error {
 	for n := range s.cards {
 		s.cards[n].Line = shard.NoLine
 	}
+	var guessed []int
 	for _, sameWish := range [...]bool{true, false} {
 		for n := range s.cards {
 			card, had := &s.cards[n], s.was[n].Line
@@ -97,12 +98,42 @@ func (s *selling) keep() error {
 			}
 			s.free[i]--
 			card.Line = int64(i)
-			if err := s.follow(card, &s.before[had], i); err != nil {
-				return err
+			if !sameWish {
+				guessed = append(guessed, n)
+			}
+		}
+	}
+	if err := s.refuseGuess(guessed); err != nil {
+		return err
+	}
+	for _, n := range guessed {
+		if err := s.follow(&s.cards[n], &s.before[s.was[n].Line], int(s.cards[n].Line)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// refuseGuess refuses a write after which one of several cards ends, where its lines do not say which. guessed are the cards
+// that have a line with another wish now.
+func (s *selling) refuseGuess(guessed []int) error {
+	for _, n := range guessed {
+		stays := &s.was[n]
+		for k := range s.cards {
+			ends := &s.was[k]
+			if s.cards[k].Line == shard.NoLine && ends.Line != shard.NoLine && ends.Product == stays.Product && ends.Amount == stays.Amount &&
+				!bytes.Equal(wishSaid(&s.before[ends.Line]), wishSaid(&s.before[stays.Line])) && !s.namesBlank(n) {
+				return s.refuse(int(s.cards[n].Line), ".metadata."+wire.CardWishField, "is not what it was, and another gift card at this price has left the order, "+
+					"so it is not clear which one ends: take a line out by one write, and correct the others by the next")
 			}
 		}
 	}
 	return nil
+}
+
+// namesBlank reports a card of plastic whose line says which one it is.
+func (s *selling) namesBlank(n int) bool {
+	return len(s.cards[n].Blank) > 0 && s.isSameBlank(&s.cards[n], &s.now.Items[s.cards[n].Line])
 }
 
 // lineOf finds a line with a unit left for a card that another one had; -1 for none.

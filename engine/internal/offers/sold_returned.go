@@ -1,55 +1,189 @@
 package offers
 
 import (
+	"bytes"
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// CardsOf lists the gift cards that an order has sold, as it is now: those have ended, too, that came back as goods do.
-func (e *Offers) CardsOf(o *ShopOrder) ([]shard.SoldCard, error) {
+// The record of an order says which gift cards it sells. Two things end a card without a new record: it comes back as goods
+// do, or a rollback gives another card the money that paid for it.
+
+// ending is the list of cards of an order while those are found that have ended since it was written.
+type ending struct {
+	e       *Offers
+	project uint32
+	lines   []wire.OrderItem
+	cards   []shard.SoldCard
+	counted []bool // the cards that stand for a unit that came back
+}
+
+// beginEnding is nil for an order without cards.
+func (e *Offers) beginEnding(o *ShopOrder) (*ending, error) {
 	cards, err := o.Sale.Cards()
 	if len(cards) == 0 || err != nil {
 		return nil, err
-	}
-	returned, _, err := returnedLines(o)
-	if len(returned) == 0 || err != nil {
-		return cards, err
 	}
 	lines, err := storedItems(o.Sale)
 	if err != nil {
 		return nil, err
 	}
-	counted := make([]bool, len(cards))
-	for i := range returned {
-		e.endReturned(o.Sale.Project, &returned[i], lines, cards, counted)
-	}
-	return cards, nil
+	return &ending{e, o.Sale.Project, lines, cards, make([]bool, len(cards))}, nil
 }
 
-// endReturned ends a card for each unit that came back, unless a card of the kind has lost its line: the shop has written
-// the order down without it. counted are the cards that stand for a unit already.
-func (e *Offers) endReturned(project uint32, back *returnedUnits, lines []wire.OrderItem, cards []shard.SoldCard, counted []bool) {
-	product := e.productOfLine(e.core.Catalog.View(), project, &wire.OrderItem{ProductID: back.of.ProductID, SKUID: back.of.SKUID, SourceID: back.of.SourceID})
-	isOfKind := func(card *shard.SoldCard) bool {
+// CardsOf lists the gift cards that an order has sold, as it is now.
+func (e *Offers) CardsOf(o *ShopOrder) ([]shard.SoldCard, error) {
+	n, err := e.beginEnding(o)
+	if n == nil {
+		return nil, err
+	}
+	returned, _, err := returnedLines(o)
+	if err != nil {
+		return nil, err
+	}
+	for i := range returned {
+		n.endReturned(&returned[i])
+	}
+	return n.cards, n.endUnpaid(o)
+}
+
+// endReturned ends a card for each unit that came back, and says which. Where the shop has written the order down without
+// the unit, its card has ended already.
+func (n *ending) endReturned(back *returnedUnits) (ended []int) {
+	isOfKind, wish := n.kindOf(back), wishSaid(&back.sold.items[back.line])
+	hasWish := func(card *shard.SoldCard) bool {
+		return wish != nil && card.Line != shard.NoLine && bytes.Equal(wishSaid(&n.lines[card.Line]), wish)
+	}
+	byWish := slices.ContainsFunc(n.cards, func(card shard.SoldCard) bool { return isOfKind(&card) && hasWish(&card) })
+	var left int64 // the units like this one that the order had when it was redeemed on, and has no more
+	for i := range back.sold.Order.Items {
+		if it := &back.sold.Order.Items[i]; it.IsSame(back.of) && it.IsAtPriceOf(back.of) && (!byWish || bytes.Equal(wishSaid(&back.sold.items[i]), wish)) {
+			left += it.Quantity
+		}
+	}
+	for k := range n.cards {
+		if card := &n.cards[k]; isOfKind(card) && (hasWish(card) || !byWish && (card.Line != shard.NoLine || n.counted[k])) {
+			left--
+		}
+	}
+	for _, first := range [...]func(card *shard.SoldCard) bool{
+		func(card *shard.SoldCard) bool { return card.Line == shard.NoLine && int64(len(ended)) < left },
+		hasWish,
+		func(card *shard.SoldCard) bool { return card.Line == int64(back.line) },
+		func(card *shard.SoldCard) bool { return card.Line != shard.NoLine },
+	} {
+		for k := len(n.cards) - 1; k >= 0 && int64(len(ended)) < back.units; k-- {
+			if card := &n.cards[k]; !n.counted[k] && first(card) && isOfKind(card) {
+				card.Ended, n.counted[k], ended = true, true, append(ended, k)
+			}
+		}
+	}
+	return ended
+}
+
+// kindOf finds the cards of the product and the price of units that came back.
+func (n *ending) kindOf(back *returnedUnits) func(card *shard.SoldCard) bool {
+	product := n.e.productOfLine(n.e.core.Catalog.View(), n.project, &wire.OrderItem{ProductID: back.of.ProductID, SKUID: back.of.SKUID, SourceID: back.of.SourceID})
+	return func(card *shard.SoldCard) bool {
 		if card.Amount != costOf(back.of)/max(back.of.Quantity, 1) {
 			return false
 		}
 		if card.Product == product || card.Line == shard.NoLine {
 			return card.Product == product
 		}
-		it := toItem(&lines[card.Line]) // the product may have been deleted
+		it := toItem(&n.lines[card.Line]) // the product may have been deleted
 		return it.IsSame(back.of)
 	}
-	units := back.units
-	for _, first := range [...]func(line int64) bool{
-		func(line int64) bool { return line == shard.NoLine },
-		func(line int64) bool { return line == int64(back.line) },
-		func(int64) bool { return true },
-	} {
-		for n := len(cards) - 1; n >= 0 && units > 0; n-- {
-			if card := &cards[n]; !counted[n] && first(card.Line) && isOfKind(card) {
-				card.Ended, counted[n], units = true, true, units-1
+}
+
+// endUnpaid ends cards that other gift cards had paid for, where those were rolled back since the order was written: else
+// the buyer would have the money twice. What was rolled back counts against the goods first.
+func (n *ending) endUnpaid(o *ShopOrder) error {
+	unpaid := -o.Sale.Order
+	for k := range n.cards {
+		if !n.cards[k].Ended {
+			unpaid += n.cards[k].Amount
+		}
+	}
+	var given int64
+	err := o.EachCode(func(red *shard.Record, _ int64, stands bool) error {
+		if stands {
+			unpaid += red.Applied
+			return nil
+		}
+		var back shard.Record
+		_, err := NewestRollback(n.e.core.ShardOf(red.ID.Slot), red, &back)
+		if _, replaced := back.Replaced(); !replaced && MomentOf(o.Sale).IsBefore(&back) {
+			unpaid, given = unpaid+red.Applied, given+red.Money()
+		}
+		return err
+	})
+	unpaid = given + min(unpaid, 0)
+	for k := len(n.cards) - 1; k >= 0 && unpaid > 0; k-- {
+		if card := &n.cards[k]; !card.Ended {
+			card.Ended, unpaid = true, unpaid-card.Amount
+		}
+	}
+	return err
+}
+
+// tellSpent says in the answer to a return how much was spent of the gift cards that come back by it.
+func (r *GoodsReturn) tellSpent(ctx context.Context, out *wire.Return) error {
+	v := r.E.core.Catalog.View()
+	var now []returnedUnits
+	for _, it := range out.Items {
+		if it.Line < int64(len(r.Sold.items)) && it.Quantity > 0 {
+			if g := r.E.goodsOfLine(v, r.C.Caller.Project, &r.Sold.items[it.Line]); g.isCard() {
+				now = append(now, returnedUnits{&r.Sold.Order.Items[it.Line], it.Quantity, int(it.Line), r.Sold})
 			}
 		}
 	}
+	if len(now) == 0 {
+		return nil
+	}
+	o, err := r.E.FindOrder(ctx, r.C, ProjectOf(r.C, v), r.E.core.Secret.FormatID(coupon.PrefixOrder, r.Sold.parent.OrderID()))
+	if err != nil {
+		return err
+	}
+	n, err := r.E.beginEnding(o)
+	if n == nil {
+		return OrNil(r.C, err)
+	}
+	var ended []int
+	for _, back := range now {
+		before := back
+		before.units = back.of.Quantity - back.units - out.Items[slices.IndexFunc(out.Items, func(it wire.ReturnedItem) bool { return it.Line == int64(back.line) })].Left
+		n.endReturned(&before)
+		ended = append(ended, n.endReturned(&back)...)
+	}
+	spent, err := r.E.Above.SpentOfCards(o, n.cards, ended)
+	if spent > 0 {
+		out.SpentOfCards = wire.Some(spent)
+	}
+	return OrNil(r.C, err)
+}
+
+// readSpent finds out how much was spent of the gift cards that a change takes out of its order.
+func (x *replacement) readSpent(e *Offers, c *core.Call) error {
+	was, err := e.CardsOf(x.order)
+	if len(was) == 0 || err != nil {
+		return OrNil(c, err)
+	}
+	now, err := (&shard.Record{Kind: shard.KindSale, Details: x.sale.Details}).Cards()
+	if err != nil {
+		return core.AsWire(c, err)
+	}
+	var ended []int
+	for k := range was {
+		if !was[k].Ended && now[k].Ended {
+			ended = append(ended, k)
+		}
+	}
+	x.spent, err = e.Above.SpentOfCards(x.order, was, ended)
+	return OrNil(c, err)
 }

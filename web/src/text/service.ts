@@ -124,6 +124,7 @@ export const en = {
     evenChange: 'Nobody has to pay anything.',
     cardsPay: (sum: string) => `Gift cards pay ${sum} more.`,
     cardsGet: (sum: string) => `Gift cards get ${sum} back.`,
+    cardsSpent: (sum: string) => `Of the gift cards that leave the order ${sum} are spent. Refund that much less, or ask for it.`,
     orderChanged: 'The order is changed.',
 
     redemption: 'Redemption',
@@ -264,6 +265,7 @@ export const de: typeof en = {
     evenChange: 'Niemand muss etwas zahlen.',
     cardsPay: (sum) => `Geschenkkarten zahlen ${sum} mehr.`,
     cardsGet: (sum) => `Geschenkkarten bekommen ${sum} zurück.`,
+    cardsSpent: (sum) => `Von den Geschenkkarten, die aus der Bestellung fallen, sind ${sum} ausgegeben. Erstatten Sie so viel weniger, oder fordern Sie es nach.`,
     orderChanged: 'Die Bestellung ist geändert.',
 
     redemption: 'Einlösung',

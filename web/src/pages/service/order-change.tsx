@@ -123,13 +123,14 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
 function Due({ answer, done }: { answer: Schemas['RedeemResponse']; done: boolean }) {
   const { t } = useText()
   const f = useFormat()
-  const { difference_due: due = 0, credits_due: credits = 0, order } = answer
+  const { difference_due: due = 0, credits_due: credits = 0, spent_of_cards: spent = 0, order } = answer
   const money = (n: number) => f.money(Math.abs(n), order?.currency)
   return (
     <Note tone={done ? 'ok' : 'plain'}>
       {done && <>{t.desk.orderChanged} </>}
       <b>{due > 0 ? t.desk.stillPays(money(due)) : due < 0 ? t.desk.getsBack(money(due)) : t.desk.evenChange}</b>
       {credits !== 0 && <span className="sub">{credits > 0 ? t.desk.cardsPay(money(credits)) : t.desk.cardsGet(money(credits))}</span>}
+      {spent > 0 && <span className="sub">{t.desk.cardsSpent(money(spent))}</span>}
     </Note>
   )
 }
