@@ -169,8 +169,10 @@ fuzz: ## run each fuzz target for FUZZTIME (30s)
 	FUZZTIME=$(FUZZTIME) scripts/fuzz.sh
 
 .PHONY: soak
-soak: build ## a million codes, 64 clients, kill and restart, audit
+soak: build ## a million codes, 64 clients, kill and restart, audit; then 100,000 cancellations from RabbitMQ, which needs root
 	scripts/tests-with.sh '^//go:build soak' go test -tags soak -count=1 -timeout 2h -v -run '^TestSoak'
+	@scripts/system-deps.sh
+	SCRIP_CANCELLATIONS=100000 go test -tags system -count=1 -timeout 2h -v -run '^TestSystemCancellations$$' ./test
 
 .PHONY: vuln
 vuln: bin/govulncheck ## look up known vulnerabilities of what we link (needs the network)

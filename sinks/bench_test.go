@@ -12,6 +12,7 @@ import (
 	amqp "github.com/rabbitmq/amqp091-go"
 	"github.com/twmb/franz-go/pkg/kfake"
 
+	"github.com/scrip-engine/scrip/internal/dev/postgrestest"
 	"github.com/scrip-engine/scrip/internal/dev/rabbittest"
 )
 
@@ -53,6 +54,40 @@ func BenchmarkPublish(b *testing.B) {
 			address := c.start(b)                                             // once: only what runs in it is repeated
 			b.Run("codes", func(b *testing.B) { publishAll(b, address, 64) }) // on two cores 128 at once, as the engine does
 			b.Run("one-code", func(b *testing.B) { publishAll(b, address, 0) })
+		})
+	}
+}
+
+// BenchmarkTables is the same of PostgreSQL, for redemptions of gift cards: each writes its card, its order, itself and an
+// entry of the ledger.
+func BenchmarkTables(b *testing.B) {
+	const together = 500
+	to := &Settings{Address: "postgres://" + postgrestest.Start(b).Addr + "/warehouse?sslmode=disable", User: "shop", Secret: "secret", Subject: DefaultSubject}
+	n := 0
+	for name, codes := range map[string]int{"codes": 1 << 30, "one-code": 1} {
+		b.Run(name, func(b *testing.B) {
+			db, err := Opener{Dial: anywhere}.OpenTables(b.Context(), to, "snk_1")
+			if err != nil {
+				b.Fatal(err)
+			}
+			defer db.Close()
+			for b.Loop() {
+				batch := &Batch{Place: fmt.Sprint(n), Until: time.Now()}
+				for i := range together {
+					n++
+					id, code := fmt.Sprintf("%016x", uint64(n)*0x9e3779b97f4a7c15), fmt.Sprint("v_", n%codes) // ids show no order
+					if i < codes {
+						batch.Codes = append(batch.Codes, Code{ID: code, Code: code, Type: "GIFT_VOUCHER", CreatedAt: batch.Until})
+					}
+					batch.Orders = append(batch.Orders, Order{ID: id, SourceID: id, Amount: 5000, CreatedAt: batch.Until})
+					batch.Redemptions = append(batch.Redemptions, Redemption{ID: id, OrderID: id, CodeID: code, GiftAmount: 100, RedeemedAt: batch.Until})
+					batch.Ledger = append(batch.Ledger, Entry{ID: id, CodeID: code, RedemptionID: id, Type: "CREDITS_REDEMPTION", Amount: -100, HappenedAt: batch.Until})
+				}
+				if refused, err := db.Put(b.Context(), batch); err != nil || len(refused) > 0 {
+					b.Fatal(refused, err)
+				}
+			}
+			b.ReportMetric(float64(b.N*together)/b.Elapsed().Seconds(), "events/s")
 		})
 	}
 }
