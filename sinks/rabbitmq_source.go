@@ -40,6 +40,8 @@ const (
 	// rabbitTurn is how long a node that led before may take to end. After that it is tried again later.
 	rabbitTurn = 2 * time.Second
 	rabbitLook = 50 * time.Millisecond
+	// rabbitResume is how long a stream may take to give a message that it has.
+	rabbitResume = 3 * time.Second
 )
 
 // rabbitOffset is the header with the place of a message in a stream, and the argument of who reads from there.
@@ -63,13 +65,11 @@ func readRabbitMQ(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dia
 
 // consume reads the queue as a stream. The server refuses that for one of another type, and says nothing of types before.
 func (r *rabbitSource) consume(ctx context.Context, name string) error {
-	from := amqp.Table{rabbitOffset: "first"}
-	if at, err := strconv.ParseInt(strings.TrimPrefix(r.place, r.stream), 10, 64); err == nil {
-		from[rabbitOffset] = at + 1
-	} else { // that of another stream
+	resumed, err := r.resume(ctx, name)
+	if !resumed && err == nil {
 		r.place = ""
+		err = r.consumeWith(ctx, name, amqp.Table{rabbitOffset: "first"})
 	}
-	err := r.consumeWith(ctx, name, from)
 	var refused *amqp.Error
 	if errors.As(err, &refused) && refused.Code == amqp.PreconditionFailed {
 		r.place = ""
@@ -79,6 +79,41 @@ func (r *rabbitSource) consume(ctx context.Context, name string) error {
 		return fmt.Errorf("there is no queue %s: make one", r.queue)
 	}
 	return err
+}
+
+// resume goes on behind the place, if the message that was read last is still there. A stream has no id, so only that tells it
+// from one that was made anew under its name. To begin with the first message instead takes time, and does nothing twice.
+func (r *rabbitSource) resume(ctx context.Context, name string) (bool, error) {
+	offset, _, _ := strings.Cut(strings.TrimPrefix(r.place, r.stream), "/")
+	at, err := strconv.ParseInt(offset, 10, 64)
+	if err != nil || !strings.HasPrefix(r.place, r.stream) { // none, or that of another stream
+		return false, nil
+	}
+	if err := r.consumeWith(ctx, name, amqp.Table{rabbitOffset: at}); err != nil {
+		return false, err
+	}
+	select {
+	case m, open := <-r.in:
+		if !open {
+			return false, r.why()
+		}
+		if r.placeOf(&m) == r.place {
+			return true, r.ch.Ack(m.DeliveryTag, false)
+		}
+	case <-time.After(rabbitResume): // the stream is shorter
+	case <-ctx.Done():
+		return false, ctx.Err()
+	}
+	return false, r.ch.Close()
+}
+
+// placeOf is "" in a queue that is no stream. It has a hash of the message, since a new stream has the offsets of the old one.
+func (r *rabbitSource) placeOf(m *amqp.Delivery) string {
+	at, ok := m.Headers[rabbitOffset].(int64)
+	if !ok {
+		return ""
+	}
+	return r.stream + strconv.FormatInt(at, 10) + "/" + queueID(m.MessageId, string(m.Body))
 }
 
 // consumeWith opens a channel: the server has closed that of a request that it refused.
@@ -141,12 +176,8 @@ func (r *rabbitSource) Receive(ctx context.Context, most int) (all []Received, e
 
 func (r *rabbitSource) take(m *amqp.Delivery) Received {
 	r.newest = m.DeliveryTag
-	out := Received{ID: m.MessageId, Body: m.Body}
-	if at, ok := m.Headers[rabbitOffset].(int64); ok {
-		r.place = r.stream + strconv.FormatInt(at, 10)
-		out.Place = r.place
-	}
-	return out
+	r.place = r.placeOf(m)
+	return Received{ID: m.MessageId, Body: m.Body, Place: r.place}
 }
 
 func (r *rabbitSource) why() error {

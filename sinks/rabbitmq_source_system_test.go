@@ -68,9 +68,31 @@ func TestSystemRabbitMQIsReadInItsOrderFromWhereItWasDone(t *testing.T) {
 			if got, at := next(t, reads(t, other, place), 1); got[0] != "first" || at[0].Place == all[0].Place {
 				t.Errorf("another stream begins with %+v", at)
 			}
+			readsAStreamThatIsMadeAnew(t, ch, to, place, all[0].Place)
 		}
 	}
 	if _, err := (Opener{Dial: anywhere}).OpenSource(t.Context(), &Settings{Address: "amqp://" + s.Addr, Subject: "other"}, From{Name: "src_1"}); err == nil || err.Error() != "there is no queue other: make one" {
 		t.Errorf("%v", err)
+	}
+}
+
+// readsAStreamThatIsMadeAnew wants all its messages, as new ones, whether it is shorter or longer than the old one was read.
+func readsAStreamThatIsMadeAnew(t *testing.T, ch *amqp.Channel, to *Settings, place, oldFirst string) {
+	t.Helper()
+	for _, length := range []int{1, 4} {
+		if _, err := ch.QueueDelete(to.Subject, false, false, false); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := ch.QueueDeclare(to.Subject, true, false, false, false, amqp.Table{"x-queue-type": "stream"}); err != nil {
+			t.Fatal(err)
+		}
+		for i := range length {
+			if err := ch.Publish("", to.Subject, false, false, amqp.Publishing{Body: fmt.Append(nil, "new ", i)}); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if got, at := next(t, reads(t, to, place), length); got[0] != "new 0" || at[0].Place == oldFirst {
+			t.Errorf("a new stream of %d messages begins with %+v", length, at)
+		}
 	}
 }
