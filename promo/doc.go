@@ -58,7 +58,7 @@
 // What they take off:
 //
 //	order.go             what an evaluation reads; result.go what it writes
-//	evaluate.go          how much a code takes off: percent, amount, fixed price; the cap, and how it is rounded
+//	evaluate.go          how much a code takes off: percent, amount, fixed price; the cap. coupon/money.go rounds
 //	items.go             off single lines; which is the cheapest in offers of v1.1.0, else goods.go
 //	split.go             how a discount is shared between the lines
 //	unit.go              which units are free
