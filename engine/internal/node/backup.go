@@ -156,7 +156,7 @@ func describe(dir string, from raftstore.BackupInfo) BackupInfo {
 }
 
 // Restore makes a data directory at dir, which must not exist, from a backup. It
-// verifies every file first. The directory opens in recovery: it reads, and says
+// verifies every file, and leaves nothing if one is damaged. The directory opens in recovery: it reads, and says
 // which instant it stands at, but changes nothing until Config.EndRecovery. What
 // was acknowledged after that instant is not in it (P2), but for erasures: who is
 // on the backup's list, or on one of those given (files, or directories they lie

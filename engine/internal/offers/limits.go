@@ -1,7 +1,6 @@
 package offers
 
 import (
-	"cmp"
 	"context"
 	"encoding/binary"
 	"fmt"
@@ -162,16 +161,6 @@ func (e *Offers) LimitsUsed(ctx context.Context, call *core.Call, p *catalog.Pro
 		out = append(out, one)
 	}
 	return out
-}
-
-// ZoneOf is the zone by whose clocks a campaign counts. A name that this machine does
-// not know, since another one proposed it, is UTC.
-func (e *Offers) ZoneOf(p *catalog.Project, c *catalog.Campaign) *time.Location {
-	zone, err := e.Zones.Find(cmp.Or(c.TimeZone, p.TimeZone))
-	if err != nil {
-		return time.UTC
-	}
-	return zone
 }
 
 // refusalOf turns what the shard says of one code into the answer, which names the code

@@ -1,6 +1,7 @@
 package offers
 
 import (
+	"cmp"
 	"errors"
 	"path"
 	"sync"
@@ -48,6 +49,16 @@ func (e *Offers) CheckZone(c *core.Call, key, field, name string) error {
 		return core.Field(c, key, field, err.Error())
 	}
 	return nil
+}
+
+// ZoneOf is the zone by whose clocks a campaign counts. A name that this machine does
+// not know, since another one proposed it, is UTC.
+func (e *Offers) ZoneOf(p *catalog.Project, c *catalog.Campaign) *time.Location {
+	zone, err := e.Zones.Find(cmp.Or(c.TimeZone, p.TimeZone))
+	if err != nil {
+		return time.UTC
+	}
+	return zone
 }
 
 // Zone is the time zone of the caller's project: days that a question names are its days.
