@@ -40,6 +40,7 @@ func TestRedemptionsHaveTheirRoom(t *testing.T) {
 		t.Errorf("%d codes were made", n)
 	}
 	accepted := w.importJob(w.c, &ImportRequest{Campaign: spring, Format: FormatCSV}, rows(60_000))
+	sold := w.shop().Redeem("SALE", "")
 
 	// The server gets less memory than is taken, as if it had been full before there was this rule.
 	held := w.core.Shards[0].State.Memory().Logical
@@ -67,6 +68,8 @@ func TestRedemptionsHaveTheirRoom(t *testing.T) {
 	if key, _ := w.node.Refuses(); key != wire.KeyCapacity {
 		t.Errorf("its metric says %q", key)
 	}
+	_, err = w.Rollback(t.Context(), w.c, sold.ID, new(wire.RollbackRequest))
+	w.ok(err)
 	_, err = w.offers.SetVoucherEnabled(t.Context(), w.c, "SALE", false)
 	w.ok(err)
 	w.ok(w.offers.DeleteVoucher(t.Context(), w.c, "CODE-0059999-XQZ"))

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/scrip-engine/scrip/backups"
@@ -498,4 +499,37 @@ func TestTheLossOfOlderMomentsIsSaid(t *testing.T) {
 	w.round()
 	w.node.CheckBackup(ctx)
 	from(0)
+}
+
+// failing is a place that takes nothing any more from some moment on.
+type failing struct {
+	objects.Store
+	fails *atomic.Bool
+}
+
+func (f failing) Put(ctx context.Context, name string, r io.Reader) error {
+	if f.fails.Load() {
+		return errors.New("InternalError")
+	}
+	return f.Store.Put(ctx, name, r)
+}
+
+// Without it somebody moves a server by its backup, and nothing has said that the last redemptions are not in it.
+func TestAStopSaysThatTheBackupLacksChanges(t *testing.T) {
+	var log locked
+	var fails atomic.Bool
+	plain := newWorld(t, 1, func(c *Config) { c.Logger = slog.New(slog.NewTextHandler(&log, nil)) })
+	w := plain.keepIn(failing{plain.place("kept"), &fails})
+	w.node.Kept.Begin(nil, w.clock.UnixMilli())
+	w.ok(w.try1())
+	w.k.Wait()
+	w.round()
+	fails.Store(true)
+	w.advance(1000)
+	w.shop().TenPercent("spring", "", "")
+	w.Engine.core.Stop() // as Close does first
+	w.node.BringToEnd(w.k)
+	if text := log.String(); !strings.Contains(text, "it lacks the last changes") || strings.Contains(text, "is complete") {
+		t.Errorf("the log says:\n%s", text)
+	}
 }

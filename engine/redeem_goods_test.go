@@ -157,6 +157,7 @@ func TestOffersMeanGoods(t *testing.T) {
 		"HALFA": discount(`{"type":"PERCENT","percent_off":50,"applicable_to":[{"source_id":"a"}]}`),
 		"THIRD": discount(`{"type":"PERCENT","percent_off":100,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":1,"buy":{"quantity":3}}`),
 		"REST":  discount(`{"type":"PERCENT","percent_off":10,"applicable_to":[{"object":"products_collection","id":"Not on sale"}]}`),
+		"BAG4":  discount(bag) + `,"validation_rules":["` + w.rule(`{"1":{"name":"order.items.count","conditions":{"$more_than_or_equal":[4]}}}`).ID + `"]`,
 		"SIX":   discount(`{"type":"PERCENT","percent_off":20,"effect":"APPLY_TO_ITEMS","aggregated_quantity_limit":6}`),
 	}
 	n := 0
@@ -198,6 +199,8 @@ func TestOffersMeanGoods(t *testing.T) {
 	f("TEN CARD50", "5220", `,"amount":11220`, line("g", 1, 10000))
 	f("BAG", "12000", "", line("g", 4, 3000), line("bag", 1, 3000))
 	f("BAG", wire.KeyOrderRulesViolated, "", line("g", 3, 3000), line("bag", 1, 3000))
+	f("BAG4", "12000", "", line("g", 4, 3000), line("bag", 1, 3000))
+	f("BAG4", wire.KeyOrderRulesViolated, "", line("g", 3, 3000), line("bag", 1, 3000))
 	f("MUG", "5800", "", line("g", 2, 2500), line("mug", 2, 800))
 	f("NEWMUG", "5000", "", line("g", 2, 2500), `{"product_id":"mug","quantity":1,"initial_quantity":0,"price":700,"amount":700,"discount_quantity":1}`)
 	f("NEWMUG", "5000", `,"amount":5700`, line("g", 2, 2500), `{"product_id":"mug","quantity":1,"initial_quantity":0,"price":700,"amount":700}`)
@@ -357,6 +360,13 @@ func TestAReturnAsksTheRulesAgain(t *testing.T) {
 	back("TEN", six, five, 22000)
 	back("TEN", eight, strings.Replace(five, "5}", "2}", 1), 9000) // 300.00 are left
 	back("OLD", six, five, 22500)
+	fromSix := w.rule(`{"1":{"name":"order.items.count","conditions":{"$more_than_or_equal":[6]}}}`).ID
+	w.shop().Create("PIECES", strings.Replace(spec, from300.ID, fromSix, 1))
+	back("PIECES", six, five, 22000)
+	tier := w.promotion("Many", "", off(3000, `,"validation_rules":["`+fromSix+`"]`))[0].ID
+	sold := new(wire.RedeemResponse)
+	w.ok(w.Redeem(t.Context(), w.shop().Keyed("tier"), asking(t, `,"order":`+six, tier), sold))
+	same(t, "of a promotion", w.comesBack(w.c, sold.Redemptions[0].ID, five).Amount, 22000)
 
 	r, err := w.shop().Try("before", "TEN", `,"customer":{"source_id":"ann","email":"ann@shop.example"},"order":`+six)
 	w.ok(err)

@@ -19,7 +19,7 @@ func TestSignInByProvider(t *testing.T) {
 	}
 	n.server.UseProvider(&Provider{Issuer: c.URL, ClientID: oidctest.ClientID, PublicURL: "https://shop.example/scrip/", Scopes: []string{"email"}, GroupsClaim: "groups",
 		Roles: map[string]staff.Role{"shop": staff.Till, "office": staff.Support}})
-	f := func(claims map[string]any, code string, disturb func(cookie, state *string), want int, saw string) {
+	f := func(claims map[string]any, code string, disturb func(cookie, state *string), want int, saw string) (answer string) {
 		t.Helper()
 		status, answer, res := n.asStaff("", http.MethodPost, "/staff/v1/provider", "")
 		var to struct{ URL string }
@@ -40,6 +40,7 @@ func TestSignInByProvider(t *testing.T) {
 		if got := n.engine.took(); status != want || got != saw {
 			t.Errorf("%v: %d %q %s", claims, status, got, answer)
 		}
+		return answer
 	}
 	mia := func(more ...any) map[string]any {
 		all := map[string]any{"email": "mia@shop.example", "name": "Mia", "groups": []string{"others", "shop", "office"}}
@@ -55,7 +56,10 @@ func TestSignInByProvider(t *testing.T) {
 	f(mia("email_verified", 0), "good", nil, 403, "")
 	f(mia("email_verified", "true"), "good", nil, 200, "EnterStaff mia@shop.example Mia support")
 	f(mia("groups", "shop"), "good", nil, 200, "EnterStaff mia@shop.example Mia till")
-	f(mia("groups", nil, "_claim_names", map[string]any{"groups": "src1"}, "_claim_sources", map[string]any{"src1": map[string]any{"endpoint": "https://graph.example/groups"}}), "good", nil, 403, "") // Entra ID, beyond 200
+	many := f(mia("groups", nil, "_claim_names", map[string]any{"groups": "src1"}, "_claim_sources", map[string]any{"src1": map[string]any{"endpoint": "https://graph.example/groups"}}), "good", nil, 403, "") // Entra ID, beyond 200
+	if !strings.Contains(many, "so many groups") {
+		t.Errorf("who is in too many groups is told %s", many)
+	}
 	f(mia("groups", []string{"others"}), "good", nil, 403, "")
 	f(mia("groups", nil), "good", nil, 403, "")
 	f(mia("nonce", "of another sign-in"), "good", nil, 401, "")
