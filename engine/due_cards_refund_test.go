@@ -178,3 +178,16 @@ func TestAPlasticCardThatWasSoldAnewIsNotPaidAgain(t *testing.T) {
 	w.cardsAre("first", "FAILED 2000")
 	w.cardsAre("second", "DELIVERED 2000")
 }
+
+// Without it the card in the recipient's mail is worth nothing after a restore.
+func TestASoldCardHasItsCodeAgainAfterARestore(t *testing.T) {
+	w, _ := cardShop(t, 1)
+	_, err := w.Backup(t.Context(), "before")
+	w.ok(err)
+	order := bobs("17", "PAID", present(1, 5000, ""))
+	w.writeOrder(order)
+	code := w.cardsAre("17", "DELIVERED 5000")[0].Code
+	again := w.restored("before", "again", 0)
+	again.writeOrder(order)
+	same(t, "the code", again.cardsAre("17", "DELIVERED 5000")[0].Code, code)
+}

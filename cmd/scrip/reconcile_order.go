@@ -87,6 +87,22 @@ func (r *reconciliation) arrange() {
 		slices.SortStableFunc(row.refunds, func(a, b *reconciled) int { return cmp.Compare(a.at, b.at) })
 		r.all = append(append(r.all, row), row.refunds...)
 	}
+	r.sumRefunds()
+}
+
+// sumRefunds tells each refund what all those of its redemption give back together.
+func (r *reconciliation) sumRefunds() {
+	sums := givenBack{}
+	for _, row := range r.all {
+		if name := sums.name(row); row.Kind == kindRefund {
+			sums[name] += min(cmp.Or(row.back, math.MaxInt64), math.MaxInt64-sums[name])
+		}
+	}
+	for _, row := range r.all {
+		if row.Kind == kindRefund {
+			row.use.BackInAll = sums[sums.name(row)]
+		}
+	}
 }
 
 // markOldest finds the oldest entry of each card's ledger, which may be what the card was sold with.

@@ -242,3 +242,63 @@ func TestCardsThatWereSoldOrEndedSince(t *testing.T) {
 	}
 	s.stop(t)
 }
+
+// Without it a list that ends with 0 leaves wrong balances: a changed order is charged twice, a return of before stands for a
+// later refund, and a top-up is made again when its key is forgotten.
+func TestAListThatLeavesSomethingOutIsToldSo(t *testing.T) {
+	t.Parallel()
+	tmp := t.TempDir()
+	in := func(name string) string { return filepath.Join(tmp, name) }
+	s := serveOn(t, in("data"), in("data"))
+	idOf := func(answer string) string {
+		var out struct{ Redemptions []struct{ ID string } }
+		if err := json.Unmarshal([]byte(answer), &out); err != nil {
+			t.Fatal(err)
+		}
+		return out.Redemptions[0].ID
+	}
+	pays := func(code, order string) string {
+		s.wants(t, 200, "POST", "/v1/vouchers/"+code, `{"type":"GIFT_VOUCHER","gift":{"amount":10000}}`)
+		return idOf(s.wants(t, 200, "POST", "/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"`+code+`"}],"order":`+order+`}`))
+	}
+	first, returned := pays("CHANGED", `{"source_id":"o1","amount":2000}`), pays("RETURNED", `{"source_id":"o2","items":[{"product_id":"a","quantity":2,"price":2000}]}`)
+	s.wants(t, 200, "POST", "/v1/redemptions/"+returned+"/returns", `{"items":[{"product_id":"a"}]}`)
+	s.wants(t, 200, "POST", "/v1/vouchers/RETURNED/balance", `{"amount":7}`, "Idempotency-Key", "top-1")
+	if r := call(t, "backup", "--to", in("kept"), "--data", in("data")); r.code != codeDone {
+		t.Fatal(r)
+	}
+	changed := idOf(s.wants(t, 200, "POST", "/v1/orders/o1/changes", `{"order":{"amount":6000},"redeemables":[{"object":"voucher","id":"CHANGED"}]}`))
+	s.stop(t)
+	if r := call(t, "restore", "--from", in("kept"), "--data", in("new")); r.code != codeDone {
+		t.Fatal(r)
+	}
+	reconcile := func(rows string, code int, says string) {
+		t.Helper()
+		r := call(t, "restore", "--data", in("new"), "--yes", "--reconcile", write(t, "list.csv", "type,redemption_id,order_id,code,order_total,amount,idempotency_key\n"+rows))
+		if r.code != code || !strings.Contains(fmt.Sprint(r), says) {
+			t.Errorf("%s: %v, want %s", rows, r, says)
+		}
+	}
+	now, refund := ","+changed+",o1,CHANGED,6000,6000,\n", ","+returned+",o2,RETURNED,4000,4000,\nrefund,"+returned+",o2,RETURNED,,500,\n"
+	reconcile(now, codeNotDone, "has the redemption "+first)
+	reconcile(refund, codeNotDone, "2000 were given back of it before")
+	reconcile("topup,,,RETURNED,,8,top-1\n", codeNotDone, "has it with 7")
+	for range 2 {
+		reconcile(","+first+",o1,CHANGED,2000,2000,\nrefund,"+first+",o1,CHANGED,,,\n"+now+refund+"refund,"+returned+",o2,RETURNED,,2000,\ntopup,,,RETURNED,,7,top-1\n", codeDone, "")
+	}
+	key, err := os.ReadFile(in("data/" + credentialsFile))
+	if err == nil {
+		err = os.WriteFile(in("new/"+credentialsFile), key, 0o600)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	s = serveOn(t, in("new"), in("new"), "--end-recovery")
+	for code, want := range map[string]int64{"CHANGED": 4000, "RETURNED": 8507} {
+		var v wire.Voucher
+		if err := json.Unmarshal([]byte(s.wants(t, 200, "GET", "/v1/vouchers/"+code, "")), &v); err != nil || v.Gift.Balance.Value != want {
+			t.Errorf("%s has %+v, %v", code, v.Gift, err)
+		}
+	}
+	s.stop(t)
+}

@@ -42,6 +42,8 @@ type KnownRedemption struct {
 	RolledBack bool
 	// BackOnly says that it is known what was given back, and not what was redeemed: a redemption that is not there stays away.
 	BackOnly bool
+	// BackInAll is the sum of all refunds of the redemption that the caller knows of; 0 if he does not say.
+	BackInAll int64
 	// BackLater says that a call with BackOnly follows for what was given back.
 	BackLater bool
 	// Project is the name or id of the code's project; empty for the project default.
@@ -121,6 +123,9 @@ func (e *Bulk) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (t
 	case k.BackOnly:
 		return false, fmt.Errorf("%d were given back of a redemption that is not there: the list needs that, too", k.GivenBack)
 	}
+	if err := e.isAnother(ctx, c, k, v.Code); err != nil {
+		return false, err
+	}
 	if there, err = e.redeemAgain(ctx, c, k, v, apply); err != nil || !apply || k.GivenBack == 0 && !k.RolledBack {
 		return there, err
 	}
@@ -195,6 +200,21 @@ func (e *Bulk) findKnown(ctx context.Context, c core.Call, k *KnownRedemption, c
 	return found, nil
 }
 
+// isAnother refuses a redemption whose order has one of the same code that stands, and that no row has named. If the order was
+// changed since the moment, the two are one payment.
+func (e *Bulk) isAnother(ctx context.Context, c core.Call, k *KnownRedemption, code string) error {
+	if k.ID == "" || k.Order == "" {
+		return nil
+	}
+	unlisted, err := e.offers.KnownUse(ctx, c, code, "", k.Order, func(u *offers.KnownUse) bool {
+		return u.Status != wire.StatusRolledBack && !u.IsBroughtBack && e.listed.isFree(u.Now, k.row(code))
+	})
+	if unlisted == nil {
+		return err
+	}
+	return fmt.Errorf("the order %s has the redemption %s of this code already: list that before this one, and if the order was changed since, a refund of all of it", k.Order, unlisted.ID)
+}
+
 // row tells a row from others of the same order. Without an id it may be any of them.
 func (k *KnownRedemption) row(code string) string {
 	if k.ID == "" {
@@ -240,6 +260,8 @@ func (e *Bulk) giveBackKnown(ctx context.Context, c core.Call, k *KnownRedemptio
 	switch {
 	case isCard(r.Voucher) && k.GivenBack > r.Amount.Or(k.GivenBack):
 		return false, fmt.Errorf("%d were given back of a redemption that took %d", k.GivenBack, r.Amount.Value)
+	case r.Status != wire.StatusRolledBack && k.BackInAll > 0 && k.BackInAll < r.RolledBackAmount.Or(0):
+		return false, fmt.Errorf("%d were given back of it before, and the list has %d in all: list all its refunds, also those for goods that came back", r.RolledBackAmount.Value, k.BackInAll)
 	case r.Status == wire.StatusRolledBack, !k.RolledBack && missing <= 0:
 		return true, nil
 	case !k.RolledBack && !isCard(r.Voucher):
@@ -272,7 +294,7 @@ func (e *Bulk) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool
 		return false, fmt.Errorf("the card is in %s, not in %s", v.Gift.Currency, k.Currency)
 	}
 	source := cmp.Or(k.Source, k.Key)
-	amount, there, err := e.offers.KnownEntry(ctx, c, v.Code, k.ID, source)
+	amount, there, err := e.offers.KnownEntry(ctx, c, v.Code, k.ID, source, k.Key)
 	if there && amount.Or(k.Amount) != k.Amount {
 		return false, fmt.Errorf("the ledger of the card has it with %d, not with %d", amount.Value, k.Amount)
 	}

@@ -115,6 +115,8 @@ type KnownUse struct {
 	*wire.Redemption
 	Now  string // the id of its record
 	ByID bool   // it was found by its id, not by its order
+	// IsBroughtBack: a list has made it.
+	IsBroughtBack bool
 }
 
 // UseID reads the id of a redemption, or that of its entry in the ledger of a card.
@@ -204,16 +206,17 @@ func (e *Offers) useOf(c *core.Call, among []shard.Record, code string, fits fun
 		if err != nil {
 			return nil, err
 		}
-		if one := (&KnownUse{Redemption: r, Now: e.RedemptionID(rec.ID)}); r.Voucher != nil && r.Voucher.Code == code && fits(one) {
+		one := &KnownUse{Redemption: r, Now: e.RedemptionID(rec.ID), IsBroughtBack: rec.FPVersion == coupon.ListedFingerprintVersion}
+		if r.Voucher != nil && r.Voucher.Code == code && fits(one) {
 			return one, nil
 		}
 	}
 	return nil, nil
 }
 
-// KnownEntry looks for an entry in the ledger of a card, by its id or by the id that its caller gave it. amount is what it
-// moved; none where that is not known any more.
-func (e *Offers) KnownEntry(ctx context.Context, c core.Call, card, id, source string) (amount wire.Opt[int64], found bool, err error) {
+// KnownEntry looks for an entry in the ledger of a card, by its id, by the id that its caller gave it, or by its key, however old.
+// amount is what it moved; none where that is not known any more.
+func (e *Offers) KnownEntry(ctx context.Context, c core.Call, card, id, source, key string) (amount wire.Opt[int64], found bool, err error) {
 	if err := e.AwaitViews(ctx); err != nil {
 		return amount, false, ViewError(&c, err)
 	}
@@ -237,8 +240,8 @@ func (e *Offers) KnownEntry(ctx context.Context, c core.Call, card, id, source s
 			return amount, false, err
 		}
 		for i := range l.Data {
-			if string(l.Data[i].SourceID) == source {
-				return wire.Some(l.Data[i].Details.Balance.Amount), true, nil
+			if keyed, err := e.hasKey(&c, l.Data[i].ID, key); keyed || err != nil || string(l.Data[i].SourceID) == source {
+				return wire.Some(l.Data[i].Details.Balance.Amount), err == nil, err
 			}
 		}
 		if p.Cursor = l.NextCursor; !l.HasMore {
@@ -246,4 +249,15 @@ func (e *Offers) KnownEntry(ctx context.Context, c core.Call, card, id, source s
 		}
 	}
 	return amount, false, nil
+}
+
+// hasKey reports an entry of a ledger that a change of the balance has made under a key.
+func (e *Offers) hasKey(c *core.Call, entry, key string) (bool, error) {
+	id, ok := e.core.Secret.ParseID(coupon.PrefixTransaction, entry)
+	if !ok || key == "" || id.Seq&importedEntry != 0 {
+		return false, nil
+	}
+	var rec shard.Record
+	found, err := Event(e.core.ShardOf(id.Slot), id, &rec)
+	return found && rec.Kind == shard.KindBalance && rec.Key == e.core.KeyHash(c.Caller.Project, core.OpBalance, key), OrNil(c, err)
 }
