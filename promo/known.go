@@ -1,5 +1,10 @@
 package promo
 
+import (
+	"cmp"
+	"slices"
+)
+
 // Answer is what is known of a question about an order or a customer. What cannot be known can
 // neither be met nor be denied: min is "and", max is "or", and the minus sign is "not".
 type Answer int8
@@ -57,14 +62,28 @@ func knownLines(targets []Target, items []Item) []Target {
 		if plain.Known = nil; it.Known == nil || len(said) == 0 || anyMatches(targets, &plain) || !anyMatches(said, it) {
 			continue
 		}
-		t := Target{ID: it.ProductID}
-		switch {
-		case it.SKUID != "":
-			t = Target{SKU: true, ID: it.SKUID}
-		case it.ProductID == "":
-			t = Target{SourceID: it.SourceID}
-		}
-		targets = append(targets[:len(targets):len(targets)], t)
+		targets = append(targets[:len(targets):len(targets)], targetOf(it))
 	}
 	return targets
+}
+
+// targetOf names a line as it names itself.
+func targetOf(it *Item) Target {
+	switch {
+	case it.SKUID != "":
+		return Target{SKU: true, ID: it.SKUID}
+	case it.ProductID == "":
+		return Target{SourceID: cmp.Or(it.SourceID, unnamedLines)}
+	}
+	return Target{ID: it.ProductID}
+}
+
+// AlsoFor returns a discount that is for a collection as one that is for a line, too, whatever has become of the collection.
+func (d *Discount) AlsoFor(it *Item) *Discount {
+	if !slices.ContainsFunc(d.ApplicableTo, func(t Target) bool { return t.Collection }) || anyMatches(d.ApplicableTo, it) {
+		return d
+	}
+	own := *d
+	own.ApplicableTo = append(slices.Clip(d.ApplicableTo), targetOf(it))
+	return &own
 }

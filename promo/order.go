@@ -20,7 +20,7 @@ type Order struct {
 	// discount takes off more than the rest. A Stack alone reads it.
 	AlreadyPaid int64
 
-	// Currency is the order's, Expected that of the project or the card. If
+	// Currency is the order's, Expected the one that it has to keep. If
 	// both are given and differ, the answer is CurrencyMismatch.
 	Currency, Expected coupon.Currency
 

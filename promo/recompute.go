@@ -48,7 +48,7 @@ func (s *Sale) recomputed(sold *Result, gone *Refund) due {
 			}
 			most := int64(coupon.AmountMax)
 			if step.Discount.OfGoods { // else who sends the free socks back gets the coat for nothing
-				most = max(step.Taken()-at(s.Refunded.Steps, i), 0)
+				most = max(step.Taken()-at(s.Refunded.Steps, i), 0) + step.addedBack(&s.Refunded)
 			}
 			refusal = again.DiscountAtMost(step.Discount, most, step.Lines)
 		} else {
@@ -56,6 +56,9 @@ func (s *Sale) recomputed(sold *Result, gone *Refund) due {
 		}
 		if refusal == coupon.OK {
 			kept.steps[i] = again.steps[len(again.steps)-1].Taken()
+		}
+		if step.Discount != nil && step.Discount.OfGoods {
+			kept.steps[i] = min(kept.steps[i], step.Taken()-step.addedBack(gone))
 		}
 	}
 	r := again.Result()
@@ -67,6 +70,17 @@ func (s *Sale) recomputed(sold *Result, gone *Refund) due {
 		kept.lines[i] += dearUnits(sold, r, i, gone.Units[i], len(order.Items))
 	}
 	return kept
+}
+
+// addedBack is what the units cost that the step has added and that came back. The code would add them again, and gives
+// them no more.
+func (s *Step) addedBack(gone *Refund) (cost int64) {
+	for _, u := range s.Units {
+		if u.Added > 0 {
+			cost += partOf(u.Cost, min(at(gone.Units, u.Line), u.Added), &Line{Quantity: u.Added})
+		}
+	}
+	return min(cost, s.Taken())
 }
 
 // given are the units of the order's lines that codes made free, but for those of one step.

@@ -57,6 +57,8 @@ func (t *Target) matches(it *Item) bool {
 	switch {
 	case t.Collection:
 		return it.Known != nil && it.Known.In(t.ID) == Yes
+	case t.SourceID == unnamedLines:
+		return it.ProductID == "" && it.SKUID == "" && it.SourceID == ""
 	case t.SKU && (t.names(it.SKUID) || (it.SKUID == "" || t.ID == "") && t.names(it.SourceID)):
 		return true
 	case !t.SKU && (t.names(it.ProductID) || t.names(it.SourceID)):
@@ -64,6 +66,9 @@ func (t *Target) matches(it *Item) bool {
 	}
 	return it.Known != nil && (t.ID != "" && it.Known.Is(t.SKU, t.ID) || t.SourceID != "" && it.Known.Is(t.SKU, t.SourceID))
 }
+
+// unnamedLines is the source id by which a recorded discount means lines without an id: a collection may have had them.
+const unnamedLines = "scrip:unnamed"
 
 func (t *Target) names(id string) bool { return id != "" && (id == t.ID || id == t.SourceID) }
 

@@ -205,7 +205,11 @@ func goodsBack(g *core.ShardGroup, red *shard.Record, until offers.Moment) (valu
 	rest := res.Amount
 	for i := range res.Lines {
 		units := new(promo.Refund).Left(res, i)
-		value += shareOf(res.Lines[i].Amount, units-done.Sum.Left(res, i), units)
+		cost, added := res.Lines[i].Amount, res.Lines[i].Quantity-res.Lines[i].InitialQuantity
+		if added > 0 { // what a code has put in has earned nothing, and comes back first
+			cost = res.Lines[i].InitialAmount
+		}
+		value += shareOf(cost, units-done.Sum.Left(res, i)-added, units-added)
 		rest -= res.Lines[i].Amount
 	}
 	if done.Sum.Rest {

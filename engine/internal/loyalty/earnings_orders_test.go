@@ -183,3 +183,16 @@ func TestWhatEarningRulesCount(t *testing.T) {
 	bad(proportional("ORDER_AMOUNT", `"order":{"total_amount"`, `"every":1000,"points":3}`), "[0].loyalty.order.amount")
 	bad(proportional("ORDER_METADATA", `"order":{"metadata"`, `"every":2,"points":1}`), "[0].loyalty.order.metadata.property")
 }
+
+// Without it who sends back a free gift loses the points of its price, which she never had.
+func TestAFreeGiftThatComesBackCostsNoPoints(t *testing.T) {
+	w := newWorld(t, 1)
+	w.club(pointForEuro)
+	w.Create("MUG", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS"}}`)
+	red := w.Redeem("MUG", `,"customer":{"source_id":"ann"},"order":{"items":[{"product_id":"mug","quantity":4,"price":1000}]}`)
+	for _, want := range []int64{40, 30} {
+		_, err := w.Offers.Return(t.Context(), w.Call, red.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{Line: wire.Some[int64](0)}}})
+		w.OK(err)
+		w.points(want)
+	}
+}

@@ -93,6 +93,33 @@ func (e *Offers) pricedItems(p *catalog.Project, items []wire.OrderItem, currenc
 	for i := range items {
 		g := e.goodsOfLine(v, p.Ordinal, &items[i])
 		g.fillPrice(p, &items[i], currency)
+		if it := toItem(&items[i]); it.SourceID == "" && it.SKUID == "" && (it.ProductID == "" || g.Sku != nil) {
+			g.fillIDs(&items[i]) // else it is not the same as the line of a redemption
+		}
+	}
+	return items
+}
+
+// atPricesOf gives lines that say no price the one that they had in the order: a sale is not repriced by sending it again.
+// Until it is sold, that holds for gift cards alone, which would be other cards at another price.
+func (e *Offers) atPricesOf(p *catalog.Project, items, before []wire.OrderItem, isSold bool) []wire.OrderItem {
+	v := e.core.Catalog.View()
+	if len(before) == 0 || !e.hasProducts(v, p.Ordinal) {
+		return items
+	}
+	items = slices.Clone(items) // the request stays as it is
+	for i := range items {
+		g, it := e.goodsOfLine(v, p.Ordinal, &items[i]), toItem(&items[i])
+		if it.HasPrice || it.HasAmount || g.Product == nil || !g.isCard() && (!isSold || EvaluationOf(p) != wire.EvaluationOfGoods) {
+			continue
+		}
+		for k := range before { // the line at the same place first
+			had := &before[(i+k)%len(before)]
+			if was, of := toItem(had), e.goodsOfLine(v, p.Ordinal, had); was.HasPrice && of.Product == g.Product && of.Sku == g.Sku {
+				items[i].Price = wire.Some(was.Price)
+				break
+			}
+		}
 	}
 	return items
 }
@@ -115,7 +142,11 @@ func (e *Offers) checkPriced(c *core.Call, p *catalog.Project, items []wire.Orde
 
 func (e *Offers) goodsOfLine(v catalog.View, project uint32, said *wire.OrderItem) goods {
 	it := toItem(said)
-	return e.FindGoods(v, project, it.ProductID, it.SKUID, said.SourceID, said.RelatedObject)
+	g := e.FindGoods(v, project, it.ProductID, it.SKUID, said.SourceID, said.RelatedObject)
+	if g.Product == nil && said.Product.SourceID+said.SKU.SourceID != "" && EvaluationOf(v.Project(project)) == wire.EvaluationOfGoods {
+		return e.FindGoods(v, project, said.Product.SourceID, said.SKU.SourceID, "", "")
+	}
+	return g
 }
 
 // FindGoods finds a product, its SKU, or both, by what a line says of them.

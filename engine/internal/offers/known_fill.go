@@ -37,15 +37,23 @@ func (g *goods) fillPrice(p *catalog.Project, it *wire.OrderItem, currency strin
 
 // fill writes into a line what it leaves out of its product and its SKU.
 func (g *goods) fill(it *wire.OrderItem) {
+	g.fillIDs(it)
 	if g.Product != nil {
-		it.ProductID = cmp.Or(it.ProductID, it.Product.ID, g.Product.ID)
 		it.Product.Name = cmp.Or(it.Product.Name, g.of.Name)
 		fillGoods(&it.Product, g.Product, g.of.Metadata)
 	}
 	if g.Sku != nil {
-		it.SKUID = cmp.Or(it.SKUID, it.SKU.ID, g.Sku.ID)
 		it.SKU.SKU = cmp.Or(it.SKU.SKU, g.own.SKU)
 		fillGoods(&it.SKU, g.Sku, g.own.Metadata)
+	}
+}
+
+func (g *goods) fillIDs(it *wire.OrderItem) {
+	if g.Product != nil {
+		it.ProductID = cmp.Or(it.ProductID, it.Product.ID, g.Product.ID)
+	}
+	if g.Sku != nil {
+		it.SKUID = cmp.Or(it.SKUID, it.SKU.ID, g.Sku.ID)
 	}
 }
 

@@ -230,7 +230,7 @@ func (e *Offers) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderChange, 
 		return nil, core.AsWire(c, err)
 	}
 	before, lines, in := now.Metadata, now.Items, now.Currency
-	if err := e.editOrder(c, p, now, ch.Req); err != nil {
+	if err := e.editOrder(c, p, now, ch.Req, len(was.Redemptions) > 0 || isPaid(now.Status)); err != nil {
 		return nil, err
 	}
 	if err := was.keepsCurrency(c, in, now.Currency); err != nil {
@@ -324,7 +324,7 @@ func (o *ShopOrder) saidRedeeming() (*wire.Order, coupon.ID, error) {
 }
 
 // editOrder writes what a request says over what an order was.
-func (e *Offers) editOrder(c *core.Call, p *catalog.Project, now *wire.Order, req *wire.OrderPut) error {
+func (e *Offers) editOrder(c *core.Call, p *catalog.Project, now *wire.Order, req *wire.OrderPut, isSold bool) error {
 	if req.SourceID != "" && now.SourceID != req.SourceID {
 		return core.Field(c, wire.KeyInvalidOrder, "source_id", "The order has another number or none, and keeps it")
 	}
@@ -336,7 +336,7 @@ func (e *Offers) editOrder(c *core.Call, p *catalog.Project, now *wire.Order, re
 	}
 	if req.HasItems() {
 		currency := cmp.Or(now.Currency, p.Currency)
-		now.Items = e.pricedItems(p, e.atPricesOfCards(p, withoutDiscounts(withoutAdded(req.Items)), now.Items), currency)
+		now.Items = e.pricedItems(p, e.atPricesOf(p, withoutDiscounts(withoutAdded(req.Items)), now.Items, isSold), currency)
 		if err := e.checkPriced(c, p, now.Items, currency); err != nil && !req.Amount.Set {
 			return err
 		}

@@ -316,7 +316,7 @@ func (x *replacement) edit(e *Offers, c *core.Call, said *wire.Order) error {
 		if len(o.Items) == 0 {
 			beside = 0
 		}
-		o.Items = e.atPricesOfCards(x.p, withoutReturned(said.Items), o.Items)
+		o.Items = e.atPricesOf(x.p, withoutReturned(said.Items), o.Items, true)
 		priced := e.pricedItems(x.p, withoutDiscounts(o.Items), cmp.Or(o.Currency, x.p.Currency))
 		now := saidAmount(&wire.Order{Items: priced})
 		if beside < 0 && now < before { // what the shop took off itself goes with the lines

@@ -73,15 +73,20 @@ func (r *Redemption) applyAgain(p *part) {
 	r.lendGiven(p)
 	r.beforeCode(p)
 	p.broken = brokenRule{}
+	steps := len(r.stack.Steps())
 	if p.use.Foreign = r.cart.isForeign(); p.was.isCard() {
 		r.payAgain(p)
 	} else {
 		r.discountAgain(p)
 	}
+	if o := p.facts.Evaluated; len(r.stack.Steps()) == steps && (aboutOrder(o) || r.priced != coupon.OK) {
+		p.check = shard.Check{Outcome: o, Refuses: true} // nobody can say what the order costs
+		return
+	}
 	r.countOrder(p)
 	p.choosePeriods()
 	r.countOnce(p)
-	r.keepOrTakeMore(p)
+	r.keepOrTakeMore(p, steps)
 	for i := range p.use.Takes {
 		r.ask(p.use.Takes[i].MeterKey(p.Look.View.Campaign, p.facts.Customer), p.use.Takes[i].Cost(&p.use))
 	}
@@ -89,6 +94,7 @@ func (r *Redemption) applyAgain(p *part) {
 
 // discountAgain takes off what the code gives the order as it is now.
 func (r *Redemption) discountAgain(p *part) {
+	r.followExchanges(p)
 	d, ok := r.discountOf(p)
 	if ok && d.Currency != coupon.NoCurrency {
 		d, ok = d.In(r.cart.currency, r.cart.home)
@@ -101,6 +107,19 @@ func (r *Redemption) discountAgain(p *part) {
 		r.stack.Nothing(p.discount)
 	}
 	p.fillStep(r.lastStep())
+}
+
+// followExchanges has the code be for another size of what it was for, at the same price, though the product has left its
+// collection since.
+func (r *Redemption) followExchanges(p *part) {
+	for i := 0; p.was.discount != nil && i < len(r.cart.order.Items); i++ {
+		it := &r.cart.order.Items[i]
+		if it.ProductID != "" && slices.ContainsFunc(p.was.lines, func(had lineOff) bool {
+			return had.of.SKUID != it.SKUID && had.of.IsAtPriceOf(it) && (had.of.ProductID == it.ProductID || it.Known != nil && it.Known.Is(false, had.of.ProductID))
+		}) {
+			p.discount = p.discount.AlsoFor(it)
+		}
+	}
 }
 
 // offBefore is what the code took off the lines before the change, where they are there still.
@@ -137,8 +156,9 @@ func (r *Redemption) payAgain(p *part) {
 }
 
 func (r *Redemption) payAtMost(p *part, most int64) {
-	p.facts.Evaluated = r.stack.Gift(promo.Gift{Balance: most, Credits: most, HasCredits: true})
-	p.use.Gift = r.lastStep().Taken()
+	if p.facts.Evaluated = r.stack.Gift(promo.Gift{Balance: most, Credits: most, HasCredits: true}); p.facts.Evaluated == coupon.OK {
+		p.use.Gift = r.lastStep().Taken()
+	}
 	p.use.GiftMax, p.use.GiftAsked = p.use.Gift, 0
 }
 
@@ -159,8 +179,8 @@ func (r *Redemption) meetsAgain(p *part) bool {
 }
 
 // keepOrTakeMore decides whether the code stays as it was counted, or takes more and is asked what every code is asked.
-// Its use is counted where it was in both cases.
-func (r *Redemption) keepOrTakeMore(p *part) {
+// Its use is counted where it was in both cases. steps are those before its own, which a card that is refused does not have.
+func (r *Redemption) keepOrTakeMore(p *part, steps int) {
 	ofOrder := p.countsOrder(false) || p.was.ofOrder
 	if took := p.use.Applied + p.use.Gift; took <= p.was.left && !ofOrder && p.facts.Evaluated == coupon.OK {
 		p.keep()
@@ -192,7 +212,9 @@ func (r *Redemption) keepOrTakeMore(p *part) {
 		return
 	}
 	p.facts.Evaluated = coupon.OK
-	r.stack.Undo()
+	if len(r.stack.Steps()) > steps {
+		r.stack.Undo()
+	}
 	if p.was.isCard() {
 		r.payAtMost(p, p.was.left)
 	} else {

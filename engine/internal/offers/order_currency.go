@@ -24,7 +24,7 @@ type knownOrder struct {
 	asked    bool            // the redemption rests on it
 	held     bool            // it was read for all offers that are tried
 	order    *ShopOrder      // nil where nothing is known of it
-	lined    *wire.Order     // that of the request with its lines, where those sell gift cards and the request has none
+	lined    *wire.Order     // that of the request with the lines that the shop has written down: see withLinesOf
 }
 
 // orderCurrencyNamed is the currency of the order of the request; "" for the project's.
@@ -72,7 +72,7 @@ func (r *Redemption) readKnownCurrency(ctx context.Context) error {
 	if r.known.currency, err = o.currency(r.project.Currency); err != nil {
 		return HistoryError(r.C, err)
 	}
-	if r.known.lined, err = r.withLinesOfCards(o); err != nil {
+	if r.known.lined, err = r.withLinesOf(o); err != nil {
 		return HistoryError(r.C, err)
 	}
 	if r.req.Order.Currency == "" || r.listed() != nil {
@@ -86,6 +86,28 @@ func (r *Redemption) readKnownCurrency(ctx context.Context) error {
 		r.known.kept, _ = coupon.ParseCurrency(r.known.currency) // a record has only known ones
 	}
 	return nil
+}
+
+// withLinesOf is the order of a request that says no lines, with those that the shop has written down: where it says no amount
+// either, and where a discount would else be taken off gift cards. nil where the request stands as it is.
+func (r *Redemption) withLinesOf(o *ShopOrder) (*wire.Order, error) {
+	own := *r.req.Order
+	if len(own.Items) > 0 || o.Sale == nil || r.listed() != nil {
+		return nil, nil
+	}
+	lines, err := storedItems(o.Sale)
+	goods := o.Sale.Order
+	for i := range lines {
+		if g := r.E.goodsOfLine(r.View, r.project.Ordinal, &lines[i]); g.isCard() {
+			goods -= saidAmount(&wire.Order{Items: lines[i : i+1]})
+		}
+	}
+	byNumber := !own.Amount.Set && len(o.Redemptions) == 0 && EvaluationOf(r.project) == wire.EvaluationOfGoods
+	own.Items, own.Amount = lines, wire.Some(own.Amount.Or(o.Sale.Order))
+	if withCards := goods < o.Sale.Order && own.Amount.Value > goods; err != nil || !byNumber && !withCards {
+		return nil, err
+	}
+	return &own, nil
 }
 
 // keepUnseen is for who may not see the order: it is in the currency that the request says, and is not redeemed on in a second one.

@@ -88,51 +88,6 @@ func (r *Redemption) sellsCards() bool {
 	return slices.ContainsFunc(r.lines, func(k knownLine) bool { return k.isCard() })
 }
 
-// withLinesOfCards is the order of a request that says no lines, with those that the shop has written down, if they sell gift
-// cards: else a discount would be taken off the cards. nil where the request stands as it is, as one for the goods alone does.
-func (r *Redemption) withLinesOfCards(o *ShopOrder) (*wire.Order, error) {
-	if len(r.req.Order.Items) > 0 || o.Sale == nil || r.listed() != nil || !r.E.hasProducts(r.View, r.project.Ordinal) {
-		return nil, nil
-	}
-	lines, err := storedItems(o.Sale)
-	cards := slices.DeleteFunc(slices.Clone(lines), func(line wire.OrderItem) bool {
-		g := r.E.goodsOfLine(r.View, r.project.Ordinal, &line)
-		return !g.isCard()
-	})
-	own := *r.req.Order
-	own.Items, own.Amount = lines, wire.Some(own.Amount.Or(o.Sale.Order))
-	if err != nil || len(cards) == 0 || own.Amount.Value <= o.Sale.Order-saidAmount(&wire.Order{Items: cards}) {
-		return nil, err
-	}
-	return &own, nil
-}
-
-// atPricesOfCards gives lines of gift cards that say no price the one that they had in the order: at a newer price of the
-// product they would be other cards.
-func (e *Offers) atPricesOfCards(p *catalog.Project, items, before []wire.OrderItem) []wire.OrderItem {
-	v := e.core.Catalog.View()
-	if len(before) == 0 || !e.hasProducts(v, p.Ordinal) {
-		return items
-	}
-	items = slices.Clone(items) // the request stays as it is
-	for i := range items {
-		g, it := e.goodsOfLine(v, p.Ordinal, &items[i]), toItem(&items[i])
-		if !g.isCard() || it.HasPrice || it.HasAmount {
-			continue
-		}
-		for k := range before { // the line at the same place first
-			had := &before[(i+k)%len(before)]
-			if was := toItem(had); was.HasPrice && e.goodsOfLine(v, p.Ordinal, had).isSame(&g) {
-				items[i].Price = wire.Some(was.Price)
-				break
-			}
-		}
-	}
-	return items
-}
-
-func (g goods) isSame(as *goods) bool { return g.Product == as.Product && g.Sku == as.Sku }
-
 // sparingCards is a discount as it is for the order. One that is computed from all that an order costs would sell money
 // for less than it is worth: where cards are sold, each discount is one of goods.
 func (r *Redemption) sparingCards(d *promo.Discount) *promo.Discount {
