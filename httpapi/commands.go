@@ -50,6 +50,9 @@ func (s *Server) CarryOut(ctx context.Context, caller engine.Caller, key string,
 	if !known {
 		return refuseField(wire.KeyInvalidPayload, "type", fmt.Sprintf("%q is no type of command; there are %s", cmd.Type, strings.Join(slices.Sorted(maps.Keys(commandRequests)), ", ")))
 	}
+	if as.of == nil && (len(cmd.Body) == 0 || string(cmd.Body) == "null") {
+		return refuseField(wire.KeyInvalidPayload, "body", "body is missing")
+	}
 	line := s.commands[as.path]
 	http := new(fasthttp.RequestCtx)
 	http.Init(new(fasthttp.Request), nil, fasthttpLog{s.log})

@@ -36,6 +36,7 @@
 //	tables_rows.go       which rows and columns a table gets
 //	sources.go           queues that commands come from: makes and changes them
 //	sources_line.go      reads them in order, and tells the queue what was taken
+//	sources_order.go     which message waits for which
 //	sources_message.go   carries out one message: what it may say, and what it is known by
 //	dead_letters.go      messages that are no command, with the reason
 //	trial.go             test events, by which somebody sees whether webhooks and sinks get events

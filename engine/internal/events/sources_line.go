@@ -160,11 +160,14 @@ func (l *sourceLine) take(ctx context.Context, batch []*inMessage) (left []*inMe
 	if err := l.e.offers.KnowsMessages(ctx, &core.Call{Caller: caller}); err != nil {
 		return batch, err
 	}
+	if err := l.e.lookUp(ctx, l.d.Project, batch); err != nil {
+		return batch, err
+	}
 	place := make(chan struct{}, sourceWorkers)
-	newest := map[string]*inMessage{}
+	order := turns{map[string]*inMessage{}, map[string][]string{}}
 	var going sync.WaitGroup
 	for _, m := range batch {
-		m.begin(newest)
+		order.begin(m)
 		going.Go(func() {
 			defer close(m.over)
 			if m.failed = m.awaitOthers(); m.failed != nil {

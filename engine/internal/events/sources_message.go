@@ -1,12 +1,12 @@
 package events
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -31,6 +31,7 @@ type inMessage struct {
 	command wire.Command
 	bad     string // why it is no command
 
+	subject subject
 	after   []*inMessage // that are about the same
 	over    chan struct{}
 	outcome string
@@ -88,63 +89,22 @@ func (m *inMessage) read() {
 	if err == nil {
 		err = json.Unmarshal(said, &m.command)
 	}
-	if m.said = said; err != nil {
+	if m.said = inOneOrder(said); err != nil {
 		m.bad = "it is no command: " + err.Error()
 	}
 }
 
-// about are the names of what a message is about: of its order, codes, customer and redemption.
-func (m *inMessage) about() (names []string) {
-	type ref struct {
-		ID       string `json:"id"`
-		SourceID string `json:"source_id"`
-		Email    string `json:"email"`
-		Phone    string `json:"phone"`
+// inOneOrder sorts the fields of all objects: who sends a message again may write them in another order.
+func inOneOrder(text []byte) []byte {
+	var all any
+	d := json.NewDecoder(bytes.NewReader(text))
+	if d.UseNumber(); d.Decode(&all) != nil {
+		return text
 	}
-	var body struct {
-		ref
-		Order       ref   `json:"order"`
-		Customer    ref   `json:"customer"`
-		Redeemables []ref `json:"redeemables"`
+	if sorted, err := json.Marshal(all); err == nil {
+		return sorted
 	}
-	_ = json.Unmarshal(m.command.Body, &body) // what cannot be read is refused, in any order
-	add := func(kind string, all ...string) {
-		for _, name := range all {
-			if name != "" {
-				names = append(names, kind+" "+name)
-			}
-		}
-	}
-	add("message", m.knownBy) // one that came twice is known the second time
-	add("order", m.command.OrderID, body.Order.ID, body.Order.SourceID)
-	customer := func(r *ref) {
-		add("customer", r.ID, r.SourceID)
-		add("email", coupon.EmailName(r.Email, true))
-		add("phone", coupon.PhoneName(r.Phone))
-	}
-	customer(&body.Customer)
-	add("redemption", m.command.RedemptionID)
-	for _, r := range body.Redeemables {
-		add("code", strings.ToUpper(r.ID))
-	}
-	switch what, _, _ := strings.Cut(m.command.Type, "."); what {
-	case "order":
-		add(what, body.ID, body.SourceID)
-	case "customer":
-		customer(&body.ref)
-	}
-	return names
-}
-
-// begin puts the message behind the newest ones that are about the same.
-func (m *inMessage) begin(newest map[string]*inMessage) {
-	m.over, m.after, m.failed = make(chan struct{}), nil, nil
-	for _, name := range m.about() {
-		if before := newest[name]; before != nil && before != m {
-			m.after = append(m.after, before)
-		}
-		newest[name] = m
-	}
+	return text
 }
 
 // errWaits: another message has to be carried out first, and cannot be now.

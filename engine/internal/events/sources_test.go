@@ -410,13 +410,15 @@ func TestWhoRunsTheShopHearsThatASourceHasStopped(t *testing.T) {
 
 // Without it a customer is changed by an older message after a newer one, or redeems before she is in the segment.
 func TestMessagesAboutOneCustomerKeepTheirOrder(t *testing.T) {
+	w, _ := newInbox(t, new(inbox), 1)
 	f := func(first, second string, want bool) {
 		t.Helper()
-		newest := map[string]*inMessage{}
+		order := turns{map[string]*inMessage{}, map[string][]string{}}
 		one := readMessage(&sinks.Received{ID: "1", Body: []byte(`{"type":"customer.put","body":` + first + `}`)})
 		other := readMessage(&sinks.Received{ID: "2", Body: []byte(`{"type":"redemption.create","body":{"customer":` + second + `}}`)})
-		one.begin(newest)
-		other.begin(newest)
+		w.OK(w.events.lookUp(t.Context(), w.Call.Caller.Project, []*inMessage{one, other}))
+		order.begin(one)
+		order.begin(other)
 		if got := slices.Contains(other.after, one); got != want {
 			t.Errorf("%s after %s: %v", second, first, got)
 		}

@@ -69,3 +69,44 @@ func (e *Offers) RememberMessage(ctx context.Context, c *core.Call, m *core.Mess
 	}
 	return nil
 }
+
+// NameOfCode is the same for all ways in which a message may call a code.
+func (e *Offers) NameOfCode(c *core.Call, ref string) string {
+	var l shard.Look
+	if r := e.ResolveText(ProjectOf(c, e.core.Catalog.View()), ref, nil); r.Known {
+		r.Look(&l)
+	}
+	if l.View.Found {
+		return e.VoucherID(l.View.Slot, l.View.Ordinal)
+	}
+	return ref
+}
+
+// Concerns finds the name of an order and those of its codes, by its id, its source id, or the id of a redemption on it.
+func (e *Offers) Concerns(ctx context.Context, c *core.Call, ref string) (order string, codes []string, err error) {
+	o := new(ShopOrder)
+	if id, ok := e.core.Secret.ParseID(coupon.PrefixRedemption, ref); ok {
+		if id, err = e.nowKnownAs(ctx, c, id); err != nil {
+			return "", nil, err
+		}
+		g := e.core.ShardOf(id.Slot)
+		s, err := SaleOf(g, id, c.Caller.Project)
+		if s == nil || err != nil {
+			return "", nil, OrNil(c, err)
+		}
+		o.Name, o.Redemptions = s.parent.OrderName(), []RedeemedOn{{G: g, Rec: *s.parent}}
+		if ref = ""; s.has {
+			ref = e.core.Secret.FormatID(coupon.PrefixOrder, s.parent.OrderID())
+		}
+	}
+	if ref != "" {
+		if o, err = e.FindOrder(ctx, c, ProjectOf(c, e.core.Catalog.View()), ref); err != nil {
+			return "", nil, err
+		}
+	}
+	err = o.EachCode(func(red *shard.Record, _ int64, _ bool) error {
+		codes = append(codes, e.VoucherID(red.ID.Slot, red.Ordinal))
+		return nil
+	})
+	return string(o.Name), codes, OrNil(c, err)
+}
