@@ -21,6 +21,8 @@ const (
 	tableRows = 2000
 	// tableAnswer is how long a database may take for them.
 	tableAnswer = 2 * time.Minute
+	// tableLook is how often a database is asked for its place while nothing is written: it may have been restored.
+	tableLook = time.Minute
 )
 
 // tableLine is a sinkLine whose sink is a database.
@@ -30,6 +32,7 @@ type tableLine struct {
 	place  offers.EventCursor
 	anew   bool  // what the tables have may never have happened
 	replay int64 // the one that begins with the next rows (sinkReplay.Asked); 0 for none
+	seen   int64 // when the tables were at the place
 }
 
 // serveTables writes changes until ctx ends, or until the sink is another one.
@@ -77,6 +80,10 @@ func (l *tableLine) enter(ctx context.Context) (err error) {
 
 // next writes what has changed behind the place, and reports whether there may be more.
 func (l *tableLine) next(ctx context.Context) (more bool, err error) {
+	if now := l.e.core.Clock.UnixMilli(); now-l.seen >= tableLook.Milliseconds() {
+		l.leave()
+		l.seen = now
+	}
 	if l.tables == nil {
 		if err := l.enter(ctx); err != nil {
 			return false, err
@@ -105,7 +112,7 @@ func (l *tableLine) next(ctx context.Context) (more bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	l.place, l.anew = at, false
+	l.place, l.anew, l.seen = at, false, l.e.core.Clock.UnixMilli()
 	s := l.state
 	if l.replay != 0 { // from here on the tables know their place
 		s.Replay, l.replay = l.replay, 0

@@ -206,6 +206,10 @@ func TestTablesHaveWhatThereIs(t *testing.T) {
 		gone := w.Voucher("CARD19").ID
 		w.OK(w.Offers.DeleteVoucher(t.Context(), w.Call, "CARD19"))
 		same("all changes")
+		db.mu.Lock() // it is restored to when it was empty, and nothing happens here
+		db.place, db.codes = "", nil
+		db.mu.Unlock()
+		same("what a restore of the database has lost")
 		await.Until(t, "the end of a code", func() bool {
 			db.mu.Lock()
 			defer db.mu.Unlock()
