@@ -10077,6 +10077,10 @@ components:
         message_id: {type: string, description: 'Of the message of a queue whose command was refused.'}
         command: {type: string, description: 'What that message asked for.'}
         error: {type: string, description: 'The key of the error that refused it. Of a gift card: why it has failed.'}
+        order_source_id: {type: string, description: 'Your number of the order, in events of orders, of returns and of gift cards that were sold.'}
+        refund_amount: {type: integer, description: 'What the customer gets back in money for goods: amount of the return.'}
+        difference_due: {type: integer, description: 'After a change of the order, as in its answer.'}
+        spent_amount: {type: integer, description: 'What was spent of a gift card that has ended.'}
         card_number: {type: integer, description: 'Among the gift cards that the order has sold.'}
         channel: {type: string, description: 'By which somebody is told: mail, page or event.'}
         page_url: {type: string, description: 'Of a gift card, to print.'}

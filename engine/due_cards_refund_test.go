@@ -1,6 +1,8 @@
 package engine
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -144,25 +146,72 @@ func TestKnownProductsThatCameBackAreFoundInTheOrder(t *testing.T) {
 	}
 }
 
-// Without it who pays a card with a card, and has that rolled back, has both.
-func TestACardEndsWhoseMoneyWasRolledBack(t *testing.T) {
+// Without it who pays a card with a card, spends the new one and cancels, has the money twice.
+func TestNoCardPaysOnAnOrderThatSellsCards(t *testing.T) {
 	w, _ := cardShop(t, 1)
-	f := func(id, credits, want string) {
+	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":50000}}`)
+	card := present(1, 5000, "")
+	refused := func(order string) {
 		t.Helper()
-		lines := []string{someTea, present(1, 5000, ""), present(1, 3000, "")}
-		w.shop().Create("PAYS-"+id, `{"type":"GIFT_VOUCHER","gift":{"amount":`+credits+`}}`)
-		red := w.shop().Redeem("PAYS-"+id, `,"order":{"source_id":"`+id+`","items":[`+strings.Join(lines, ",")+`]}`)
-		w.writeOrder(bobs(id, "PAID", lines...))
-		_, err := w.Rollback(t.Context(), w.c, red.ID, new(wire.RollbackRequest))
-		w.ok(err)
-		w.settle()
-		w.cardsAre(id, want)
-		w.writeOrder(`{"source_id":"` + id + `","status":"PAID"}`)
-		w.cardsAre(id, "DELIVERED 5000, DELIVERED 3000")
+		_, err := w.shop().Try(order, "CARD", `,"order":`+order)
+		if w.wants(err, wire.KeyOrderRulesViolated); !strings.Contains(err.Error(), "an order of their own") {
+			t.Errorf("%s: %v", order, err)
+		}
 	}
-	f("tea", "2000", "DELIVERED 5000, DELIVERED 3000")
-	f("one", "2001", "DELIVERED 5000, ENDED 0")
-	f("all", "10000", "ENDED 0, ENDED 0")
+	refused(`{"items":[` + someTea + `,` + card + `]}`)
+	w.writeOrder(bobs("written", "CREATED", someTea, card))
+	refused(`{"source_id":"written","amount":7000}`)
+	refused(`{"source_id":"written","items":[` + someTea + `]}`)
+
+	red := w.shop().Redeem("CARD", `,"order":{"source_id":"17","items":[`+someTea+`]}`)
+	w.wants(w.orderAs(w.c, bobs("17", "PAID", someTea, card)), wire.KeyInvalidOrder)
+	w.writeOrder(bobs("17", "PAID", someTea))
+	w.wants(w.ChangeOrder(t.Context(), w.c, "17", basetest.Decode[wire.OrderChange](t, `{"order":{"items":[`+someTea+`,`+card+`]}}`), new(wire.RedeemResponse)), wire.KeyOrderRulesViolated)
+	w.changesTo(w.c, "17", `,"redeemables":[]`, someTea, card)
+	w.cardsAre("17", "DELIVERED 5000")
+	w.shop().Ledger(red.Voucher.Code, 50000)
+}
+
+// Without it a card pays in the moment after the shop was told to refund all of it.
+func TestACardHasEndedWhenItsRefundIsAnswered(t *testing.T) {
+	w, _ := cardShop(t, 1)
+	for how, refund := range map[string]func(red string) (told string){
+		"returned": func(red string) string {
+			out, err := w.Return(t.Context(), w.c, red, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":1}]}`))
+			w.ok(err)
+			return fmt.Sprint(out.SpentOfCards.Value)
+		},
+		"changed": func(string) string {
+			out := new(wire.RedeemResponse)
+			w.ok(w.ChangeOrder(t.Context(), w.c, "changed", basetest.Decode[wire.OrderChange](t, `{"order":{"items":[`+someTea+`]}}`), out))
+			return fmt.Sprint(out.SpentOfCards.Value)
+		},
+		"cancelled": func(string) string {
+			out, err := w.UpdateOrder(t.Context(), w.c, "cancelled", &wire.OrderPut{Order: wire.Order{Status: wire.OrderCanceled}})
+			w.ok(err)
+			return strings.ReplaceAll(out.Notice, ".", "")
+		},
+	} {
+		red := w.paidWithCode(how, someTea, present(1, 5000, ""))
+		code := w.cardsAre(how, "DELIVERED 5000")[0].Code
+		w.shop().Redeem(code, `,"order":{"amount":1234}`)
+		if told := refund(red); !strings.Contains(told, "1234") {
+			t.Errorf("%s: the shop is told %q", how, told)
+		}
+		same(t, "on the card that is "+how, w.shop().Voucher(code).Gift.Balance.Value, 0)
+	}
+	w.settle()
+	for _, d := range w.eventsOf(wire.EventCardEnded) {
+		if d.SpentAmount.Value != 1234 || d.OrderSourceID == "" {
+			t.Errorf("a queue is told %+v", d)
+		}
+	}
+	if d := w.eventsOf(wire.EventGoodsReturned)[0]; d.RefundAmount.Value != 5000 || d.OrderSourceID != "returned" {
+		t.Errorf("of the return a queue is told %+v", d)
+	}
+	if !slices.ContainsFunc(w.eventsOf(wire.EventOrderUpdated), func(d wire.EventData) bool { return d.DifferenceDue.Value == -5000 && d.OrderSourceID == "changed" }) {
+		t.Errorf("of the change a queue is told %+v", w.eventsOf(wire.EventOrderUpdated))
+	}
 }
 
 // Without it the card in another buyer's pocket gets both amounts.

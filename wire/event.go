@@ -120,18 +120,22 @@ type EventData struct {
 	Balance       Opt[int64] `json:"balance,omitzero"` // of a card, after the change
 	Count         Opt[int64] `json:"count,omitzero"`   // of codes
 	Currency      string     `json:"currency,omitempty"`
-	Past          bool       `json:"past,omitempty"`       // of an order from before the shop moved here
-	Event         string     `json:"event,omitempty"`      // the name of a custom event
-	Metadata      Raw        `json:"metadata,omitempty"`   // of a custom event; of a gift card that is due, its CardWish
-	MessageID     string     `json:"message_id,omitempty"` // of a message of a queue whose command was refused
-	Command       string     `json:"command,omitempty"`    // what that asked for
-	Error         string     `json:"error,omitempty"`      // and the key of the error; why a gift card has failed
-	CardNumber    Opt[int64] `json:"card_number,omitzero"` // among the gift cards that the order has sold
-	Channel       string     `json:"channel,omitempty"`    // by which somebody is told
-	PageURL       string     `json:"page_url,omitempty"`   // of a gift card, to print
-	StopURL       string     `json:"stop_url,omitempty"`   // by which the customer ends such messages
-	EndsAt        Time       `json:"ends_at,omitzero"`     // when the code, the balance or the points end
-	Percent       Opt[int64] `json:"percent,omitzero"`     // of a budget that is taken: 50, 80 or 100
-	Limit         Opt[int64] `json:"limit,omitzero"`       // the whole of that budget
-	Measure       string     `json:"measure,omitempty"`    // what it counts: redemptions, discount_amount, gift_amount or order_amount
+	Past          bool       `json:"past,omitempty"`            // of an order from before the shop moved here
+	Event         string     `json:"event,omitempty"`           // the name of a custom event
+	Metadata      Raw        `json:"metadata,omitempty"`        // of a custom event; of a gift card that is due, its CardWish
+	MessageID     string     `json:"message_id,omitempty"`      // of a message of a queue whose command was refused
+	Command       string     `json:"command,omitempty"`         // what that asked for
+	Error         string     `json:"error,omitempty"`           // and the key of the error; why a gift card has failed
+	CardNumber    Opt[int64] `json:"card_number,omitzero"`      // among the gift cards that the order has sold
+	Channel       string     `json:"channel,omitempty"`         // by which somebody is told
+	PageURL       string     `json:"page_url,omitempty"`        // of a gift card, to print
+	StopURL       string     `json:"stop_url,omitempty"`        // by which the customer ends such messages
+	EndsAt        Time       `json:"ends_at,omitzero"`          // when the code, the balance or the points end
+	Percent       Opt[int64] `json:"percent,omitzero"`          // of a budget that is taken: 50, 80 or 100
+	Limit         Opt[int64] `json:"limit,omitzero"`            // the whole of that budget
+	OrderSourceID string     `json:"order_source_id,omitempty"` // the shop's number of the order
+	RefundAmount  Opt[int64] `json:"refund_amount,omitzero"`    // what the customer gets back in money for goods
+	DifferenceDue Opt[int64] `json:"difference_due,omitzero"`   // after a change of the order, as in its answer
+	SpentAmount   Opt[int64] `json:"spent_amount,omitzero"`     // of a gift card that has ended
+	Measure       string     `json:"measure,omitempty"`         // what it counts: redemptions, discount_amount, gift_amount or order_amount
 }

@@ -51,10 +51,12 @@ var (
 	ofCode = []string{"voucher_id", "code", "promotion_tier_id", "campaign_id", "customer_id", "balance", "currency"}
 	// An order as a whole names no code.
 	ofOrder = []string{"order_id", "customer_id", "past"}
+	// One that the shop has written down.
+	ofWritten = []string{"order_id", "order_source_id", "customer_id", "past"}
 	// A gift card that an order has sold.
 	ofSold = []string{"order_id", "card_number", "amount", "currency"}
 	// Its code may have been deleted since, and its buyer erased.
-	ofSoldCode = []string{"voucher_id", "code", "campaign_id", "customer_id"}
+	ofSoldCode = []string{"voucher_id", "code", "campaign_id", "customer_id", "order_source_id"}
 	// What a customer is told by itself.
 	ofMessage = []string{"customer_id", "channel", "stop_url"}
 	ofItsCode = []string{"voucher_id", "code", "campaign_id", "currency"}
@@ -80,7 +82,7 @@ var table = []Type{
 	{Name: wire.EventRollbackSucceeded, When: "a redemption was rolled back",
 		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(ofCode, ofOrder), Example: redeemed("example", 1000)},
 	{Name: wire.EventGoodsReturned, When: "goods came back: one event for the order, and one for each code that gave something back",
-		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(ofCode, ofOrder), Example: redeemed("example", 500)},
+		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(ofCode, ofWritten, []string{"refund_amount"}), Example: redeemed("example", 500)},
 
 	{Name: wire.EventVoucherCreated, When: "one code was made", Sometimes: ofCode, Example: code},
 	{Name: wire.EventVoucherUpdated, When: "one code was changed", Sometimes: ofCode, Example: code},
@@ -113,10 +115,10 @@ var table = []Type{
 	{Name: wire.EventCustom, When: "POST /v1/events told of something", Always: []string{"customer_id", "event"}, Sometimes: []string{"campaign_id", "metadata"},
 		Example: wire.EventData{CustomerID: exampleCustomer, Event: "newsletter.subscribed", Metadata: wire.Raw(`{"page":"/example"}`)}},
 
-	{Name: wire.EventOrderCreated, When: "an order was written down", Always: []string{"order_id", "amount", "currency"}, Sometimes: ofOrder, Example: order},
-	{Name: wire.EventOrderUpdated, When: "an order was changed, also one on which codes were redeemed", Always: []string{"amount", "currency"}, Sometimes: slices.Concat(ofCode, ofOrder, []string{"redemption_id"}), Example: order},
-	{Name: wire.EventOrderPaid, When: "an order was paid", Always: []string{"order_id", "amount", "currency"}, Sometimes: ofOrder, Example: order},
-	{Name: wire.EventOrderCanceled, When: "an order was cancelled", Always: []string{"order_id", "amount", "currency"}, Sometimes: ofOrder, Example: order},
+	{Name: wire.EventOrderCreated, When: "an order was written down", Always: []string{"order_id", "amount", "currency"}, Sometimes: ofWritten, Example: order},
+	{Name: wire.EventOrderUpdated, When: "an order was changed, also one on which codes were redeemed", Always: []string{"amount", "currency"}, Sometimes: slices.Concat(ofCode, ofWritten, []string{"redemption_id", "difference_due"}), Example: order},
+	{Name: wire.EventOrderPaid, When: "an order was paid", Always: []string{"order_id", "amount", "currency"}, Sometimes: ofWritten, Example: order},
+	{Name: wire.EventOrderCanceled, When: "an order was cancelled", Always: []string{"order_id", "amount", "currency"}, Sometimes: ofWritten, Example: order},
 	{Name: wire.EventMessageRefused, When: "the command of a message from a queue was refused", Always: []string{"message_id", "command", "error"}, Sometimes: ofOrder,
 		Example: wire.EventData{MessageID: "example", Command: wire.CommandRedeem, OrderID: "17", Error: wire.KeyVoucherExpired}},
 
@@ -127,7 +129,7 @@ var table = []Type{
 			d.Channel, d.PageURL, d.Metadata = wire.ChannelEvent, examplePage, wire.Raw(`{"email":"ann@customer.example","message":"Happy birthday!"}`)
 		})},
 	{Name: wire.EventCardEnded, When: "the order does not pay for a gift card any more; amount is what was unspent, and is taken off",
-		Always: ofSold, Sometimes: ofSoldCode, Example: sold(func(d *wire.EventData) { d.Amount = wire.Some[int64](2000) })},
+		Always: ofSold, Sometimes: slices.Concat(ofSoldCode, []string{"spent_amount"}), Example: sold(func(d *wire.EventData) { d.Amount = wire.Some[int64](2000) })},
 	{Name: wire.EventCardFailed, When: "a gift card that was paid for cannot be made",
 		Always: slices.Concat(ofSold, []string{"error"}), Sometimes: ofSoldCode, Example: sold(func(d *wire.EventData) { d.Error = "The code is a card that was sold already" })},
 

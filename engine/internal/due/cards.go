@@ -23,14 +23,13 @@ func (e *Due) SellsCards(ctx context.Context, project uint32) error {
 	return e.begin(ctx, project, forLetters, forOrders)
 }
 
-// followOrders looks at the orders that were written down with cards, or of which goods or what a card has paid came back.
+// followOrders looks at the orders that were written down with cards, or of which something came back.
 func (p *project) followOrders(ctx context.Context) error {
-	return p.follow(ctx, forOrders, []shard.Kind{shard.KindSale, shard.KindReturn, shard.KindRollback}, func(rec *shard.Record) error {
-		const cardIsBack = shard.RecordIsGift | shard.RecordEnd
-		if rec.Kind == shard.KindSale && !shard.HasField(rec.Details, shard.TagCards) || rec.Kind == shard.KindRollback && rec.Flags&cardIsBack != cardIsBack {
+	return p.follow(ctx, forOrders, []shard.Kind{shard.KindSale, shard.KindReturn}, func(rec *shard.Record) error {
+		if rec.Kind == shard.KindSale && !shard.HasField(rec.Details, shard.TagCards) {
 			return nil
 		}
-		for rec.Kind == shard.KindReturn || rec.Kind == shard.KindRollback || rec.Kind == shard.KindRedeem && rec.Flags&shard.RecordChild != 0 {
+		for rec.Kind == shard.KindReturn || rec.Kind == shard.KindRedeem && rec.Flags&shard.RecordChild != 0 {
 			of := rec.Ref
 			if ok, err := offers.Event(p.core.ShardOf(of.Slot), of, rec); !ok {
 				return errors.Join(node.ErrHistory, err)
@@ -128,13 +127,8 @@ func (p *project) settleOrder(ctx context.Context, ref string) error {
 		return err
 	}
 	for _, ends := range [...]bool{true, false} { // a plastic card may be sold again by the same order, for another amount
-		for _, k := range cards {
-			if k.Ended != ends || k.hasFailed() || k.stands() != k.Ended {
-				continue
-			}
-			if err := p.turn(ctx, k); err != nil {
-				return err
-			}
+		if err := p.turnAll(ctx, cards, ends); err != nil {
+			return err
 		}
 	}
 	next := int64(0)
@@ -150,6 +144,34 @@ func (p *project) settleOrder(ctx context.Context, ref string) error {
 		}
 	}
 	return p.setTimer(ctx, p.core.Secret.FormatID(coupon.PrefixOrder, o.ID), next)
+}
+
+// turnAll ends the cards that are to end, or makes those that are to be there.
+func (p *project) turnAll(ctx context.Context, cards []*card, ends bool) error {
+	for _, k := range cards {
+		if k.Ended != ends || k.hasFailed() || k.stands() != k.Ended {
+			continue
+		}
+		if err := p.turn(ctx, k); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// EndCards satisfies offers.Above. The leader may do the same meanwhile, and the holder may spend: then it looks again.
+func (e *Due) EndCards(ctx context.Context, o *offers.ShopOrder) (err error) {
+	p := e.project(o.Sale.Project)
+	for range core.EditAttemptsMax {
+		var cards []*card
+		if _, cards, err = p.cardsOf(ctx, &p.call, p.core.Secret.FormatID(coupon.PrefixOrder, o.ID)); err != nil {
+			return err
+		}
+		if err = p.turnAll(ctx, cards, true); err == nil {
+			return nil
+		}
+	}
+	return err
 }
 
 // turn does the next turn of a card. One that can never be done is a deed, too, and the last of the card.

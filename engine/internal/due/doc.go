@@ -6,7 +6,7 @@
 //   - D2 It is done when its time has come, and not before. What was missed while no node ran is done late.
 //   - D3 A deed is an event. Its mail comes into the queue in one step with the note of how far the journal was read: letters.go.
 //   - D4 Nothing here keeps an address or a message. They are read when they are needed, and are gone with their customer.
-//   - D5 No request waits for any of it, but for that of a till which activates a card.
+//   - D5 No request waits for any of it, but for that of a till which activates a card, and one that ends a card.
 //   - D6 An automation does nothing for what was due before it was switched on, for who has ended its messages, or beyond the
 //     bound of an hour: message.go.
 //

@@ -27,6 +27,8 @@ type Above struct {
 	WakeJobs func()
 	// SellsCards is told before a product of a project becomes a gift card: from then on its orders are looked at.
 	SellsCards func(ctx context.Context, project uint32) error
+	// EndCards ends the cards that an order has sold and does not pay for any more, at once.
+	EndCards func(ctx context.Context, o *ShopOrder) error
 	// SpentOfCards is how much their holders have spent of some of the cards that an order has sold, by their places in the list.
 	SpentOfCards func(o *ShopOrder, cards []shard.SoldCard, which []int) (int64, error)
 }

@@ -184,7 +184,7 @@
 //	sold_cards.go             which gift cards an order sells, and which of them have ended
 //	sold_wish.go              who gets such a card, when, and with which words
 //	sold_limit.go             who may sell cards, and for how much in a day
-//	sold_returned.go          cards that come back as goods do, or whose payment was rolled back; what was spent of them
+//	sold_returned.go          cards that come back as goods do; what was spent of those that end
 //	order_change.go           a redeemed order that changes: other lines, another amount, other codes
 //	order_change_base.go      how the order was before the change
 //	order_change_before.go    retries of returns and rollbacks after a change, and points that were spent before it

@@ -215,6 +215,9 @@ func (r *Redemption) payCredits(p *part) coupon.Outcome {
 	if said := p.asked.Gift.Currency; said != "" && said != coupon.Currency(v.Currency).String() || r.exceedsCurrency(p) {
 		return coupon.CurrencyMismatch
 	}
+	if r.takesNoCard() {
+		return coupon.OrderRules
+	}
 	g := promo.Gift{Balance: v.Balance - v.ReservedBalance}
 	g.Credits, g.HasCredits = p.asked.Gift.Credits.Get()
 	asked := g.Credits

@@ -171,6 +171,8 @@ func (r *Redemption) refusalOf(p *part, c *shard.Check) *wire.Error {
 	case c == r.full:
 		e.LimitScope = wire.ScopeSessionsPerCustomer
 		e.Details = "The customer has " + strconv.FormatInt(c.Actual, 10) + " sessions open"
+	case c.Outcome == coupon.OrderRules && p.Look.View.IsGift && r.takesNoCard():
+		e.Details = noCardForCards
 	case c.Outcome == coupon.RedemptionRules && p.lacks != "":
 		e.Field, e.LimitScope = "identifiers."+p.lacks, wire.ScopePerIdentifier
 		e.Details = fmt.Sprintf("The campaign has a limit for each %s, and the request does not name one", p.lacks)

@@ -73,5 +73,6 @@ var alone = Above{
 	},
 	WakeJobs:     func() {},
 	SellsCards:   func(context.Context, uint32) error { return nil },
+	EndCards:     func(context.Context, *ShopOrder) error { return nil },
 	SpentOfCards: func(*ShopOrder, []shard.SoldCard, []int) (int64, error) { return 0, nil },
 }

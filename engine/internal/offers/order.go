@@ -47,6 +47,7 @@ type OrderChange struct {
 	customer CustomerRef
 	ID       core.Identity
 	sells    int64 // what the gift cards are worth that it sells anew, as ComposeSale has found
+	anew     bool  // the order redeems anew with it
 }
 
 func (e *Offers) writeOrder(ctx context.Context, c *core.Call, ch *OrderChange) (*wire.OrderCalculated, error) {
@@ -154,7 +155,12 @@ func (e *Offers) writtenOrder(ctx context.Context, c *core.Call, p *catalog.Proj
 	} else if err == nil {
 		out.Notice, err = o.costsAnother(rec)
 	}
-	return out, OrNil(c, err)
+	if err != nil {
+		return nil, core.AsWire(c, err)
+	}
+	spent, err := e.endWritten(ctx, c, o)
+	out.Notice = sentences(out.Notice, spent)
+	return out, err
 }
 
 // costsAnother says how codes follow an order that costs another amount than when they were redeemed.

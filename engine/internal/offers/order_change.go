@@ -40,7 +40,8 @@ type replacement struct {
 	paid   int64 // by the customer, for the order as it was
 	back   int64 // by rollbacks, since she paid
 	cards  int64 // the same by gift cards
-	spent  int64 // of the gift cards that it has sold, and that end
+	ends   []int // the gift cards that it has sold, and that end
+	spent  int64 // of these
 	until  int64 // when the project's window for rollbacks closes
 	anchor anchor
 	sale   *shard.Sale  // as the shop has written the order down; nil where it has not
@@ -163,7 +164,10 @@ func (x *replacement) run(ctx context.Context, e *Offers, c *core.Call, out *wir
 	if ok, err := Record(x.g, reply.Seq, &rec); !ok {
 		return true, HistoryError(c, err)
 	}
-	return true, e.answerChange(c, x.g, &rec, reply.Replayed, out)
+	if err := e.answerChange(c, x.g, &rec, reply.Replayed, out); err != nil {
+		return true, err
+	}
+	return true, x.endCards(ctx, e, c, out)
 }
 
 // told finds what the change was answered with: its key's receipt, or without a key the newest change, if that was the

@@ -340,7 +340,7 @@ func (x *replacement) composeSale(e *Offers, c *core.Call) error {
 	if x.order.Sale == nil && len(x.redeemables(e)) > 0 {
 		return nil
 	}
-	ch := &OrderChange{Ref: string(x.order.Name), Req: &wire.OrderPut{Order: wire.Order{Status: x.now.Status, Items: x.now.Items, Amount: x.now.Amount, Metadata: x.now.Metadata}}, ID: x.id}
+	ch := &OrderChange{Ref: string(x.order.Name), Req: &wire.OrderPut{Order: wire.Order{Status: x.now.Status, Items: x.now.Items, Amount: x.now.Amount, Metadata: x.now.Metadata}}, ID: x.id, anew: true}
 	var err error
 	if x.sale, err = e.ComposeSale(c, x.p, ch, x.order); err != nil {
 		return err

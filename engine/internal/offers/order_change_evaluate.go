@@ -148,7 +148,7 @@ func (p *part) fillStep(step *promo.Step) { p.use.Discount, p.use.Applied = step
 
 // payAgain has a card pay what it did, or what it can where the request names it.
 func (r *Redemption) payAgain(p *part) {
-	if r.replaces.req.Redeemables.Set {
+	if r.replaces.req.Redeemables.Set || r.takesNoCard() {
 		p.facts.Evaluated = r.payCredits(p)
 		return
 	}

@@ -25,6 +25,8 @@ type knownOrder struct {
 	held     bool            // it was read for all offers that are tried
 	order    *ShopOrder      // nil where nothing is known of it
 	lined    *wire.Order     // that of the request with the lines that the shop has written down: see withLinesOf
+	// sellsCards: those lines have gift cards.
+	sellsCards bool
 }
 
 // orderCurrencyNamed is the currency of the order of the request; "" for the project's.
@@ -92,7 +94,7 @@ func (r *Redemption) readKnownCurrency(ctx context.Context) error {
 // either, and where a discount would else be taken off gift cards. nil where the request stands as it is.
 func (r *Redemption) withLinesOf(o *ShopOrder) (*wire.Order, error) {
 	own := *r.req.Order
-	if len(own.Items) > 0 || o.Sale == nil || r.listed() != nil {
+	if o.Sale == nil || r.listed() != nil || len(own.Items) > 0 && !r.E.hasProducts(r.View, r.project.Ordinal) {
 		return nil, nil
 	}
 	lines, err := storedItems(o.Sale)
@@ -102,9 +104,12 @@ func (r *Redemption) withLinesOf(o *ShopOrder) (*wire.Order, error) {
 			goods -= saidAmount(&wire.Order{Items: lines[i : i+1]})
 		}
 	}
+	if r.known.sellsCards = goods < o.Sale.Order; len(own.Items) > 0 {
+		return nil, err
+	}
 	byNumber := !own.Amount.Set && len(o.Redemptions) == 0 && EvaluationOf(r.project) == wire.EvaluationOfGoods
 	own.Items, own.Amount = lines, wire.Some(own.Amount.Or(o.Sale.Order))
-	if withCards := goods < o.Sale.Order && own.Amount.Value > goods; err != nil || !byNumber && !withCards {
+	if withCards := r.known.sellsCards && own.Amount.Value > goods; err != nil || !byNumber && !withCards {
 		return nil, err
 	}
 	return &own, nil

@@ -123,6 +123,9 @@ func (e *Offers) cardData(d *shard.Deed, out *wire.EventData) error {
 	}
 	out.OrderID, out.CardNumber = e.core.Secret.FormatID(coupon.PrefixOrder, sale.OrderID()), wire.Some(d.Card+1)
 	out.Amount, out.Currency, out.Error = wire.Some(d.Amount), coupon.Currency(sale.Currency).String(), d.Text
+	if out.OrderSourceID = string(shard.DetailOf(sale.Details, shard.TagOrderSource)); d.Event == wire.EventCardEnded {
+		out.SpentAmount = wire.Some(card.Amount - d.Amount)
+	}
 	if d.Event == wire.EventCardSold || d.Event == wire.EventCardDue {
 		out.PageURL = e.AddressOf(CardPagesAt + e.NameOfCardPage(sale.OrderID(), d.Card))
 	}

@@ -3,12 +3,14 @@ package offers
 import (
 	"cmp"
 	"encoding/binary"
+	"errors"
 	"slices"
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -97,10 +99,35 @@ func (e *Offers) EventData(v catalog.View, p *catalog.Project, g *core.ShardGrou
 	case shard.KindRedeem, shard.KindOrder, shard.KindRollback, shard.KindOrderRollback, shard.KindReturn, shard.KindSale:
 		d.Currency = cmp.Or(coupon.Currency(rec.Currency).String(), p.Currency)
 	}
+	if err := moneyOfOrder(g, rec, &d); err != nil {
+		e.core.Log.Error("an event lacks what could not be read", "record", rec.Seq, "error", err)
+	}
 	if rec.Flags&shard.RecordIsGift != 0 {
 		d.Balance, d.Currency = wire.Some(rec.Balance), coupon.Currency(rec.Currency).String()
 	}
 	return d
+}
+
+// moneyOfOrder says what a shop that gets no answer, since it asks by a queue, has to refund or to ask for, and for which order.
+func moneyOfOrder(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) error {
+	of := rec
+	switch due, changed := duesOf(rec); {
+	case changed:
+		d.DifferenceDue = wire.Some(due.difference)
+	case rec.Kind == shard.KindReturn:
+		_, back, err := readReturn(g, rec)
+		if err != nil {
+			return err
+		}
+		d.RefundAmount, of = wire.Some(back.Total()), new(shard.Record)
+		if ok, err := Event(g, rec.Ref, of); !ok {
+			return errors.Join(node.ErrHistory, err)
+		}
+	case rec.Kind != shard.KindSale:
+		return nil
+	}
+	d.OrderSourceID = string(shard.DetailOf(of.Details, shard.TagOrderSource))
+	return nil
 }
 
 // eventVoucher names the code that an event is about. Those of an order as a whole, which

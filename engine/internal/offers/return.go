@@ -79,7 +79,7 @@ func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.R
 	out.Replayed = reply.Replayed
 	e.Metrics.returns.Inc()
 	if err := r.tellSpent(ctx, out); err != nil {
-		return nil, core.Fail(&c, wire.KeyOutcomeUnknown, "The goods are back, and what was spent of the gift cards among them could not be read; ask again with the same key: "+err.Error())
+		return nil, cardsUnknown(&c, err)
 	}
 	return out, nil
 }

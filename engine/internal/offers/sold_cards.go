@@ -37,6 +37,12 @@ type selling struct {
 	cards    []shard.SoldCard
 	free     []int64 // by line: the units that no card stands for yet
 	redirect bool    // a card that there is goes elsewhere
+	byCard   bool    // a gift card has paid on the order
+}
+
+func (s *selling) notePayment(red *shard.Record, _ int64, stands bool) error {
+	s.byCard = s.byCard || stands && red.Money() > 0
+	return nil
 }
 
 // sellCards lists the cards of an order as it is to be. It notes in the change for how much it sells some anew.
@@ -52,6 +58,11 @@ func (e *Offers) sellCards(c *core.Call, p *catalog.Project, ch *OrderChange, wa
 	now.Items = slices.Clone(now.Items) // the request stays as it is
 	for i := range now.Items {
 		s.free = append(s.free, now.Items[i].Quantity.Or(1))
+	}
+	if !ch.anew { // else what stays with the order is asked
+		if err := was.EachCode(s.notePayment); err != nil {
+			return nil, core.AsWire(c, err)
+		}
 	}
 	if err := s.keep(); err != nil {
 		return nil, err
@@ -259,6 +270,8 @@ func (s *selling) newCard(i int, g *goods) (card shard.SoldCard, err error) {
 	cost, currency := costOf(&it), CurrencyOfCards(s.p, m)
 	card = shard.SoldCard{Product: g.Product.Ordinal, Campaign: m.Ordinal, Line: int64(i), Amount: cost / it.Quantity}
 	switch {
+	case s.byCard:
+		return card, s.refuse(i, "", "is a gift card, and another one has paid on the order. "+noCardForCards)
 	case m.End != 0 && m.End <= now:
 		return card, s.refuse(i, "", "is a gift card of a campaign that ended at "+coupon.FormatInstant(m.End))
 	case currency != coupon.Currency(s.sale.Currency).String():

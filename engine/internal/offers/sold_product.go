@@ -88,6 +88,13 @@ func (r *Redemption) sellsCards() bool {
 	return slices.ContainsFunc(r.lines, func(k knownLine) bool { return k.isCard() })
 }
 
+// No gift card pays on an order that sells some. A refund gives it its money back at once, whatever was spent of the others.
+const noCardForCards = "A gift card does not pay on an order that sells gift cards: sell these by an order of their own"
+
+func (r *Redemption) takesNoCard() bool {
+	return r.listed() == nil && (r.sellsCards() || r.known.sellsCards)
+}
+
 // sparingCards is a discount as it is for the order. One that is computed from all that an order costs would sell money
 // for less than it is worth: where cards are sold, each discount is one of goods.
 func (r *Redemption) sparingCards(d *promo.Discount) *promo.Discount {

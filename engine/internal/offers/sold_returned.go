@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The record of an order says which gift cards it sells. Two things end a card without a new record: it comes back as goods
-// do, or a rollback gives another card the money that paid for it.
+// The record of an order says which gift cards it sells. One that comes back as goods do ends without a new record. Who is
+// told what to refund for a card has to be told the last word: so it is ended before the answer, and not by the leader alone.
 
 // ending is the list of cards of an order while those are found that have ended since it was written.
 type ending struct {
@@ -49,7 +49,7 @@ func (e *Offers) CardsOf(o *ShopOrder) ([]shard.SoldCard, error) {
 	for i := range returned {
 		n.endReturned(&returned[i])
 	}
-	return n.cards, n.endUnpaid(o)
+	return n.cards, nil
 }
 
 // endReturned ends a card for each unit that came back, and says which. Where the shop has written the order down without
@@ -101,37 +101,6 @@ func (n *ending) kindOf(back *returnedUnits) func(card *shard.SoldCard) bool {
 	}
 }
 
-// endUnpaid ends cards that other gift cards had paid for, where those were rolled back since the order was written: else
-// the buyer would have the money twice. What was rolled back counts against the goods first.
-func (n *ending) endUnpaid(o *ShopOrder) error {
-	unpaid := -o.Sale.Order
-	for k := range n.cards {
-		if !n.cards[k].Ended {
-			unpaid += n.cards[k].Amount
-		}
-	}
-	var given int64
-	err := o.EachCode(func(red *shard.Record, _ int64, stands bool) error {
-		if stands {
-			unpaid += red.Applied
-			return nil
-		}
-		var back shard.Record
-		_, err := NewestRollback(n.e.core.ShardOf(red.ID.Slot), red, &back)
-		if _, replaced := back.Replaced(); !replaced && MomentOf(o.Sale).IsBefore(&back) {
-			unpaid, given = unpaid+red.Applied, given+red.Money()
-		}
-		return err
-	})
-	unpaid = given + min(unpaid, 0)
-	for k := len(n.cards) - 1; k >= 0 && unpaid > 0; k-- {
-		if card := &n.cards[k]; !card.Ended {
-			card.Ended, unpaid = true, unpaid-card.Amount
-		}
-	}
-	return err
-}
-
 // tellSpent says in the answer to a return how much was spent of the gift cards that come back by it.
 func (r *GoodsReturn) tellSpent(ctx context.Context, out *wire.Return) error {
 	v := r.E.core.Catalog.View()
@@ -153,6 +122,11 @@ func (r *GoodsReturn) tellSpent(ctx context.Context, out *wire.Return) error {
 	n, err := r.E.beginEnding(o)
 	if n == nil {
 		return OrNil(r.C, err)
+	}
+	if !out.Dry {
+		if err := r.E.Above.EndCards(ctx, o); err != nil {
+			return err
+		}
 	}
 	var ended []int
 	for _, back := range now {
@@ -178,12 +152,62 @@ func (x *replacement) readSpent(e *Offers, c *core.Call) error {
 	if err != nil {
 		return core.AsWire(c, err)
 	}
-	var ended []int
 	for k := range was {
 		if !was[k].Ended && now[k].Ended {
+			x.ends = append(x.ends, k)
+		}
+	}
+	x.spent, err = e.Above.SpentOfCards(x.order, was, x.ends)
+	return OrNil(c, err)
+}
+
+// endCards ends them when the change is made. Their holders may have spent more since readSpent.
+func (x *replacement) endCards(ctx context.Context, e *Offers, c *core.Call, out *wire.RedeemResponse) error {
+	if len(x.ends) == 0 {
+		return nil
+	}
+	spent, err := e.endCards(ctx, x.order, x.ends)
+	if spent > 0 {
+		out.SpentOfCards = wire.Some(spent)
+	}
+	return cardsUnknown(c, err)
+}
+
+// endCards ends the cards for which an order does not pay any more, and returns what was spent of some.
+func (e *Offers) endCards(ctx context.Context, o *ShopOrder, which []int) (spent int64, err error) {
+	if err := e.Above.EndCards(ctx, o); err != nil {
+		return 0, err
+	}
+	cards, err := o.Sale.Cards()
+	if err != nil {
+		return 0, err
+	}
+	return e.Above.SpentOfCards(o, cards, which)
+}
+
+// endWritten ends the cards that an order has lost by the record that it is read at, and says what cannot be taken back.
+func (e *Offers) endWritten(ctx context.Context, c *core.Call, o *ShopOrder) (notice string, err error) {
+	cards, err := o.Sale.Cards()
+	var ended []int
+	for k := range cards {
+		if cards[k].Ended {
 			ended = append(ended, k)
 		}
 	}
-	x.spent, err = e.Above.SpentOfCards(x.order, was, ended)
-	return OrNil(c, err)
+	if len(ended) == 0 || core.Proof(&c.Caller).Tries {
+		return "", OrNil(c, err)
+	}
+	spent, err := e.endCards(ctx, o, ended)
+	if spent > 0 {
+		in := coupon.Currency(o.Sale.Currency)
+		notice = "Of the gift cards of this order that have ended, " + in.Decimal(spent) + " " + in.String() + " were spent: do not refund that."
+	}
+	return notice, cardsUnknown(c, err)
+}
+
+func cardsUnknown(c *core.Call, err error) error {
+	if err == nil {
+		return nil
+	}
+	return core.Fail(c, wire.KeyOutcomeUnknown, "It is done, and its gift cards may not have ended yet; ask again with the same key: "+err.Error())
 }
