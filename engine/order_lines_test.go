@@ -119,3 +119,18 @@ func TestAGiftThatComesBackCostsNothing(t *testing.T) {
 		same(t, "what came back", o.ReturnedAmount.Value, 2000)
 	}
 }
+
+// Without it the card gets more of a refund, and the customer less, if it has paid by a request of its own.
+func TestARefundIsSplitAlikeAfterOneRequestAndTwo(t *testing.T) {
+	w := fashion(t)
+	const lines = `{"product_id":"tee","quantity":5},{"product_id":"clog","quantity":1}`
+	for id, requests := range map[string][]string{"one": {"REST CARD-one"}, "two": {"REST", "CARD-two"}} {
+		w.shop().Create("CARD-"+id, `{"type":"GIFT_VOUCHER","gift":{"amount":6500}}`)
+		var red *wire.RedeemResponse
+		for _, codes := range requests {
+			red = w.redeemStack(codes, `,"order":{"source_id":"`+id+`","items":[`+lines+`]}`)
+		}
+		same(t, "in money after "+id, w.comesBack(w.c, red.Redemptions[0].ID, `{"items":[{"line":0,"quantity":5}]}`).Amount, 4000)
+		w.shop().Ledger("CARD-"+id, 4000)
+	}
+}

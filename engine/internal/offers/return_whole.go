@@ -196,7 +196,8 @@ func joinSales(g *core.ShardGroup, base *storedOrder, with []paidUse) (*storedOr
 	added := map[*storedOrder][]int{} // where the lines are that codes of a request have added
 	for i, use := range with {
 		red, step := &of[i].children[at[i]], &of[i].Steps[at[i]]
-		if use.took < tookOf(red) {
+		// A card of a later request has paid what the discounts had left of each line, which its own record does not know.
+		if use.took < tookOf(red) || step.Discount == nil && of[i] != of[0] {
 			again.Repeat(&promo.Step{Discount: step.Discount, Order: use.took}, false)
 		} else {
 			same := of[i] == base || areSameLines(of[i].Order.Items, base.Order.Items)
