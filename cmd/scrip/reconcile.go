@@ -6,6 +6,7 @@ import (
 	"encoding/csv"
 	"errors"
 	"fmt"
+	"io/fs"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -75,6 +76,9 @@ func (c *restoreCmd) reconcile(a *app) (err error) {
 	var out reconciliation
 	if err := out.read(c.Reconcile, c.Project); err != nil {
 		return err
+	}
+	if _, err := os.Stat(c.Data); errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("there is no data directory %s: restore it first, with --from", c.Data)
 	}
 	log := slog.New(slog.NewTextHandler(a.err, &slog.HandlerOptions{Level: slog.LevelError}))
 	e, err := engine.Open(engine.Config{Dir: c.Data, Reconcile: true, DiskLowBytes: uint64(c.DiskLow), Logger: log, Version: version})

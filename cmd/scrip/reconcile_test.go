@@ -279,6 +279,9 @@ func TestAListThatLeavesSomethingOutIsToldSo(t *testing.T) {
 			t.Errorf("%s: %v, want %s", rows, r, says)
 		}
 	}
+	if r := call(t, "restore", "--data", in("typo"), "--reconcile", write(t, "one.csv", "order_id,code\n1,A\n")); !strings.Contains(fmt.Sprint(r), "no data directory") {
+		t.Error(r)
+	}
 	now, refund := ","+changed+",o1,CHANGED,6000,6000,\n", ","+returned+",o2,RETURNED,4000,4000,\nrefund,"+returned+",o2,RETURNED,,500,\n"
 	reconcile(now, codeNotDone, "has the redemption "+first)
 	reconcile(refund, codeNotDone, "2000 were given back of it before")

@@ -83,7 +83,11 @@ func (e *Node) backupKeeps() time.Duration {
 
 // KeepBackup keeps the copy until ctx ends. What fails is tried again, with longer pauses.
 func (e *Node) KeepBackup(ctx context.Context) {
-	e.Kept.Begin(NotedBackup(e.Catalog.View()).Kept, e.Clock.UnixMilli())
+	noted := NotedBackup(e.Catalog.View()).Kept
+	if noted != nil && noted.Owner != "" && noted.Owner != e.Host.ClusterID() { // what was checked is of the cluster that this one was restored from
+		noted.Checked, noted.CheckedAt = 0, 0
+	}
+	e.Kept.Begin(noted, e.Clock.UnixMilli())
 	var k *backups.Keeper
 	defer func() {
 		if k = e.BringToEnd(k); k != nil {
