@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"errors"
+	"net/http"
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine"
@@ -17,4 +18,10 @@ func TestACommandNeedsWhatItIsAbout(t *testing.T) {
 			t.Errorf("%+v: %+v", cmd, e)
 		}
 	}
+}
+
+// Without it who asks for a part in the address gives all of a redemption back.
+func TestTheAmountOfARollbackIsNotInTheAddress(t *testing.T) {
+	n := start(t, Limits{})
+	n.wantError(n.as(engine.RoleAdmin, http.MethodPost, "/v1/redemptions/r_1/rollback?amount=700", ""), 400, wire.KeyInvalidRollbackParams)
 }

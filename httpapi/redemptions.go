@@ -230,6 +230,9 @@ func rollbackBody(x *exchange) (id string, req *wire.RollbackRequest, err error)
 	if err := refuseSimulation(x); err != nil {
 		return "", nil, err
 	}
+	if x.http.QueryArgs().Has("amount") { // else all would be given back
+		return "", nil, refuseField(wire.KeyInvalidRollbackParams, "amount", "amount belongs into the body, not into the address")
+	}
 	req = new(wire.RollbackRequest)
 	if err := req.Decode(x.body); err != nil {
 		return "", nil, err
