@@ -196,3 +196,19 @@ func TestAFreeGiftThatComesBackCostsNoPoints(t *testing.T) {
 		w.points(want)
 	}
 }
+
+// Without it who reserves her points, and cancels the order that has earned them, keeps them.
+func TestReservedPointsGoBackWithTheirOrder(t *testing.T) {
+	w := newWorld(t, 1)
+	card := w.club(pointForEuro)
+	w.sell("o-1", `,"status":"PAID","amount":10000`)
+	w.points(100)
+	var req wire.RedeemRequest
+	w.OK(req.Decode([]byte(`{"redeemables":[{"object":"voucher","id":"` + card + `","reward":{"points":100}}],"customer":{"source_id":"ann"},"session":{"type":"LOCK"}}`)))
+	var out wire.ValidationResponse
+	if w.OK(w.Offers.Validate(t.Context(), w.Call, &req, &out)); w.Voucher(card).LoyaltyCard.LockedBalance.Value != 100 {
+		t.Fatalf("nothing is reserved: %+v", out)
+	}
+	w.sell("o-1", `,"status":"CANCELED"`)
+	w.points(0)
+}

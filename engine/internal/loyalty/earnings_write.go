@@ -83,7 +83,8 @@ func (e *Loyalty) changeEarned(ctx context.Context, c *core.Call, o *earningOrde
 	return core.Fail(c, wire.KeyUnavailable, "The balance kept changing; the points are taken off later")
 }
 
-// freeOn is how many points can be taken off a card. Where they are fewer than wanted, other cards of its holder give theirs.
+// freeOn is how many points can be taken off a card. Where they are fewer than wanted, its reservations end, and then
+// other cards of its holder give theirs.
 func (e *Loyalty) freeOn(ctx context.Context, c *core.Call, card *shard.CodeView, wanted int64) (int64, error) {
 	var l shard.Look
 	look := func() int64 {
@@ -92,6 +93,14 @@ func (e *Loyalty) freeOn(ctx context.Context, c *core.Call, card *shard.CodeView
 	}
 	if free := look(); free >= wanted {
 		return free, nil
+	}
+	if l.View.ReservedBalance > 0 { // else a reservation would keep what was not earned
+		if err := e.offers.ReleaseCard(ctx, c, &l.View); err != nil {
+			return 0, err
+		}
+		if free := look(); free >= wanted {
+			return free, nil
+		}
 	}
 	err := e.offers.GatherPoints(ctx, c, &l.View, wanted)
 	return look(), err
