@@ -240,3 +240,37 @@ func TestASoldCardHasItsCodeAgainAfterARestore(t *testing.T) {
 	again.writeOrder(order)
 	same(t, "the code", again.cardsAre("17", "DELIVERED 5000")[0].Code, code)
 }
+
+// Without it a return refunds a card that stays good, since its redemption knew another one, or none.
+func TestAReturnOfCardsThatItDoesNotKnowIsRefused(t *testing.T) {
+	w, _ := cardShop(t, 1)
+	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
+	f := func(id, redeemed, back string) {
+		t.Helper()
+		red := w.shop().Redeem("TEN", `,"order":{"source_id":"`+id+`",`+redeemed+`}`)
+		w.writeOrder(bobs(id, "PAID", someTea, present(1, 7500, "")))
+		_, err := w.Return(t.Context(), w.c, red.ID, basetest.Decode[wire.ReturnRequest](t, back))
+		w.wants(err, wire.KeyOrderRulesViolated)
+		w.changesTo(w.c, id, "", someTea, present(1, 7500, ""))
+		same(t, "refunded", w.comesBack(w.c, red.ID, `{"items":[{"line":1}]}`).Amount, 7500)
+		w.cardsAre(id, "ENDED 0")
+	}
+	f("amount", `"amount":9500`, `{"rest":true}`)
+	f("price", `"items":[`+someTea+`,`+present(1, 5000, "")+`]`, `{"items":[{"line":1}]}`)
+}
+
+// Without it Ben's new card is Ann's old one, and a cancellation has the shop hold back again what she has spent.
+func TestACardThatCameBackStaysAway(t *testing.T) {
+	w, _ := cardShop(t, 1)
+	for _, id := range []string{"changed", "cancelled"} {
+		red := w.paidWithCode(id, someTea, present(1, 5000, forAnn))
+		w.shop().Redeem(w.cardsAre(id, "DELIVERED 5000")[0].Code, `,"order":{"amount":2000}`)
+		w.comesBack(w.c, red, `{"items":[{"line":1}]}`)
+	}
+	out := w.changesTo(w.c, "changed", "", someTea, present(1, 5000, `"to":"Ben"`))
+	same(t, "due", fmt.Sprint(out.DifferenceDue.Value, out.SpentOfCards.Value), "5000 0")
+	w.cardsAre("changed", "ENDED 0, DELIVERED 5000")
+	o, err := w.UpdateOrder(t.Context(), w.c, "cancelled", &wire.OrderPut{Order: wire.Order{Status: wire.OrderCanceled}})
+	w.ok(err)
+	same(t, "the notice", o.Notice, "")
+}

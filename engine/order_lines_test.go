@@ -134,3 +134,35 @@ func TestARefundIsSplitAlikeAfterOneRequestAndTwo(t *testing.T) {
 		w.shop().Ledger("CARD-"+id, 4000)
 	}
 }
+
+// Without it the next change of an order asks for money that was paid, or refunds some that never was.
+func TestTheNewerCartCountsUntilTheOrderIsPaid(t *testing.T) {
+	w := fashion(t)
+	const tee, clog = `{"sku":{"source_id":"tee-M"},"quantity":1}`, `{"product":{"source_id":"clog"},"quantity":1}`
+	f := func(id, written, redeemed string, toPay int64) string {
+		t.Helper()
+		w.writeOrder(bobs(id, "CREATED", written))
+		red := w.takesRest(id, redeemed)
+		for _, status := range []string{"", "PAID"} {
+			if status != "" {
+				w.writeOrder(`{"source_id":"` + id + `","status":"PAID"}`)
+			}
+			o, err := w.Order(t.Context(), w.c, id)
+			w.ok(err)
+			same(t, id+" "+status, o.TotalAmount, toPay)
+		}
+		same(t, "due for "+id, w.changesTo(w.c, id, `,"dry":true`, redeemed).DifferenceDue.Value, 0)
+		return red.ID
+	}
+	f("smaller", tee+","+clog, tee, 1600)
+	red := f("larger", tee, tee+","+clog, 6600)
+	same(t, "for the clog", w.comesBack(w.c, red, `{"items":[{"line":1}]}`).Amount, 5000)
+	w.writeOrder(bobs("larger", "PAID", tee))
+	same(t, "due for what she has kept", w.changesTo(w.c, "larger", `,"dry":true`, tee).DifferenceDue.Value, 0)
+
+	w.writeOrder(bobs("paid", "PAID", tee))
+	w.shop().Product(`{"source_id":"tee","price":2500}`)
+	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
+	w.shop().Redeem("CARD", `,"order":{"source_id":"paid","items":[`+tee+`]}`)
+	w.shop().Ledger("CARD", 3000)
+}

@@ -80,7 +80,7 @@ var table = []Type{
 	{Name: wire.EventRedemptionSucceeded, When: "an order was redeemed: one event for the order, without voucher_id, if it has several codes, and one for each code",
 		Always: []string{"redemption_id", "amount"}, Sometimes: slices.Concat(ofCode, ofOrder), Example: redeemed("", 1000)},
 	{Name: wire.EventRollbackSucceeded, When: "a redemption was rolled back",
-		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(ofCode, ofOrder), Example: redeemed("example", 1000)},
+		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(ofCode, ofWritten), Example: redeemed("example", 1000)},
 	{Name: wire.EventGoodsReturned, When: "goods came back: one event for the order, and one for each code that gave something back",
 		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(ofCode, ofWritten, []string{"refund_amount"}), Example: redeemed("example", 500)},
 

@@ -187,7 +187,7 @@ func (l *sinkLine) endReplay(c *core.Call) {
 
 // orderKey is the same for all events of a code, or else of an order, a customer or a campaign: these keep their order.
 func orderKey(d *wire.EventData) string {
-	return cmp.Or(d.VoucherID, d.OrderID, d.CustomerID, d.CampaignID, d.MessageID)
+	return cmp.Or(d.VoucherID, d.OrderSourceID, d.OrderID, d.CustomerID, d.CampaignID, d.MessageID)
 }
 
 // laneOf is the same for all events with one key.

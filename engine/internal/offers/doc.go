@@ -171,6 +171,8 @@
 //
 //	order.go                  orders as the shop writes them; which status counts as an order of the customer
 //	order_read.go             finds an order, and lists them
+//	order_written.go          whose lines count where an order was written down and redeemed on with different ones
+//	order_list.go             lists orders
 //	order_bought.go           what was bought, if several requests redeemed on one order
 //	order_paid.go             what a customer has paid, and what that is after a rollback
 //	order_returned.go         what came back of an order

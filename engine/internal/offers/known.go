@@ -89,12 +89,26 @@ func (e *Offers) pricedItems(p *catalog.Project, items []wire.OrderItem, currenc
 	if !e.hasProducts(v, p.Ordinal) {
 		return items
 	}
-	items = slices.Clone(items) // the request stays as it is
+	items = slices.Clone(e.withIDs(p, items)) // the request stays as it is
 	for i := range items {
 		g := e.goodsOfLine(v, p.Ordinal, &items[i])
 		g.fillPrice(p, &items[i], currency)
+	}
+	return items
+}
+
+// withIDs gives lines that name a known product only inside of product or sku its ids: else they are not the same as those of
+// a redemption.
+func (e *Offers) withIDs(p *catalog.Project, items []wire.OrderItem) []wire.OrderItem {
+	v := e.core.Catalog.View()
+	if !e.hasProducts(v, p.Ordinal) {
+		return items
+	}
+	items = slices.Clone(items)
+	for i := range items {
+		g := e.goodsOfLine(v, p.Ordinal, &items[i])
 		if it := toItem(&items[i]); it.SourceID == "" && it.SKUID == "" && (it.ProductID == "" || g.Sku != nil) {
-			g.fillIDs(&items[i]) // else it is not the same as the line of a redemption
+			g.fillIDs(&items[i])
 		}
 	}
 	return items

@@ -85,8 +85,9 @@ func (e *Offers) changedOrder(ctx context.Context, c *core.Call, ch *OrderChange
 			return nil, err
 		}
 	}
-	said := *ch
-	if said.Req, err = was.writtenAs(ch.Req); err == nil && EvaluationOf(p) == wire.EvaluationOfGoods {
+	said, named := *ch, *ch.Req
+	named.Items = e.withIDs(p, named.Items)
+	if said.Req, err = was.writtenAs(&named); err == nil && EvaluationOf(p) == wire.EvaluationOfGoods {
 		said.Req, err = was.withReturned(said.Req)
 	}
 	if err != nil {
@@ -135,11 +136,11 @@ func (e *Offers) changedOrder(ctx context.Context, c *core.Call, ch *OrderChange
 	if sale.GivesBack {
 		e.giveBack(ctx, cancelledOrder{g.Index, reply.Seq})
 	}
-	return e.writtenOrder(ctx, c, p, g, &reply)
+	return e.writtenOrder(ctx, c, p, g, &reply, was)
 }
 
 // writtenOrder answers with the order as the change left it: a retry with that of then.
-func (e *Offers) writtenOrder(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, reply *shard.Reply) (*wire.OrderCalculated, error) {
+func (e *Offers) writtenOrder(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, reply *shard.Reply, was *ShopOrder) (*wire.OrderCalculated, error) {
 	rec := new(shard.Record)
 	if ok, err := Record(g, reply.Seq, rec); !ok {
 		return nil, HistoryError(c, err)
@@ -148,7 +149,7 @@ func (e *Offers) writtenOrder(ctx context.Context, c *core.Call, p *catalog.Proj
 	if err != nil {
 		return nil, err
 	}
-	o.ID, o.Sale = rec.OrderID(), rec
+	o.ID, o.Sale, o.newer = rec.OrderID(), rec, nil
 	out, err := e.ShowOrder(o)
 	if err == nil && out.Status == wire.OrderCanceled && !rec.GivesBack() {
 		out.Notice, err = o.staysCharged()
@@ -158,7 +159,7 @@ func (e *Offers) writtenOrder(ctx context.Context, c *core.Call, p *catalog.Proj
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
-	spent, err := e.endWritten(ctx, c, o)
+	spent, err := e.endWritten(ctx, c, was, o)
 	out.Notice = sentences(out.Notice, spent)
 	return out, err
 }
@@ -307,9 +308,9 @@ func (o *ShopOrder) said() (*wire.Order, coupon.ID, error) {
 		return o.saidRedeeming()
 	}
 	head, _ := orderHead(o.Sale)
-	items, err := storedItems(o.Sale)
+	items, amount, err := o.written()
 	return &wire.Order{SourceID: head.SourceID, Status: head.Status, Currency: head.Currency, Items: items, Metadata: head.Metadata,
-		Amount: wire.Some(o.Sale.Order), DiscountAmount: wire.Some(o.Sale.Discount)}, o.Sale.Customer, err
+		Amount: wire.Some(amount), DiscountAmount: wire.Some(o.Sale.Discount)}, o.Sale.Customer, err
 }
 
 // saidRedeeming is what redemptions have said of an order: without what its codes have added.

@@ -207,8 +207,7 @@ func (o *ShopOrder) writtenAs(req *wire.OrderPut) (*wire.OrderPut, error) {
 	}
 	whole, lines := b.whole, b.order.Items
 	if o.Sale != nil {
-		whole = o.Sale.Order
-		if lines, err = storedItems(o.Sale); err != nil {
+		if lines, whole, err = o.written(); err != nil {
 			return req, err
 		}
 	}

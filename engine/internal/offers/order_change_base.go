@@ -236,11 +236,11 @@ func (x *replacement) base(returned int64) (*wire.Order, error) {
 	}
 	if sale := x.order.Sale; sale != nil {
 		head, _ := orderHead(sale)
-		items, err := storedItems(sale)
+		items, amount, err := x.order.written()
 		if err != nil {
 			return nil, err
 		}
-		out.Status, out.Currency, out.Metadata, out.Items, out.Amount = head.Status, head.Currency, head.Metadata, items, wire.Some(sale.Order)
+		out.Status, out.Currency, out.Metadata, out.Items, out.Amount = head.Status, head.Currency, head.Metadata, items, wire.Some(amount)
 	}
 	return out, x.order.leaveReturned(out, returned)
 }

@@ -90,31 +90,6 @@ func (r *Redemption) readKnownCurrency(ctx context.Context) error {
 	return nil
 }
 
-// withLinesOf is the order of a request that says no lines, with those that the shop has written down: where it says no amount
-// either, and where a discount would else be taken off gift cards. nil where the request stands as it is.
-func (r *Redemption) withLinesOf(o *ShopOrder) (*wire.Order, error) {
-	own := *r.req.Order
-	if o.Sale == nil || r.listed() != nil || len(own.Items) > 0 && !r.E.hasProducts(r.View, r.project.Ordinal) {
-		return nil, nil
-	}
-	lines, err := storedItems(o.Sale)
-	goods := o.Sale.Order
-	for i := range lines {
-		if g := r.E.goodsOfLine(r.View, r.project.Ordinal, &lines[i]); g.isCard() {
-			goods -= saidAmount(&wire.Order{Items: lines[i : i+1]})
-		}
-	}
-	if r.known.sellsCards = goods < o.Sale.Order; len(own.Items) > 0 {
-		return nil, err
-	}
-	byNumber := !own.Amount.Set && len(o.Redemptions) == 0 && EvaluationOf(r.project) == wire.EvaluationOfGoods
-	own.Items, own.Amount = lines, wire.Some(own.Amount.Or(o.Sale.Order))
-	if withCards := r.known.sellsCards && own.Amount.Value > goods; err != nil || !byNumber && !withCards {
-		return nil, err
-	}
-	return &own, nil
-}
-
 // keepUnseen is for who may not see the order: it is in the currency that the request says, and is not redeemed on in a second one.
 func (r *Redemption) keepUnseen(o *ShopOrder) error {
 	if r.validates {

@@ -27,6 +27,7 @@ type ShopOrder struct {
 	Sale        *shard.Record // the newest; nil where the shop wrote nothing down
 	Redemptions []RedeemedOn
 	Sales       []*shard.Record // what salesOf has read
+	newer       *wire.Order     // see readNewerCart
 }
 
 // RedeemedOn is one redemption on an order, of a code alone or of several.
@@ -123,7 +124,7 @@ func (e *Offers) ReadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, beg
 	if o.ID == (coupon.ID{}) && len(o.Redemptions) > 0 {
 		o.ID = o.Redemptions[0].Rec.ID
 	}
-	return OrNil(c, o.settleCurrency(p))
+	return OrNil(c, errors.Join(o.settleCurrency(p), e.readNewerCart(p, o)))
 }
 
 func (o *ShopOrder) hasNumber() bool { return shard.HasField(o.Sale.Details, shard.TagOrderSource) }
@@ -219,18 +220,18 @@ func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool)
 	} else {
 		head, _ := orderHead(o.Sale)
 		*out = head
-		items, err := storedItems(o.Sale)
+		items, amount, err := o.written()
 		if err != nil {
 			return err
 		}
 		var res promo.Result
 		plain := *o.Sale
-		plain.Discount, plain.Applied, plain.Lines = 0, 0, nil
+		plain.Order, plain.Discount, plain.Applied, plain.Lines = amount, 0, 0, nil
 		discountLines(&plain, items, &res)
 		for i := range items {
 			out.Items = append(out.Items, calculatedItem(&items[i], &res.Lines[i]))
 		}
-		out.Amount, out.InitialAmount = o.Sale.Order, wire.Some(o.Sale.Order)
+		out.Amount, out.InitialAmount = amount, wire.Some(amount)
 		if len(o.Redemptions) == 0 {
 			off = o.Sale.Discount
 		}
@@ -357,43 +358,4 @@ func (e *Offers) redeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, left 
 		r.Over = over
 	}
 	return out, left, nil
-}
-
-// Orders lists orders: what the shop wrote down, and what was redeemed on.
-func (e *Offers) Orders(ctx context.Context, c core.Call, q OrderQuery) (*wire.List[wire.OrderCalculated], error) {
-	_, p, err := e.BeginList(ctx, &c)
-	if err != nil {
-		return nil, err
-	}
-	s := OrderShape()
-	w, err := e.ReadFilters(&c, p, s, q.Filters)
-	if err != nil {
-		return nil, err
-	}
-	lq := views.ListQuery{Kind: views.Orders, Project: p.Ordinal, OrderStatus: q.Status}
-	lq.From, lq.Until = w.Between(int64(q.After), int64(q.Before))
-	if q.Customer != "" {
-		var cv shard.CustomerView
-		if !e.FindCustomer(p, q.Customer, &cv) {
-			return EmptyList[wire.OrderCalculated](wire.ListOrders), nil
-		}
-		lq.Customer = cv.ID
-	}
-	return ListRecords(e, &c, &lq, q.Page, s, w, func(g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, error) {
-		return e.listedOrder(&c, p, g, rec)
-	})
-}
-
-// listedOrder renders an order by the record that the list has of it.
-func (e *Offers) listedOrder(c *core.Call, p *catalog.Project, g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, error) {
-	o := &ShopOrder{Name: rec.OrderName()}
-	begun := RedeemedOn{G: g}
-	if ok, err := Event(g, rec.OrderID(), &begun.Rec); !ok {
-		return nil, HistoryError(c, err)
-	}
-	if err := e.ReadRecords(c, p, o, &begun); err != nil {
-		return nil, err
-	}
-	shown, err := e.ShowOrder(o)
-	return shown, OrNil(c, err)
 }

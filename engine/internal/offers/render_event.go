@@ -119,7 +119,10 @@ func moneyOfOrder(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) erro
 		if err != nil {
 			return err
 		}
-		d.RefundAmount, of = wire.Some(back.Total()), new(shard.Record)
+		d.RefundAmount = wire.Some(back.Total())
+		fallthrough
+	case rec.Kind == shard.KindOrderRollback:
+		of = new(shard.Record)
 		if ok, err := Event(g, rec.Ref, of); !ok {
 			return errors.Join(node.ErrHistory, err)
 		}

@@ -115,6 +115,7 @@ type GoodsReturn struct {
 	Req  *wire.ReturnRequest
 	// named is what the redemption of the request sold.
 	named *storedOrder
+	order *ShopOrder // nil where the named redemption alone says everything
 	id    core.Identity
 }
 
@@ -187,6 +188,9 @@ func (r *GoodsReturn) Command() (*shard.Reversal, error) {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "policy", "The discount was not kept with this redemption; KEEP refunds what was paid")
 	}
 	units, err := r.units(&sum)
+	if err == nil {
+		err = r.knowsCards(units)
+	}
 	if err != nil {
 		return nil, err
 	}

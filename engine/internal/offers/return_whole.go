@@ -24,7 +24,7 @@ import (
 func (r *GoodsReturn) wholeSale(ctx context.Context) error {
 	r.Sold = r.named
 	o, err := r.orderOf(ctx)
-	if o == nil || err != nil {
+	if r.order = o; o == nil || err != nil {
 		return err
 	}
 	all, err := r.soldOn(o)

@@ -33,11 +33,23 @@ type selling struct {
 	now      *wire.Order
 	sale     *shard.Sale
 	before   []wire.OrderItem // the lines until now
+	sold     []shard.SoldCard // as the record has them
 	was      []shard.SoldCard
 	cards    []shard.SoldCard
 	free     []int64 // by line: the units that no card stands for yet
 	redirect bool    // a card that there is goes elsewhere
 	byCard   bool    // a gift card has paid on the order
+}
+
+// leaveReturned has the cards that came back end for good: an order that redeems anew forgets its returns.
+func (s *selling) leaveReturned(was *ShopOrder) error {
+	now, err := s.e.CardsOf(was)
+	for n := range now {
+		if now[n].Ended && !s.was[n].Ended {
+			s.was[n].Line, s.was[n].Ended = shard.NoLine, true
+		}
+	}
+	return err
 }
 
 func (s *selling) notePayment(red *shard.Record, _ int64, stands bool) error {
@@ -55,14 +67,18 @@ func (e *Offers) sellCards(c *core.Call, p *catalog.Project, ch *OrderChange, wa
 	if ch.Req.Past.Value || was.IsPast() || len(s.was) == 0 && !e.hasProducts(s.v, p.Ordinal) {
 		return nil, nil
 	}
+	s.sold = slices.Clone(s.was)
 	now.Items = slices.Clone(now.Items) // the request stays as it is
 	for i := range now.Items {
 		s.free = append(s.free, now.Items[i].Quantity.Or(1))
 	}
-	if !ch.anew { // else what stays with the order is asked
-		if err := was.EachCode(s.notePayment); err != nil {
-			return nil, core.AsWire(c, err)
-		}
+	if ch.anew { // of what stays with the order the redemption is asked
+		err = s.leaveReturned(was)
+	} else {
+		err = was.EachCode(s.notePayment)
+	}
+	if err != nil {
+		return nil, core.AsWire(c, err)
 	}
 	if err := s.keep(); err != nil {
 		return nil, err
@@ -208,8 +224,8 @@ func (s *selling) leaveUnsold() {
 	for had := range s.before {
 		was := toItem(&s.before[had])
 		unsold := was.Quantity
-		for n := range s.was {
-			if s.was[n].Line == int64(had) {
+		for n := range s.sold {
+			if s.sold[n].Line == int64(had) {
 				unsold--
 			}
 		}

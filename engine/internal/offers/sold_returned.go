@@ -101,6 +101,30 @@ func (n *ending) kindOf(back *returnedUnits) func(card *shard.SoldCard) bool {
 	}
 }
 
+// knowsCards refuses a return that would refund a gift card and not end it, since the order had no such line when it was
+// redeemed on. units come back.
+func (r *GoodsReturn) knowsCards(units []int64) error {
+	if r.order == nil {
+		return nil
+	}
+	n, err := r.E.beginEnding(r.order)
+	if n == nil {
+		return OrNil(r.C, err)
+	}
+	v, refundsCards := r.E.core.Catalog.View(), r.Req.Rest
+	for i := range r.Sold.items {
+		if g := r.E.goodsOfLine(v, n.project, &r.Sold.items[i]); g.isCard() {
+			refundsCards = refundsCards || units[i] > 0
+			n.endReturned(&returnedUnits{&r.Sold.Order.Items[i], r.Sold.Order.Items[i].Quantity, i, r.Sold})
+		}
+	}
+	if refundsCards && slices.ContainsFunc(n.cards, func(card shard.SoldCard) bool { return !card.Ended }) {
+		return core.Refused(r.C, coupon.OrderRules, "The order sells gift cards that it did not have, or not at this price, when it was redeemed on. "+
+			"Change it first, with POST /v1/orders/{id}/changes, which computes its codes anew")
+	}
+	return nil
+}
+
 // tellSpent says in the answer to a return how much was spent of the gift cards that come back by it.
 func (r *GoodsReturn) tellSpent(ctx context.Context, out *wire.Return) error {
 	v := r.E.core.Catalog.View()
@@ -185,22 +209,26 @@ func (e *Offers) endCards(ctx context.Context, o *ShopOrder, which []int) (spent
 	return e.Above.SpentOfCards(o, cards, which)
 }
 
-// endWritten ends the cards that an order has lost by the record that it is read at, and says what cannot be taken back.
-func (e *Offers) endWritten(ctx context.Context, c *core.Call, o *ShopOrder) (notice string, err error) {
+// endWritten ends the cards that an order has lost since it was as before, and says what cannot be taken back.
+func (e *Offers) endWritten(ctx context.Context, c *core.Call, before, o *ShopOrder) (notice string, err error) {
 	cards, err := o.Sale.Cards()
+	if !slices.ContainsFunc(cards, func(card shard.SoldCard) bool { return card.Ended }) || core.Proof(&c.Caller).Tries {
+		return "", OrNil(c, err)
+	}
+	was, err := e.CardsOf(before)
+	if err != nil {
+		return "", cardsUnknown(c, err)
+	}
 	var ended []int
-	for k := range cards {
-		if cards[k].Ended {
+	for k := range min(len(was), len(cards)) {
+		if cards[k].Ended && !was[k].Ended {
 			ended = append(ended, k)
 		}
-	}
-	if len(ended) == 0 || core.Proof(&c.Caller).Tries {
-		return "", OrNil(c, err)
 	}
 	spent, err := e.endCards(ctx, o, ended)
 	if spent > 0 {
 		in := coupon.Currency(o.Sale.Currency)
-		notice = "Of the gift cards of this order that have ended, " + in.Decimal(spent) + " " + in.String() + " were spent: do not refund that."
+		notice = "Of the gift cards that end by this, " + in.Decimal(spent) + " " + in.String() + " were spent: do not refund that."
 	}
 	return notice, cardsUnknown(c, err)
 }

@@ -1,0 +1,89 @@
+package offers
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A shop writes an order down, and redeems on it. Where the two say different things of its lines, this file decides:
+//
+//   - Until the order is paid the newer cart counts. A customer changes it at the checkout, and pays what the redemption says.
+//   - A request without lines has the written ones, where it says no amount either, or a discount would be taken off gift cards.
+//   - What is sold keeps its price (atPricesOf).
+
+// written are the lines and the amount of an order that the shop has written down.
+func (o *ShopOrder) written() (lines []wire.OrderItem, amount int64, err error) {
+	if o.newer != nil {
+		return slices.Clone(o.newer.Items), o.newer.Amount.Value, nil
+	}
+	lines, err = storedItems(o.Sale)
+	return lines, o.Sale.Order, err
+}
+
+// readNewerCart finds a redemption that has other lines than the order was written down with before. Gift cards stay with
+// the order: a shop may leave them out of what it asks a discount for.
+func (e *Offers) readNewerCart(p *catalog.Project, o *ShopOrder) error {
+	if EvaluationOf(p) != wire.EvaluationOfGoods || o.Sale == nil || o.Sale.Counted().Settled || len(o.Redemptions) == 0 {
+		return nil
+	}
+	b, err := o.bought()
+	if err != nil || b.whole == 0 || !MomentOf(o.Sale).IsBefore(&b.on.Rec) {
+		return err
+	}
+	s, err := SaleOf(b.on.G, b.on.Rec.ID, p.Ordinal)
+	if err != nil || s == nil {
+		return err
+	}
+	was, err := storedItems(o.Sale)
+	now := s.bought()
+	isSame := slices.EqualFunc(was, now, func(a, b wire.OrderItem) bool {
+		one, other := toItem(&a), toItem(&b)
+		return one.Quantity == other.Quantity && (lacksPrice([]wire.OrderItem{a, b}) || costOf(&one) == costOf(&other))
+	})
+	if err != nil || len(was) == 0 || len(now) == 0 || isSame || e.costOfCards(p, was) > 0 {
+		return err
+	}
+	amount := b.whole
+	if amount == saidAmount(&wire.Order{Items: now}) { // what it costs beside its lines stays
+		amount += max(o.Sale.Order-saidAmount(&wire.Order{Items: was}), 0)
+	}
+	o.newer = &wire.Order{Items: now, Amount: wire.Some(amount)}
+	return nil
+}
+
+func (e *Offers) costOfCards(p *catalog.Project, lines []wire.OrderItem) (cost int64) {
+	for i := range lines {
+		if g := e.goodsOfLine(e.core.Catalog.View(), p.Ordinal, &lines[i]); g.isCard() {
+			cost += saidAmount(&wire.Order{Items: lines[i : i+1]})
+		}
+	}
+	return cost
+}
+
+// withLinesOf is the order of a request with what the shop has written down of its lines. nil where it stands as it is.
+func (r *Redemption) withLinesOf(o *ShopOrder) (*wire.Order, error) {
+	own := *r.req.Order
+	if o.Sale == nil || r.listed() != nil || len(own.Items) > 0 && !r.E.hasProducts(r.View, r.project.Ordinal) {
+		return nil, nil
+	}
+	lines, amount, err := o.written()
+	if err != nil {
+		return nil, err
+	}
+	goods := amount - r.E.costOfCards(r.project, lines)
+	if r.known.sellsCards = goods < amount; len(own.Items) > 0 {
+		if !lacksPrice(own.Items) {
+			return nil, nil
+		}
+		own.Items = r.E.atPricesOf(r.project, own.Items, lines, o.Sale.Uses > 0)
+		return &own, nil
+	}
+	byNumber := !own.Amount.Set && len(o.Redemptions) == 0 && EvaluationOf(r.project) == wire.EvaluationOfGoods
+	own.Items, own.Amount = lines, wire.Some(own.Amount.Or(amount))
+	if withCards := r.known.sellsCards && own.Amount.Value > goods; !byNumber && !withCards {
+		return nil, nil
+	}
+	return &own, nil
+}
