@@ -166,3 +166,14 @@ func TestTheNewerCartCountsUntilTheOrderIsPaid(t *testing.T) {
 	w.shop().Redeem("CARD", `,"order":{"source_id":"paid","items":[`+tee+`]}`)
 	w.shop().Ledger("CARD", 3000)
 }
+
+// Without it the budget of free shipping stays charged with shipping that came back.
+func TestFreeShippingThatComesBackIsGivenNoMore(t *testing.T) {
+	w := fashion(t)
+	w.shop().Create("SHIP", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"prod_5h1pp1ng","effect":"ADD_MISSING_ITEMS"}}`)
+	red := w.shop().Redeem("SHIP", `,"order":{"items":[{"product_id":"tee","quantity":2},{"product_id":"prod_5h1pp1ng","quantity":1,"price":490}]}`)
+	if back := w.comesBack(w.c, red.ID, `{"policy":"RECOMPUTE","items":[{"line":1}]}`); back.Amount != 0 || len(back.Redemptions) != 1 || back.Redemptions[0].DiscountAmount.Value != 490 {
+		t.Errorf("%+v", back)
+	}
+	same(t, "for a tee", w.comesBack(w.c, red.ID, `{"policy":"RECOMPUTE","items":[{"line":0}]}`).Amount, 2000)
+}

@@ -37,7 +37,7 @@ func (s *Sale) recomputed(sold *Result, gone *Refund) due {
 	given := s.given(len(order.Items), -1)
 	again.Start(order)
 	for i := range s.Steps {
-		step, refusal := &s.Steps[i], coupon.OK
+		step, refusal, unwanted := &s.Steps[i], coupon.OK, int64(0)
 		if step.Discount != nil {
 			SetRoles(order.Items, step.Discount.Roles)
 			if again.Goods(&goods, given); s.Meets != nil && !s.Meets(i, &goods) {
@@ -48,17 +48,15 @@ func (s *Sale) recomputed(sold *Result, gone *Refund) due {
 			}
 			most := int64(coupon.AmountMax)
 			if step.Discount.OfGoods { // else who sends the free socks back gets the coat for nothing
-				most = max(step.Taken()-at(s.Refunded.Steps, i), 0) + step.addedBack(&s.Refunded)
+				unwanted = again.addsUnwanted(step, gone)
+				most = max(step.Taken()-at(s.Refunded.Steps, i), 0) + unwanted
 			}
 			refusal = again.DiscountAtMost(step.Discount, most, step.Lines)
 		} else {
 			refusal = again.Gift(Gift{Balance: step.Order, Credits: step.Order, HasCredits: true})
 		}
 		if refusal == coupon.OK {
-			kept.steps[i] = again.steps[len(again.steps)-1].Taken()
-		}
-		if step.Discount != nil && step.Discount.OfGoods {
-			kept.steps[i] = min(kept.steps[i], step.Taken()-step.addedBack(gone))
+			kept.steps[i] = max(again.steps[len(again.steps)-1].Taken()-unwanted, 0)
 		}
 	}
 	r := again.Result()
@@ -72,15 +70,20 @@ func (s *Sale) recomputed(sold *Result, gone *Refund) due {
 	return kept
 }
 
-// addedBack is what the units cost that the step has added and that came back. The code would add them again, and gives
-// them no more.
-func (s *Step) addedBack(gone *Refund) (cost int64) {
-	for _, u := range s.Units {
-		if u.Added > 0 {
-			cost += partOf(u.Cost, min(at(gone.Units, u.Line), u.Added), &Line{Quantity: u.Added})
-		}
+// addsUnwanted is what the units cost that the code of a step would add to the order now, and that the customer does not
+// have: a gift, or shipping, that came back.
+func (s *Stack) addsUnwanted(step *Step, gone *Refund) (cost int64) {
+	if step.Discount.Kind != Unit || s.Discount(step.Discount) != coupon.OK {
+		return 0
 	}
-	return min(cost, s.Taken())
+	for _, u := range s.steps[len(s.steps)-1].Units {
+		cost += u.Cost
+	}
+	s.Undo()
+	for _, u := range step.Units {
+		cost -= partOf(u.Cost, max(u.Added-at(gone.Units, u.Line), 0), &Line{Quantity: u.Added})
+	}
+	return max(cost, 0)
 }
 
 // given are the units of the order's lines that codes made free, but for those of one step.

@@ -237,7 +237,11 @@ func (e *Offers) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderChange, 
 		return nil, core.AsWire(c, err)
 	}
 	before, lines, in := now.Metadata, now.Items, now.Currency
-	if err := e.editOrder(c, p, now, ch.Req, len(was.Redemptions) > 0 || isPaid(now.Status)); err != nil {
+	redeemed, err := was.isRedeemed()
+	if err != nil {
+		return nil, core.AsWire(c, err)
+	}
+	if err := e.editOrder(c, p, now, ch.Req, redeemed || isPaid(now.Status)); err != nil {
 		return nil, err
 	}
 	if err := was.keepsCurrency(c, in, now.Currency); err != nil {
