@@ -76,6 +76,8 @@ type Project struct {
 	CardSalesADay int64 `json:"card_sales_a_day,omitempty" since:"3"`
 	// Evaluation is by which rules new discounts are computed, where they do not say it; 0 is 1.
 	Evaluation uint8 `json:"evaluation,omitempty" since:"3"`
+	// Defaults says whose defaults hold where a request says nothing, in the API's word; empty is Scrip's.
+	Defaults string `json:"defaults,omitempty" since:"3"`
 	// Shipping and Fees name lines of orders that are no goods.
 	Shipping []string `json:"shipping,omitempty" since:"3"`
 	Fees     []string `json:"fees,omitempty" since:"3"`

@@ -24,6 +24,7 @@ type CreateProject struct {
 	WholeDays         bool   `json:"whole_days,omitempty"`
 	Evaluation        uint8  `json:"evaluation,omitempty" since:"3"` // see Project
 	GiftCards         string `json:"gift_cards,omitempty" since:"3"` // see StackingRules
+	Defaults          string `json:"defaults,omitempty" since:"3"`   // see Project
 }
 
 // UpdateProject changes settings of a project, or switches it. Every update
@@ -46,6 +47,7 @@ type UpdateProject struct {
 	Shipping            Patch[[]string] `json:"shipping,omitzero" since:"3"`
 	Fees                Patch[[]string] `json:"fees,omitzero" since:"3"`
 	CardSalesADay       Patch[int64]    `json:"card_sales_a_day,omitzero" since:"3"`
+	Defaults            Patch[string]   `json:"defaults,omitzero" since:"3"`
 }
 
 func (*Init) kind() Kind          { return KindInit }
@@ -75,6 +77,7 @@ func (b *CreateProject) check() error {
 	c.atLeast("rollback_window", b.RollbackWindow, 0)
 	c.wordOrNone("redeemables_no_effect_rule", b.NoEffect)
 	c.wordOrNone("gift_cards", b.GiftCards)
+	c.wordOrNone("defaults", b.Defaults)
 	return c.err
 }
 
@@ -96,6 +99,7 @@ func (b *UpdateProject) check() error {
 	c.that(!b.IdempotencySource.IsClear(), "idempotency_source", "cannot be cleared")
 	c.that(!b.Active.IsClear(), "active", "cannot be cleared")
 	c.wordOrNone("time_zone", b.TimeZone.value)
+	c.wordOrNone("defaults", b.Defaults.value)
 	c.atLeast("sessions_per_customer", b.SessionsPerCustomer.value, 0)
 	c.names("shipping", b.Shipping.value, NotGoodsMax)
 	c.names("fees", b.Fees.value, NotGoodsMax)
@@ -130,7 +134,7 @@ func (b *CreateProject) apply(x *txn) Reply {
 		ID: x.mint(coupon.PrefixProject), Ordinal: uint32(x.next.projects.size()) + 1, Name: b.Name,
 		Currency: b.Currency, CaseSensitive: b.CaseSensitive, CodeVersion: b.CodeVersion,
 		IdempotencySource: b.IdempotencySource, RollbackWindow: b.RollbackWindow, Active: true, WholeDays: b.WholeDays,
-		Stacking: StackingRules{NoEffect: b.NoEffect, GiftCards: b.GiftCards}, Evaluation: b.Evaluation,
+		Stacking: StackingRules{NoEffect: b.NoEffect, GiftCards: b.GiftCards}, Evaluation: b.Evaluation, Defaults: b.Defaults,
 		Created: x.next.now, Updated: x.next.now, Version: x.next.index,
 	}
 	x.next.putProject(nil, p)
@@ -161,6 +165,7 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	b.GoodwillADay.onto(&p.GoodwillADay, "goodwill_a_day", &changed)
 	b.CardSalesADay.onto(&p.CardSalesADay, "card_sales_a_day", &changed)
 	b.Evaluation.onto(&p.Evaluation, "evaluation", &changed)
+	b.Defaults.onto(&p.Defaults, "defaults", &changed)
 	switches := len(changed)
 	b.Shipping.onto(&p.Shipping, "not_goods.shipping", &changed)
 	b.Fees.onto(&p.Fees, "not_goods.fees", &changed)

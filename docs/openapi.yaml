@@ -7136,8 +7136,9 @@ components:
     ManagedProject:
       description: 'ManagedProject is a project as clients of Voucherify manage it.'
       type: object
-      required: [id, name, timezone, currency, case_sensitive_codes, client_trusted_domains, client_redeem_enabled, client_publish_enabled, client_create_customer_enabled, client_loyalty_events_enabled, created_at]
+      required: [defaults, id, name, timezone, currency, case_sensitive_codes, client_trusted_domains, client_redeem_enabled, client_publish_enabled, client_create_customer_enabled, client_loyalty_events_enabled, created_at]
       properties:
+        defaults: {type: string, enum: [scrip, voucherify], description: 'Ours: whose defaults hold where a request says nothing.'}
         id: {type: string}
         name: {type: string}
         timezone: {type: string, description: 'An IANA name.'}
@@ -7162,6 +7163,7 @@ components:
       type: object
       properties:
         name: {type: string, maxLength: 255, description: 'A new project needs one. The project default keeps its name.'}
+        defaults: {type: string, enum: [scrip, voucherify], description: 'Ours. A new project without it has those of the first project.'}
         timezone: {type: string, description: 'An IANA name.'}
         currency: {type: string, description: 'ISO 4217, fixed when the project is made.'}
         case_sensitive_codes: {type: boolean, description: 'Fixed when the project is made.'}
@@ -9286,12 +9288,13 @@ components:
     Project:
       description: 'Project is the tenant that a key belongs to.'
       type: object
-      required: [cancel_rolls_back, card_sales_a_day, case_sensitive, created_at, currency, email_identity, evaluation, goodwill_a_day, id, idempotency_source, name, not_goods, object, public_keys, rollback_window_seconds, sessions_per_customer, stacking_rules, time_zone]
+      required: [cancel_rolls_back, card_sales_a_day, case_sensitive, created_at, currency, defaults, email_identity, evaluation, goodwill_a_day, id, idempotency_source, name, not_goods, object, public_keys, rollback_window_seconds, sessions_per_customer, stacking_rules, time_zone]
       properties:
         id: {type: string}
         name: {type: string}
         currency: {type: string, description: 'ISO 4217, fixed when the project is made.'}
         case_sensitive: {type: boolean, description: 'Whether codes differ by case, fixed when the project is made.'}
+        defaults: {type: string, enum: [scrip, voucherify], description: 'Whose defaults hold where a request says nothing.'}
         email_identity: {type: string, enum: [address, mailbox], description: 'Which e-mail addresses are one customer: those that are the same but for letter case, or those whose mail ends up in one mailbox (without +tag and the dots of Gmail).'}
         idempotency_source: {type: string, enum: [header, tracking_id, order.source_id, order], description: 'What makes a redemption the same one, sent again. order, as new projects have it: a discount code is redeemed once for an order, whatever the Idempotency-Key. The others are for requests without that header. order.source_id: a voucher is redeemed once for an order, as long as the redemption is kept.'}
         cancel_rolls_back: {type: boolean, description: 'An order whose status becomes CANCELED gives back what was redeemed on it.'}
@@ -9324,6 +9327,7 @@ components:
       description: 'ProjectUpdate is the body of PUT /v1/project. null makes a setting what it is by default.'
       type: object
       properties:
+        defaults: {type: string, enum: [scrip, voucherify], description: 'A change also sets redeemables_no_effect_rule, unless the request names it.'}
         email_identity: {type: string, enum: [address, mailbox]}
         idempotency_source: {type: string, enum: [header, tracking_id, order.source_id, order]}
         cancel_rolls_back: {type: [boolean, 'null'], description: 'An order whose status becomes CANCELED gives back what was redeemed on it.'}

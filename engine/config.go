@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/machine"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // Config of an engine. Dir is required; the zero value of the rest means the
@@ -33,6 +34,8 @@ type Config struct {
 	CaseSensitive bool
 	// TimeZone is the IANA name of the one that the project default has at first; UTC.
 	TimeZone string
+	// Defaults are those that the project default has at first: wire.DefaultsScrip, or wire.DefaultsVoucherify.
+	Defaults string
 	AppID    string // of the first server key; drawn when empty
 	AppToken string
 
@@ -126,6 +129,9 @@ func (c *Config) withDefaults() error {
 	}
 	if err := offers.IsZone(c.TimeZone); err != nil {
 		errs = append(errs, fmt.Errorf("time zone: %q %w", c.TimeZone, err))
+	}
+	if c.Defaults != "" && c.Defaults != wire.DefaultsScrip && c.Defaults != wire.DefaultsVoucherify {
+		errs = append(errs, fmt.Errorf("defaults: %q is neither %s nor %s", c.Defaults, wire.DefaultsScrip, wire.DefaultsVoucherify))
 	}
 	if (c.AppID == "") != (c.AppToken == "") {
 		errs = append(errs, errors.New("an app id and an app token come together"))

@@ -117,7 +117,7 @@ func MayBegin(ctx context.Context, cfg Config) error {
 // newEngine is an engine that has opened nothing yet.
 func newEngine(cfg Config) *Engine {
 	e := &Engine{cfg: cfg}
-	e.base = base.New(base.Config{Config: cfg.node, Shards: cfg.Shards, Currency: cfg.Currency, CaseSensitive: cfg.CaseSensitive, TimeZone: cfg.TimeZone,
+	e.base = base.New(base.Config{Config: cfg.node, Shards: cfg.Shards, Currency: cfg.Currency, CaseSensitive: cfg.CaseSensitive, TimeZone: cfg.TimeZone, Defaults: cfg.Defaults,
 		AppID: cfg.AppID, AppToken: cfg.AppToken, PublicURL: cfg.PublicURL, Logger: cfg.Logger, Registerer: cfg.Registerer, Clock: cfg.Clock, Exit: cfg.Exit,
 		HeartbeatTimeout: cfg.HeartbeatTimeout, StallLimit: cfg.StallLimit, ImageLogBytes: cfg.ImageLogBytes, QueueAge: cfg.queueAge,
 		Answer: func(h *raftstore.Host) { h.Handle(core.AskGossip, e.people.HearGossip) }})

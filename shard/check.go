@@ -21,6 +21,8 @@ type Facts struct {
 	// that has to be free of the reservations of others, and a session that has reserved it
 	// gets it, though the card has less by now than was asked for.
 	Needs bool
+	// Open is BasisOpen of the part.
+	Open bool
 }
 
 // needed is what the card has to pay, of what was asked for by number.
@@ -148,7 +150,7 @@ func checkNotExpired(v *CodeView, f *Facts) Check {
 
 func checkHasCustomer(v *CodeView, f *Facts) Check {
 	c := Check{Outcome: coupon.MissingCustomer, Scope: ScopeCode}
-	c.Refuses = f.Customer == (coupon.ID{}) && (v.forHolder() || v.Referral || v.PerCustomer > 0)
+	c.Refuses = f.Customer == (coupon.ID{}) && (v.forHolder(f) || v.Referral || v.PerCustomer > 0)
 	return c
 }
 
@@ -158,12 +160,12 @@ func checkHolder(v *CodeView, f *Facts) Check {
 			Refuses: v.Holder == f.Customer || f.Evaluated == coupon.ReferrerRedeems}
 	}
 	return Check{Outcome: coupon.NotTheHolder, Scope: ScopeCode,
-		Refuses: (v.forHolder() || v.Referral) && v.Holder != f.Customer}
+		Refuses: (v.forHolder(f) || v.Referral) && v.Holder != f.Customer}
 }
 
 // forHolder reports a code that only its holder may redeem. It may have no holder yet.
-func (v *CodeView) forHolder() bool {
-	return !v.Referral && v.Holder != (coupon.ID{}) || v.Mask&SpecHolderOnly != 0
+func (v *CodeView) forHolder(f *Facts) bool {
+	return !v.Referral && !f.Open && v.Holder != (coupon.ID{}) || v.Mask&SpecHolderOnly != 0
 }
 
 // evaluated is the step of a refusal that was found outside.

@@ -121,7 +121,7 @@ type MeterView struct {
 // of its limits: meters has a view for each of its takes. It returns the first refusal
 // in order of precedence, and which take it was, from 1; 0 for none of them.
 func ExaminePart(v *CodeView, f *Facts, p *Part, meters []MeterView, trace func(Check)) (first Check, take uint8) {
-	f.GiftMax, f.GiftAsked = p.GiftMax, p.GiftAsked
+	f.GiftMax, f.GiftAsked, f.Open = p.GiftMax, p.GiftAsked, p.BasisMask&BasisOpen != 0
 	return examineTakes(Examine(v, f, trace), f, p, meters, trace)
 }
 

@@ -11,7 +11,7 @@ import (
 )
 
 // constants of the log's format, as they stand in the source.
-var constants = regexp.MustCompile(`(?m)^\s+((?:Kind|Tag|Flag|Record|Spec)[A-Z]\w*)\s+(?:Kind|Tag|uint16|uint32)?\s*=\s*(?:\d+|1 << \d+)\b`)
+var constants = regexp.MustCompile(`(?m)^(?:\s+|const )((?:Kind|Tag|Flag|Record|Spec|Basis)[A-Z]\w*)\s+(?:Kind|Tag|uint16|uint32)?\s*=\s*(?:\d+|1 << \d+)\b`)
 
 // Without it: somebody adds a field, a flag or a tag, and the first upgrade of a cluster ends its older
 // nodes. testdata/since/version1.txt has what the first version of the cluster knows, and the

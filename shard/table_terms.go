@@ -157,7 +157,7 @@ func countedFrom(was int64, counted uint64, perCustomer int64, next uint64) uint
 // (P7), or rests on a record of it that has changed. Codes whose terms never changed have
 // no version of them.
 func (p *Part) outdated(v *CodeView) bool {
-	switch p.BasisMask {
+	switch p.BasisMask &^ BasisOpen {
 	case 0:
 		return v.Terms != 0
 	case BasisTerms:
@@ -170,6 +170,10 @@ func (p *Part) outdated(v *CodeView) bool {
 // nothing else of it: BasisVersion is their version, CodeView.Terms. Every other one but 0
 // rests on CodeView.Version, which each change and each use raises.
 const BasisTerms uint32 = 1 << 1
+
+// BasisOpen may stand beside each BasisMask: the redemption does not rest on who holds the code, since its project
+// lets anybody redeem a code that was published. A code with SpecHolderOnly stays its holder's.
+const BasisOpen uint32 = 1 << 2
 
 // changeTerms makes the past of a code whose terms an update changes. v shows the code
 // before, sp what it says of itself; the update is written by the next record.

@@ -13,6 +13,8 @@ type ManagedProject struct {
 	ClientCreateCustomerEnabled bool     `json:"client_create_customer_enabled"`
 	ClientLoyaltyEventsEnabled  bool     `json:"client_loyalty_events_enabled"`
 	CreatedAt                   Time     `json:"created_at"`
+	// Defaults is ours, see Project.
+	Defaults string `json:"defaults"`
 	// ServerSideKey is its first ADMIN key, and is in the answer that made the project.
 	ServerSideKey *KeyPair `json:"server_side_key,omitempty"`
 }
@@ -35,6 +37,8 @@ type ManagedProjectPut struct {
 	ClientPublishEnabled        Opt[bool]     `json:"client_publish_enabled,omitzero"`
 	ClientCreateCustomerEnabled Opt[bool]     `json:"client_create_customer_enabled,omitzero"`
 	ClientLoyaltyEventsEnabled  Opt[bool]     `json:"client_loyalty_events_enabled,omitzero"`
+	// Defaults is ours, see Project. A new project without it has those of the first project.
+	Defaults string `json:"defaults,omitempty" enum:"scrip,voucherify"`
 }
 
 // ManagedUser is a member of the team as clients of Voucherify manage it.

@@ -1,11 +1,19 @@
 package wire
 
+// Values of Project.Defaults.
+const (
+	DefaultsScrip      = "scrip"
+	DefaultsVoucherify = "voucherify"
+)
+
 // Project is the tenant that a key belongs to. Ours.
 type Project struct {
 	ID            string `json:"id"`
 	Name          string `json:"name"`
 	Currency      string `json:"currency"`
 	CaseSensitive bool   `json:"case_sensitive"`
+	// Defaults says whose defaults hold where a request says nothing: DefaultsScrip or DefaultsVoucherify.
+	Defaults string `json:"defaults,omitempty"`
 	// EmailIdentity says when two e-mail addresses are one customer: address (but for
 	// letter case they are the same) or mailbox (mail to both ends up in one).
 	EmailIdentity string `json:"email_identity"`
@@ -44,6 +52,7 @@ type ProjectUpdate struct {
 	IdempotencySource     string                   `json:"idempotency_source,omitempty" enum:"header,tracking_id,order.source_id,order"`
 	RollbackWindowSeconds Opt[int64]               `json:"rollback_window_seconds,omitzero" null:"keep"`
 	TimeZone              Opt[string]              `json:"time_zone,omitzero" null:"keep" max:"64"`
+	Defaults              string                   `json:"defaults,omitempty" enum:"scrip,voucherify"`
 	SessionsPerCustomer   Opt[int64]               `json:"sessions_per_customer,omitzero" null:"keep"`
 	CancelRollsBack       Opt[bool]                `json:"cancel_rolls_back,omitzero" null:"keep"`
 	GoodwillADay          Opt[int64]               `json:"goodwill_a_day,omitzero" null:"keep"`

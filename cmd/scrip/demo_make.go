@@ -48,7 +48,7 @@ func makeDemo(ctx context.Context, s *serverSettings, log *slog.Logger) error {
 	files, now := vfs.NewMem(), clock.System{}.Now().UTC()
 	past := clock.NewFake(now.AddDate(0, 0, -demoDays))
 	e, err := engine.Open(engine.Config{
-		Dir: "demo", FS: files, Shards: s.Shards, Currency: s.Currency, CaseSensitive: s.CaseSensitive, TimeZone: s.TimeZone,
+		Dir: "demo", FS: files, Shards: s.Shards, Currency: s.Currency, CaseSensitive: s.CaseSensitive, TimeZone: s.TimeZone, Defaults: s.Defaults,
 		AppID: key.AppID, AppToken: key.AppToken, MemoryBudgetBytes: int64(s.MemoryBudget),
 		Logger: slog.New(slog.DiscardHandler), Clock: past, HeartbeatTimeout: demoBeat, Starting: ctx, Version: version,
 	})

@@ -13,6 +13,7 @@ type projectsCreateCmd struct {
 	Currency      string `help:"Of its amounts; without it, that of the first project. Fixed for ever." placeholder:"CODE"`
 	TimeZone      string `help:"By whose clocks its days begin and end, as Europe/Budapest; UTC without it." placeholder:"ZONE"`
 	CaseSensitive bool   `help:"Codes differ by case. Fixed for ever."`
+	Defaults      string `help:"Whose defaults hold in it: scrip or voucherify; without it, those of the first project." placeholder:"scrip|voucherify"`
 	Key           string `help:"Idempotency key." placeholder:"KEY"`
 }
 
@@ -22,7 +23,7 @@ func (c *projectsCreateCmd) Run(a *app) error {
 		return err
 	}
 	defer cl.Close()
-	req := &wire.ManagedProjectPut{Name: c.Name, Currency: c.Currency, CaseSensitiveCodes: wire.Some(c.CaseSensitive)}
+	req := &wire.ManagedProjectPut{Name: c.Name, Currency: c.Currency, CaseSensitiveCodes: wire.Some(c.CaseSensitive), Defaults: c.Defaults}
 	if c.TimeZone != "" {
 		req.Timezone = wire.Some(c.TimeZone)
 	}
@@ -35,6 +36,7 @@ func (c *projectsCreateCmd) Run(a *app) error {
 		t.field("Name", p.Name)
 		t.field("Currency", p.Currency)
 		t.field("Time zone", p.Timezone)
+		t.field("Defaults", p.Defaults)
 		if p.ServerSideKey != nil {
 			t.field("App id", p.ServerSideKey.AppID)
 			t.field("App token", p.ServerSideKey.AppToken)

@@ -164,7 +164,7 @@ func openEngine(ctx context.Context, s *serverSettings, sender *webhooks.Sender,
 		return nil, key, usage(err)
 	}
 	e, err := engine.Open(engine.Config{
-		Dir: s.Data, Shards: s.Shards, Currency: s.Currency, CaseSensitive: s.CaseSensitive, TimeZone: s.TimeZone,
+		Dir: s.Data, Shards: s.Shards, Currency: s.Currency, CaseSensitive: s.CaseSensitive, TimeZone: s.TimeZone, Defaults: s.Defaults,
 		AppID: key.AppID, AppToken: key.AppToken,
 		MemoryBudgetBytes: int64(s.MemoryBudget), DiskLowBytes: uint64(s.DiskLow),
 		EndRecovery: s.EndRecovery, AcceptDataLoss: s.AcceptDataLoss, Logger: log, Registerer: reg, Version: version,

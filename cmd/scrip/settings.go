@@ -29,6 +29,7 @@ type serverSettings struct {
 	Shards          int           `help:"Only for a data directory that v1.0 or v1.1 made with several shards: their number, or 0. New ones need no number." default:"0" env:"SCRIP_SHARDS"`
 	Currency        string        `help:"Currency of a new data directory, ISO 4217." default:"USD" env:"SCRIP_CURRENCY"`
 	TimeZone        string        `help:"Time zone of a new data directory, by whose clocks days begin and end, as Europe/Budapest; UTC without it." placeholder:"ZONE" env:"SCRIP_TIME_ZONE"`
+	Defaults        string        `help:"Whose defaults hold in a new data directory: scrip, or voucherify for programs that were written for Voucherify; scrip without it." placeholder:"scrip|voucherify" env:"SCRIP_DEFAULTS"`
 	CaseSensitive   bool          `help:"Let codes of a new data directory differ by case alone." env:"SCRIP_CASE_SENSITIVE"`
 	AppID           string        `name:"app-id" help:"Id of the first server key of a new data directory; drawn if empty." env:"SCRIP_APP_ID"`
 	AppToken        secret        `name:"app-token" help:"Its token, as @FILE; better SCRIP_APP_TOKEN or the configuration file." placeholder:"@FILE" env:"SCRIP_APP_TOKEN"`

@@ -19,6 +19,15 @@ await test(async () => {
   expect(`the project is ${JSON.stringify(project)}`, project.cancel_rolls_back && project.sessions_per_customer === 7 && project.public_keys.origins[0] === 'https://shop.example')
   await examine(olga, 'settings')
 
+  // Whose defaults hold is one question.
+  for (const [answer, limit] of [[/^Yes: use the defaults of Voucherify/, 5], [/^No: use the defaults of Scrip/, 30]]) {
+    await olga.getByRole('radio', { name: answer }).check()
+    await Promise.all([olga.waitForResponse((r) => r.request().method() === 'PUT'), olga.getByRole('button', { name: 'Save' }).click()])
+    await olga.getByText('Saved.').waitFor()
+    const { stacking_rules: rules } = await asks(olga, 'GET', '/v1/project')
+    expect(`${answer}: the rules are ${JSON.stringify(rules)}`, rules.applicable_redeemables_limit === limit)
+  }
+
   // A page of the shop tries a code that does not exist.
   const key = await asks(olga, 'POST', '/v1/keys', { name: 'shop page', role: 'CLIENT' })
   await olga.getByRole('link', { name: 'Wrong guesses' }).click()

@@ -21,6 +21,7 @@ type Config struct {
 	Currency      string
 	CaseSensitive bool
 	TimeZone      string
+	Defaults      string
 	AppID         string
 	AppToken      string
 	PublicURL     string

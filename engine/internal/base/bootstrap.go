@@ -109,7 +109,7 @@ func (e *Base) bootstrapCluster(ctx context.Context) error {
 func (e *Base) bootstrapProject(ctx context.Context, name string) error {
 	project, ok := e.Core.Catalog.View().ProjectByRef(name)
 	if !ok {
-		made := &catalog.CreateProject{Name: name, Currency: e.cfg.Currency, CaseSensitive: e.cfg.CaseSensitive}
+		made := &catalog.CreateProject{Name: name, Currency: e.cfg.Currency, CaseSensitive: e.cfg.CaseSensitive, Defaults: e.cfg.Defaults}
 		err := e.Offers.NewProject(ctx, made)
 		if err == nil {
 			_, err = e.Core.Change(ctx, catalog.Header{NotAfter: e.Core.NotAfter()}, made)
@@ -124,6 +124,9 @@ func (e *Base) bootstrapProject(ctx context.Context, name string) error {
 	if len(e.Core.Catalog.View().Keys(project.Ordinal)) > 0 {
 		if zone := offers.ZoneShown(project.TimeZone); e.cfg.TimeZone != "" && e.cfg.TimeZone != zone {
 			e.Core.Log.Info("the setting time-zone is for a new data directory: the project has another one, which PUT /v1/project changes", "project", name, "time_zone", zone)
+		}
+		if whose := offers.DefaultsShown(project); e.cfg.Defaults != "" && e.cfg.Defaults != whose {
+			e.Core.Log.Warn("the setting defaults is for a new data directory: the project has others, which PUT /v1/project changes", "project", name, "defaults", whose)
 		}
 		return nil
 	}

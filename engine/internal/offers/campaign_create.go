@@ -31,6 +31,9 @@ func (e *Offers) CreateCampaign(ctx context.Context, c core.Call, req *wire.Camp
 	if err != nil {
 		return nil, err
 	}
+	if req.Voucher != nil && req.CampaignType != wire.CampaignPromotion && DefaultsOf(ProjectOf(&c, v)).liftsLimit(&req.Voucher.Redemption) {
+		body.Voucher.Quantity = catalog.Unlimited
+	}
 	if err = e.RuleOfNew(ctx, &c, req, body); err == nil {
 		err = e.checkFirstTiers(ctx, &c, req)
 	}

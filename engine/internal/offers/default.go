@@ -27,7 +27,9 @@ const DefaultProject = "default"
 
 // NewProject fills in how a project redeems that is made now: as far as every node knows it.
 func (e *Offers) NewProject(ctx context.Context, p *catalog.CreateProject) error {
-	p.CodeVersion, p.NoEffect, p.WholeDays, p.IdempotencySource = coupon.CodeRulesVersion, wire.NoEffectSkip, true, core.SourceOrderSource
+	p.CodeVersion, p.WholeDays, p.IdempotencySource = coupon.CodeRulesVersion, true, core.SourceOrderSource
+	p.Defaults = DefaultsKept(p.Defaults)
+	p.NoEffect = DefaultsOf(&catalog.Project{Defaults: p.Defaults}).NoEffect
 	known, err := e.sparesOrders(ctx)
 	if known {
 		p.IdempotencySource, p.Evaluation, p.GiftCards = core.SourceOrder, wire.EvaluationOfGoods, wire.CardsLast

@@ -245,6 +245,7 @@
 //	bounds.go                 how large a command, a code and its limits may be
 //	streams.go                downloads and event streams end with the key that opened them
 //	default.go                the project default, and how a new project begins
+//	defaults.go               whose defaults hold in a project, those of Scrip or of Voucherify, and what differs
 //	above.go                  what this package asks of the parts above it
 //	offers.go                 the type Offers and what it opens; work.go what the leader does
 package offers

@@ -86,7 +86,7 @@ func (r *Redemption) isLeftOut(p *part) bool {
 func (r *Redemption) apply(p *part) {
 	v, f := &p.Look.View, &p.facts
 	p.use = shard.Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign, Takes: p.takes}
-	p.use.BasisMask, p.use.BasisVersion = p.basis()
+	p.use.BasisMask, p.use.BasisVersion = p.basis(DefaultsOf(r.project))
 	p.converted = false
 	if p.was != nil {
 		r.applyAgain(p)

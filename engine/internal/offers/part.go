@@ -111,16 +111,23 @@ func (p *part) campaignFacts(r *Redemption) {
 }
 
 // basis is what of the code's own record the evaluation rests on, if anything.
-func (p *part) basis() (mask, version uint32) {
-	if p.campaign == nil || !p.campaign.Voucher.HolderOnly {
-		if terms := p.Look.View.Terms; terms != 0 {
-			return shard.BasisTerms, terms
-		}
-		return 0, 0
+func (p *part) basis(defaults Defaults) (mask, version uint32) {
+	v := &p.Look.View
+	if p.campaign != nil && p.campaign.Voucher.HolderOnly {
+		// The shard lets a code without a holder pass; that this one has one was seen in
+		// this version of it.
+		return basisHolder, v.Version
 	}
-	// The shard lets a code without a holder pass; that this one has one was seen in
-	// this version of it.
-	return basisHolder, p.Look.View.Version
+	if defaults.open {
+		mask = shard.BasisOpen
+	}
+	switch {
+	case defaults.open && v.Holder != (coupon.ID{}) && len(p.rules) > 0: // a rule may have asked who has it
+		return mask | basisHolder, v.Version
+	case v.Terms != 0:
+		return mask | shard.BasisTerms, v.Terms
+	}
+	return mask, 0
 }
 
 // basisHolder names what an evaluation read of a code that may change: its holder.

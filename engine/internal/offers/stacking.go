@@ -12,7 +12,7 @@ import (
 // StackingRules are those of a project, with the defaults in place of what it did not
 // say. No limit is above the one that it is a part of.
 func StackingRules(p *catalog.Project) wire.StackingRules {
-	s, out := &p.Stacking, wire.DefaultStackingRules()
+	s, out, defaults := &p.Stacking, wire.DefaultStackingRules(), DefaultsOf(p)
 	within := func(said, byDefault, whole int64) int64 {
 		if said == 0 {
 			said = byDefault
@@ -20,8 +20,8 @@ func StackingRules(p *catalog.Project) wire.StackingRules {
 		return min(said, whole)
 	}
 	out.RedeemablesLimit = within(s.Redeemables, out.RedeemablesLimit, wire.RedeemablesMax)
-	out.ApplicableLimit = within(s.Applicable, out.ApplicableLimit, out.RedeemablesLimit)
-	out.ApplicablePerCategory = within(s.PerCategory, out.ApplicablePerCategory, out.ApplicableLimit)
+	out.ApplicableLimit = within(s.Applicable, defaults.applicable, out.RedeemablesLimit)
+	out.ApplicablePerCategory = within(s.PerCategory, defaults.perCategory, out.ApplicableLimit)
 	out.ApplicableExclusive = within(s.Exclusive, out.ApplicableExclusive, out.ApplicableLimit)
 	out.ApplicableExclusivePerCategory = within(s.ExclusivePerCategory, out.ApplicableExclusivePerCategory, out.ApplicableExclusive)
 	out.ExclusiveCategories = append(out.ExclusiveCategories, s.ExclusiveCategories...)
@@ -49,7 +49,7 @@ func PatchStacking(c *core.Call, v catalog.View, p *catalog.Project, said wire.O
 		}
 	}
 	if w.NoEffectRule.Null {
-		w.NoEffectRule = wire.Some(wire.NoEffectSkip)
+		w.NoEffectRule = wire.Some(DefaultsOf(p).NoEffect)
 	}
 	switch requested := w.GiftCards.Value == wire.CardsRequested || w.GiftCards.Null && EvaluationOf(p) == wire.EvaluationOfAll; {
 	case requested && p.Stacking.GiftCards == "":

@@ -155,6 +155,9 @@ func (n *creation) prepare(ctx context.Context) (err error) {
 	if n.spec, err = n.e.CompileSpec(n.c, n.p, n.campaign, n.req); err != nil {
 		return err
 	}
+	if n.campaign == nil && DefaultsOf(n.p).liftsLimit(&n.req.Redemption) {
+		n.spec.Mask, n.spec.Limit = n.spec.Mask|shard.SpecLimit, shard.Unlimited
+	}
 	if err = n.e.CompileOpening(ctx, n.c, n.p, n.campaign, n.req, &n.spec); err != nil {
 		return err
 	}

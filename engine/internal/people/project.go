@@ -89,8 +89,26 @@ func (e *People) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cata
 	if body.PublicKeys, err = patchPublicKeys(c, req.PublicKeys); err != nil {
 		return err
 	}
-	body.Stacking, err = offers.PatchStacking(c, e.core.Catalog.View(), offers.ProjectOf(c, e.core.Catalog.View()), req.StackingRules)
+	p := *offers.ProjectOf(c, e.core.Catalog.View())
+	patchDefaults(&p, req.Defaults, body)
+	rules, err := offers.PatchStacking(c, e.core.Catalog.View(), &p, req.StackingRules)
+	if _, said := rules.NoEffect.Get(); !said {
+		rules.NoEffect = body.Stacking.NoEffect
+	}
+	body.Stacking = rules
 	return err
+}
+
+// patchDefaults adds to body whose defaults hold, and makes p the project as it is then. What stays as it is is left
+// out: clients send back all that they have read, and older nodes do not know the setting.
+func patchDefaults(p *catalog.Project, said string, body *catalog.UpdateProject) {
+	if said == "" || said == offers.DefaultsShown(p) {
+		return
+	}
+	if p.Defaults, body.Defaults = offers.DefaultsKept(said), catalog.Set(said); p.Defaults == "" {
+		body.Defaults = catalog.Clear[string]()
+	}
+	body.Stacking.NoEffect = catalog.Set(offers.DefaultsOf(p).NoEffect)
 }
 
 // rollbackWindowSecondsMax is ten years: longer is none.
@@ -102,7 +120,7 @@ func sessionsPerCustomer(p *catalog.Project) int64 {
 }
 
 func renderProject(p *catalog.Project) *wire.Project {
-	out := &wire.Project{ID: p.ID, Name: p.Name, Currency: p.Currency, CaseSensitive: p.CaseSensitive,
+	out := &wire.Project{ID: p.ID, Name: p.Name, Currency: p.Currency, CaseSensitive: p.CaseSensitive, Defaults: offers.DefaultsShown(p),
 		EmailIdentity:     cmp.Or(p.EmailIdentity, offers.EmailAddress),
 		IdempotencySource: p.IdempotencySource, RollbackWindowSeconds: wire.Cleared[int64](),
 		TimeZone: offers.ZoneShown(p.TimeZone), SessionsPerCustomer: sessionsPerCustomer(p), StackingRules: offers.StackingRules(p),

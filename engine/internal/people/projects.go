@@ -100,7 +100,8 @@ func (e *People) CreateProject(ctx context.Context, c core.Call, req *wire.Manag
 	if err != nil {
 		return nil, err
 	}
-	project := &catalog.CreateProject{Name: name, Currency: currency, CaseSensitive: req.CaseSensitiveCodes.Value}
+	project := &catalog.CreateProject{Name: name, Currency: currency, CaseSensitive: req.CaseSensitiveCodes.Value,
+		Defaults: cmp.Or(req.Defaults, offers.ProjectOf(&c, v).Defaults)}
 	if err := e.offers.NewProject(ctx, project); err != nil {
 		return nil, core.Replication(&c, err)
 	}
@@ -160,6 +161,8 @@ func (e *People) UpdateManagedProject(ctx context.Context, c core.Call, req *wir
 		}
 		body.Name = catalog.Set(name)
 	}
+	then := *p
+	patchDefaults(&then, req.Defaults, body)
 	return e.putSettings(ctx, &c, body)
 }
 
@@ -209,5 +212,6 @@ func manageProject(p *catalog.Project) *wire.ManagedProject {
 	may := func(act string) bool { return slices.Contains(p.PublicKeys.Allow, act) }
 	return &wire.ManagedProject{ID: p.ID, Name: p.Name, Timezone: offers.ZoneShown(p.TimeZone), Currency: p.Currency, CaseSensitiveCodes: p.CaseSensitive,
 		ClientTrustedDomains: renderPublicKeys(&p.PublicKeys).Origins, ClientRedeemEnabled: may(offers.AllowRedeem), ClientPublishEnabled: may(offers.AllowPublish),
-		ClientCreateCustomerEnabled: may(offers.AllowUpdateCustomer), ClientLoyaltyEventsEnabled: may(offers.AllowTrack), CreatedAt: wire.Time(p.Created)}
+		ClientCreateCustomerEnabled: may(offers.AllowUpdateCustomer), ClientLoyaltyEventsEnabled: may(offers.AllowTrack), CreatedAt: wire.Time(p.Created),
+		Defaults: offers.DefaultsShown(p)}
 }

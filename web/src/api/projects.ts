@@ -11,4 +11,4 @@ export const all = queryOptions({ queryKey: keys.all, queryFn: ({ signal }) => a
 
 export const save = replace(keys.current, (body: components['schemas']['ProjectUpdate']) => ask(api.PUT('/v1/project', { body })), 'projects')
 /** Answers with the first key. */
-export const make = atOnce((body: { name: string; currency: string; timezone: string; case_sensitive_codes: boolean }) => ask(api.POST('/management/v1/projects', { body })), 'projects')
+export const make = atOnce((body: components['schemas']['ManagedProjectPut']) => ask(api.POST('/management/v1/projects', { body })), 'projects')

@@ -1,13 +1,14 @@
 import { Button, Checkbox, Modal, Select, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
-import { chooseProject } from '../../api/client'
+import { chooseProject, type Project } from '../../api/client'
 import * as projects from '../../api/projects'
 import { useFormat } from '../../format'
 import { zones } from '../../formats'
 import { Failed, PageHead, Waiting } from '../../parts'
 import { useMay, useProject } from '../../session'
 import { useText } from '../../text'
+import { WhoseDefaults } from '../running/defaults'
 import { Shown } from './shown'
 
 type Pair = { app_id: string; app_token: string }
@@ -51,6 +52,8 @@ function NewProject({ open, close, made }: { open: boolean; close: () => void; m
   const [currency, setCurrency] = useState<string>()
   const [zone, setZone] = useState(() => Intl.DateTimeFormat().resolvedOptions().timeZone || 'UTC')
   const [sensitive, setSensitive] = useState(false)
+  const [said, setDefaults] = useState<Project['defaults']>()
+  const defaults = said ?? here?.defaults ?? 'scrip'
   const create = useMutation({
     ...projects.make,
     onSuccess: (p) => {
@@ -60,7 +63,7 @@ function NewProject({ open, close, made }: { open: boolean; close: () => void; m
   })
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    create.mutate({ name, currency: (currency ?? here?.currency ?? '').trim().toUpperCase(), timezone: zone, case_sensitive_codes: sensitive })
+    create.mutate({ name, currency: (currency ?? here?.currency ?? '').trim().toUpperCase(), timezone: zone, case_sensitive_codes: sensitive, defaults })
   }
   return (
     <Modal opened={open} onClose={close} title={t.newProject} centered closeButtonProps={{ 'aria-label': t.close }}>
@@ -70,6 +73,7 @@ function NewProject({ open, close, made }: { open: boolean; close: () => void; m
         <Select label={t.projectZone} description={t.u.zoneHelp} searchable allowDeselect={false} data={zones(zone)} value={zone} onChange={(next) => next && setZone(next)} nothingFoundMessage={t.nothingFound} />
         <Checkbox label={t.projectCase} checked={sensitive} onChange={(e) => setSensitive(e.currentTarget.checked)} />
         <p className="dim small">{t.projectFixed}</p>
+        <WhoseDefaults value={defaults} onChange={setDefaults} />
         {create.error && <Failed error={create.error} />}
         <Button type="submit" loading={create.isPending}>{t.newProject}</Button>
       </form>

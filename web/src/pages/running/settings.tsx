@@ -12,6 +12,7 @@ import { useText } from '../../text'
 import { Choice } from '../offers/fields'
 import { readCount, type Amount } from '../offers/form'
 import '../offers/offers.css'
+import { WhoseDefaults } from './defaults'
 
 type Update = components['schemas']['ProjectUpdate']
 type Allowed = Project['public_keys']['allow'][number]
@@ -20,7 +21,7 @@ const daySeconds = 86_400
 const allowed: Allowed[] = ['redeem', 'reserve', 'publish', 'track', 'update_customer']
 
 const formOf = (p: Project) => ({
-  zone: p.time_zone || 'UTC', email: p.email_identity, twice: p.idempotency_source, cancels: p.cancel_rolls_back ? 'back' : 'not',
+  defaults: p.defaults, zone: p.time_zone || 'UTC', email: p.email_identity, twice: p.idempotency_source, cancels: p.cancel_rolls_back ? 'back' : 'not',
   window: p.rollback_window_seconds === null ? 'ever' : 'days', days: p.rollback_window_seconds === null ? '' : String(p.rollback_window_seconds / daySeconds), sessions: String(p.sessions_per_customer),
   goodwill: p.goodwill_a_day ? 'some' : 'none', aDay: p.goodwill_a_day ? decimal(p.goodwill_a_day, p.currency) : '',
   sales: p.card_sales_a_day ? 'some' : 'none', sold: p.card_sales_a_day ? decimal(p.card_sales_a_day, p.currency) : '',
@@ -35,6 +36,7 @@ function changesOf(was: Form, now: Form, amount: Amount): Update {
   const keys = { ...(!same('origins') && { origins: now.origins }), ...(!same('allow') && { allow: now.allow }) }
   const lines = { ...(!same('shipping') && { shipping: now.shipping }), ...(!same('fees') && { fees: now.fees }) }
   return {
+    ...(!same('defaults') && { defaults: now.defaults }),
     ...(!same('zone') && { time_zone: now.zone }),
     ...(!same('email') && { email_identity: now.email }),
     ...(!same('twice') && { idempotency_source: now.twice }),
@@ -99,6 +101,8 @@ function Edit({ project }: { project: Project }) {
         <fieldset disabled={fixed} className="bare fields">
           <Select label={t.u.zone} description={t.u.zoneHelp} searchable allowDeselect={false} disabled={fixed} data={zones(form.zone)} value={form.zone} onChange={(zone) => zone && set({ zone })} nothingFoundMessage={t.nothingFound} />
           {changes.time_zone !== undefined && <Note tone="warn">{t.u.zoneSure}</Note>}
+          <WhoseDefaults value={form.defaults} onChange={(defaults) => set({ defaults })} />
+          {changes.defaults && <Note tone="warn">{t.u.defaultsSure[changes.defaults]}</Note>}
           <Choice label={t.u.email} value={form.email} onChange={(email) => set({ email })} options={[{ value: 'address', label: t.u.emailAddress }, { value: 'mailbox', label: t.u.emailMailbox }]} />
           <Choice label={t.u.twice} value={form.twice} onChange={(twice) => set({ twice })} options={[{ value: 'order', label: t.u.twiceOrderAlways }, { value: 'order.source_id', label: t.u.twiceOrder }, { value: 'tracking_id', label: t.u.twiceTracking }, { value: 'header', label: t.u.twiceHeader }]} />
           <Choice label={t.u.counts} value={form.counts} onChange={(counts) => set({ counts })}
