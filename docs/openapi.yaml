@@ -3039,7 +3039,7 @@ paths:
       operationId: createToken
       tags: [access]
       summary: A bearer token for a server key
-      description: 'The server key goes by Basic, or as client_id and client_secret in the body. The token lasts 900 s.'
+      description: 'The server key goes in X-App-Id and X-App-Token, by Basic, or as client_id and client_secret in the body. The token lasts 900 s, and may do what the key may, whatever scope says.'
       security: [{basic: []}, {}]
       requestBody:
         required: false
@@ -6583,7 +6583,7 @@ components:
       type: object
       properties:
         id: {type: string, maxLength: 255}
-        source_id: {type: string, maxLength: 255}
+        source_id: {type: string, maxLength: 255, description: 'A whole number is taken, too, and means its digits.'}
         name: {type: string}
         description: {type: string}
         email: {type: string}
@@ -7771,6 +7771,7 @@ components:
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
         redemption: {$ref: '#/components/schemas/RedemptionLimit'}
         code_config: {$ref: '#/components/schemas/CodeConfig'}
+        is_referral_code: {type: boolean, description: 'True in a campaign of the type REFERRAL_PROGRAM, and only there.'}
         holder_only: {type: boolean, description: 'An addition to the Voucherify API. Only the customer that a code is allocated to may redeem it.'}
         start_date: {type: string, format: date-time, description: 'The same as that of the campaign, or nothing.'}
         expiration_date: {type: string, format: date-time, description: 'The same as that of the campaign, or nothing.'}
@@ -10658,7 +10659,7 @@ components:
       type: object
       required: [customer]
       properties:
-        customer: {$ref: '#/components/schemas/CustomerRequest'}
+        customer: {oneOf: [{$ref: '#/components/schemas/CustomerRequest'}, {type: string, description: 'Her source id, or her id.'}]}
         voucher:
           description: 'A code that goes to the customer.'
           oneOf: [{type: string}, {type: object, properties: {code: {type: string}}}]

@@ -162,7 +162,7 @@ func plausible(credential []byte) bool {
 }
 
 // oauthToken is POST /v1/oauth/token: client_credentials (RFC 6749, 4.4), with
-// the key pair by Basic or in the form.
+// the key pair in the headers of all other requests, by Basic or in the form.
 func oauthToken(x *exchange) error {
 	form, err := url.ParseQuery(string(x.body))
 	if err != nil {
@@ -188,6 +188,9 @@ func oauthToken(x *exchange) error {
 // clientPair reads the credentials of a token request. With Basic, both parts
 // are form-encoded before they are joined (RFC 6749, 2.3.1).
 func (x *exchange) clientPair(form url.Values) (appID, token []byte) {
+	if h := &x.http.Request.Header; len(h.Peek("X-App-Id")) > 0 && len(h.Peek(fasthttp.HeaderAuthorization)) == 0 && form.Get("client_id") == "" {
+		return h.Peek("X-App-Id"), h.Peek("X-App-Token")
+	}
 	scheme, credentials, found := bytes.Cut(x.http.Request.Header.Peek(fasthttp.HeaderAuthorization), []byte(" "))
 	if !found || !bytes.EqualFold(scheme, []byte("Basic")) {
 		return []byte(form.Get("client_id")), []byte(form.Get("client_secret"))

@@ -113,6 +113,5 @@ func listWithin[T any](x *exchange, list func(context.Context, engine.Call, stri
 
 func (x *exchange) catalogPage() (*query, engine.Page) {
 	q := x.query()
-	q.unsupported("start_date", "end_date")
-	return q, q.page("updated_at", "name", "source_id", "price", "sku")
+	return q, q.page("updated_at", "name", "source_id", "price", "sku").Between(q.instant("start_date"), q.instant("end_date"))
 }

@@ -12,7 +12,6 @@ func cancelAsyncAction(x *exchange) error { return readOne(x, x.server.engine.Ca
 // listAsyncActions is GET /v1/async-actions.
 func listAsyncActions(x *exchange) error {
 	q := x.query()
-	q.unsupported("end_date")
-	page := q.page()
+	page := q.page().Between(0, q.instant("end_date"))
 	return found(x, q, page, x.server.engine.AsyncActions)
 }

@@ -39,6 +39,9 @@ func (x *exchange) publish(req *wire.PublicationCreate) error {
 	return x.answer(x.server.engine.Publish(x.ctx, x.call, req))
 }
 
+// voucherTypes are the types of codes by their names in the parameter voucher_type.
+var voucherTypes = map[string]string{"discount": wire.VoucherDiscount, "gift": wire.VoucherGift, "loyalty": wire.VoucherLoyalty, "lucky_draw": "LUCKY_DRAW"}
+
 // listPublications is GET /v1/publications.
 func listPublications(x *exchange) error {
 	q := x.query()
@@ -50,6 +53,7 @@ func listPublications(x *exchange) error {
 		SourceID: q.text("source_id"),
 		Result:   q.oneOf("result", wire.ResultSuccess, wire.ResultFailure),
 	}
+	find.Page = find.Match("voucher_type", voucherTypes[q.oneOf("voucher_type", "discount", "gift", "loyalty", "lucky_draw")])
 	find.After, find.Before = q.created()
 	return x.publications(q, &find)
 }

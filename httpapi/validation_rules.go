@@ -17,7 +17,7 @@ func updateRule(x *exchange) error { return putOne(x, x.server.engine.UpdateVali
 // listRules is GET /v1/validation-rules.
 func listRules(x *exchange) error {
 	q := x.query()
-	page := q.page("updated_at").Between(q.instant("start_date"), q.instant("end_date"))
+	page := q.page("updated_at", "name").Between(q.instant("start_date"), q.instant("end_date"))
 	return found(x, q, page, x.server.engine.ValidationRules)
 }
 

@@ -121,6 +121,9 @@ func (s *lineSet) read(field string, values []json.RawMessage, only string) erro
 		if err != nil {
 			return err
 		}
+		if w.Type == "product_or_sku" { // as Voucherify's dashboard writes it: the object says which
+			w.Type = ""
+		}
 		switch {
 		case w.Object == "":
 			w.Object = w.Type

@@ -70,6 +70,8 @@ type CampaignVoucher struct {
 	LoyaltyCard *LoyaltyCard    `json:"loyalty_card,omitempty"`
 	Redemption  RedemptionLimit `json:"redemption,omitzero"`
 	CodeConfig  *CodeConfig     `json:"code_config,omitempty"`
+	// IsReferralCode is true in a campaign of the type REFERRAL_PROGRAM, and only there.
+	IsReferralCode Opt[bool] `json:"is_referral_code,omitzero"`
 	// HolderOnly is ours: only the customer that a code is allocated to may
 	// redeem it; a code without a holder cannot be redeemed.
 	HolderOnly Opt[bool] `json:"holder_only,omitzero"`

@@ -10,10 +10,11 @@ import (
 
 // Customer is the customer part of a request, and the whole body of a customer
 // create. A customer is found by ID, else by SourceID, else by Email or Phone, and made
-// when there is none; profile fields that are present replace the stored ones.
+// when there is none; profile fields that are present replace the stored ones. Within a
+// request a text stands for the customer with that source id.
 type Customer struct {
 	ID          string  `json:"id,omitempty" max:"255"`
-	SourceID    string  `json:"source_id,omitempty" max:"255"`
+	SourceID    string  `json:"source_id,omitempty" max:"255" loose:"true"`
 	Name        string  `json:"name,omitempty"`
 	Description string  `json:"description,omitempty"`
 	Email       string  `json:"email,omitempty"`
@@ -42,13 +43,16 @@ var (
 )
 
 func (c *Customer) decode(r *reader, space *[]byte) *FieldError {
+	if r.d.Next() == jx.String {
+		return r.text(&c.SourceID, IDBytesMax)
+	}
 	f := r.object(customerFields)
 	for f.next() {
 		switch f.index {
 		case 0:
 			f.done(r.text(&c.ID, IDBytesMax))
 		case 1:
-			f.done(r.text(&c.SourceID, IDBytesMax))
+			f.done(r.textOrInteger(&c.SourceID, IDBytesMax))
 		case 2:
 			f.done(r.text(&c.Name, TextBytesMax))
 		case 3:

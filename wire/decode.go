@@ -19,6 +19,7 @@ import (
 //	later:"C"          values of Voucherify's that are refused with not_supported
 //	check:"currency"   three capital letters
 //	signed:"true"      a number that may be negative
+//	loose:"true"       a text that may be a whole number, or a number that may be in quotes
 //	day:"whole"        a Time that may be a whole day
 //	null:"keep"        an Opt that tells null from absent, or a list or a pointer that is then empty and not nil
 //	copied:"true"      a time that only a copy of an object has: whatever else stands there
@@ -115,6 +116,13 @@ func (g *generic) value(v reflect.Value, how rules) *FieldError {
 		return into.decode(&g.r, &g.space)
 	case *Percent:
 		return g.number((*int64)(into), 2, how)
+	case *PromotionAction:
+		return g.action(into)
+	case **Customer:
+		if g.r.d.Next() == jx.String {
+			*into = new(Customer)
+			return (*into).decode(&g.r, &g.space)
+		}
 	case byName:
 		if g.r.d.Next() == jx.String {
 			return g.r.text(into.nameAlone(), TextBytesMax)
@@ -182,6 +190,9 @@ func (g *generic) text(dst *string, how rules) *FieldError {
 	if len(how.enum) > 0 {
 		return g.r.enum(dst, how.enum, how.later...)
 	}
+	if how.loose {
+		return g.r.textOrInteger(dst, how.max)
+	}
 	if err := g.r.text(dst, how.max); err != nil {
 		return err
 	}
@@ -192,7 +203,11 @@ func (g *generic) text(dst *string, how rules) *FieldError {
 }
 
 func (g *generic) number(dst *int64, scale int, how rules) *FieldError {
-	if err := g.r.number(dst, scale); err != nil {
+	read := g.r.number
+	if how.loose {
+		read = g.r.numberOrText
+	}
+	if err := read(dst, scale); err != nil {
 		return err
 	}
 	if *dst < 0 && !how.signed {
@@ -259,6 +274,7 @@ type rules struct {
 	copied   bool
 	keep     bool
 	day      bool
+	loose    bool
 }
 
 func (g *generic) plan(t reflect.Type) *plan {
@@ -306,6 +322,7 @@ func rulesOf(tag reflect.StructTag) rules {
 		copied:   tag.Get("copied") == "true",
 		keep:     tag.Get("null") == "keep",
 		day:      tag.Get("day") == "whole",
+		loose:    tag.Get("loose") == "true",
 	}
 	if n, err := strconv.Atoi(tag.Get("max")); err == nil {
 		how.max = n

@@ -47,7 +47,7 @@ type EarningSource struct {
 type EarnedPoints struct {
 	Type string `json:"type,omitempty" enum:"FIXED,PROPORTIONAL"`
 	// Points are those of FIXED.
-	Points Opt[int64] `json:"points,omitzero"`
+	Points Opt[int64] `json:"points,omitzero" loose:"true"`
 	// CalculationType says of what PROPORTIONAL points are a share, and which of the fields below
 	// has the rate.
 	CalculationType string         `json:"calculation_type,omitempty" enum:"ORDER_AMOUNT,ORDER_TOTAL_AMOUNT,ORDER_METADATA,ORDER_ITEMS_QUANTITY,ORDER_ITEMS_AMOUNT,ORDER_ITEMS_SUBTOTAL_AMOUNT,CUSTOM_EVENT_METADATA" later:"CUSTOMER_METADATA"`
@@ -79,8 +79,8 @@ type EarnedByItems struct {
 
 // EarningRate is Points for each full Every: for every 100 of an amount, one point.
 type EarningRate struct {
-	Every  Opt[int64] `json:"every,omitzero"`
-	Points Opt[int64] `json:"points,omitzero"`
+	Every  Opt[int64] `json:"every,omitzero" loose:"true"`
+	Points Opt[int64] `json:"points,omitzero" loose:"true"`
 	// Property is the member of the order's metadata that is counted.
 	Property string `json:"property,omitempty" max:"255"`
 	// Object and ID name the products of lines, or ApplicableTo does for several.

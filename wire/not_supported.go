@@ -25,7 +25,7 @@ var notBuilt = map[string]fieldNames{
 	"CampaignCreate": campaignNotBuilt,
 	"CampaignUpdate": campaignNotBuilt,
 	"CampaignVoucher": {
-		"is_referral_code", "validity_timeframe", "validity_hours", "validity_day_of_week",
+		"validity_timeframe", "validity_hours", "validity_day_of_week",
 		"holder_id", "limits", "quantity", "per_customer",
 	},
 	"GenerateRequest": {

@@ -80,7 +80,7 @@ func TestRedeemRequestRefusals(t *testing.T) {
 	bad(`{"order":{"items":[{"product":{"price":-5}}]}}`, "order.items[0].product.price", KeyInvalidAmount, "negative")
 	bad(`{"order":{"items":[`+strings.Repeat("{},", 500)+`{}]}}`, "order.items", payload, "more than 500")
 	bad(`{"customer":{"address":{"city":1}}}`, "customer.address.city", payload, "string")
-	bad(`{"customer":"c"}`, "customer", payload, "must be an object, not a string")
+	bad(`{"customer":true}`, "customer", payload, "must be an object, not ")
 	bad(`{"metadata":[]}`, "metadata", payload, "must be an object, not an array")
 	bad(`{"metadata":{"a":{"b":1,"b":1}}}`, "metadata.a.b", payload, "occurs twice")
 	bad(`{"metadata":{"a":[1,{"b":1e999}]}}`, "metadata.a[1].b", payload, "range of a double")

@@ -122,8 +122,6 @@ func (n *Publishing) prepare(ctx context.Context) error {
 		return err
 	}
 	switch {
-	case n.Req.Voucher != nil && n.Req.Voucher.Code != "" && n.Req.Campaign != nil:
-		return core.Field(n.C, wire.KeyInvalidPublishParams, "voucher", "excludes campaign")
 	case n.Req.Voucher != nil && n.Req.Voucher.Code != "":
 		err = n.named(ctx)
 	case n.Req.Campaign != nil && cmp.Or(n.Req.Campaign.ID, n.Req.Campaign.Name) != "":
@@ -168,6 +166,12 @@ func (n *Publishing) named(ctx context.Context) error {
 	}
 	if v.Campaign != 0 {
 		n.campaign = n.E.core.Catalog.View().Campaign(v.Campaign)
+	}
+	if said := n.Req.Campaign; said != nil {
+		of, ok := n.E.core.Catalog.View().CampaignByRef(n.P.Ordinal, cmp.Or(said.ID, said.Name))
+		if !ok || of.Ordinal != v.Campaign || said.Count.Or(1) != 1 {
+			return core.Field(n.C, wire.KeyInvalidPublishParams, "voucher", "excludes campaign, unless it is one code of that campaign")
+		}
 	}
 	n.want, n.body.Once, n.body.Named = 1, false, true
 	n.body.Codes = []shard.CodePlace{{Slot: v.Slot, Ordinal: v.Ordinal}}

@@ -24,6 +24,8 @@ func (e *Offers) compileVoucherPatch(c *core.Call, campaign *catalog.Campaign, w
 	switch {
 	case w.Type != "" && w.Type != now.Type:
 		return p, fixed("type", "a campaign keeps the type of its codes")
+	case w.IsReferralCode.Or(false) && len(campaign.Referral) == 0:
+		return p, fixed("is_referral_code", "a campaign keeps the type of its codes")
 	case w.HolderOnly.Set && w.HolderOnly.Or(false) != now.HolderOnly.Or(false) && !e.isBlank(campaign):
 		return p, fixed("holder_only", "whether codes need a holder is settled when the campaign is made")
 	case w.CodeConfig != nil && !has(now.CodeConfig, w.CodeConfig) && !e.isBlank(campaign):

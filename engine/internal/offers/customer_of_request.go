@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -70,7 +71,7 @@ func (r *CustomerRef) Who() coupon.ID {
 
 // IdentifyCustomer finds who a request speaks of. It writes nothing.
 func (e *Offers) IdentifyCustomer(c *core.Call, p *catalog.Project, said *wire.Customer) (CustomerRef, error) {
-	switch said = e.named(said); {
+	switch said = e.byOwnID(p, e.named(said)); {
 	case said == nil:
 		return CustomerRef{}, nil
 	case said.ID != "":
@@ -113,6 +114,24 @@ func (e *Offers) named(said *wire.Customer) *wire.Customer {
 	} else {
 		named.ID = ""
 	}
+	return &named
+}
+
+// byOwnID is what a request says of its customer, where it has put her id in the place of a source id: else a second
+// customer would come into being, who holds nothing. One who has that text as a source id stays who is meant.
+func (e *Offers) byOwnID(p *catalog.Project, said *wire.Customer) *wire.Customer {
+	if said == nil || said.ID != "" || !strings.HasPrefix(said.SourceID, coupon.PrefixCustomer) {
+		return said
+	}
+	name := e.CustomerName(p, said.SourceID)
+	if name.ID == (coupon.ID{}) || e.customerBySource(p, said).ID != (coupon.ID{}) {
+		return said
+	}
+	if _, there := name.find(e.core.ShardOf(name.Slot()).State, p.Ordinal); !there {
+		return said
+	}
+	named := *said
+	named.ID, named.SourceID = said.SourceID, ""
 	return &named
 }
 

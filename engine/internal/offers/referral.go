@@ -21,6 +21,9 @@ func (e *Offers) compileReferral(c *core.Call, p *catalog.Project, req *wire.Cam
 		if program != nil {
 			return nil, core.Field(c, wire.KeyInvalidCampaignParams, "referral_program", "belongs to a campaign of the type "+wire.CampaignReferralProgram)
 		}
+		if req.Voucher != nil && req.Voucher.IsReferralCode.Or(false) {
+			return nil, core.Field(c, wire.KeyNotSupported, "voucher.is_referral_code", "belongs to a campaign of the type "+wire.CampaignReferralProgram)
+		}
 		return nil, nil
 	}
 	if req.Voucher.Type != wire.VoucherDiscount || req.Voucher.HolderOnly.Or(false) {

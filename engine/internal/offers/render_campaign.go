@@ -30,6 +30,7 @@ func (e *Offers) RenderCampaign(v catalog.View, c *catalog.Campaign) *wire.Campa
 		out.Voucher, out.Promotion = nil, e.renderTiers(v, c)
 		return out
 	}
+	out.Voucher.IsReferralCode = wire.Some(len(c.Referral) > 0)
 	for _, g := range e.core.Shards {
 		info, _ := g.State.Campaign(c.Ordinal)
 		out.VouchersCount += info.Codes

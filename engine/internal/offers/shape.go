@@ -134,7 +134,7 @@ func isCaseless(p *catalog.Project, path string) bool {
 // Names of Voucherify's filters and exports that are no paths.
 var (
 	voucherNames = map[string]string{
-		"active": stateMember, "status": stateMember, "voucher_type": "type", "campaign_name": "campaign", "customer_id": "holder_id",
+		"active": stateMember, "status": stateMember, "voucher_type": "type", "campaign_name": "campaign", "campaign_ids": "campaign_id", "customer_id": "holder_id",
 		"gift_balance": "gift.balance", "loyalty_balance": "loyalty_card.balance", "discount_type": "discount.type",
 		"redemption_quantity": "redemption.quantity", "redemption_count": "redemption.redeemed_quantity", "customer_source_id": sourceOf + "holder_id"}
 	orderNames    = map[string]string{"customer_source_id": sourceOf + "customer_id"}

@@ -48,7 +48,7 @@ func (e *People) UpdateManagedUser(ctx context.Context, c core.Call, ref string,
 	if err != nil {
 		return nil, err
 	}
-	m, err := e.UpdateStaff(ctx, c, u.ID, &wire.StaffMemberUpdate{Role: wire.Some(strings.ToLower(req.Role))})
+	m, err := e.UpdateStaff(ctx, c, u.ID, &wire.StaffMemberUpdate{Role: wire.Some(roleMeant(req.Role))})
 	if err != nil {
 		return nil, err
 	}
@@ -66,13 +66,24 @@ func (e *People) InviteManagedUser(ctx context.Context, c core.Call, req *wire.M
 		if _, ok := e.core.Catalog.View().ProjectByRef(project); !ok {
 			return core.MissingRef(&c, "project", project, "projects")
 		}
-		if said = strings.ToLower(said); role != "" && role != said {
+		if said = roleMeant(said); role != "" && role != said {
 			return core.Field(&c, wire.KeyNotSupported, "projects", "must have one role: it holds in all projects")
 		}
 		role = said
 	}
 	_, err := e.InviteStaff(ctx, c, &wire.StaffMemberCreate{Email: req.Email, Name: strings.TrimSpace(req.FirstName + " " + req.LastName), Role: role})
 	return err
+}
+
+// theirRoles are the roles of Voucherify that have another name here. Each gets one that may do no more than it.
+var theirRoles = map[string]staff.Role{"user": staff.Marketer, "viewer": staff.Analyst, "merchant": staff.Till}
+
+func roleMeant(said string) string {
+	said = strings.ToLower(said)
+	if role, ok := theirRoles[said]; ok {
+		return role.String()
+	}
+	return said
 }
 
 func (e *People) manageUser(m *wire.StaffMember) *wire.ManagedUser {

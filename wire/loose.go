@@ -1,0 +1,69 @@
+package wire
+
+import (
+	"reflect"
+
+	"github.com/go-faster/jx"
+)
+
+// Clients and published templates write some values in another type than the description has. Where only one thing can be
+// meant, it is taken.
+
+// textOrInteger reads an id that the caller's system may count: 1042 is "1042".
+func (r *reader) textOrInteger(dst *string, maxBytes int) *FieldError {
+	if r.d.Next() != jx.Number {
+		return r.text(dst, maxBytes)
+	}
+	lit, err := r.d.Raw()
+	if err != nil {
+		return syntaxErr()
+	}
+	for _, c := range lit {
+		if c < '0' || c > '9' || len(lit) > maxBytes {
+			return fieldErr(KeyInvalidPayload, "", "must be a string, or a whole number in plain digits")
+		}
+	}
+	*dst = string(lit)
+	return nil
+}
+
+// numberOrText is number for one that may stand in quotes.
+func (r *reader) numberOrText(dst *int64, scale int) *FieldError {
+	if r.d.Next() != jx.String {
+		return r.number(dst, scale)
+	}
+	var text string
+	if err := r.text(&text, TextBytesMax); err != nil {
+		return err
+	}
+	if d := jx.DecodeStr(text); d.Next() != jx.Number || d.Validate() != nil {
+		return fieldErr(KeyInvalidPayload, "", "must be a number")
+	}
+	v, err := parseInt([]byte(text), scale)
+	if err != nil {
+		return fieldErr(KeyInvalidPayload, "", "%v", err)
+	}
+	*dst = v
+	return nil
+}
+
+// action reads what a promotion tier gives. Some clients send the discount itself, which has a type.
+func (g *generic) action(into *PromotionAction) *FieldError {
+	var wrapped, typed bool
+	err := g.r.d.Capture(func(d *jx.Decoder) error {
+		if d.Next() != jx.Object {
+			return nil
+		}
+		return d.ObjBytes(func(d *jx.Decoder, key []byte) error {
+			wrapped, typed = wrapped || string(key) == "discount", typed || string(key) == "type"
+			return d.Skip()
+		})
+	})
+	switch {
+	case err != nil:
+		return syntaxErr()
+	case wrapped || !typed:
+		return g.object(reflect.ValueOf(into).Elem())
+	}
+	return g.value(reflect.ValueOf(&into.Discount).Elem(), rules{most: listMax})
+}
