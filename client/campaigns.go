@@ -50,7 +50,7 @@ func (c *Client) DisableCampaign(ctx context.Context, nameOrID string, opts ...O
 
 // CampaignSummary counts what happened in a campaign.
 func (c *Client) CampaignSummary(ctx context.Context, nameOrID string) (*wire.CampaignSummary, error) {
-	return get[wire.CampaignSummary](ctx, c, reading("campaigns", nameOrID, "summary"))
+	return get[wire.CampaignSummary](ctx, c, reading("campaigns", nameOrID, "summary").ask(url.Values{"defaults": {wire.DefaultsScrip}}))
 }
 
 // CampaignLive shows a campaign as it goes, with the last minutes by second.

@@ -82,7 +82,7 @@ func TestRequests(t *testing.T) {
 	_, err = c.DisableCampaign(ctx, "x")
 	f(err, "POST /v1/campaigns/x/disable", "")
 	_, err = c.CampaignSummary(ctx, "x")
-	f(err, "GET /v1/campaigns/x/summary", "")
+	f(err, "GET /v1/campaigns/x/summary?defaults=scrip", "")
 	_, err = c.AddVoucher(ctx, "x", "A", nil)
 	f(err, "POST /v1/campaigns/x/vouchers/A", `{}`)
 	_, err = c.AddVoucher(ctx, "x", "", &wire.GenerateRequest{HolderID: "ann"})

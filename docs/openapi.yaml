@@ -738,12 +738,13 @@ paths:
       summary: Counts of a campaign
       parameters:
         - $ref: '#/components/parameters/CampaignId'
+        - {name: defaults, in: query, schema: {type: string, enum: [scrip, voucherify]}, description: 'Ours. In whose form the answer is; without it the defaults of the project say so.'}
       responses:
         '200':
           description: Done.
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/CampaignSummary'}
+              schema: {oneOf: [{$ref: '#/components/schemas/CampaignSummary'}, {$ref: '#/components/schemas/CampaignTotals'}]}
         default: {$ref: '#/components/responses/Error'}
   /v1/campaigns/{campaignId}/live:
     get:
@@ -1331,6 +1332,8 @@ paths:
         - $ref: '#/components/parameters/UpdatedBefore'
         - $ref: '#/components/parameters/StartingAfterId'
         - {name: type, in: query, schema: {type: string}, description: 'The type of an event, as voucher.published.'}
+        - {name: campaign_type, in: query, schema: {type: string}, description: 'Only what is about a campaign of this type, as LOYALTY_PROGRAM.'}
+        - {name: category, in: query, schema: {type: string}, description: 'ACTION is what the customer did, EFFECT all the rest.'}
         - {name: campaign_id, in: query, schema: {type: string}}
         - {name: start_date, in: query, schema: {type: string, format: date-time}}
         - {name: end_date, in: query, schema: {type: string, format: date-time}, description: Exclusive.}
@@ -1358,6 +1361,8 @@ paths:
         - $ref: '#/components/parameters/UpdatedBefore'
         - $ref: '#/components/parameters/StartingAfterId'
         - {name: type, in: query, schema: {type: string}, description: 'The type of an event, as voucher.published.'}
+        - {name: campaign_type, in: query, schema: {type: string}, description: 'Only what is about a campaign of this type, as LOYALTY_PROGRAM.'}
+        - {name: category, in: query, schema: {type: string}, description: 'ACTION is what the customer did, EFFECT all the rest.'}
         - {name: campaign_id, in: query, schema: {type: string}}
         - {name: start_date, in: query, schema: {type: string, format: date-time}}
         - {name: end_date, in: query, schema: {type: string, format: date-time}, description: Exclusive.}
@@ -7056,7 +7061,7 @@ components:
       properties:
         valid: {type: boolean}
         redeemables: {type: array, items: {$ref: '#/components/schemas/RedeemableResult'}}
-        inapplicable_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'What is refused, in the mode PARTIAL alone. redeemables has only what applies then, or all if nothing does.'}
+        inapplicable_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'What is refused. In the mode PARTIAL redeemables has only what applies, or all if nothing does.'}
         skipped_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'What is skipped; with ALL redeemables has it, too.'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
         tracking_id: {type: string}
@@ -7488,6 +7493,7 @@ components:
         category: {type: string}
         category_id: {type: string, description: 'The id of the category, where there is one of that name.'}
         type: {type: string, enum: [DISCOUNT_VOUCHER, GIFT_VOUCHER, LOYALTY_CARD]}
+        categories: {type: array, items: {$ref: '#/components/schemas/Category'}, description: 'The one of category_id, or none.'}
         discount: {$ref: '#/components/schemas/Discount'}
         gift: {$ref: '#/components/schemas/Gift'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
@@ -8699,6 +8705,28 @@ components:
         metadata: {type: object}
         holder_id: {type: string}
         holder_only: {type: boolean}
+    CampaignTotals:
+      description: 'CampaignTotals is the summary of a campaign with the defaults of Voucherify. Amounts are not lowered by what was rolled back. Refused requests are not counted.'
+      type: object
+      required: [object, campaign, redemptions, redemptions_succeeded, rollbacks, rollbacks_succeeded, orders_amount, orders_rolledback_amount, discounted_amount, rolledback_discounted_amount, vouchers_created, vouchers_deleted, as_of]
+      properties:
+        object: {type: string, const: campaign_summary}
+        campaign: {$ref: '#/components/schemas/Campaign'}
+        redemptions: {type: integer}
+        redemptions_succeeded: {type: integer}
+        rollbacks: {type: integer}
+        rollbacks_succeeded: {type: integer}
+        orders_amount: {type: integer}
+        orders_rolledback_amount: {type: integer}
+        discounted_amount: {type: integer}
+        rolledback_discounted_amount: {type: integer}
+        vouchers_created: {type: integer}
+        vouchers_deleted: {type: integer}
+        amount_redeemed: {type: integer}
+        amount_rolledback: {type: integer}
+        points_redeemed: {type: integer}
+        points_rolledback: {type: integer}
+        as_of: {type: string, format: date-time}
     CampaignSummary:
       description: 'CampaignSummary is the answer of GET /v1/campaigns/{id}/summary, from maintained counters.'
       type: object
@@ -8960,13 +8988,19 @@ components:
         last_order_date: {type: string, format: date-time}
         other_currencies_count: {type: integer, description: 'An addition to the Voucherify API. How many of total_count are in other currencies.'}
     CustomerLoyalty:
-      description: 'CustomerLoyalty has the points that are left on all loyalty cards of a customer. The rest is required by clients, and empty.'
+      description: 'CustomerLoyalty has the points that are left on all loyalty cards of a customer.'
       type: object
       required: [campaigns, points, referred_customers]
       properties:
         points: {type: integer}
-        referred_customers: {type: integer}
-        campaigns: {type: object}
+        referred_customers: {type: integer, description: 'Required by clients, and 0.'}
+        campaigns: {type: object, additionalProperties: {$ref: '#/components/schemas/ProgramPoints'}, description: 'By the names of her programs.'}
+    ProgramPoints:
+      description: 'ProgramPoints is where a customer stands in a loyalty program.'
+      type: object
+      required: [points]
+      properties:
+        points: {type: integer}
     CustomerMerge:
       description: 'CustomerMerge is the body of POST /v1/customers/{id}/merge.'
       type: object

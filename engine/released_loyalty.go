@@ -108,7 +108,7 @@ func (e *Engine) Member(ctx context.Context, c Call, program string, ref string)
 	return e.loyalty.Member(ctx, c, program, ref)
 }
 
-// MemberActivity lists everything that happened to a card.
+// MemberActivity lists what happened to a loyalty card.
 func (e *Engine) MemberActivity(ctx context.Context, c Call, program string, ref string, p Page) (*wire.List[wire.Event], error) {
 	return e.loyalty.MemberActivity(ctx, c, program, ref, p)
 }

@@ -319,3 +319,8 @@ func (e *Engine) Voucher(ctx context.Context, c Call, ref string) (*wire.Voucher
 func (e *Engine) Vouchers(ctx context.Context, c Call, q VoucherQuery) (*wire.List[wire.Voucher], error) {
 	return e.offers.Vouchers(ctx, c, q)
 }
+
+// CampaignTotals is CampaignSummary in the shape of Voucherify's description.
+func (e *Engine) CampaignTotals(ctx context.Context, c Call, ref string) (*wire.CampaignTotals, error) {
+	return e.offers.CampaignTotals(ctx, c, ref)
+}

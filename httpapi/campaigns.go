@@ -47,7 +47,24 @@ func switchCampaign(x *exchange, on bool) error {
 }
 
 // campaignSummary is GET /v1/campaigns/{campaignId}/summary.
-func campaignSummary(x *exchange) error { return readOne(x, x.server.engine.CampaignSummary) }
+func campaignSummary(x *exchange) error {
+	q := x.query()
+	whose := q.oneOf("defaults", wire.DefaultsScrip, wire.DefaultsVoucherify)
+	if q.err != nil {
+		return q.err
+	}
+	if whose == "" {
+		p, err := x.server.engine.Project(x.ctx, x.call)
+		if err != nil {
+			return err
+		}
+		whose = p.Defaults
+	}
+	if whose == wire.DefaultsVoucherify {
+		return readOne(x, x.server.engine.CampaignTotals)
+	}
+	return readOne(x, x.server.engine.CampaignSummary)
+}
 
 // campaignLive is GET /v1/campaigns/{campaignId}/live.
 func campaignLive(x *exchange) error { return readOne(x, x.server.engine.CampaignLive) }

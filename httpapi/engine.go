@@ -124,6 +124,7 @@ type campaignKeeper interface {
 	Campaigns(ctx context.Context, c engine.Call, q engine.CampaignQuery) (*wire.List[wire.Campaign], error)
 	SetCampaignEnabled(ctx context.Context, c engine.Call, nameOrID string, on bool) (*wire.Campaign, error)
 	CampaignSummary(ctx context.Context, c engine.Call, nameOrID string) (*wire.CampaignSummary, error)
+	CampaignTotals(ctx context.Context, c engine.Call, nameOrID string) (*wire.CampaignTotals, error)
 	CampaignLive(ctx context.Context, c engine.Call, nameOrID string) (*wire.CampaignLive, error)
 	CampaignReport(ctx context.Context, c engine.Call, nameOrID string, q engine.ReportQuery) (*wire.CampaignReport, error)
 	Preflight(ctx context.Context, c engine.Call, nameOrID string, req *wire.PreflightRequest) (*wire.Preflight, error)

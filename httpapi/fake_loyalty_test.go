@@ -157,3 +157,7 @@ func (f *fake) RedeemReward(_ context.Context, c engine.Call, program, member st
 func (f *fake) CampaignTransactions(_ context.Context, c engine.Call, campaign string, p engine.Page) (*wire.List[wire.Transaction], error) {
 	return &wire.List[wire.Transaction]{DataRef: wire.ListData}, f.saw(c, "CampaignTransactions", campaign, p.Limit)
 }
+
+func (f *fake) CampaignTotals(_ context.Context, c engine.Call, ref string) (*wire.CampaignTotals, error) {
+	return &wire.CampaignTotals{}, f.saw(c, "CampaignTotals", ref)
+}

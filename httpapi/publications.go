@@ -87,9 +87,9 @@ func listRedeemables(x *exchange) error {
 // listActivities is GET /v1/customers/{customerId}/activities, and …/activity.
 func listActivities(x *exchange) error {
 	q := x.query()
-	q.unsupported("campaign_type", "category")
 	find := engine.ActivityQuery{Page: q.pageAfterID("id"), Type: q.text("type"), Campaign: q.text("campaign_id"),
-		After: q.instant("start_date"), Before: q.instant("end_date")}
+		After: q.instant("start_date"), Before: q.instant("end_date"), Category: q.oneOf("category", wire.ActivityAction, wire.ActivityEffect),
+		CampaignType: q.oneOf("campaign_type", wire.CampaignDiscountCoupons, wire.CampaignGiftVouchers, wire.CampaignLoyaltyProgram, wire.CampaignPromotion, wire.CampaignReferralProgram)}
 	return foundWithin(x, q, find, x.server.engine.Activities)
 }
 

@@ -61,7 +61,7 @@ var calls = map[string]struct {
 	"campaigns.live":         {"/v1/campaigns/spring/live", "", "CampaignLive spring", 200},
 	"campaigns.report":       {"/v1/campaigns/spring/report?from=2027-01-01&to=2027-01-31", "", "CampaignReport spring 2027-01-01 2027-01-31", 200},
 	"campaigns.preflight":    {"/v1/campaigns/spring/preflight", `{"vouchers_count":30}`, "Preflight spring 30", 200},
-	"campaigns.summary":      {"/v1/campaigns/spring/summary", "", "CampaignSummary spring", 200},
+	"campaigns.summary":      {"/v1/campaigns/spring/summary", "", "Project; CampaignSummary spring", 200},
 	"campaigns.add_vouchers": {"/v1/campaigns/spring/vouchers?vouchers_count=5000", "", "Generate spring 5000", 202},
 	"campaigns.add_voucher":  {"/v1/campaigns/spring/vouchers/MINE", "", "AddVoucher spring MINE", 200},
 	"campaigns.export":       {"/v1/campaigns/spring/codes.csv", "", "Campaign spring; ExportCSV spring", 200},

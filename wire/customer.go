@@ -266,12 +266,20 @@ type CustomerOrders struct {
 	Others int64 `json:"other_currencies_count,omitempty"`
 }
 
-// CustomerLoyalty has the points that are left on all loyalty cards of a customer. The rest is
-// required by clients, and empty.
+// CustomerLoyalty has the points that are left on all loyalty cards of a customer.
 type CustomerLoyalty struct {
-	Points            int64    `json:"points"`
-	ReferredCustomers int64    `json:"referred_customers"`
-	Campaigns         struct{} `json:"campaigns"`
+	Points            int64 `json:"points"`
+	ReferredCustomers int64 `json:"referred_customers"` // required by clients, and 0
+	// Programs has the points by the names of her programs. It is a pointer because programs compare this type,
+	// which Go does not do with maps.
+	Programs *map[string]ProgramPoints `json:"campaigns"`
+	// Deprecated: use Programs.
+	Campaigns struct{} `json:"-"`
+}
+
+// ProgramPoints is where a customer stands in a loyalty program.
+type ProgramPoints struct {
+	Points int64 `json:"points"`
 }
 
 // CustomerMerge is the body of POST /v1/customers/{id}/merge. Ours.

@@ -57,6 +57,7 @@
 //
 //	reader.go             what the decoders of the hot requests have in common; fields.go for their fields
 //	decode.go             Decode, for all other requests, by struct tags
+//	loose.go              values that clients write in another type: numbers as ids, numbers in quotes
 //	append.go             writes answers; encode.go is made from the struct tags
 //	opt.go                fields that tell null from absent
 //	patch.go              changes of metadata, key by key
@@ -90,7 +91,7 @@
 //	voucher.go            a code
 //	voucher_carried.go    what a code brings along that was used before
 //	voucher_import.go     codes in a JSON list, and what they may not leave open
-//	campaign.go           campaigns
+//	campaign.go           campaigns; campaign_totals.go their summary by the names of Voucherify
 //	limit.go              limits of a campaign: scopes, measures, periods
 //	schedule.go           days and hours at which a campaign is open
 //	discount.go           discounts

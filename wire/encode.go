@@ -90,7 +90,7 @@ func (v *RedeemResponse) append(w *writer) {
 		w.name("order")
 		v.Order.append(w)
 	}
-	if len(v.Inapplicable) > 0 {
+	if v.Inapplicable != nil {
 		w.openList("inapplicable_redeemables")
 		for i := range v.Inapplicable {
 			w.comma()
@@ -98,7 +98,7 @@ func (v *RedeemResponse) append(w *writer) {
 		}
 		w.closeList()
 	}
-	if len(v.Skipped) > 0 {
+	if v.Skipped != nil {
 		w.openList("skipped_redeemables")
 		for i := range v.Skipped {
 			w.comma()
@@ -365,6 +365,12 @@ func (v *Voucher) append(w *writer) {
 	w.optStr("campaign_id", v.CampaignID)
 	w.optStr("category", v.Category)
 	w.optStr("category_id", v.CategoryID)
+	w.openList("categories")
+	for i := range v.Categories {
+		w.comma()
+		v.Categories[i].append(w)
+	}
+	w.closeList()
 	w.str("type", v.Type)
 	if v.Discount != nil {
 		w.name("discount")
@@ -833,6 +839,17 @@ func (v *Qualified) append(w *writer) {
 		w.name("validation_rules_assignments")
 		v.Assignments.append(w)
 	}
+	w.close()
+}
+
+func (v *Category) append(w *writer) {
+	w.open()
+	w.str("id", v.ID)
+	w.str("name", v.Name)
+	w.int("hierarchy", v.Hierarchy)
+	w.time("created_at", v.CreatedAt)
+	w.optTime("updated_at", v.UpdatedAt)
+	w.str("object", v.Object)
 	w.close()
 }
 

@@ -1,5 +1,11 @@
 package wire
 
+// Values of the parameter category of a customer's activity.
+const (
+	ActivityAction = "ACTION" // what she did: orders, redemptions, rollbacks, returns and custom events
+	ActivityEffect = "EFFECT" // all the rest
+)
+
 // Types of events.
 const (
 	EventRedemptionSucceeded  = "redemption.succeeded"

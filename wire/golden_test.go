@@ -75,7 +75,7 @@ func TestGoldenAnswers(t *testing.T) {
 		CreationStatus: GenerationDone, VouchersGenerationStatus: GenerationInProgress,
 		ValidationAssignment: NoAssignments(), CreatedAt: 1780000000000, Object: "campaign"}))
 	golden(t, "customer", plain(t, CustomerAnswer{ID: "cust_0123456789abcdef", SourceID: "c",
-		CreatedAt: 1780000000000, Object: "customer"}))
+		Loyalty: CustomerLoyalty{Programs: &map[string]ProgramPoints{}}, CreatedAt: 1780000000000, Object: "customer"}))
 	golden(t, "async_action", plain(t, AsyncAction{ID: "aa_1", Type: AsyncGenerate, Status: AsyncDone,
 		OperationStatus: AsyncDone, Progress: 100, ProcessingTime: 12, CreatedAt: 1780000000000,
 		Result: &AsyncResult{DoneCount: 2, FailedCount: 1,

@@ -87,9 +87,9 @@ type RedeemResponse struct {
 	Parent *Redemption `json:"parent_redemption,omitempty"`
 	// Order is the order after all of them.
 	Order *OrderCalculated `json:"order,omitempty"`
-	// Inapplicable and Skipped are what ModePartial left out.
-	Inapplicable []RedeemableResult `json:"inapplicable_redeemables,omitempty"`
-	Skipped      []RedeemableResult `json:"skipped_redeemables,omitempty"`
+	// Inapplicable and Skipped are what was left out. With DefaultsVoucherify they are there even if that is nothing.
+	Inapplicable []RedeemableResult `json:"inapplicable_redeemables,omitzero" none:"absent"`
+	Skipped      []RedeemableResult `json:"skipped_redeemables,omitzero" none:"absent"`
 	// DifferenceDue is what the customer still has to pay after a change of the order, below zero what she gets back.
 	// CreditsDue is the same for gift cards, which have moved already. No other answer has them.
 	DifferenceDue Opt[int64] `json:"difference_due,omitzero"`

@@ -75,7 +75,7 @@ func TestWhatIsShownOfDates(t *testing.T) {
 		"GET /v1/vouchers/OLD/timeline?limit=100": list(`[]`), "GET /v1/vouchers/LATER/timeline?limit=100": list(`[]`),
 		"GET /v1/campaigns/Sale": done(`{"id":"camp_1","name":"Sale","active":true,"expiration_date":"2001-01-01T00:00:00.000Z",
 			"limits":[{"scope":"per_campaign","period":"day","discount_amount":5000},{"scope":"per_identifier","identifier":"device","redemptions":3}]}`),
-		"GET /v1/campaigns/camp_1/summary": done(`{"vouchers":{"total":20},"redemptions":{"total_succeeded":7,"total_rolled_back":1},
+		"GET /v1/campaigns/camp_1/summary?defaults=scrip": done(`{"vouchers":{"total":20},"redemptions":{"total_succeeded":7,"total_rolled_back":1},
 			"limits":[{"scope":"per_campaign","period":"day","discount_amount":5000,"used":750}]}`),
 		"GET /v1/project": done(`{"currency":"EUR"}`),
 	})

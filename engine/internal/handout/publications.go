@@ -88,8 +88,10 @@ func (e *Handout) Publications(ctx context.Context, c core.Call, q PublicationQu
 // ActivityQuery filters what happened to a customer.
 type ActivityQuery struct {
 	offers.Page
-	Type          string    // of the event
-	Campaign      string    // id
+	Type          string // of the event
+	Campaign      string // id
+	CampaignType  string
+	Category      string    // wire.ActivityAction or wire.ActivityEffect
 	After, Before wire.Time // [After, Before)
 }
 
@@ -100,21 +102,15 @@ func (e *Handout) Activities(ctx context.Context, c core.Call, ref string, q Act
 		return nil, err
 	}
 	s := offers.ShapeOf[wire.Event]("activity", wire.ListData).Named(map[string]string{"campaign_id": "data.campaign_id"})
-	page := q.Page.Match("type", q.Type).Match("campaign_id", q.Campaign)
-	w, err := e.offers.ReadFilters(&c, offers.ProjectOf(&c, e.core.Catalog.View()), s, page.Filters)
+	p, which := offers.ProjectOf(&c, e.core.Catalog.View()), &offers.Activity{CampaignType: q.CampaignType, Category: q.Category}
+	page := which.Narrow(p, q.Page.Match("type", q.Type).Match("campaign_id", q.Campaign))
+	w, err := e.offers.ReadFilters(&c, p, s, page.Filters)
 	if err != nil {
 		return nil, err
 	}
 	lq := views.ListQuery{Kind: views.Timeline, Project: c.Caller.Project, Customer: who.ID}
 	lq.From, lq.Until = w.Between(int64(q.After), int64(q.Before))
-	out, err := offers.ListRecords(e.offers, &c, &lq, page, s, w, func(g *core.ShardGroup, rec *shard.Record) (*wire.Event, error) {
-		ev, ok := e.offers.EventOf(&c, g, rec)
-		if !ok {
-			return nil, nil
-		}
-		ev.Cursor = e.offers.CursorAfter(g, rec)
-		return &ev, nil
-	})
+	out, err := offers.ListRecords(e.offers, &c, &lq, page, s, w, e.offers.ShowActivity(&c, which))
 	if err != nil {
 		return nil, err
 	}

@@ -122,7 +122,7 @@ func (e *Loyalty) MemberActivity(ctx context.Context, c core.Call, program, ref 
 	if _, err := e.offers.FindMember(ctx, &c, program, ref); err != nil {
 		return nil, err
 	}
-	out, err := e.offers.Timeline(ctx, c, ref, p)
+	out, err := e.offers.MemberActivity(ctx, c, ref, p)
 	if err != nil {
 		return nil, err
 	}

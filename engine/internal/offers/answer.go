@@ -20,7 +20,17 @@ func (r *Redemption) Answer(reply *shard.Reply, out *wire.RedeemResponse) (err e
 		out.Order = red.Order
 	}
 	asFirst(out)
+	if DefaultsOf(r.project).TheirShapes {
+		out.Inapplicable, out.Skipped = orNone(out.Inapplicable), orNone(out.Skipped)
+	}
 	return err
+}
+
+func orNone(list []wire.RedeemableResult) []wire.RedeemableResult {
+	if list == nil {
+		return []wire.RedeemableResult{}
+	}
+	return list
 }
 
 // asFirst has a retry say what the first answer did, also when the code was deleted or the order changed since.

@@ -60,8 +60,8 @@ const heldCardsMax = 1000
 
 // sumPoints adds up the loyalty cards that a customer has, as they are now.
 func (e *Offers) sumPoints(c *core.Call, persons []coupon.ID, out *wire.CustomerAnswer) error {
-	p := ProjectOf(c, e.core.Catalog.View())
-	all := &out.Summary.Redemptions.LoyaltyCard
+	v := e.core.Catalog.View()
+	p, all, programs := ProjectOf(c, v), &out.Summary.Redemptions.LoyaltyCard, map[string]wire.ProgramPoints{}
 	for _, person := range persons {
 		page, err := e.Views.Codes(views.CodeQuery{Project: p.Ordinal, Holder: person, Limit: heldCardsMax})
 		if err != nil {
@@ -72,10 +72,13 @@ func (e *Offers) sumPoints(c *core.Call, persons []coupon.ID, out *wire.Customer
 			if e.LookAt(p, ref, &l); l.View.Found && l.View.InPoints() && !e.Gone(&l.View) {
 				all.PointsToGo += l.View.Balance
 				all.RedeemedPoints += l.View.Issued - l.View.Balance
+				if program := v.Campaign(l.View.Campaign); program != nil {
+					programs[program.Name] = wire.ProgramPoints{Points: programs[program.Name].Points + l.View.Balance}
+				}
 			}
 		}
 	}
-	out.Loyalty.Points = all.PointsToGo
+	out.Loyalty.Points, out.Loyalty.Programs = all.PointsToGo, &programs
 	return nil
 }
 

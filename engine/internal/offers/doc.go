@@ -117,6 +117,7 @@
 //	campaign_terms.go         what can be changed of a campaign, and what that means for its codes
 //	campaign_limits.go        how limits and reservations of a campaign are said
 //	campaign_gifts.go         what the gift cards of a campaign have paid
+//	campaign_totals.go        the summary of a campaign by the names of Voucherify's description
 //	promotion.go              promotion tiers: discounts without a code
 //	promotion_campaign.go     campaigns of the type PROMOTION, and their first tiers
 //	promotion_redeem.go       how a tier is redeemed: its limits, its schedule, its hidden code
@@ -223,6 +224,7 @@
 //	render_promotion.go       a promotion tier
 //	render_event.go           the type of an event, and what it says
 //	render_deed.go            the events of what the server has done by itself; the addresses of the pages that they name
+//	activity.go               which events the activity of a customer or a member has, and what they are called there
 //	actor.go                  who made a change, also a former member of the team
 //	refusals.go               the list of refused redemptions, and their counts; refusals_nodes.go those of other nodes
 //	metrics.go                the metrics of redemptions

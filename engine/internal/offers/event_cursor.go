@@ -40,8 +40,8 @@ func (e *Offers) EventsFrom(ctx context.Context, c core.Call, at wire.Time) (str
 	return e.EventCursorText(cursor), nil
 }
 
-// CursorAfter is the cursor right behind a record of g's journal.
-func (e *Offers) CursorAfter(g *core.ShardGroup, rec *shard.Record) string {
+// cursorAfter is the cursor right behind a record of g's journal.
+func (e *Offers) cursorAfter(g *core.ShardGroup, rec *shard.Record) string {
 	return e.CursorAt(g.Index+1, rec.Seq, rec.Stamp)
 }
 

@@ -163,7 +163,7 @@ func (q *Qualification) sort(rule string) {
 // answer renders the page that the request asks for. Of many offers only those on it are rendered.
 func (q *Qualification) answer(ctx context.Context, o *wire.QualificationOptions) (*wire.Qualification, error) {
 	out := &wire.Qualification{Redeemables: wire.QualifiedList{Object: "list", DataRef: wire.ListData, Data: []wire.Qualified{}},
-		TrackingID: q.req.TrackingID, StackingRules: StackingRules(q.project), Near: q.near()}
+		TrackingID: q.trackingID(), StackingRules: StackingRules(q.project), Near: q.near()}
 	list, limit := &out.Redeemables, int(min(max(o.Limit.Or(0), 0), wire.QualificationsMax))
 	limit = cmp.Or(limit, wire.QualificationsDefault)
 	from, err := q.after(o)

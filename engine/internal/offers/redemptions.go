@@ -105,7 +105,7 @@ func (e *Offers) Timeline(ctx context.Context, c core.Call, code string, p Page)
 		if !ok {
 			return nil, nil
 		}
-		ev.Cursor = e.CursorAfter(g, rec)
+		ev.Cursor = e.cursorAfter(g, rec)
 		return &ev, nil
 	})
 	return out, err

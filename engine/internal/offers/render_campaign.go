@@ -97,6 +97,7 @@ func (e *Offers) customerAnswer(id coupon.ID, c *wire.Customer, created, updated
 	out := &wire.CustomerAnswer{ID: e.CustomerID(id), SourceID: c.SourceID, Name: c.Name, Description: c.Description,
 		Email: c.Email, Phone: c.Phone, Birthdate: c.Birthdate, Birthday: c.Birthday,
 		Metadata: MetadataOr(c.Metadata), Referrals: wire.CustomerReferrals{Campaigns: []struct{}{}},
+		Loyalty:   wire.CustomerLoyalty{Programs: &map[string]wire.ProgramPoints{}},
 		CreatedAt: wire.Time(created), UpdatedAt: wire.Time(updated), Object: "customer"}
 	if updated == created {
 		out.UpdatedAt = 0

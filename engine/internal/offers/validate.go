@@ -1,6 +1,7 @@
 package offers
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -50,7 +51,7 @@ func (e *Offers) ValidateVoucher(ctx context.Context, c core.Call, code string, 
 	if err := r.fillValidation(&whole); err != nil {
 		return nil, err
 	}
-	out := &wire.VoucherValidation{Valid: whole.Valid, Code: code, TrackingID: wire.Nullable(req.TrackingID),
+	out := &wire.VoucherValidation{Valid: whole.Valid, Code: code, TrackingID: wire.Nullable(whole.TrackingID),
 		Order: whole.Order, Session: whole.Session, Error: whole.Redeemables[0].Result.Error,
 		ApplicableTo: whole.Redeemables[0].ApplicableTo, InapplicableTo: whole.Redeemables[0].InapplicableTo}
 	if out.Error != nil {
@@ -131,7 +132,7 @@ func (r *Redemption) beginReading(ctx context.Context) error {
 // fillValidation renders the verdict on each code, in the order in which they are applied.
 func (r *Redemption) fillValidation(out *wire.ValidationResponse) error {
 	check, worst := r.refused()
-	*out = wire.ValidationResponse{Valid: check == nil, TrackingID: r.req.TrackingID, AsOf: wire.Time(r.Now), StackingRules: r.rules}
+	*out = wire.ValidationResponse{Valid: check == nil, TrackingID: r.trackingID(), AsOf: wire.Time(r.Now), StackingRules: r.rules}
 	s := r.steps()
 	applied, failed := 0, false
 	for _, p := range r.sorted {
@@ -166,7 +167,7 @@ func (r *Redemption) fillValidation(out *wire.ValidationResponse) error {
 		}
 	}
 	out.Redeemables = inRequest(out.Redeemables, r.sorted)
-	ListLeftOut(out, r.partial)
+	out.Inapplicable, out.Skipped = wire.LeftOut(out.Redeemables)
 	if check != nil {
 		return nil
 	}
@@ -180,13 +181,14 @@ func (r *Redemption) fillValidation(out *wire.ValidationResponse) error {
 	return nil
 }
 
-// ListLeftOut lists once more what is not applicable. Clients take the list of what is
-// inapplicable for the sign that the rest was assessed without it, which it was in the mode
-// PARTIAL alone.
-func ListLeftOut(out *wire.ValidationResponse, partial bool) {
-	if out.Inapplicable, out.Skipped = wire.LeftOut(out.Redeemables); !partial {
-		out.Inapplicable = nil
+// trackingID is that of the request. With the shapes of Voucherify a customer has one, too: the name that the request
+// has for her. Not where it is the key of redemptions: clients send it back, and she could redeem once.
+func (r *Redemption) trackingID() string {
+	said := r.req.Customer
+	if r.req.TrackingID != "" || said == nil || !DefaultsOf(r.project).TheirShapes || r.project.IdempotencySource == core.SourceTracking {
+		return r.req.TrackingID
 	}
+	return cmp.Or(said.SourceID, said.ID)
 }
 
 // noted notes a refusal as one of a code, unless nothing was really asked.

@@ -161,6 +161,8 @@ func (g *generator) field(name, v, typ string, optional bool, none string) error
 	}
 	mayBeNull := typ[0] == '*' || none == "null"
 	switch {
+	case optional && none == "absent": // an empty list is written
+		g.printf("if %s != nil {\n", v)
 	case optional:
 		g.printf("if %s {\n", g.present(v, typ))
 	case mayBeNull:

@@ -39,7 +39,8 @@ export const withCards = queryOptions({ queryKey: keys.lists('cards'), queryFn: 
 
 export const read = (id: string, signal: AbortSignal | null = null) => ask(api.GET('/v1/campaigns/{campaignId}', { signal, ...at(id) }))
 export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => read(id, signal) })
-export const summary = (id: string) => queryOptions({ queryKey: keys.one(id, 'summary'), queryFn: ({ signal }) => ask(api.GET('/v1/campaigns/{campaignId}/summary', { signal, ...at(id) })) })
+export const summary = (id: string) => queryOptions({ queryKey: keys.one(id, 'summary'), queryFn: async ({ signal }) =>
+  await ask(api.GET('/v1/campaigns/{campaignId}/summary', { signal, params: { ...at(id).params, query: { defaults: 'scrip' } } })) as components['schemas']['CampaignSummary'] })
 /** The figures of each day from one on. */
 export const report = (campaignId: string, from: string) => queryOptions({
   queryKey: keys.one(campaignId, 'report', from),

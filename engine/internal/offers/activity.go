@@ -1,0 +1,100 @@
+package offers
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// The activity of a customer, or of a member of a program, is their events. Voucherify's description has other names for
+// the types there, and strict clients cannot read a list with one that it lacks.
+
+// activityName is what an event is called in the activity of a customer and in that of a member; "" for nothing.
+type activityName struct {
+	customer, member string
+	action           bool // the customer did it; else it happened to her
+}
+
+var activityNames = map[string]activityName{
+	wire.EventRedemptionSucceeded:  {"customer.redemption.succeeded", "customer.reward_redemptions.completed", true},
+	wire.EventRollbackSucceeded:    {"customer.redemption.rollback.succeeded", "customer.reward_redemptions.rolledback", true},
+	wire.EventGoodsReturned:        {"customer.order.updated", "", true},
+	wire.EventOrderCreated:         {"customer.order.created", "", true},
+	wire.EventOrderUpdated:         {"customer.order.updated", "", true},
+	wire.EventOrderPaid:            {"customer.order.paid", "", true},
+	wire.EventOrderCanceled:        {"customer.order.canceled", "", true},
+	wire.EventCustom:               {wire.EventCustom, "", true},
+	wire.EventCustomerCreated:      {customer: wire.EventCustomerCreated},
+	wire.EventCustomerUpdated:      {customer: wire.EventCustomerUpdated},
+	wire.EventCustomerDeleted:      {customer: wire.EventCustomerDeleted},
+	wire.EventVoucherPublished:     forBoth("customer.publication.succeeded"),
+	wire.EventPublicationSucceeded: forBoth("customer.publication.succeeded"),
+	wire.EventVoucherDeleted:       forBoth("customer.voucher.deleted"),
+	wire.EventPendingAdded:         forBoth("customer." + wire.EventPendingAdded),
+	wire.EventPendingUpdated:       forBoth("customer." + wire.EventPendingUpdated),
+	wire.EventPendingActivated:     forBoth("customer." + wire.EventPendingActivated),
+	wire.EventPendingCanceled:      forBoth("customer." + wire.EventPendingCanceled),
+	wire.EventGiftTransaction:      {customer: "customer.voucher.gift.balance_added"},
+	wire.EventLoyaltyTransaction:   forBoth("customer.voucher.loyalty_card.points_added"),
+}
+
+func forBoth(name string) activityName { return activityName{customer: name, member: name} }
+
+func activityOf(eventType string, rec *shard.Record) activityName {
+	if rec.Kind == shard.KindExpire {
+		return forBoth("customer.voucher.loyalty_card.points_expired")
+	}
+	return activityNames[eventType]
+}
+
+// Activity says which events a list of activity has.
+type Activity struct {
+	CampaignType string // "" for all
+	Category     string // wire.ActivityAction, wire.ActivityEffect, or "" for both
+	ofMember     bool
+}
+
+// Narrow is the page of a list that may leave events out: it is then read as one with a filter, so that pages are full
+// and the total is right.
+func (a *Activity) Narrow(p *catalog.Project, page Page) Page {
+	if DefaultsOf(p).TheirShapes || a.CampaignType != "" || a.Category != "" {
+		page.AddFilter(`{"id":{"conditions":{"$has_value":[]}}}`)
+	}
+	return page
+}
+
+// ShowActivity returns what renders a record for such a list; nil is left out.
+func (e *Offers) ShowActivity(c *core.Call, a *Activity) func(*core.ShardGroup, *shard.Record) (*wire.Event, error) {
+	v := e.core.Catalog.View()
+	theirs := DefaultsOf(ProjectOf(c, v)).TheirShapes
+	return func(g *core.ShardGroup, rec *shard.Record) (*wire.Event, error) {
+		ev, ok := e.EventOf(c, g, rec)
+		name, campaign := activityOf(ev.Type, rec), v.Campaign(rec.Campaign)
+		switch {
+		case !ok, a.Category != "" && name.action != (a.Category == wire.ActivityAction),
+			a.CampaignType != "" && (campaign == nil || campaign.CampaignType != a.CampaignType):
+			return nil, nil
+		case theirs && a.ofMember:
+			ev.Type = name.member
+		case theirs:
+			ev.Type = name.customer
+		}
+		if ev.Type == "" {
+			return nil, nil
+		}
+		ev.Cursor = e.cursorAfter(g, rec)
+		return &ev, nil
+	}
+}
+
+// MemberActivity lists what happened to a loyalty card.
+func (e *Offers) MemberActivity(ctx context.Context, c core.Call, code string, p Page) (*wire.List[wire.Event], error) {
+	a := &Activity{ofMember: true}
+	out, _, err := listOfCode(ctx, e, &c, code, views.Timeline, a.Narrow(ProjectOf(&c, e.core.Catalog.View()), p),
+		ShapeOf[wire.Event]("event", wire.ListData), e.ShowActivity(&c, a))
+	return out, err
+}
