@@ -8138,9 +8138,10 @@ components:
         id: {type: string}
         name: {type: [string, 'null']}
         rules: {type: object, description: 'Rules by their keys, and logic, which joins them.'}
+        bundle_rules: {type: 'null'}
         error: {$ref: '#/components/schemas/RuleError'}
         applicable_to: {$ref: '#/components/schemas/RuleTargets'}
-        type: {type: string, enum: [expression]}
+        type: {type: string, enum: [expression, basic, advanced, complex], description: 'It changes nothing.'}
         context_type: {type: string}
         assignments_count: {type: integer, minimum: 0, description: 'How many campaigns, vouchers and promotion tiers follow it.'}
         created_at: {type: string, format: date-time}
@@ -8153,7 +8154,7 @@ components:
         message: {type: string}
         messages: {type: object, additionalProperties: {type: string}, description: 'An addition to the Voucherify API. The same by the tags of languages, such as de or pt-BR. Accept-Language chooses one.'}
     RuleTargets:
-      description: 'RuleTargets says which items a discount is for. Here the discount says so, and a rule always has all of them.'
+      description: 'RuleTargets says which items the discounts are for that follow a rule. Each element is a RuleTarget.'
       type: object
       required: [excluded, included, included_all]
       properties:
@@ -8161,20 +8162,34 @@ components:
         included: {type: array, items: {type: object}}
         included_all: {type: boolean}
     RuleTargetsAsked:
-      description: 'RuleTargetsAsked is accepted when it names no items; a discount names them in its applicable_to.'
+      description: 'RuleTargetsAsked is RuleTargets in a request. Without included all items are included.'
       type: object
       properties:
-        included_all: {type: boolean}
-    ValidationRuleCreate:
-      description: 'ValidationRuleCreate is the body of POST /v1/validation-rules.'
+        included_all: {type: boolean, description: 'What included does not name is included, too.'}
+        included: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/RuleTarget'}}
+        excluded: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/RuleTarget'}}
+    RuleTarget:
+      description: 'RuleTarget names a product, a SKU or a collection, and which units of its lines are discounted.'
       type: object
-      required: [rules]
+      properties:
+        object: {type: string, enum: [product, sku, products_collection]}
+        id: {type: string, maxLength: 255}
+        source_id: {type: string, maxLength: 255}
+        effect: {type: string, enum: [APPLY_TO_EVERY, APPLY_TO_CHEAPEST, APPLY_TO_MOST_EXPENSIVE, APPLY_FROM_CHEAPEST, APPLY_FROM_MOST_EXPENSIVE]}
+        quantity_limit: {type: integer, minimum: 1, description: 'Units of each line.'}
+        aggregated_quantity_limit: {type: integer, minimum: 1, description: 'Units of all its lines together.'}
+        repeat: {type: integer, description: 'More than 1 is refused.'}
+        target: {type: string, enum: [ITEM]}
+        strict: {type: boolean, description: 'It changes nothing.'}
+    ValidationRuleCreate:
+      description: 'ValidationRuleCreate is the body of POST /v1/validation-rules. It has rules, or an applicable_to that names items, or both.'
+      type: object
       properties:
         name: {type: string, maxLength: 255}
         rules: {type: object, description: 'Rules by their keys, and logic, which joins them: see validation-rules.md.'}
         error: {$ref: '#/components/schemas/RuleError'}
         applicable_to: {$ref: '#/components/schemas/RuleTargetsAsked'}
-        type: {type: string, enum: [expression]}
+        type: {type: string, enum: [expression, basic, advanced, complex], description: 'It changes nothing.'}
         context_type: {type: string, maxLength: 255, description: 'What the rule is for: global, or a text that begins with campaign or voucher. It changes nothing.'}
     ValidationRuleUpdate:
       description: 'ValidationRuleUpdate is the body of PUT /v1/validation-rules/{id}. What it names is changed; rules are replaced as a whole.'
@@ -8186,7 +8201,7 @@ components:
         rules: {type: [object, 'null'], description: 'A validation rule has rules always: null is refused.'}
         error: {oneOf: [{$ref: '#/components/schemas/RuleError'}, {type: 'null'}]}
         applicable_to: {$ref: '#/components/schemas/RuleTargetsAsked'}
-        type: {type: string, enum: [expression]}
+        type: {type: string, enum: [expression, basic, advanced, complex], description: 'It changes nothing.'}
         context_type: {type: string, maxLength: 255, description: 'What the rule is for: global, or a text that begins with campaign or voucher. It changes nothing.'}
     ValidationRuleTest:
       description: 'ValidationRuleTest is the body of POST /v1/validation-rules/{id}/test.'

@@ -113,8 +113,11 @@ func (d *Discount) Demand() string {
 	if d.Buy.Quantity > 0 {
 		needs = append(needs, strconv.FormatInt(d.Buy.Quantity, 10)+" paid units of "+targetWords(d.Buy.Of))
 	}
-	if d.Effect.onItems() {
+	if d.Effect.onItems() && (len(d.ApplicableTo) > 0 || len(d.Scopes) == 0) {
 		needs = append(needs, "an item of "+targetWords(d.ApplicableTo))
+	}
+	for i := range d.Scopes {
+		needs = append(needs, "an item of "+d.Scopes[i].words())
 	}
 	return "The order must have " + strings.Join(needs, " and ")
 }

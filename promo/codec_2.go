@@ -11,12 +11,14 @@ package promo
 //	4 applicable_to: count, and for each its sort u8 (0 product, 1 SKU, 2 collection), id, source_id
 //	8 buy: quantity, repeat, and what counts like applicable_to
 //	16 lines that are no goods: count, and for each its place and its role u8
+//	32 scopes of validation rules: codec_scope.go
 const (
 	flagAmountLimit = 1 << iota
 	flagQuantityLimit
 	flagApplicableTo
 	flagBuy
 	flagRoles
+	flagScopes
 	flagsMore = 1<<iota - 1
 )
 
@@ -50,6 +52,9 @@ func (d *Discount) moreFlags() (flags byte) {
 	if len(d.Roles) != 0 {
 		flags |= flagRoles
 	}
+	if len(d.Scopes) != 0 {
+		flags |= flagScopes
+	}
 	return flags
 }
 
@@ -81,6 +86,9 @@ func appendMore(dst []byte, d *Discount) []byte {
 		for _, l := range d.Roles {
 			dst = append(appendNumber(dst, int64(l.Line)), byte(l.Role))
 		}
+	}
+	if flags&flagScopes != 0 {
+		dst = appendScopes(dst, d.Scopes)
 	}
 	return dst
 }
@@ -132,6 +140,9 @@ func (r *reader) more(d *Discount) {
 		for n := r.count(); n > 0 && r.Ok(); n-- {
 			d.Roles = append(d.Roles, LineRole{int(r.number()), Role(r.U8())})
 		}
+	}
+	if flags&flagScopes != 0 {
+		d.Scopes = r.scopes()
 	}
 	if d.moreFlags() != flags {
 		r.Fail("flags differ from the fields")

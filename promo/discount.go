@@ -22,7 +22,7 @@ import "github.com/scrip-engine/scrip/coupon"
 //	promo/buy.go, promo/currency.go, promo/most.go, promo/ref.go, promo/stack.go
 //	wire/csv_cells.go, wire/csv_checks.go, wire/csv_finish.go, wire/csv_kinds.go, wire/unknown_fields.go
 //	offers/discount_apply.go, offers/discount_change.go, offers/evaluate.go, offers/goods.go, offers/paid_steps.go
-//	offers/redeem_past.go, offers/refuse.go, bulk/export_rows.go, due/message_words.go
+//	offers/redeem_past.go, offers/refuse.go, offers/rule_scope.go, bulk/export_rows.go, due/message_words.go
 //
 // TestEveryKindTakesPart names what was forgotten in the first list, the tests of wire ask for the field in
 // docs/openapi.yaml, and TestWhoKnowsTypesOfDiscountsIsListed keeps both lists whole.
@@ -117,6 +117,9 @@ type Discount struct {
 	OfGoods bool
 	Roles   []LineRole
 
+	// Scopes are what the validation rules of its code leave to it, see scope.go. Only the discount of a redemption has them.
+	Scopes []Scope
+
 	// Currency is that of the amounts above; none means the project's. Amounts has the
 	// same discount for orders in other currencies. See In.
 	Currency coupon.Currency
@@ -128,4 +131,6 @@ type Discount struct {
 // must be bought must be seen. An amount or a percentage of the whole is a
 // promise that a checkout may carry out itself: Voucherify redeems such a code
 // without an order, and integrations rely on it.
-func (d *Discount) NeedsOrder() bool { return d.Effect != ApplyToOrder || d.Buy.Quantity > 0 }
+func (d *Discount) NeedsOrder() bool {
+	return d.Effect != ApplyToOrder || d.Buy.Quantity > 0 || len(d.Scopes) > 0
+}

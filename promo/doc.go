@@ -49,6 +49,7 @@
 //	request.go           a discount from a request and into an answer
 //	validate.go          which fields belong to which type and effect
 //	target.go            the products, SKUs and collections that a discount is for
+//	scope.go             the lines and units that a validation rule leaves to it; scope_request.go reads them, codec_scope.go stores them
 //	ref.go               the units that a discount gives free; shipping
 //	buy.go               what must be bought: buy three, get one
 //	currency.go          amounts in several currencies

@@ -42,7 +42,7 @@ func (d *Discount) takeOff(o *Order, r *Result) coupon.Outcome {
 	switch {
 	case d.Kind == Unit:
 		return d.freeUnits(o, r)
-	case d.Effect != ApplyToOrder:
+	case d.Effect != ApplyToOrder || len(d.Scopes) > 0:
 		return d.discountItems(o, r)
 	case !d.isBought(o, r):
 		return coupon.OrderRules

@@ -24,6 +24,9 @@ func (d *Discount) discountItems(o *Order, r *Result) coupon.Outcome {
 		}
 		r.limitUnits(d.AggregatedQuantityLimit)
 	}
+	if d.Effect == ApplyToOrder {
+		d = d.ofParts(r)
+	}
 	d.wish(r)
 	if d.OfGoods {
 		r.share(d.AggregatedAmountLimit)
@@ -39,7 +42,7 @@ func (d *Discount) choose(o *Order, r *Result) coupon.Outcome {
 	found := false
 	for i := range r.Lines {
 		line, it := &r.Lines[i], r.item(o, i)
-		if !d.isFor(it) {
+		if !d.isWithin(it) {
 			continue
 		}
 		if !it.HasAmount && !it.HasPrice && line.Quantity > 0 {
@@ -50,8 +53,11 @@ func (d *Discount) choose(o *Order, r *Result) coupon.Outcome {
 			r.parts = append(r.parts, part{line: i, units: units})
 		}
 	}
-	if !found {
+	if !found && (len(d.Scopes) == 0 || len(d.ApplicableTo) > 0) { // what only a rule leaves without lines has no effect
 		return coupon.OrderRules
+	}
+	for i := range d.Scopes {
+		d.Scopes[i].narrow(o, r)
 	}
 	return coupon.OK
 }

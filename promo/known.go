@@ -37,7 +37,7 @@ type Known interface {
 // as targets of their own, and what the shop calls no goods. So the step that is recorded says by itself what it was for, when
 // goods come back and the collection has changed.
 func (d *Discount) forOrder(o *Order) *Discount {
-	if o == nil || len(d.ApplicableTo) == 0 && len(d.Buy.Of) == 0 && !d.OfGoods {
+	if o == nil || len(d.ApplicableTo) == 0 && len(d.Buy.Of) == 0 && !d.OfGoods && len(d.Scopes) == 0 {
 		return d
 	}
 	to, of := knownLines(d.ApplicableTo, o.Items), knownLines(d.Buy.Of, o.Items)
@@ -45,11 +45,11 @@ func (d *Discount) forOrder(o *Order) *Discount {
 	if d.OfGoods {
 		roles = rolesOf(o)
 	}
-	if len(to) == len(d.ApplicableTo) && len(of) == len(d.Buy.Of) && len(roles) == 0 {
+	if len(to) == len(d.ApplicableTo) && len(of) == len(d.Buy.Of) && len(roles) == 0 && len(d.Scopes) == 0 {
 		return d
 	}
 	own := *d
-	own.ApplicableTo, own.Buy.Of, own.Roles = to, of, roles
+	own.ApplicableTo, own.Buy.Of, own.Roles, own.Scopes = to, of, roles, knownScopes(d.Scopes, o.Items)
 	return &own
 }
 

@@ -97,7 +97,7 @@ func (d *Discount) Shown() *wire.Discount {
 func (d *Discount) Wire() *wire.Discount {
 	out := &wire.Discount{Type: d.Kind.String(), Effect: d.Effect.String(),
 		AmountLimit: showLimit(d.AmountLimit), AggregatedAmountLimit: showLimit(d.AggregatedAmountLimit),
-		AggregatedQuantityLimit: showLimit(d.AggregatedQuantityLimit), ApplicableTo: showTargets(d.ApplicableTo)}
+		AggregatedQuantityLimit: showLimit(d.AggregatedQuantityLimit), ApplicableTo: ShownTargets(d.ApplicableTo)}
 	switch {
 	case d.Kind == Amount:
 		out.AmountOff = wire.Some(d.AmountOff)
@@ -115,7 +115,7 @@ func (d *Discount) Wire() *wire.Discount {
 			Effect: u.Effect.String(), Product: showRef(&u.Product, false), SKU: showRef(&u.SKU, true)})
 	}
 	if d.Buy.Quantity > 0 {
-		out.Buy = &wire.DiscountBuy{Quantity: wire.Some(d.Buy.Quantity), Repeat: wire.Some(d.Buy.Repeat), Of: showTargets(d.Buy.Of)}
+		out.Buy = &wire.DiscountBuy{Quantity: wire.Some(d.Buy.Quantity), Repeat: wire.Some(d.Buy.Repeat), Of: ShownTargets(d.Buy.Of)}
 	}
 	if d.OfGoods {
 		out.Evaluation = wire.Some[int64](wire.EvaluationOfGoods)
@@ -131,7 +131,8 @@ func showLimit(limit int64) wire.Opt[int64] {
 	return wire.Some(limit)
 }
 
-func showTargets(targets []Target) (out []wire.DiscountTarget) {
+// ShownTargets are targets as answers list them.
+func ShownTargets(targets []Target) (out []wire.DiscountTarget) {
 	for i := range targets {
 		t := &targets[i]
 		out = append(out, wire.DiscountTarget{Object: t.Object(), ID: t.ID, SourceID: t.SourceID})

@@ -15,6 +15,7 @@ type Rules struct {
 	limits     []RuleLimit
 	logic      logic
 	words      string // of the logic, for a person
+	scope      *Scope // nil: all lines
 }
 
 // RuleRequest is what rules read of a request.

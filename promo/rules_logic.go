@@ -21,6 +21,7 @@ const (
 	joinAnd
 	joinOr
 	joinNot
+	always // of rules that have a scope and no condition
 )
 
 // verdict evaluates an expression.
@@ -30,6 +31,8 @@ func (r *Rules) verdict(l *logic, q *RuleRequest) verdict {
 		return r.conditions[l.leaf].verdict(q)
 	case joinNot:
 		return -r.verdict(&l.parts[0], q)
+	case always:
+		return isMet
 	}
 	v := r.verdict(&l.parts[0], q)
 	for i := 1; i < len(l.parts); i++ {

@@ -37,7 +37,7 @@ func (r *Rules) mayMeet(q *RuleRequest) bool {
 
 // AboutLines reports rules that ask which lines an order has.
 func (r *Rules) AboutLines() bool {
-	return slices.ContainsFunc(r.conditions, func(c condition) bool { return c.subject >= linesThere && c.subject <= productMetadata })
+	return r.scope != nil || slices.ContainsFunc(r.conditions, func(c condition) bool { return c.subject >= linesThere && c.subject <= productMetadata })
 }
 
 // Lacking returns how much more the order must cost to meet the rules, where nothing else is in the

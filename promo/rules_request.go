@@ -55,7 +55,16 @@ func (r *rulesReader) group(field, prefix string, text []byte, message Message, 
 	}
 	said := members["logic"]
 	delete(members, "logic")
-	if len(members) == 0 {
+	if scope, ok := members[ScopeKey]; ok && outer == nil {
+		if r.rules.scope, err = readScope(scope); err != nil {
+			return l, "", err
+		}
+		delete(members, ScopeKey)
+	}
+	switch {
+	case len(members) == 0 && outer == nil && r.rules.scope != nil:
+		return logic{join: always}, "", nil
+	case len(members) == 0:
 		return l, "", badRule(field, "must have a rule")
 	}
 	keys := slices.SortedFunc(maps.Keys(members), byNumber)

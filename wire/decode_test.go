@@ -164,6 +164,7 @@ func unbuiltTypes() map[string]func([]byte) error {
 		"ValidationRuleCreate": into[ValidationRuleCreate],
 		"ValidationRuleUpdate": into[ValidationRuleUpdate],
 		"RuleTargetsAsked":     into[RuleTargetsAsked],
+		"RuleTarget":           into[RuleTarget],
 
 		"RollbackRequest": func(b []byte) error { return new(RollbackRequest).Decode(b) },
 		"RewardUse": func(b []byte) error {

@@ -44,7 +44,9 @@ var notBuilt = map[string]fieldNames{
 
 	"ValidationRuleCreate": {"bundle_rules"},
 	"ValidationRuleUpdate": {"bundle_rules"},
-	"RuleTargetsAsked":     {"excluded", "included"}, // a discount says that in applicable_to
+	"RuleTarget": append(fieldNames{"quantity_limit_formula", "aggregated_quantity_limit_formula"}, withFormulas("price", "amount_limit", "aggregated_amount_limit", "skip_initially",
+		"product_campaign_quantity_limit", "product_customer_campaign_quantity_limit", "product_promotion_tier_quantity_limit", "product_customer_promotion_tier_quantity_limit",
+		"product_in_collection_campaign_quantity_limit", "product_in_collection_customer_campaign_quantity_limit", "product_in_collection_promotion_tier_quantity_limit", "product_in_collection_customer_promotion_tier_quantity_limit")...),
 }
 
 var (
@@ -57,6 +59,14 @@ var (
 		"discount", "gift", "redemption", "quantity", "per_customer", "holder_id", "holder_only",
 	}
 )
+
+// withFormulas are fields, each with the one that says the same by a formula.
+func withFormulas(names ...string) (all fieldNames) {
+	for _, name := range names {
+		all = append(all, name, name+"_formula")
+	}
+	return all
+}
 
 func notSupported(field, format string, args ...any) *FieldError {
 	return fieldErr(KeyNotSupported, field, "%s", fmt.Sprintf(format, args...))

@@ -7,6 +7,8 @@ type ValidationRule struct {
 	Name Nullable `json:"name"`
 	// Rules has the rules by their keys, and under logic how they are joined.
 	Rules Raw `json:"rules"`
+	// BundleRules are null: clients read the member, and a rule here has none.
+	BundleRules *struct{} `json:"bundle_rules"`
 	// Error is for who is refused by a rule that has no message of its own.
 	Error            *RuleError  `json:"error,omitempty"`
 	ApplicableTo     RuleTargets `json:"applicable_to"`
@@ -25,17 +27,41 @@ type RuleError struct {
 	Messages map[string]string `json:"messages,omitempty"`
 }
 
-// RuleTargets says which items a discount is for. Here that is said in the discount, so it is
-// always all of them.
+// RuleTargets says which items the discounts are for that follow a rule. Each element is a RuleTarget.
 type RuleTargets struct {
 	Excluded    []Raw `json:"excluded"`
 	Included    []Raw `json:"included"`
 	IncludedAll bool  `json:"included_all"`
 }
 
-// RuleTargetsAsked is RuleTargets in a request.
+// RuleTargetsAsked is RuleTargets in a request. Without Included all items are included. The lists are pointers
+// because programs compare this type, which Go does not do with slices.
 type RuleTargetsAsked struct {
-	IncludedAll Opt[bool] `json:"included_all,omitzero"`
+	// IncludedAll includes what Included does not name, too.
+	IncludedAll Opt[bool]     `json:"included_all,omitzero"`
+	Included    *[]RuleTarget `json:"included,omitempty" most:"200"`
+	Excluded    *[]RuleTarget `json:"excluded,omitempty" most:"200"`
+}
+
+// Values of RuleTarget.Effect, beside EffectApplyToEvery, EffectApplyToCheapest and EffectApplyToMostExpensive.
+const (
+	EffectApplyFromCheapest      = "APPLY_FROM_CHEAPEST"
+	EffectApplyFromMostExpensive = "APPLY_FROM_MOST_EXPENSIVE"
+)
+
+// RuleTarget names a product, a SKU or a collection, and which units of its lines are discounted.
+type RuleTarget struct {
+	Object   string `json:"object,omitempty" enum:"product,sku,products_collection"`
+	ID       string `json:"id,omitempty" max:"255"`
+	SourceID string `json:"source_id,omitempty" max:"255"`
+	Effect   string `json:"effect,omitempty" enum:"APPLY_TO_EVERY,APPLY_TO_CHEAPEST,APPLY_TO_MOST_EXPENSIVE,APPLY_FROM_CHEAPEST,APPLY_FROM_MOST_EXPENSIVE"`
+	// QuantityLimit caps the units of each line, AggregatedQuantityLimit those of all together.
+	QuantityLimit           Opt[int64] `json:"quantity_limit,omitzero"`
+	AggregatedQuantityLimit Opt[int64] `json:"aggregated_quantity_limit,omitzero"`
+	// These may say what holds anyway: 1 and ITEM. Strict changes nothing.
+	Repeat Opt[int64] `json:"repeat,omitzero"`
+	Target string     `json:"target,omitempty" enum:"ITEM" later:"UNIT"`
+	Strict Opt[bool]  `json:"strict,omitzero"`
 }
 
 // Values of ValidationRule.Type and ContextType.
@@ -50,7 +76,7 @@ type ValidationRuleCreate struct {
 	Rules        Raw               `json:"rules,omitempty"`
 	Error        *RuleError        `json:"error,omitempty"`
 	ApplicableTo *RuleTargetsAsked `json:"applicable_to,omitempty"`
-	Type         string            `json:"type,omitempty" enum:"expression" later:"basic,advanced,complex"`
+	Type         string            `json:"type,omitempty" enum:"expression,basic,advanced,complex"`
 	ContextType  string            `json:"context_type,omitempty" max:"255"`
 }
 
@@ -61,7 +87,7 @@ type ValidationRuleUpdate struct {
 	Rules        Opt[Raw]          `json:"rules,omitzero" null:"keep"`
 	Error        Opt[RuleError]    `json:"error,omitzero" null:"keep"`
 	ApplicableTo *RuleTargetsAsked `json:"applicable_to,omitempty"`
-	Type         string            `json:"type,omitempty" enum:"expression" later:"basic,advanced,complex"`
+	Type         string            `json:"type,omitempty" enum:"expression,basic,advanced,complex"`
 	ContextType  string            `json:"context_type,omitempty" max:"255"`
 	Copied
 }
@@ -115,7 +141,7 @@ type RuleSample struct {
 type RuleValidation struct {
 	Valid        bool            `json:"valid"`
 	RuleID       string          `json:"rule_id"`
-	ApplicableTo DiscountTargets `json:"applicable_to"` // always empty: what a discount is for is said by the discount
+	ApplicableTo DiscountTargets `json:"applicable_to"` // always empty: the rule itself has it
 	// Key and Details are ours: why the rule refuses.
 	Key     string `json:"key,omitempty"`
 	Details string `json:"details,omitempty"`

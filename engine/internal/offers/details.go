@@ -83,7 +83,7 @@ func (r *Redemption) withDiscount(details []byte, p *part, result *promo.Result)
 	if v.IsGift || len(result.Lines) == 0 {
 		return details
 	}
-	if len(r.lines) > 0 || p.converted { // what the catalog knew of the lines is in the step's own discount, and the currency
+	if len(r.lines) > 0 || p.converted || len(r.lastStep().Discount.Scopes) > 0 { // the step's own discount has what the catalog and rules said of the lines, and the currency
 		d = promo.AppendDiscount(nil, r.lastStep().Discount)
 	}
 	r.buffers.details = shard.AppendLong(details, shard.TagDiscount, d)

@@ -33,7 +33,7 @@ func (r *Redemption) discountOf(p *part) (*promo.Discount, bool) {
 	if !p.read {
 		p.read = true
 		if d, ok := r.givenBy(p); ok {
-			if p.discount = d; d.Kind == promo.Unit {
+			if p.discount = p.scoped(d); d.Kind == promo.Unit {
 				p.discount = r.E.knownUnits(r.View, r.project.Ordinal, d)
 			}
 		}

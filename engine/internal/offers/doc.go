@@ -137,6 +137,7 @@
 //	discount_change.go        what a partial update makes of a discount
 //	rule.go                   makes and changes validation rules
 //	rule_assign.go            makes a campaign, code or tier follow a rule; rule_assignments.go lists what follows one
+//	rule_scope.go             which items the discounts are for that follow a rule: its applicable_to
 //	rule_try.go               tries a rule on orders before it is used
 //
 // Points and rewards, as far as a redemption has to know; the rest is in loyalty:

@@ -2,6 +2,7 @@ package offers
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"strconv"
@@ -18,6 +19,8 @@ type RuleDefinition struct {
 	Rules       wire.Raw        `json:"rules"`
 	Error       *wire.RuleError `json:"error,omitempty"`
 	ContextType string          `json:"context_type,omitempty"`
+	// Type is how an editor of Voucherify shows the rule; empty is wire.RuleExpression. It changes nothing.
+	Type string `json:"type,omitempty"`
 }
 
 func (d *RuleDefinition) compile() (*promo.Rules, error) {
@@ -60,7 +63,11 @@ func (e *Offers) CreateValidationRule(ctx context.Context, c core.Call, req *wir
 	if err := core.StillAllowed(&c, e.core.Catalog.View()); err != nil {
 		return nil, err
 	}
-	text, err := EncodeRule(&c, &RuleDefinition{Rules: req.Rules, Error: req.Error, ContextType: req.ContextType})
+	rules, err := e.joinRules(ctx, &c, req.Rules, req.ApplicableTo)
+	if err != nil {
+		return nil, err
+	}
+	text, err := EncodeRule(&c, &RuleDefinition{Rules: rules, Error: req.Error, ContextType: req.ContextType, Type: typeKept(req.Type)})
 	if err != nil {
 		return nil, err
 	}
@@ -111,7 +118,7 @@ func (e *Offers) UpdateValidationRule(ctx context.Context, c core.Call, id strin
 			return nil, err
 		}
 		body := &catalog.UpdateRule{Project: rule.Project, Rule: rule.Ordinal, Basis: rule.Version, Name: rule.Name}
-		if body.Definition, err = editRule(&c, rule, req); err != nil {
+		if body.Definition, err = e.editRule(ctx, &c, rule, req); err != nil {
 			return nil, err
 		}
 		if body.Keep, err = e.sparesOrders(ctx); err != nil {
@@ -150,10 +157,25 @@ func ruleKeepsChanging(c *core.Call) error {
 	return core.Fail(c, wire.KeyUnavailable, "The validation rule kept changing under the request; try again")
 }
 
-func editRule(c *core.Call, rule *catalog.ValidationRule, req *wire.ValidationRuleUpdate) (json.RawMessage, error) {
+// typeKept leaves the usual type out, so that a rule which is saved as it was read stays the same.
+func typeKept(said string) string {
+	if said == wire.RuleExpression {
+		return ""
+	}
+	return said
+}
+
+func (e *Offers) editRule(ctx context.Context, c *core.Call, rule *catalog.ValidationRule, req *wire.ValidationRuleUpdate) (_ json.RawMessage, err error) {
 	d := ReadDefinition(rule)
+	rules, scope := splitRules(d.Rules)
 	if req.Rules.Set {
-		d.Rules = req.Rules.Value
+		rules = req.Rules.Value
+	}
+	if d.Rules, err = e.joinRules(ctx, c, rules, cmp.Or(req.ApplicableTo, scope)); err != nil {
+		return nil, err
+	}
+	if req.Type != "" {
+		d.Type = typeKept(req.Type)
 	}
 	if req.Error.Set {
 		if d.Error = &req.Error.Value; req.Error.Null || d.Error.Message == "" && len(d.Error.Messages) == 0 {
@@ -208,9 +230,9 @@ func (e *Offers) showRule(ordinal uint32) *wire.ValidationRule {
 func renderRule(v catalog.View, ordinal uint32, codes map[string]int) *wire.ValidationRule {
 	rule := v.ValidationRule(ordinal)
 	d := ReadDefinition(rule)
-	out := &wire.ValidationRule{ID: rule.ID, Name: wire.Nullable(rule.Name), Rules: MetadataOr(d.Rules), Error: d.Error,
-		ApplicableTo: wire.RuleTargets{Excluded: []wire.Raw{}, Included: []wire.Raw{}, IncludedAll: true},
-		Type:         wire.RuleExpression, ContextType: d.ContextType, AssignmentsCount: int64(v.AssignmentsOf(ordinal) + codes[rule.ID]),
+	rules, scope := splitRules(d.Rules)
+	out := &wire.ValidationRule{ID: rule.ID, Name: wire.Nullable(rule.Name), Rules: MetadataOr(rules), Error: d.Error, ApplicableTo: renderScope(scope),
+		Type: cmp.Or(d.Type, wire.RuleExpression), ContextType: d.ContextType, AssignmentsCount: int64(v.AssignmentsOf(ordinal) + codes[rule.ID]),
 		CreatedAt: wire.Time(rule.Created), UpdatedAt: ruleChanged(rule), Object: "validation_rules"}
 	if out.ContextType == "" {
 		out.ContextType = wire.RuleContextGlobal

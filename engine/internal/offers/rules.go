@@ -107,6 +107,9 @@ func (r *Redemption) followRules(p *part) {
 			r.E.Metrics.RulesUnanswered.Inc()
 			return
 		}
+		if p.broken = p.scopeOfCard(one); p.broken.refusal != coupon.OK {
+			return
+		}
 		q := r.ruleRequest(p, one)
 		refusal, details := one.rules.Check(&q)
 		same := q.Same()

@@ -159,10 +159,7 @@ func (r *Redemption) fillValidation(out *wire.ValidationResponse) error {
 			if r.lacksShipping(p, &s.Steps[applied-1]) {
 				verdict.Notice = noShippingLine
 			}
-			verdict.InapplicableTo = wire.TargetsOf(nil)
-			if verdict.ApplicableTo = verdict.InapplicableTo; verdict.Result.Discount != nil {
-				verdict.ApplicableTo = wire.TargetsOf(verdict.Result.Discount.ApplicableTo)
-			}
+			verdict.ApplicableTo, verdict.InapplicableTo = r.targetsOf(p)
 			out.Redeemables = append(out.Redeemables, verdict)
 		}
 	}

@@ -87,6 +87,7 @@ function Edit({ rule, again }: { rule: Stored | undefined; again: () => void }) 
         )}
         <div>
           <Section title={t.r.understood}><p className="pad">{fixed ? <Raw rule={rule} lines={stored} /> : lines.length > 0 ? `${sentence(lines)}.` : t.r.everybody}</p></Section>
+          {rule && rule.applicable_to.included.length + rule.applicable_to.excluded.length > 0 && <Note>{t.r.forItems}</Note>}
           {rule && may('try') && may('redemptions') && <TryIt id={rule.id} lines={fixed ? undefined : lines} />}
           {rule && <Followers id={rule.id} />}
         </div>

@@ -1,0 +1,106 @@
+package offers
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// The applicable_to of a validation rule. It is kept among the rules, see promo.ScopeKey, and shown beside them.
+
+// splitRules takes what is kept apart. Rules without a scope stay as they are.
+func splitRules(kept wire.Raw) (rules wire.Raw, scope *wire.RuleTargetsAsked) {
+	var members map[string]json.RawMessage
+	scope = new(wire.RuleTargetsAsked)
+	if json.Unmarshal(kept, &members) != nil || members[promo.ScopeKey] == nil || wire.Decode(members[promo.ScopeKey], scope) != nil {
+		return kept, nil
+	}
+	delete(members, promo.ScopeKey)
+	return wire.Raw(textOf(members)), scope
+}
+
+// joinRules is the way back. It waits until all nodes can read a scope.
+func (e *Offers) joinRules(ctx context.Context, c *core.Call, rules wire.Raw, scope *wire.RuleTargetsAsked) (wire.Raw, error) {
+	if scope == nil || len(wire.Elements(scope.Included))+len(wire.Elements(scope.Excluded)) == 0 {
+		return rules, nil
+	}
+	if err := e.core.VersionFor(ctx, catalog.NewestVersion); err != nil {
+		return nil, core.Replication(c, err)
+	}
+	members := map[string]json.RawMessage{}
+	if len(rules) > 0 && json.Unmarshal(rules, &members) != nil {
+		return nil, core.Field(c, wire.KeyInvalidValidationRules, "rules", "must be an object of rules")
+	}
+	members[promo.ScopeKey] = json.RawMessage(textOf(scope))
+	return wire.Raw(textOf(members)), nil
+}
+
+// renderScope shows it with what strict clients require of each entry.
+func renderScope(scope *wire.RuleTargetsAsked) wire.RuleTargets {
+	if scope == nil {
+		return wire.RuleTargets{Excluded: []wire.Raw{}, Included: []wire.Raw{}, IncludedAll: true}
+	}
+	show := func(targets *[]wire.RuleTarget) []wire.Raw {
+		out := []wire.Raw{}
+		for _, t := range wire.Elements(targets) {
+			t.Object, t.Effect, t.Strict = cmp.Or(t.Object, "product"), cmp.Or(t.Effect, wire.EffectApplyToEvery), wire.Some(t.Strict.Value)
+			out = append(out, wire.Raw(textOf(&t)))
+		}
+		return out
+	}
+	return wire.RuleTargets{Included: show(scope.Included), Excluded: show(scope.Excluded),
+		IncludedAll: scope.IncludedAll.Or(false) || len(wire.Elements(scope.Included)) == 0}
+}
+
+// scoped is the discount of a code within the scopes of its rules. Free units name their product themselves.
+func (p *part) scoped(d *promo.Discount) *promo.Discount {
+	var scopes []promo.Scope
+	for i := range p.rules {
+		if scope := p.rules[i].scope(); scope != nil && d.Kind != promo.Unit {
+			scopes = append(scopes, *scope)
+		}
+	}
+	if scopes == nil {
+		return d
+	}
+	within := *d
+	within.Scopes = scopes
+	return &within
+}
+
+func (one *partRule) scope() *promo.Scope {
+	if one.rules == nil {
+		return nil
+	}
+	return one.rules.Scope()
+}
+
+// scopeOfCard refuses a card whose rule names items: it would pay for the others, too.
+func (p *part) scopeOfCard(one *partRule) (broken brokenRule) {
+	if !p.Look.View.IsGift || one.scope() == nil {
+		return broken
+	}
+	return brokenRule{refusal: coupon.OrderRules, rule: one.ValidationRule,
+		details: "The validation rule has applicable_to, and a card pays for the whole order in this version"}
+}
+
+// targetsOf are the lines that a discount is for, and those that it is not for, as a validation lists them.
+func (r *Redemption) targetsOf(p *part) (to, notTo wire.DiscountTargets) {
+	var included, excluded []promo.Target
+	if d, ok := r.discountOf(p); ok {
+		included = append(included, d.ApplicableTo...)
+		for i := range d.Scopes {
+			for _, one := range d.Scopes[i].Included {
+				included = append(included, one.Of...)
+			}
+			excluded = append(excluded, d.Scopes[i].Excluded...)
+		}
+	}
+	return wire.TargetsOf(promo.ShownTargets(included)), wire.TargetsOf(promo.ShownTargets(excluded))
+}

@@ -1,0 +1,37 @@
+package promo
+
+// The scopes of a stored discount: a count, and for each
+//
+//	others u8, what is excluded as applicable_to is stored,
+//	a count of selections, and for each its order u8, its units of a line, its units, and what it is of
+
+func appendScopes(dst []byte, scopes []Scope) []byte {
+	dst = appendNumber(dst, int64(len(scopes)))
+	for i := range scopes {
+		s := &scopes[i]
+		dst = appendNumber(appendTargets(append(dst, flagOf(s.Others)), s.Excluded), int64(len(s.Included)))
+		for _, one := range s.Included {
+			dst = appendTargets(appendNumber(appendNumber(append(dst, byte(one.Order)), one.LineUnits), one.Units), one.Of)
+		}
+	}
+	return dst
+}
+
+func (r *reader) scopes() (scopes []Scope) {
+	for n := r.count(); n > 0 && r.Ok(); n-- {
+		others := r.U8()
+		s := Scope{Others: others == 1, Excluded: r.targets()}
+		for k := r.count(); k > 0 && r.Ok(); k-- {
+			one := Selection{Order: SelectionOrder(r.U8()), LineUnits: r.number(), Units: r.number(), Of: r.targets()}
+			if one.Order > SelectDearestFirst || len(one.Of) == 0 {
+				r.Fail("no selection of lines")
+			}
+			s.Included = append(s.Included, one)
+		}
+		if others > 1 {
+			r.Fail("neither yes nor no")
+		}
+		scopes = append(scopes, s)
+	}
+	return scopes
+}

@@ -1,0 +1,76 @@
+package promo
+
+import (
+	"cmp"
+	"errors"
+	"strconv"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// ScopeKey is the member of the rules under which a validation rule keeps its applicable_to. To an older version that is
+// a rule which it cannot read, so it lets nothing pass. Beside the rules it would overlook it, and discount all lines.
+const ScopeKey = "$applicable_to"
+
+var selectionOrders = map[string]SelectionOrder{
+	wire.EffectApplyToEvery: SelectEvery, wire.EffectApplyToCheapest: SelectCheapest, wire.EffectApplyToMostExpensive: SelectDearest,
+	wire.EffectApplyFromCheapest: SelectCheapestFirst, wire.EffectApplyFromMostExpensive: SelectDearestFirst,
+}
+
+// readScope reads the applicable_to of a validation rule; nil where it names nothing. The error is a *wire.FieldError.
+func readScope(text []byte) (*Scope, error) {
+	var w wire.RuleTargetsAsked
+	if err := wire.Decode(text, &w); err != nil {
+		var bad *wire.FieldError
+		if errors.As(err, &bad) {
+			return nil, badRule("applicable_to."+bad.Field, bad.Message)
+		}
+		return nil, err
+	}
+	included, excluded := wire.Elements(w.Included), wire.Elements(w.Excluded)
+	if len(included)+len(excluded) == 0 {
+		return nil, nil
+	}
+	s := &Scope{Others: w.IncludedAll.Or(false) || len(included) == 0}
+	for i := range included {
+		one, err := readSelection("applicable_to.included["+strconv.Itoa(i)+"]", &included[i])
+		if err != nil {
+			return nil, err
+		}
+		s.Included = append(s.Included, one)
+	}
+	for i := range excluded {
+		field := "applicable_to.excluded[" + strconv.Itoa(i) + "]"
+		one, err := readSelection(field, &excluded[i])
+		if err != nil {
+			return nil, err
+		}
+		if one.Order != SelectEvery || one.LineUnits != 0 || one.Units != 0 {
+			return nil, &wire.FieldError{Key: wire.KeyNotSupported, Field: field, Message: "has an effect or a limit: what is excluded is so with all its units"}
+		}
+		s.Excluded = append(s.Excluded, one.Of...)
+	}
+	return s, nil
+}
+
+func readSelection(field string, w *wire.RuleTarget) (Selection, error) {
+	s := Selection{Order: selectionOrders[cmp.Or(w.Effect, wire.EffectApplyToEvery)], LineUnits: w.QuantityLimit.Or(0), Units: w.AggregatedQuantityLimit.Or(0)}
+	t, err := ParseTarget(field, w.Object, w.ID, w.SourceID)
+	switch {
+	case err != nil:
+		return s, err
+	case t.ID == "" && t.SourceID == "":
+		return s, badRule(field+".id", "is required, or source_id: it names the product or SKU")
+	case w.QuantityLimit.Or(1) < 1:
+		return s, badRule(field+".quantity_limit", "must be at least 1")
+	case w.AggregatedQuantityLimit.Or(1) < 1:
+		return s, badRule(field+".aggregated_quantity_limit", "must be at least 1")
+	case w.Repeat.Or(1) > 1:
+		return s, &wire.FieldError{Key: wire.KeyNotSupported, Field: field + ".repeat", Message: "is not carried out by this version: a discount says in buy what has to be bought"}
+	}
+	s.Of = []Target{t}
+	return s, nil
+}
+
+// Scope is what the rules leave to a discount; nil for all lines. Nobody writes into it.
+func (r *Rules) Scope() *Scope { return r.scope }
