@@ -38,6 +38,7 @@ type UpdateCampaign struct {
 	Schedule     Patch[json.RawMessage] `json:"schedule,omitzero"`
 	PublicCodes  Patch[bool]            `json:"public_codes,omitzero"`
 	JoinOnce     Patch[bool]            `json:"join_once,omitzero"`
+	AutoJoin     Patch[bool]            `json:"auto_join,omitzero" since:"3"`
 	Claimable    Patch[bool]            `json:"claimable,omitzero" since:"2"`
 	PublishedFor Patch[string]          `json:"published_for,omitzero"`
 	// Rules are the ordinals of the validation rules that the campaign follows from now on.
@@ -161,6 +162,7 @@ func (b *UpdateCampaign) onto(m *Campaign) []string {
 	b.Schedule.onto(&m.Schedule, "schedule", &changed)
 	b.PublicCodes.onto(&m.PublicCodes, "public_codes", &changed)
 	b.JoinOnce.onto(&m.JoinOnce, "join_once", &changed)
+	b.AutoJoin.onto(&m.AutoJoin, "auto_join", &changed)
 	b.Claimable.onto(&m.Claimable, "claimable", &changed)
 	b.PublishedFor.onto(&m.PublishedFor, "activity_duration_after_publishing", &changed)
 	return changed

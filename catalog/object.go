@@ -158,6 +158,8 @@ type Campaign struct {
 type Publishing struct {
 	// JoinOnce: one code for each customer.
 	JoinOnce bool `json:"join_once,omitempty"`
+	// AutoJoin: who earns points in a program, and has no card, gets one.
+	AutoJoin bool `json:"auto_join,omitempty" since:"3"`
 	// Claimable: customers may take one for themselves, on their own page.
 	Claimable bool `json:"claimable,omitempty" since:"2"`
 	// PublishedFor is how long a code lasts from then on, an ISO 8601 duration; empty: as long

@@ -46,3 +46,8 @@ func (c *Client) DisableEarningRule(ctx context.Context, program, id string, opt
 func (c *Client) DeleteEarningRule(ctx context.Context, program, id string) error {
 	return c.do(ctx, changing(http.MethodDelete, nil, "loyalties", program, "earning-rules", id), nil)
 }
+
+// EstimatePoints says what an order would earn in a program if it were paid now.
+func (c *Client) EstimatePoints(ctx context.Context, program string, req *wire.PointsEstimateRequest) (*wire.PointsEstimate, error) {
+	return send[wire.PointsEstimate](ctx, c, asking(nil, "loyalties", program, "qualifications"), req)
+}

@@ -1683,6 +1683,26 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/loyalties/{campaignId}/qualifications:
+    post:
+      operationId: estimatePoints
+      tags: [loyalty]
+      summary: Ask how many points an order would earn
+      description: 'If it were paid now, and its customer had a card. Nothing is written.'
+      parameters:
+        - $ref: '#/components/parameters/CampaignId'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PointsEstimateRequest'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PointsEstimate'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/earning-rules:
     get:
       operationId: listEarningRules
@@ -7809,6 +7829,7 @@ components:
         validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
         join_once: {type: boolean, description: 'A customer gets one code of the campaign, and always the same.'}
+        auto_join: {type: boolean, description: 'Of a loyalty program: a customer who earns points and has no card gets one.'}
         referral_program: {$ref: '#/components/schemas/ReferralProgram'}
         activity_duration_after_publishing: {type: string, maxLength: 64, description: 'An ISO 8601 duration, as P7D: how long a code lasts after its publication.'}
         draft: {type: boolean, description: 'An addition to the Voucherify API. The campaign redeems in dry only, until it is enabled.'}
@@ -7831,6 +7852,8 @@ components:
         validity_timeframe: {oneOf: [{$ref: '#/components/schemas/ValidityTimeframe'}, {type: 'null'}]}
         validity_day_of_week: {type: [array, 'null'], items: {type: integer}}
         validity_hours: {oneOf: [{$ref: '#/components/schemas/ValidityHours'}, {type: 'null'}]}
+        auto_join: {type: boolean}
+        loyalty_card: {$ref: '#/components/schemas/LoyaltyCard', description: 'It stands for that of voucher.'}
         join_once: {type: boolean}
         promotion: {type: object, description: 'The tiers of a promotion. They may be sent back as they were read; PUT /v1/promotions/tiers/{id} changes one.'}
         activity_duration_after_publishing: {type: [string, 'null'], maxLength: 64, description: 'An ISO 8601 duration, as P7D: how long a code lasts after its publication.'}
@@ -10541,6 +10564,29 @@ components:
         validity_day_of_week: {type: [array, 'null'], items: {type: integer}}
         validity_hours: {oneOf: [{$ref: '#/components/schemas/ValidityHours'}, {type: 'null'}]}
         metadata: {type: [object, 'null']}
+    PointsEstimateRequest:
+      description: 'PointsEstimateRequest asks what an order would earn. One that has only its id or source_id is the one that is kept.'
+      type: object
+      required: [order]
+      properties:
+        customer: {$ref: '#/components/schemas/CustomerRequest'}
+        order: {$ref: '#/components/schemas/Order'}
+    PointsEstimate:
+      description: 'PointsEstimate is what an order would earn if it were paid now.'
+      type: object
+      required: [campaign, points_estimation, member]
+      properties:
+        campaign: {$ref: '#/components/schemas/EstimatedProgram'}
+        points_estimation: {type: integer}
+        member: {type: boolean, description: 'Ours: the customer has a card. Without one she earns only where the program has auto_join.'}
+    EstimatedProgram:
+      description: 'EstimatedProgram names the program of an estimate.'
+      type: object
+      required: [id, name, object]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        object: {type: string, const: campaign}
     EarningRuleList:
       description: One page of a list.
       type: object

@@ -189,3 +189,9 @@ func (e *Engine) UpdateLoyaltyProgram(ctx context.Context, c Call, ref string, r
 func (e *Engine) UpdateReward(ctx context.Context, c Call, id string, req *wire.RewardPut) (*wire.Reward, error) {
 	return e.loyalty.UpdateReward(ctx, c, id, req)
 }
+
+// EstimatePoints says what an order would earn in a program if it were paid now, and its customer had a card. It goes
+// the way of an order that is paid, and writes nothing.
+func (e *Engine) EstimatePoints(ctx context.Context, c Call, program string, req *wire.PointsEstimateRequest) (*wire.PointsEstimate, error) {
+	return e.loyalty.EstimatePoints(ctx, c, program, req)
+}

@@ -39,3 +39,6 @@ func switchEarningRule(x *exchange, on bool) error {
 		return x.server.engine.SetEarningRuleEnabled(ctx, c, program, id, on)
 	})
 }
+
+// estimatePoints is POST /v1/loyalties/{campaignId}/qualifications.
+func estimatePoints(x *exchange) error { return putOne(x, x.server.engine.EstimatePoints) }

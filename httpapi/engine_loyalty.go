@@ -21,6 +21,7 @@ type loyaltyKeeper interface {
 	ChangePoints(ctx context.Context, c engine.Call, program, codeOrID string, req *wire.PointsChange) (*wire.PointsChanged, error)
 	MemberTransactions(ctx context.Context, c engine.Call, program, codeOrID string, p engine.Page) (*wire.List[wire.Transaction], error)
 	MemberActivity(ctx context.Context, c engine.Call, program, codeOrID string, p engine.Page) (*wire.List[wire.Event], error)
+	EstimatePoints(ctx context.Context, c engine.Call, program string, req *wire.PointsEstimateRequest) (*wire.PointsEstimate, error)
 	// PointsExpiration lists when the points of a member end, and its export those of a program.
 	PointsExpiration(ctx context.Context, c engine.Call, program, codeOrID string, p engine.Page) (*wire.List[wire.PointsBucket], error)
 	ExportPointsExpiration(ctx context.Context, c engine.Call, program string, req *wire.ExportCreate) (*wire.Export, error)

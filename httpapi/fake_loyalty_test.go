@@ -161,3 +161,7 @@ func (f *fake) CampaignTransactions(_ context.Context, c engine.Call, campaign s
 func (f *fake) CampaignTotals(_ context.Context, c engine.Call, ref string) (*wire.CampaignTotals, error) {
 	return &wire.CampaignTotals{}, f.saw(c, "CampaignTotals", ref)
 }
+
+func (f *fake) EstimatePoints(_ context.Context, c engine.Call, program string, req *wire.PointsEstimateRequest) (*wire.PointsEstimate, error) {
+	return &wire.PointsEstimate{}, f.saw(c, "EstimatePoints", program, req.Order != nil)
+}

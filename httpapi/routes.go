@@ -248,6 +248,7 @@ func keyRoutes() []route {
 		{method: del, path: "/v1/promotions/{campaignId}/stacks/{stackId}", name: "promotions.delete_stack", access: accessChange, area: staff.Offers, body: bodyNone, handle: deleteStack},
 
 		{method: post, path: "/v1/loyalties", name: "loyalties.create", access: accessChange, area: staff.Offers, body: bodyJSON, handle: createProgram},
+		{method: post, path: "/v1/loyalties/{campaignId}/qualifications", name: "loyalties.estimate", access: accessRead, area: staff.Redemptions, body: bodyJSON, handle: estimatePoints},
 		{method: get, path: "/v1/loyalties", name: "loyalties.list", access: accessRead, area: staff.Offers, body: bodyNone, handle: listPrograms},
 		{method: get, path: "/v1/loyalties/{campaignId}", name: "loyalties.get", access: accessRead, area: staff.Offers, body: bodyNone, handle: getProgram},
 		{method: put, path: "/v1/loyalties/{campaignId}", name: "loyalties.update", access: accessChange, area: staff.Offers, body: bodyJSON, handle: updateProgram},

@@ -104,6 +104,8 @@ type CampaignCreate struct {
 	Schedule
 	// JoinOnce: a customer gets one code of the campaign, and always the same.
 	JoinOnce bool `json:"join_once,omitempty"`
+	// AutoJoin gives a card of a loyalty program to a customer who earns points in it and has none.
+	AutoJoin bool `json:"auto_join,omitempty"`
 	// ActivityDurationAfterPublishing is an ISO 8601 duration, as P7D: how long a code lasts
 	// after it was published.
 	ActivityDurationAfterPublishing string `json:"activity_duration_after_publishing,omitempty" max:"64"`
@@ -144,6 +146,7 @@ type CampaignUpdate struct {
 	ValidityDayOfWeek Opt[[]int64]           `json:"validity_day_of_week,omitzero" null:"keep"`
 	ValidityHours     Opt[ValidityHours]     `json:"validity_hours,omitzero" null:"keep"`
 	JoinOnce          Opt[bool]              `json:"join_once,omitzero"`
+	AutoJoin          Opt[bool]              `json:"auto_join,omitzero"`
 	Claimable         Opt[bool]              `json:"claimable,omitzero" null:"keep"`
 
 	ActivityDurationAfterPublishing Opt[string] `json:"activity_duration_after_publishing,omitzero" null:"keep" max:"64"`
@@ -152,6 +155,8 @@ type CampaignUpdate struct {
 	// Voucher changes what the codes give, and how often: also those that were made before,
 	// where they have no discount or limit of their own. Cards keep what they were made with.
 	Voucher *CampaignVoucher `json:"voucher,omitempty"`
+	// LoyaltyCard stands for that of Voucher, as the description of PUT /v1/loyalties/{id} has it.
+	LoyaltyCard *LoyaltyCard `json:"loyalty_card,omitempty"`
 	// UpdatedAt and CreatedAt are what they are in a VoucherUpdate.
 	UpdatedAt Opt[Time] `json:"updated_at,omitzero" copied:"true"`
 	CreatedAt Opt[Time] `json:"created_at,omitzero" copied:"true"`

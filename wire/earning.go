@@ -143,3 +143,25 @@ func (p *PendingPeriod) Days() int64 {
 	}
 	return p.PeriodValue.Value
 }
+
+// PointsEstimateRequest is the body of POST /v1/loyalties/{id}/qualifications. An order that has only its id or source
+// id is the one that is kept.
+type PointsEstimateRequest struct {
+	Customer *Customer `json:"customer,omitempty"`
+	Order    *Order    `json:"order,omitempty"`
+}
+
+// PointsEstimate is its answer: what the order would earn if it were paid now.
+type PointsEstimate struct {
+	Campaign EstimatedProgram `json:"campaign"`
+	Points   int64            `json:"points_estimation"`
+	// Member is ours: the customer has a card. Without one she earns only where the program has auto_join.
+	Member bool `json:"member"`
+}
+
+// EstimatedProgram names the program of an estimate.
+type EstimatedProgram struct {
+	ID     string `json:"id"`
+	Name   string `json:"name"`
+	Object string `json:"object"` // campaign
+}

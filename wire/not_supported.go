@@ -22,7 +22,7 @@ var notBuilt = map[string]fieldNames{
 	"DiscountUnits":  {"unit_off_formula"},
 	"VoucherCreate":  append(fieldNames{"referrer_id", "is_referral_code"}, voucherNotBuilt...),
 	"VoucherUpdate":  voucherNotBuilt,
-	"CampaignCreate": campaignNotBuilt,
+	"CampaignCreate": append(fieldNames{"loyalty_card"}, campaignNotBuilt...),
 	"CampaignUpdate": campaignNotBuilt,
 	"CampaignVoucher": {
 		"validity_timeframe", "validity_hours", "validity_day_of_week",
@@ -54,8 +54,7 @@ var (
 		"limits", "quantity", "per_customer",
 	}
 	campaignNotBuilt = fieldNames{
-		"access_settings", "access_settings_assignments", "auto_join", "loyalty_tiers_expiration",
-		"loyalty_card",
+		"access_settings", "access_settings_assignments", "loyalty_tiers_expiration",
 		"discount", "gift", "redemption", "quantity", "per_customer", "holder_id", "holder_only",
 	}
 )

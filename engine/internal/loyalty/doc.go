@@ -18,6 +18,8 @@
 //	earnings.go             settles an order: what it has earned now, and what goes back after a return
 //	earning_points.go       how many points an order earns
 //	earning_event.go        how many points an event earns
+//	earning_estimate.go     how many points an order would earn
+//	join.go                 gives a card to who earns points and has none (auto_join)
 //	earnings_again.go       an order that is placed or paid again
 //	earnings_write.go       writes the entries in the ledgers of cards
 //	pending_points.go       points that come later: how many days they wait, and who lets them come at once

@@ -48,25 +48,13 @@ func (e *Loyalty) settleEvent(ctx context.Context, c *core.Call, rec *shard.Reco
 	if key := v.Key(rec.Actor); key != nil && key.Class == catalog.ClientKey {
 		return nil
 	}
-	name := string(shard.DetailOf(rec.Details, shard.TagEvent))
-	var rules []*catalog.Document
-	v.EachDocument(rec.Project, catalog.DocumentEarningRule, func(d *catalog.Document) {
-		if r, ok := e.offers.Earnings.Of(d); ok && r.Event == name && isOpen(r, d, rec.Stamp) {
-			rules = append(rules, d)
-		}
-	})
-	for _, d := range rules {
-		r, _ := e.offers.Earnings.Of(d)
+	for _, d := range e.rulesAt(v, rec, string(shard.DetailOf(rec.Details, shard.TagEvent))) {
 		program := v.Campaign(d.Campaign)
-		if program == nil || !program.Active || program.Draft || rec.Stamp < program.Start || program.End != 0 && rec.Stamp >= program.End ||
-			!e.isEarningTime(program, d, r, rec.Stamp) {
-			continue
-		}
 		card, err := e.cardOfEvent(rec, program)
 		if err != nil {
 			return err
 		}
-		if card == nil {
+		if _, named := rec.Card(); card == nil && (named || !program.AutoJoin) {
 			continue
 		}
 		if err := e.earnByEvent(ctx, c, program, d, card, rec); err != nil {
@@ -93,7 +81,10 @@ func (e *Loyalty) cardOfEvent(rec *shard.Record, program *catalog.Campaign) (*sh
 func (e *Loyalty) earnByEvent(ctx context.Context, c *core.Call, program *catalog.Campaign, d *catalog.Document, card *shard.CodeView, rec *shard.Record) error {
 	r, _ := e.offers.Earnings.Of(d)
 	points, err := e.pointsOfEvent(ctx, c, r, rec)
-	if err != nil || points == 0 {
+	if err == nil && points > 0 && card == nil {
+		card, err = e.join(ctx, program, e.offers.LeadingID(rec.Customer))
+	}
+	if err != nil || points == 0 || card == nil {
 		return err
 	}
 	entry := shard.Earned{Rule: d.Ordinal, Cause: rec.ID, First: points, Stands: points}

@@ -31,14 +31,11 @@ func newOrdersEarned(reg prometheus.Registerer) prometheus.Counter {
 // earn gives the customer the points of every rule that the order met then, by its record.
 func (e *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder, rec *shard.Record) error {
 	v := e.core.Catalog.View()
-	var rules []*catalog.Document
-	v.EachDocument(rec.Project, catalog.DocumentEarningRule, func(d *catalog.Document) { rules = append(rules, d) })
 	cards := map[uint32]*shard.CodeView{}
-	for _, d := range rules {
-		r, ok := e.offers.Earnings.Of(d)
+	for _, d := range e.rulesAt(v, rec, "") {
+		r, _ := e.offers.Earnings.Of(d) // rulesAt has read it
 		program := v.Campaign(d.Campaign)
-		if !ok || r.Event != "" || !isOpen(r, d, rec.Stamp) || program == nil || !program.Active || program.Draft || o.has(d.Ordinal) ||
-			rec.Stamp < program.Start || program.End != 0 && rec.Stamp >= program.End || !e.isEarningTime(program, d, r, rec.Stamp) {
+		if o.has(d.Ordinal) {
 			continue
 		}
 		card, looked := cards[program.Ordinal]
@@ -49,14 +46,18 @@ func (e *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder,
 			}
 			cards[program.Ordinal] = card
 		}
-		if card == nil {
+		if card == nil && !program.AutoJoin {
 			continue
 		}
 		points, err := e.pointsOfOrder(ctx, c, r, then, rec)
+		if err == nil && points > 0 && card == nil {
+			card, err = e.join(ctx, program, o.customer)
+			cards[program.Ordinal] = card
+		}
 		if err != nil {
 			return err
 		}
-		if points == 0 {
+		if points == 0 || card == nil {
 			continue
 		}
 		entry := &shard.Earned{Rule: d.Ordinal, Cause: rec.ID, First: points, Of: then.amount}
@@ -70,6 +71,21 @@ func (e *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder,
 		e.ordersEarned.Inc()
 	}
 	return nil
+}
+
+// rulesAt are the earning rules of all programs that held at the instant of a record, for a custom event, or with "" for
+// orders.
+func (e *Loyalty) rulesAt(v catalog.View, rec *shard.Record, event string) (rules []*catalog.Document) {
+	at := rec.Stamp
+	v.EachDocument(rec.Project, catalog.DocumentEarningRule, func(d *catalog.Document) {
+		r, ok := e.offers.Earnings.Of(d)
+		program := v.Campaign(d.Campaign)
+		if ok && r.Event == event && isOpen(r, d, at) && program != nil && program.Active && !program.Draft &&
+			at >= program.Start && (program.End == 0 || at < program.End) && e.isEarningTime(program, d, r, at) {
+			rules = append(rules, d)
+		}
+	})
+	return rules
 }
 
 // earnAnew has an order that is paid again, for another amount, earn by that. It keeps what it earned
@@ -131,6 +147,9 @@ func (e *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *offers.Ear
 			return 0, nil
 		}
 		req := offers.AsRequested(c, &wire.Redemption{Order: o.shown, CustomerID: wire.Nullable(e.offers.CustomerID(o.customer)), Date: wire.Time(rec.Stamp)})
+		if o.said != nil {
+			req.Customer = o.said
+		}
 		tried, err := e.offers.TryRule(ctx, *c, rule, rules, &offers.RuleSample{Req: req})
 		if err != nil || !tried.Valid {
 			return 0, err

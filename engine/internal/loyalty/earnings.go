@@ -29,10 +29,11 @@ type earningOrder struct {
 	*offers.ShopOrder
 	shown    *wire.OrderCalculated
 	customer coupon.ID
-	until    offers.Moment // as of which it is; zero: now
-	counts   bool          // among the orders of its customer
-	amount   int64         // before discounts
-	returned int64         // of it, the goods that came back
+	said     *wire.Customer // of an order that is only asked about: who may be nobody yet
+	until    offers.Moment  // as of which it is; zero: now
+	counts   bool           // among the orders of its customer
+	amount   int64          // before discounts
+	returned int64          // of it, the goods that came back
 	earned   []*earnedBy
 	// seen is, by shard, the record up to which earned was read; wrote what was written since by whoever
 	// has the order in hand, by card.

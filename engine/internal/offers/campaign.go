@@ -127,7 +127,11 @@ func (e *Offers) updateOf(c *core.Call, campaign *catalog.Campaign, req *wire.Ca
 		}
 		body.Name = catalog.Set(req.Name)
 	}
-	if body.Voucher, err = e.compileVoucherPatch(c, campaign, req.Voucher); err != nil {
+	voucher, err := patchProgram(c, campaign, req, body)
+	if err == nil {
+		body.Voucher, err = e.compileVoucherPatch(c, campaign, voucher)
+	}
+	if err != nil {
 		return body, err
 	}
 	limits, err := e.compileTerms(c, campaign.Voucher.Type, &wire.CampaignTerms{

@@ -275,6 +275,9 @@ func (e *Offers) compilePublishing(c *core.Call, project *catalog.Project, req *
 	if err := checkPublishedFor(c, p.PublishedFor); err != nil {
 		return p, err
 	}
+	if err := compileProgram(c, req, &p); err != nil {
+		return p, err
+	}
 	p.Referral, err = e.compileReferral(c, project, req)
 	return p, err
 }

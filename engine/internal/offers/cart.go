@@ -1,10 +1,12 @@
 package offers
 
 import (
+	"context"
 	"math"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -90,4 +92,20 @@ func toItem(w *wire.OrderItem) promo.Item {
 	}
 	it.Amount, it.HasAmount = w.Amount.Get()
 	return it
+}
+
+// PriceOrder is an order before any code, with the prices of its products. It is not kept.
+func (e *Offers) PriceOrder(ctx context.Context, c core.Call, order *wire.Order) (*wire.OrderCalculated, error) {
+	r := e.NewRedemption(&c, &wire.RedeemRequest{Order: order})
+	defer r.Release()
+	if err := r.BeginOffers(ctx); err != nil {
+		return nil, err
+	}
+	r.knowLines()
+	r.cart.fill(r.project, r.order)
+	if r.priced = r.stack.Start(r.cart.orNil()); r.priced != coupon.OK {
+		return nil, core.Refused(&c, r.priced, "The order needs an amount, or items with prices")
+	}
+	out, err := r.steps().Whole()
+	return out, OrNil(&c, err)
 }

@@ -147,7 +147,7 @@
 //	points_end.go             when points end (expire)
 //	points_end_list.go        which points of a card end next, and which have ended
 //	reward.go                 what points are spent for: the reward and its price
-//	program.go                finds loyalty programs and their members
+//	program.go                finds loyalty programs and their members; what only a program says of itself
 //	referral.go               referral programs: nobody refers herself; by which event a referral succeeds
 //	loyalty_documents.go      what is kept of rewards and earning rules
 //

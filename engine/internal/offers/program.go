@@ -41,3 +41,35 @@ func (e *Offers) FindMember(ctx context.Context, c *core.Call, program, ref stri
 	}
 	return l, nil
 }
+
+const onlyOfPrograms = "belongs to a campaign of the type " + wire.CampaignLoyaltyProgram
+
+// compileProgram checks what only a loyalty program may say of itself.
+func compileProgram(c *core.Call, req *wire.CampaignCreate, p *catalog.Publishing) (err error) {
+	isProgram := req.Voucher != nil && req.Voucher.Type == wire.VoucherLoyalty
+	if p.AutoJoin = req.AutoJoin; p.AutoJoin && !isProgram {
+		return core.Field(c, wire.KeyNotSupported, "auto_join", onlyOfPrograms)
+	}
+	return nil
+}
+
+// patchProgram adds the same to an update, and returns what the request says of the cards. What stays as it is is left
+// out: clients send back all that they have read, and older nodes do not know these settings.
+func patchProgram(c *core.Call, m *catalog.Campaign, req *wire.CampaignUpdate, body *catalog.UpdateCampaign) (*wire.CampaignVoucher, error) {
+	isProgram := m.Voucher.Type == wire.VoucherLoyalty || m.Ordinal == noCampaign
+	if on, said := req.AutoJoin.Get(); said && on != m.AutoJoin {
+		if !isProgram {
+			return nil, core.Field(c, wire.KeyNotSupported, "auto_join", onlyOfPrograms)
+		}
+		body.AutoJoin = catalog.Set(on)
+	}
+	switch {
+	case req.LoyaltyCard == nil || *req.LoyaltyCard == wire.LoyaltyCard{}:
+		return req.Voucher, nil
+	case !isProgram:
+		return nil, core.Field(c, wire.KeyNotSupported, "loyalty_card", onlyOfPrograms)
+	case req.Voucher != nil:
+		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "loyalty_card", "excludes voucher, which has one of its own")
+	}
+	return &wire.CampaignVoucher{LoyaltyCard: req.LoyaltyCard}, nil
+}

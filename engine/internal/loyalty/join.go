@@ -1,0 +1,35 @@
+package loyalty
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/handout"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// joinChannel is that of the publication by which a customer joins a program with auto_join.
+const joinChannel = "AUTO_JOIN"
+
+// join gives a customer who has earned points a card of the program. Asked again, as after a crash, it finds the same
+// card. Nil: there is none to give, and the orders of others do not wait for one.
+func (e *Loyalty) join(ctx context.Context, program *catalog.Campaign, customer coupon.ID) (*shard.CodeView, error) {
+	c := core.OwnCall(program.Project)
+	given, err := e.handout.PublishTo(ctx, &handout.Publishing{C: &c, Req: &wire.PublicationCreate{JoinOnce: true, Channel: joinChannel,
+		Customer: &wire.Customer{ID: e.offers.CustomerID(customer)}, Campaign: &wire.PublishedCampaign{ID: program.ID}}})
+	var card *shard.Look
+	if err == nil {
+		card, err = e.offers.FindMember(ctx, &c, program.ID, given.VouchersID[0])
+	}
+	switch {
+	case givesNone(err):
+		e.core.Log.Warn("a customer cannot join a program, and earns nothing", "program", program.ID, "error", err)
+		return nil, nil
+	case err != nil || card.Now >= card.View.Until:
+		return nil, err
+	}
+	return &card.View, nil
+}
