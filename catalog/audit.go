@@ -48,7 +48,7 @@ var hiddenFields = [...]string{"id", "ordinal", "project", "kind", "created", "u
 // fields are, so that a customer can be erased.
 var auditedDocuments = [...]DocumentKind{DocumentProduct, DocumentSKU, DocumentCategory, DocumentSchema, DocumentTier, DocumentStack,
 	DocumentReward, DocumentEarningRule, DocumentAssignment, DocumentTerms, DocumentStaff, DocumentMailText, DocumentWebhook, DocumentSink, DocumentSource,
-	DocumentAutomations}
+	DocumentAutomations, DocumentLoyaltyTier}
 
 // Note records what a shard did, or a customer's change: what no command of the catalog says.
 type Note struct {

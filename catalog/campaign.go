@@ -90,6 +90,7 @@ func (b *CreateCampaign) check() error {
 	c.raw("schedule", b.Schedule, RawBytesMax)
 	c.wordOrNone("published_for", b.PublishedFor)
 	c.raw("referral", b.Referral, RawBytesMax)
+	c.raw("tiers", b.Tiers, RawBytesMax)
 	c.that(len(b.MoreRules) < CampaignRulesMax, "more_rules", "too many")
 	return c.err
 }

@@ -39,6 +39,7 @@ type UpdateCampaign struct {
 	PublicCodes  Patch[bool]            `json:"public_codes,omitzero"`
 	JoinOnce     Patch[bool]            `json:"join_once,omitzero"`
 	AutoJoin     Patch[bool]            `json:"auto_join,omitzero" since:"3"`
+	Tiers        Patch[json.RawMessage] `json:"tiers,omitzero" since:"3"`
 	Claimable    Patch[bool]            `json:"claimable,omitzero" since:"2"`
 	PublishedFor Patch[string]          `json:"published_for,omitzero"`
 	// Rules are the ordinals of the validation rules that the campaign follows from now on.
@@ -87,6 +88,7 @@ func (b *UpdateCampaign) check() error {
 	c.atLeast("session_seconds", b.SessionSeconds.value, 0)
 	c.raw("schedule", b.Schedule.value, RawBytesMax)
 	c.wordOrNone("published_for", b.PublishedFor.value)
+	c.raw("tiers", b.Tiers.value, RawBytesMax)
 	c.that(len(b.Rules.value) <= CampaignRulesMax, "rules", "too many")
 	return c.err
 }
@@ -163,6 +165,7 @@ func (b *UpdateCampaign) onto(m *Campaign) []string {
 	b.PublicCodes.onto(&m.PublicCodes, "public_codes", &changed)
 	b.JoinOnce.onto(&m.JoinOnce, "join_once", &changed)
 	b.AutoJoin.onto(&m.AutoJoin, "auto_join", &changed)
+	b.Tiers.onto(&m.Tiers, "loyalty_tiers_expiration", &changed)
 	b.Claimable.onto(&m.Claimable, "claimable", &changed)
 	b.PublishedFor.onto(&m.PublishedFor, "activity_duration_after_publishing", &changed)
 	return changed

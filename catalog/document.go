@@ -75,6 +75,7 @@ const (
 	DocumentTimer        DocumentKind = 37 // when an order has something due
 	DocumentCardSales    DocumentKind = 38 // what a key or a member has sold in gift cards today
 	DocumentAutomations  DocumentKind = 39 // what happens by itself in a project
+	DocumentLoyaltyTier  DocumentKind = 40 // of a loyalty program
 )
 
 // documentKinds has the prefix of the ids, and the name in the catalog's journal. quiet is the active
@@ -123,6 +124,7 @@ var documentKinds = [...]struct {
 	DocumentTimer:        {prefix: coupon.PrefixDue, name: "timer", quiet: 1},
 	DocumentCardSales:    {prefix: coupon.PrefixDue, name: "card_sales", quiet: 1},
 	DocumentAutomations:  {prefix: coupon.PrefixDue, name: "automations"},
+	DocumentLoyaltyTier:  {prefix: coupon.PrefixLoyaltyTier, name: "loyalty_tier"},
 }
 
 func (k DocumentKind) known() bool { return int(k) < len(documentKinds) && documentKinds[k].name != "" }

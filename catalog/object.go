@@ -160,6 +160,8 @@ type Publishing struct {
 	JoinOnce bool `json:"join_once,omitempty"`
 	// AutoJoin: who earns points in a program, and has no card, gets one.
 	AutoJoin bool `json:"auto_join,omitempty" since:"3"`
+	// Tiers says for how long members of a program keep their tiers, in the API's words, opaque here.
+	Tiers json.RawMessage `json:"tiers,omitempty" since:"3"`
 	// Claimable: customers may take one for themselves, on their own page.
 	Claimable bool `json:"claimable,omitempty" since:"2"`
 	// PublishedFor is how long a code lasts from then on, an ISO 8601 duration; empty: as long

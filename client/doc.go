@@ -54,6 +54,7 @@
 //	automations.go       what happens by itself: birthdays, reminders, budgets
 //	sold_cards.go        gift cards that orders and tills sell
 //	catalog.go           products, collections, segments, categories, schemas
+//	loyalty_tiers.go     the tiers of loyalty programs
 //	loyalties.go         loyalty programs; earning_rules.go for what there are points, rewards.go what there is for
 //	                     them
 //	referrals.go         who has brought whom

@@ -63,6 +63,7 @@ const (
 	PrefixReward           = "rew_"
 	PrefixEarningRule      = "ern_"
 	PrefixRewardAssignment = "rewa_"
+	PrefixLoyaltyTier      = "ltr_"
 	PrefixReferral         = "refp_"
 	PrefixMembers          = "mem_"
 	PrefixExport           = "exp_"

@@ -1703,6 +1703,135 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/PointsEstimate'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/loyalties/{campaignId}/tiers:
+    get:
+      operationId: listLoyaltyTiers
+      tags: [loyalty]
+      summary: List the tiers of a program
+      parameters:
+        - $ref: '#/components/parameters/CampaignId'
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Page'
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/Order'
+        - $ref: '#/components/parameters/Filters'
+        - $ref: '#/components/parameters/Search'
+        - $ref: '#/components/parameters/UpdatedAfter'
+        - $ref: '#/components/parameters/UpdatedBefore'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LoyaltyTierList'}
+        default: {$ref: '#/components/responses/Error'}
+    post:
+      operationId: createLoyaltyTiers
+      tags: [loyalty]
+      summary: Add tiers to a program
+      description: 'Members are in them at once. The points of two tiers do not overlap.'
+      parameters:
+        - $ref: '#/components/parameters/CampaignId'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: array, items: {$ref: '#/components/schemas/LoyaltyTierCreate'}}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/LoyaltyTier'}}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/loyalties/{campaignId}/tiers/{loyaltyTierId}:
+    get:
+      operationId: getLoyaltyTier
+      tags: [loyalty]
+      summary: Read a tier of a program
+      parameters:
+        - $ref: '#/components/parameters/CampaignId'
+        - {name: loyaltyTierId, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LoyaltyTier'}
+        default: {$ref: '#/components/responses/Error'}
+    delete:
+      operationId: deleteLoyaltyTier
+      tags: [loyalty]
+      summary: Take a tier out of its program
+      description: 'An addition to the Voucherify API. What its members have earned stays.'
+      parameters:
+        - $ref: '#/components/parameters/CampaignId'
+        - {name: loyaltyTierId, in: path, required: true, schema: {type: string}}
+      responses:
+        '204':
+          description: Done.
+        default: {$ref: '#/components/responses/Error'}
+  /v1/loyalties/{campaignId}/tiers/{loyaltyTierId}/earning-rules:
+    get:
+      operationId: listTierEarningRules
+      tags: [loyalty]
+      summary: List the earning rules as they are in a tier
+      parameters:
+        - $ref: '#/components/parameters/CampaignId'
+        - {name: loyaltyTierId, in: path, required: true, schema: {type: string}}
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Page'
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/Order'
+        - $ref: '#/components/parameters/Filters'
+        - $ref: '#/components/parameters/Search'
+        - $ref: '#/components/parameters/UpdatedAfter'
+        - $ref: '#/components/parameters/UpdatedBefore'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EarningRuleList'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/loyalties/{campaignId}/tiers/{loyaltyTierId}/rewards:
+    get:
+      operationId: listTierRewards
+      tags: [loyalty]
+      summary: List the rewards with their prices in a tier
+      parameters:
+        - $ref: '#/components/parameters/CampaignId'
+        - {name: loyaltyTierId, in: path, required: true, schema: {type: string}}
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Page'
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/Order'
+        - $ref: '#/components/parameters/Filters'
+        - $ref: '#/components/parameters/Search'
+        - $ref: '#/components/parameters/UpdatedAfter'
+        - $ref: '#/components/parameters/UpdatedBefore'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MemberRewardList'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/loyalties/members/{memberId}/tiers:
+    get:
+      operationId: listMemberTiers
+      tags: [loyalty]
+      summary: The tier that a member is in
+      parameters:
+        - $ref: '#/components/parameters/MemberId'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LoyaltyTierList'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/earning-rules:
     get:
       operationId: listEarningRules
@@ -7728,6 +7857,7 @@ components:
       required: [active, auto_join, campaign_type, categories, category_id, created_at, creation_status, id, join_once, metadata, name, object, protected, type, use_voucher_metadata_schema, vouchers_count, vouchers_generation_status]
       properties:
         id: {type: string}
+        loyalty_tiers_expiration: {$ref: '#/components/schemas/TiersExpiration'}
         name: {type: string}
         description: {type: string}
         campaign_type: {type: string, enum: [DISCOUNT_COUPONS, GIFT_VOUCHERS, LOYALTY_PROGRAM, PROMOTION, REFERRAL_PROGRAM]}
@@ -7807,6 +7937,7 @@ components:
       required: [name]
       properties:
         name: {type: string}
+        loyalty_tiers_expiration: {$ref: '#/components/schemas/TiersExpiration'}
         description: {type: string}
         campaign_type: {type: string, enum: [DISCOUNT_COUPONS, GIFT_VOUCHERS, LOYALTY_PROGRAM, PROMOTION, REFERRAL_PROGRAM]}
         type: {type: string, enum: [STATIC, AUTO_UPDATE, STANDALONE]}
@@ -7838,6 +7969,7 @@ components:
       type: object
       properties:
         description: {type: [string, 'null']}
+        loyalty_tiers_expiration: {oneOf: [{$ref: '#/components/schemas/TiersExpiration'}, {type: 'null'}]}
         category: {type: [string, 'null']}
         category_id: {type: [string, 'null'], maxLength: 255, description: 'Instead of category: the id of one.'}
         start_date: {type: [string, 'null'], format: date-time}
@@ -9039,6 +9171,7 @@ components:
       required: [points]
       properties:
         points: {type: integer}
+        loyalty_tier: {type: string, description: 'The id of her tier.'}
     CustomerMerge:
       description: 'CustomerMerge is the body of POST /v1/customers/{id}/merge.'
       type: object
@@ -10455,6 +10588,7 @@ components:
       required: [active, automation_id, created_at, event, id, loyalty, metadata, object, source, validation_rule_id]
       properties:
         id: {type: string}
+        tier_mapping: {$ref: '#/components/schemas/TierMapping', description: 'Ours: in the list of a tier, what that makes of the points.'}
         validation_rule_id: {type: [string, 'null'], description: 'The validation rule that an order must meet.'}
         loyalty: {$ref: '#/components/schemas/EarnedPoints'}
         event: {type: string, description: 'order.paid, or the name of a custom event.'}
@@ -10587,6 +10721,94 @@ components:
         id: {type: string}
         name: {type: string}
         object: {type: string, const: campaign}
+    LoyaltyTier:
+      description: 'LoyaltyTier is a level of a program, with what its members earn and pay otherwise than others.'
+      type: object
+      required: [id, name, campaign_id, points, config, earning_rules, rewards, metadata, created_at, object]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        campaign_id: {type: string}
+        points: {$ref: '#/components/schemas/TierPoints'}
+        config: {$ref: '#/components/schemas/TierConfig'}
+        earning_rules: {type: object, additionalProperties: {$ref: '#/components/schemas/TierMapping'}, description: 'By the ids of earning rules.'}
+        rewards: {type: object, additionalProperties: {$ref: '#/components/schemas/TierMapping'}, description: 'By the ids of rewards, or of their assignments.'}
+        metadata: {type: object}
+        created_at: {type: string, format: date-time}
+        object: {type: string, const: loyalty_tier}
+    LoyaltyTierList:
+      description: One page of a list.
+      type: object
+      required: [object, data_ref, data, total, has_more]
+      properties:
+        object: {type: string, const: list}
+        data_ref: {type: string, const: data}
+        data: {type: array, items: {$ref: '#/components/schemas/LoyaltyTier'}}
+        total: {type: integer, minimum: 0}
+        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        has_more: {type: boolean}
+        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
+        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+    LoyaltyTierCreate:
+      description: 'LoyaltyTierCreate is an element of the body of POST /v1/loyalties/{id}/tiers.'
+      type: object
+      required: [name, points]
+      properties:
+        name: {type: string, maxLength: 200}
+        points: {$ref: '#/components/schemas/TierPoints'}
+        earning_rules: {type: object, additionalProperties: {$ref: '#/components/schemas/TierMapping'}, description: 'By the ids of earning rules.'}
+        rewards: {type: object, additionalProperties: {$ref: '#/components/schemas/TierMapping'}, description: 'By the ids of rewards, or of their assignments.'}
+        metadata: {type: object}
+    TierPoints:
+      description: 'TierPoints are those with which a member is in a tier, both bounds included. Without to there is no upper one.'
+      type: object
+      required: [from]
+      properties:
+        from: {type: integer, minimum: 0}
+        to: {type: integer, minimum: 0}
+    TierConfig:
+      description: 'TierConfig has the points of a tier once more.'
+      type: object
+      required: [points]
+      properties:
+        points: {$ref: '#/components/schemas/TierPoints'}
+    TierMapping:
+      description: 'TierMapping says what becomes of points in a tier: so many times as much, or a number of its own.'
+      type: object
+      required: [type]
+      properties:
+        type: {type: string, enum: [MULTIPLY, CUSTOM]}
+        multiplier: {type: number, minimum: 0, maximum: 1000, description: 'With at most two decimals.'}
+        points: {type: integer, minimum: 0}
+    TiersExpiration:
+      description: 'TiersExpiration says by which points members of a program reach its tiers, and for how long they keep them.'
+      type: object
+      properties:
+        qualification_type: {type: string, enum: [BALANCE, POINTS_IN_PERIOD]}
+        qualification_period: {type: string, enum: [MONTH, QUARTER, HALF_YEAR, YEAR]}
+        start_date: {$ref: '#/components/schemas/TierStart'}
+        expiration_date: {$ref: '#/components/schemas/TierEnd'}
+    TierStart:
+      description: 'TierStart says when a tier begins.'
+      type: object
+      properties:
+        type: {type: string, enum: [IMMEDIATE]}
+    TierEnd:
+      description: 'TierEnd says when a tier ends.'
+      type: object
+      properties:
+        type: {type: string, enum: [BALANCE_DROP, CUSTOM, END_OF_PERIOD, END_OF_NEXT_PERIOD]}
+        extend: {type: string, maxLength: 64, description: 'An ISO 8601 duration that is added.'}
+        rounding: {$ref: '#/components/schemas/TierRounding'}
+    TierRounding:
+      description: 'TierRounding moves the end of a tier to that of its month, quarter, half or year.'
+      type: object
+      properties:
+        type: {type: string, enum: [MONTH, QUARTER, HALF_YEAR, YEAR, CUSTOM]}
+        strategy: {type: string, enum: [END]}
+        unit: {type: string, enum: [MONTH]}
+        value: {type: integer, minimum: 0, maximum: 11, description: 'With CUSTOM the next month of this number, from 0 for January.'}
     EarningRuleList:
       description: One page of a list.
       type: object
@@ -10706,7 +10928,7 @@ components:
       properties:
         reward: {$ref: '#/components/schemas/Reward'}
         assignment: {$ref: '#/components/schemas/RewardAssignment'}
-        object: {type: string, const: loyalty_reward}
+        object: {type: string, enum: [loyalty_reward, loyalty_tier_reward]}
     RewardList:
       description: One page of a list.
       type: object

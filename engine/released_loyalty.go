@@ -195,3 +195,39 @@ func (e *Engine) UpdateReward(ctx context.Context, c Call, id string, req *wire.
 func (e *Engine) EstimatePoints(ctx context.Context, c Call, program string, req *wire.PointsEstimateRequest) (*wire.PointsEstimate, error) {
 	return e.loyalty.EstimatePoints(ctx, c, program, req)
 }
+
+// CreateLoyaltyTiers adds tiers to a program. Members are in them at once.
+func (e *Engine) CreateLoyaltyTiers(ctx context.Context, c Call, program string, req []wire.LoyaltyTierCreate) ([]wire.LoyaltyTier, error) {
+	return e.loyalty.CreateLoyaltyTiers(ctx, c, program, req)
+}
+
+// LoyaltyTier reads a tier of a program.
+func (e *Engine) LoyaltyTier(ctx context.Context, c Call, program, id string) (*wire.LoyaltyTier, error) {
+	return e.loyalty.LoyaltyTier(ctx, c, program, id)
+}
+
+// LoyaltyTiers lists the tiers of a program.
+func (e *Engine) LoyaltyTiers(ctx context.Context, c Call, program string, p Page) (*wire.List[wire.LoyaltyTier], error) {
+	return e.loyalty.LoyaltyTiers(ctx, c, program, p)
+}
+
+// DeleteLoyaltyTier takes a tier out of its program. What its members have earned stays.
+func (e *Engine) DeleteLoyaltyTier(ctx context.Context, c Call, program, id string) error {
+	return e.loyalty.DeleteLoyaltyTier(ctx, c, program, id)
+}
+
+// MemberTiers lists the tier that a member is in, or none.
+func (e *Engine) MemberTiers(ctx context.Context, c Call, member string) (*wire.List[wire.LoyaltyTier], error) {
+	return e.loyalty.MemberTiers(ctx, c, member)
+}
+
+// TierEarningRules lists the earning rules of a program as they are for the members of a tier. A rule whose
+// proportional points are multiplied keeps its rate: the tier multiplies what that comes to.
+func (e *Engine) TierEarningRules(ctx context.Context, c Call, program, id string, p Page) (*wire.List[wire.EarningRule], error) {
+	return e.loyalty.TierEarningRules(ctx, c, program, id, p)
+}
+
+// TierRewards lists the rewards of a program with what they cost the members of a tier.
+func (e *Engine) TierRewards(ctx context.Context, c Call, program, id string, p Page) (*wire.List[wire.MemberReward], error) {
+	return e.loyalty.TierRewards(ctx, c, program, id, p)
+}

@@ -66,6 +66,7 @@
 //	publications.go      codes that are given to customers; a customer's wallet
 //	loyalties.go         loyalty programs and their members
 //	earning_rules.go     for what there are points; rewards.go what there is for them
+//	loyalty_tiers.go     the tiers of programs
 //	referrals.go         who has brought whom
 //	upload.go            files of codes; rows.go files of other objects
 //	jobs.go              jobs

@@ -22,6 +22,13 @@ type loyaltyKeeper interface {
 	MemberTransactions(ctx context.Context, c engine.Call, program, codeOrID string, p engine.Page) (*wire.List[wire.Transaction], error)
 	MemberActivity(ctx context.Context, c engine.Call, program, codeOrID string, p engine.Page) (*wire.List[wire.Event], error)
 	EstimatePoints(ctx context.Context, c engine.Call, program string, req *wire.PointsEstimateRequest) (*wire.PointsEstimate, error)
+	CreateLoyaltyTiers(ctx context.Context, c engine.Call, program string, req []wire.LoyaltyTierCreate) ([]wire.LoyaltyTier, error)
+	LoyaltyTier(ctx context.Context, c engine.Call, program, id string) (*wire.LoyaltyTier, error)
+	LoyaltyTiers(ctx context.Context, c engine.Call, program string, p engine.Page) (*wire.List[wire.LoyaltyTier], error)
+	DeleteLoyaltyTier(ctx context.Context, c engine.Call, program, id string) error
+	MemberTiers(ctx context.Context, c engine.Call, member string) (*wire.List[wire.LoyaltyTier], error)
+	TierEarningRules(ctx context.Context, c engine.Call, program, id string, p engine.Page) (*wire.List[wire.EarningRule], error)
+	TierRewards(ctx context.Context, c engine.Call, program, id string, p engine.Page) (*wire.List[wire.MemberReward], error)
 	// PointsExpiration lists when the points of a member end, and its export those of a program.
 	PointsExpiration(ctx context.Context, c engine.Call, program, codeOrID string, p engine.Page) (*wire.List[wire.PointsBucket], error)
 	ExportPointsExpiration(ctx context.Context, c engine.Call, program string, req *wire.ExportCreate) (*wire.Export, error)

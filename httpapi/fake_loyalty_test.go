@@ -165,3 +165,31 @@ func (f *fake) CampaignTotals(_ context.Context, c engine.Call, ref string) (*wi
 func (f *fake) EstimatePoints(_ context.Context, c engine.Call, program string, req *wire.PointsEstimateRequest) (*wire.PointsEstimate, error) {
 	return &wire.PointsEstimate{}, f.saw(c, "EstimatePoints", program, req.Order != nil)
 }
+
+func (f *fake) CreateLoyaltyTiers(_ context.Context, c engine.Call, program string, req []wire.LoyaltyTierCreate) ([]wire.LoyaltyTier, error) {
+	return []wire.LoyaltyTier{}, f.saw(c, "CreateLoyaltyTiers", program, len(req))
+}
+
+func (f *fake) LoyaltyTier(_ context.Context, c engine.Call, program, id string) (*wire.LoyaltyTier, error) {
+	return &wire.LoyaltyTier{}, f.saw(c, "LoyaltyTier", program, id)
+}
+
+func (f *fake) LoyaltyTiers(_ context.Context, c engine.Call, program string, p engine.Page) (*wire.List[wire.LoyaltyTier], error) {
+	return &wire.List[wire.LoyaltyTier]{DataRef: wire.ListData}, f.saw(c, "LoyaltyTiers", program, p.Limit)
+}
+
+func (f *fake) DeleteLoyaltyTier(_ context.Context, c engine.Call, program, id string) error {
+	return f.saw(c, "DeleteLoyaltyTier", program, id)
+}
+
+func (f *fake) MemberTiers(_ context.Context, c engine.Call, member string) (*wire.List[wire.LoyaltyTier], error) {
+	return &wire.List[wire.LoyaltyTier]{DataRef: wire.ListData}, f.saw(c, "MemberTiers", member)
+}
+
+func (f *fake) TierEarningRules(_ context.Context, c engine.Call, program, id string, p engine.Page) (*wire.List[wire.EarningRule], error) {
+	return &wire.List[wire.EarningRule]{DataRef: wire.ListData}, f.saw(c, "TierEarningRules", program, id, p.Limit)
+}
+
+func (f *fake) TierRewards(_ context.Context, c engine.Call, program, id string, p engine.Page) (*wire.List[wire.MemberReward], error) {
+	return &wire.List[wire.MemberReward]{DataRef: wire.ListData}, f.saw(c, "TierRewards", program, id, p.Limit)
+}

@@ -74,6 +74,8 @@ var givingCases = []givingCase{
 	{"earning_rules.create", post, "/v1/loyalties/{CLUB}/earning-rules", `[{"event":"review","loyalty":{"type":"FIXED","points":20}}]`},
 	{"earning_rules.update", put, "/v1/loyalties/{CLUB}/earning-rules/{EARNS}", `{"loyalty":{"type":"FIXED","points":2000}}`},
 	{"earning_rules.enable", post, "/v1/loyalties/{CLUB}/earning-rules/{EARNS-OFF}/enable", ``},
+	{"loyalty_tiers.create", post, "/v1/loyalties/{CLUB}/tiers", `[{"name":"Gold","points":{"from":5000}}]`},
+	{"loyalty_tiers.delete", del, "/v1/loyalties/{CLUB}/tiers/{SILVER}", ``},
 	{"rewards.create", post, "/v1/rewards", `{"name":"A card","parameters":{"campaign":{"id":"{GIFTS}"}}}`},
 	{"rewards.update", put, "/v1/rewards/{COUPON}", `{"parameters":{"campaign":{"id":"{GIFTS}"}}}`},
 	{"rewards.assign", post, "/v1/rewards/{REWARD-2}/assignments", `{"campaign":"{CLUB}","parameters":{"loyalty":{"points":9}}}`},
@@ -254,6 +256,7 @@ func (n *realServer) prepare() {
 	n.must("", "", post, "/v1/campaigns/{CLUB}/vouchers/CARD-POINTS", `{}`)
 	n.must("EARNS", "id", post, "/v1/loyalties/{CLUB}/earning-rules", `[{"loyalty":{"type":"FIXED","points":1}}]`)
 	n.must("EARNS-OFF", "id", post, "/v1/loyalties/{CLUB}/earning-rules", `[{"active":false,"loyalty":{"type":"FIXED","points":1}}]`)
+	n.must("SILVER", "id", post, "/v1/loyalties/{CLUB}/tiers", `[{"name":"Silver","points":{"from":1000,"to":4999}}]`)
 	n.must("DISCOUNTS", "id", post, "/v1/campaigns", `{"name":"Spring","type":"AUTO_UPDATE",`+coupon+`}`)
 	n.must("COUPON", "id", post, "/v1/rewards", `{"name":"c","parameters":{"campaign":{"id":"{DISCOUNTS}"}}}`)
 	for _, name := range []string{"REWARD", "REWARD-2", "REWARD-3"} {

@@ -249,6 +249,13 @@ func keyRoutes() []route {
 
 		{method: post, path: "/v1/loyalties", name: "loyalties.create", access: accessChange, area: staff.Offers, body: bodyJSON, handle: createProgram},
 		{method: post, path: "/v1/loyalties/{campaignId}/qualifications", name: "loyalties.estimate", access: accessRead, area: staff.Redemptions, body: bodyJSON, handle: estimatePoints},
+		{method: post, path: "/v1/loyalties/{campaignId}/tiers", name: "loyalty_tiers.create", access: accessChange, area: staff.Offers, body: bodyJSON, handle: createLoyaltyTiers},
+		{method: get, path: "/v1/loyalties/{campaignId}/tiers", name: "loyalty_tiers.list", access: accessRead, area: staff.Offers, body: bodyNone, handle: listLoyaltyTiers},
+		{method: get, path: "/v1/loyalties/{campaignId}/tiers/{loyaltyTierId}", name: "loyalty_tiers.get", access: accessRead, area: staff.Offers, body: bodyNone, handle: getLoyaltyTier},
+		{method: del, path: "/v1/loyalties/{campaignId}/tiers/{loyaltyTierId}", name: "loyalty_tiers.delete", access: accessChange, area: staff.Offers, body: bodyNone, handle: deleteLoyaltyTier},
+		{method: get, path: "/v1/loyalties/{campaignId}/tiers/{loyaltyTierId}/earning-rules", name: "loyalty_tiers.earning_rules", access: accessRead, area: staff.Offers, body: bodyNone, handle: listTierEarningRules},
+		{method: get, path: "/v1/loyalties/{campaignId}/tiers/{loyaltyTierId}/rewards", name: "loyalty_tiers.rewards", access: accessRead, area: staff.Offers, body: bodyNone, handle: listTierRewards},
+		{method: get, path: "/v1/loyalties/members/{memberId}/tiers", name: "loyalty_tiers.of_member", access: accessRead, area: staff.Code, body: bodyNone, handle: listMemberTiers},
 		{method: get, path: "/v1/loyalties", name: "loyalties.list", access: accessRead, area: staff.Offers, body: bodyNone, handle: listPrograms},
 		{method: get, path: "/v1/loyalties/{campaignId}", name: "loyalties.get", access: accessRead, area: staff.Offers, body: bodyNone, handle: getProgram},
 		{method: put, path: "/v1/loyalties/{campaignId}", name: "loyalties.update", access: accessChange, area: staff.Offers, body: bodyJSON, handle: updateProgram},

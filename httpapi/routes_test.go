@@ -32,6 +32,15 @@ var calls = map[string]struct {
 	"explain":               {"/v1/explain", redeemBody, "Explain SPRING", 200},
 	"find":                  {"/v1/find", `{"text":"B-17"}`, "Find B-17", 200},
 
+	"loyalty_tiers.create":        {"/v1/loyalties/club/tiers", `[{"name":"Gold"}]`, "CreateLoyaltyTiers club 1", 200},
+	"loyalty_tiers.list":          {"/v1/loyalties/club/tiers?limit=3", "", "LoyaltyTiers club 3", 200},
+	"loyalty_tiers.get":           {"/v1/loyalties/club/tiers/ltr_1", "", "LoyaltyTier club ltr_1", 200},
+	"loyalty_tiers.delete":        {"/v1/loyalties/club/tiers/ltr_1", "", "DeleteLoyaltyTier club ltr_1", 204},
+	"loyalty_tiers.earning_rules": {"/v1/loyalties/club/tiers/ltr_1/earning-rules", "", "TierEarningRules club ltr_1 10", 200},
+	"loyalty_tiers.rewards":       {"/v1/loyalties/club/tiers/ltr_1/rewards", "", "TierRewards club ltr_1 10", 200},
+	"loyalty_tiers.of_member":     {"/v1/loyalties/members/CARD/tiers", "", "MemberTiers CARD", 200},
+	"loyalties.estimate":          {"/v1/loyalties/club/qualifications", `{"order":{"amount":100}}`, "EstimatePoints club true", 200},
+
 	"vouchers.create":          {"/v1/vouchers", `{"code":"MINE"}`, "CreateVoucher MINE", 200},
 	"vouchers.list":            {"/v1/vouchers?campaign=spring", "", "Vouchers {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} Campaign:spring Customer: Category: Code: After: Before:}", 200},
 	"vouchers.import":          {"/v1/vouchers/import", `[{"code":"A"}]`, `Import  json [{"code":"A"}]`, 202},

@@ -42,6 +42,7 @@ func tellLoyalty(s *surface) {
 	tellRewards(s, program.ID, card.Code)
 	tellEnds(s, program.ID, card.Code)
 	tellPending(s, program.ID, card.Code)
+	tellTiers(s, program.ID, card.Code)
 
 	s.voucher("NO-CARD", nil)
 	_, err = s.c.Member(s.ctx, "", "NO-CARD")

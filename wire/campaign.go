@@ -53,6 +53,8 @@ type Campaign struct {
 	ActivityDurationAfterPublishing string `json:"activity_duration_after_publishing,omitempty"`
 	// ReferralProgram is that of a campaign of the type REFERRAL_PROGRAM.
 	ReferralProgram *ReferralProgram `json:"referral_program,omitempty"`
+	// TiersExpiration is that of a loyalty program; without it a member is in the tier of her balance.
+	TiersExpiration *TiersExpiration `json:"loyalty_tiers_expiration,omitempty"`
 	// AsyncActionID is ours: the job that makes the codes.
 	AsyncActionID string `json:"async_action_id,omitempty"`
 	CreatedAt     Time   `json:"created_at"`
@@ -105,7 +107,8 @@ type CampaignCreate struct {
 	// JoinOnce: a customer gets one code of the campaign, and always the same.
 	JoinOnce bool `json:"join_once,omitempty"`
 	// AutoJoin gives a card of a loyalty program to a customer who earns points in it and has none.
-	AutoJoin bool `json:"auto_join,omitempty"`
+	AutoJoin        bool             `json:"auto_join,omitempty"`
+	TiersExpiration *TiersExpiration `json:"loyalty_tiers_expiration,omitempty"`
 	// ActivityDurationAfterPublishing is an ISO 8601 duration, as P7D: how long a code lasts
 	// after it was published.
 	ActivityDurationAfterPublishing string `json:"activity_duration_after_publishing,omitempty" max:"64"`
@@ -147,6 +150,7 @@ type CampaignUpdate struct {
 	ValidityHours     Opt[ValidityHours]     `json:"validity_hours,omitzero" null:"keep"`
 	JoinOnce          Opt[bool]              `json:"join_once,omitzero"`
 	AutoJoin          Opt[bool]              `json:"auto_join,omitzero"`
+	TiersExpiration   Opt[TiersExpiration]   `json:"loyalty_tiers_expiration,omitzero" null:"keep"`
 	Claimable         Opt[bool]              `json:"claimable,omitzero" null:"keep"`
 
 	ActivityDurationAfterPublishing Opt[string] `json:"activity_duration_after_publishing,omitzero" null:"keep" max:"64"`

@@ -279,7 +279,8 @@ type CustomerLoyalty struct {
 
 // ProgramPoints is where a customer stands in a loyalty program.
 type ProgramPoints struct {
-	Points int64 `json:"points"`
+	Points      int64  `json:"points"`
+	LoyaltyTier string `json:"loyalty_tier,omitempty"` // id
 }
 
 // CustomerMerge is the body of POST /v1/customers/{id}/merge. Ours.

@@ -110,6 +110,7 @@
 //	segment.go            segments, categories and metadata schemas
 //	product.go            products, SKUs and collections
 //	loyalty.go            points, and when they end; earning.go for what there are points
+//	loyalty_tier.go       the tiers of a program, and for how long members keep them
 //	reward.go             what there is for points
 //	referral.go           who has brought whom, and what for
 //

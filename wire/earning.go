@@ -28,6 +28,8 @@ type EarningRule struct {
 	PendingPoints *PendingPeriod `json:"pending_points,omitempty"`
 	// ExpirationRules say when the points of this rule end; absent: as the program says.
 	ExpirationRules *PointsExpiration `json:"expiration_rules,omitempty"`
+	// TierMapping is ours: in the list of a tier, what that makes of the points.
+	TierMapping *TierMapping `json:"tier_mapping,omitempty"`
 	Schedule
 	Metadata     Raw    `json:"metadata"`
 	AutomationID string `json:"automation_id"` // the id once more: strict clients require it

@@ -54,7 +54,7 @@ var (
 		"limits", "quantity", "per_customer",
 	}
 	campaignNotBuilt = fieldNames{
-		"access_settings", "access_settings_assignments", "loyalty_tiers_expiration",
+		"access_settings", "access_settings_assignments",
 		"discount", "gift", "redemption", "quantity", "per_customer", "holder_id", "holder_only",
 	}
 )

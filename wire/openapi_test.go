@@ -113,7 +113,12 @@ func TestAnswersFitTheirSchemas(t *testing.T) {
 	fits[StackingRules](t, doc, func(v *StackingRules) { *v = DefaultStackingRules() })
 	fits[Accepted](t, doc, func(*Accepted) {})
 	fits[Order](t, doc, func(*Order) {})
-	fits[CampaignCreate](t, doc, func(v *CampaignCreate) { v.SessionTTLMax = Some[int64](60) })
+	fits[CampaignCreate](t, doc, func(v *CampaignCreate) {
+		v.SessionTTLMax = Some[int64](60)
+		if tiers := v.TiersExpiration; tiers != nil && tiers.ExpirationDate != nil && tiers.ExpirationDate.Rounding != nil {
+			tiers.ExpirationDate.Rounding.Value = Some[int64](11)
+		}
+	})
 	fits[VoucherUpdate](t, doc, func(*VoucherUpdate) {})
 }
 

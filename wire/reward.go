@@ -89,7 +89,7 @@ type RewardAssign struct {
 type MemberReward struct {
 	Reward     Reward           `json:"reward"`
 	Assignment RewardAssignment `json:"assignment"`
-	Object     string           `json:"object"` // loyalty_reward
+	Object     string           `json:"object"` // loyalty_reward; in the list of a tier loyalty_tier_reward
 }
 
 // RedeemedReward is the reward that a redemption of points was for.

@@ -143,5 +143,5 @@ test('a session is released, whether it held something or not', async () => {
 })
 
 test('what Scrip does not serve says so', async () => {
-  await refused(voucherify.loyalties.listTiers('none'), 404, 'not_supported')
+  await refused(voucherify.loyalties.transferPoints('none', 'none', []), 404, 'not_supported')
 })

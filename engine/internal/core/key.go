@@ -83,6 +83,7 @@ const (
 	opDue          Operation = 66 // what the server does by itself
 	opOwnDocument  Operation = 67
 	OpAutomations  Operation = 68
+	OpLoyaltyTier  Operation = 75
 )
 
 // KeyHash hashes (project, operation, key). The anchor is not part of it: the

@@ -37,6 +37,9 @@ func (e *Loyalty) EstimatePoints(ctx context.Context, c core.Call, ref string, r
 		}
 		r, _ := e.offers.Earnings.Of(d) // rulesAt has read it
 		points, err := e.pointsOfOrder(ctx, &c, r, o, now)
+		if err == nil {
+			points, err = e.inTier(ctx, &c, card, d, nil, points)
+		}
 		if err != nil {
 			return nil, err
 		}

@@ -84,6 +84,9 @@ func (e *Loyalty) earnByEvent(ctx context.Context, c *core.Call, program *catalo
 	if err == nil && points > 0 && card == nil {
 		card, err = e.join(ctx, program, e.offers.LeadingID(rec.Customer))
 	}
+	if err == nil {
+		points, err = e.inTier(ctx, c, card, d, rec, points)
+	}
 	if err != nil || points == 0 || card == nil {
 		return err
 	}

@@ -54,6 +54,9 @@ func (e *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder,
 			card, err = e.join(ctx, program, o.customer)
 			cards[program.Ordinal] = card
 		}
+		if err == nil {
+			points, err = e.inTier(ctx, c, card, d, rec, points)
+		}
 		if err != nil {
 			return err
 		}
@@ -102,7 +105,12 @@ func (e *Loyalty) earnAnew(ctx context.Context, c *core.Call, then *earningOrder
 	if !ok || !isOpen(r, d, rec.Stamp) {
 		return nil
 	}
+	var card shard.Look
+	e.core.ShardOf(by.card.Slot).State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: by.card.Slot, Ordinal: by.card.Ordinal}, &card)
 	points, err := e.pointsOfOrder(ctx, c, r, then, rec)
+	if err == nil {
+		points, err = e.inTier(ctx, c, &card.View, d, rec, points)
+	}
 	if err == nil {
 		by.anew, by.newest.First, by.newest.Of = true, points, then.amount
 	}

@@ -266,10 +266,15 @@ func (e *Loyalty) MemberRewards(ctx context.Context, c core.Call, member string,
 	if err != nil {
 		return nil, err
 	}
+	tier, err := e.tierOf(ctx, &c, &l.View, nil)
+	if err != nil {
+		return nil, err
+	}
+	v := e.core.Catalog.View()
 	return offers.ListDocuments(ctx, e.offers, &c, assignKind, p, wire.ListData, func(d *catalog.Document) bool {
 		r, ok := e.offers.Rewards.Of(d)
-		return ok && d.Campaign == l.View.Campaign && (!affordable || r.Points <= has)
+		return ok && d.Campaign == l.View.Campaign && (!affordable || max(tier.Costs(v, d, r.Points), 1) <= has)
 	}, func(v catalog.View, d *catalog.Document) wire.MemberReward {
-		return wire.MemberReward{Reward: *e.offers.RenderReward(v, v.Document(d.Parent)), Assignment: *e.renderAssignment(v, d), Object: "loyalty_reward"}
+		return e.rewardIn(v, tier, d, "loyalty_reward")
 	})
 }

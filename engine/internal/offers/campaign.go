@@ -103,17 +103,8 @@ func (e *Offers) updateOf(c *core.Call, campaign *catalog.Campaign, req *wire.Ca
 	if req.Type != "" {
 		body.Type = catalog.Set(req.Type)
 	}
-	if req.Metadata.Null {
-		body.Metadata = catalog.Clear[json.RawMessage]()
-	} else if len(req.Metadata.Value) > 0 {
-		body.Metadata = catalog.Set(json.RawMessage(req.Metadata.Value))
-		merged := wire.Raw(campaign.Metadata).Patch(req.Metadata.Value)
-		if err := core.CheckBytes(c, wire.KeyInvalidCampaignParams, "metadata", len(merged), coupon.MetadataBytesMax); err != nil {
-			return body, err
-		}
-		if err := e.CheckMetadata(c, schemaCampaign, "metadata", merged); err != nil {
-			return body, err
-		}
+	if err := e.patchCampaignMetadata(c, campaign, req, body); err != nil {
+		return body, err
 	}
 	if err := checkDates(c, campaign, req); err != nil {
 		return body, err
@@ -158,6 +149,21 @@ func (e *Offers) updateOf(c *core.Call, campaign *catalog.Campaign, req *wire.Ca
 	}
 	body.Rules, err = e.rulesOfUpdate(c, req)
 	return body, err
+}
+
+func (e *Offers) patchCampaignMetadata(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate, body *catalog.UpdateCampaign) error {
+	if req.Metadata.Null {
+		body.Metadata = catalog.Clear[json.RawMessage]()
+	}
+	if req.Metadata.Null || len(req.Metadata.Value) == 0 {
+		return nil
+	}
+	body.Metadata = catalog.Set(json.RawMessage(req.Metadata.Value))
+	merged := wire.Raw(campaign.Metadata).Patch(req.Metadata.Value)
+	if err := core.CheckBytes(c, wire.KeyInvalidCampaignParams, "metadata", len(merged), coupon.MetadataBytesMax); err != nil {
+		return err
+	}
+	return e.CheckMetadata(c, schemaCampaign, "metadata", merged)
 }
 
 func checkDates(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate) error {

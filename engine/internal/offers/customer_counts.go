@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/shard"
@@ -72,14 +73,29 @@ func (e *Offers) sumPoints(c *core.Call, persons []coupon.ID, out *wire.Customer
 			if e.LookAt(p, ref, &l); l.View.Found && l.View.InPoints() && !e.Gone(&l.View) {
 				all.PointsToGo += l.View.Balance
 				all.RedeemedPoints += l.View.Issued - l.View.Balance
-				if program := v.Campaign(l.View.Campaign); program != nil {
-					programs[program.Name] = wire.ProgramPoints{Points: programs[program.Name].Points + l.View.Balance}
+				if err := e.addProgram(c, v, &l.View, programs); err != nil {
+					return err
 				}
 			}
 		}
 	}
 	out.Loyalty.Points, out.Loyalty.Programs = all.PointsToGo, &programs
 	return nil
+}
+
+// addProgram adds a card to where a customer stands in its program. Of several cards the first that has a tier names it.
+func (e *Offers) addProgram(c *core.Call, v catalog.View, card *shard.CodeView, programs map[string]wire.ProgramPoints) error {
+	program := v.Campaign(card.Campaign)
+	if program == nil {
+		return nil
+	}
+	tier, err := e.TierOf(c, v, card, nil)
+	one := programs[program.Name]
+	if one.Points += card.Balance; tier != nil && one.LoyaltyTier == "" {
+		one.LoyaltyTier = tier.ID
+	}
+	programs[program.Name] = one
+	return err
 }
 
 // AwaitViews waits, after a start, until the views have caught up.

@@ -148,6 +148,7 @@
 //	points_end_list.go        which points of a card end next, and which have ended
 //	reward.go                 what points are spent for: the reward and its price
 //	program.go                finds loyalty programs and their members; what only a program says of itself
+//	loyalty_tier.go           in which tier a member is, and what she earns and pays there; loyalty_tier_end.go for how long
 //	referral.go               referral programs: nobody refers herself; by which event a referral succeeds
 //	loyalty_documents.go      what is kept of rewards and earning rules
 //

@@ -212,6 +212,8 @@ func documentGives(v catalog.View, d *catalog.Document) (*giving, error) {
 		r.Off, r.Start, r.End, r.Rule, r.Banner, r.Metadata = false, 0, 0, "", "", nil
 		g.terms = textOf(&r)
 		return g, nil
+	case catalog.DocumentLoyaltyTier:
+		return &giving{terms: string(d.Body)}, nil
 	case catalog.DocumentReward:
 		var r RewardContent
 		if err := ReadContent(d.Body, &r); err != nil {

@@ -28,18 +28,19 @@ type Offers struct {
 	Metrics    *metrics
 
 	// What was read of documents of the catalog, so that a redemption does not read them again.
-	discounts discountCache
-	schedules scheduleCache
-	tiers     tierCache
-	offers    offerCache
-	stacks    core.DocumentCache[stackBody]
-	Rules     ruleCache
-	terms     termsCache
-	sets      setCache
-	Schemas   schemaCache
-	goods     core.DocumentCache[goodsContent]
-	Earnings  core.DocumentCache[EarningContent]
-	Rewards   core.DocumentCache[RewardContent]
+	discounts    discountCache
+	schedules    scheduleCache
+	tiers        tierCache
+	offers       offerCache
+	stacks       core.DocumentCache[stackBody]
+	Rules        ruleCache
+	terms        termsCache
+	sets         setCache
+	Schemas      schemaCache
+	goods        core.DocumentCache[goodsContent]
+	Earnings     core.DocumentCache[EarningContent]
+	Rewards      core.DocumentCache[RewardContent]
+	LoyaltyTiers core.DocumentCache[LoyaltyTierContent]
 
 	CodePools   codePools
 	Zones       zones

@@ -122,7 +122,8 @@ func (p *part) basis(defaults Defaults) (mask, version uint32) {
 		mask = shard.BasisOpen
 	}
 	switch {
-	case defaults.open && v.Holder != (coupon.ID{}) && len(p.rules) > 0: // a rule may have asked who has it
+	case defaults.open && v.Holder != (coupon.ID{}) && len(p.rules) > 0, // a rule may have asked who has it
+		p.reward != nil && p.reward.byBalance && p.lent == nil: // points that are lent change the card before it is used
 		return mask | basisHolder, v.Version
 	case v.Terms != 0:
 		return mask | shard.BasisTerms, v.Terms
@@ -130,7 +131,7 @@ func (p *part) basis(defaults Defaults) (mask, version uint32) {
 	return mask, 0
 }
 
-// basisHolder names what an evaluation read of a code that may change: its holder.
+// basisHolder names what an evaluation read of a code that may change: its holder, or its balance.
 const basisHolder = 1
 
 // nobody holds a holder-only code that was not given to anyone yet: no customer

@@ -29,6 +29,9 @@ func (r *Redemption) lendPoints(ctx context.Context) error {
 		if p.lent = nil; !v.InPoints() || !p.there || p.was != nil {
 			continue
 		}
+		if err := r.priceByTier(p); err != nil {
+			return err
+		}
 		missing := p.points() - (v.Balance - v.ReservedBalance)
 		if missing <= 0 {
 			continue

@@ -1,7 +1,9 @@
 package offers
 
 import (
+	"bytes"
 	"context"
+	"encoding/json"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -50,7 +52,8 @@ func compileProgram(c *core.Call, req *wire.CampaignCreate, p *catalog.Publishin
 	if p.AutoJoin = req.AutoJoin; p.AutoJoin && !isProgram {
 		return core.Field(c, wire.KeyNotSupported, "auto_join", onlyOfPrograms)
 	}
-	return nil
+	p.Tiers, err = compileTiersExpiration(c, isProgram, req.TiersExpiration)
+	return err
 }
 
 // patchProgram adds the same to an update, and returns what the request says of the cards. What stays as it is is left
@@ -62,6 +65,15 @@ func patchProgram(c *core.Call, m *catalog.Campaign, req *wire.CampaignUpdate, b
 			return nil, core.Field(c, wire.KeyNotSupported, "auto_join", onlyOfPrograms)
 		}
 		body.AutoJoin = catalog.Set(on)
+	}
+	switch kept, err := compileTiersExpiration(c, isProgram, &req.TiersExpiration.Value); {
+	case err != nil:
+		return nil, err
+	case !req.TiersExpiration.Set || bytes.Equal(kept, m.Tiers):
+	case kept == nil:
+		body.Tiers = catalog.Clear[json.RawMessage]()
+	default:
+		body.Tiers = catalog.Set(kept)
 	}
 	switch {
 	case req.LoyaltyCard == nil || *req.LoyaltyCard == wire.LoyaltyCard{}:

@@ -20,6 +20,8 @@ type pricedReward struct {
 	assignment uint32
 	campaign   uint32 // whose code it gives; 0 for a product
 	points     int64
+	// byBalance: the points rest on what the card has, and are computed again if that changes meanwhile.
+	byBalance bool
 }
 
 // findReward finds the reward that the request names in the program of the card; nil for none that

@@ -1,0 +1,228 @@
+package loyalty
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Tiers are documents of their program. Who is in one says offers/loyalty_tier.go, since the price of a reward depends on it.
+
+var tierKind = core.DocumentKind{Kind: catalog.DocumentLoyaltyTier, Name: "loyalty tier", Op: core.OpLoyaltyTier, Invalid: wire.KeyInvalidPayload, Fence: catalog.CampaignFence}
+
+const (
+	// tiersMax bounds the tiers of a program: each is looked at whenever a member earns or spends.
+	tiersMax = 20
+	// multiplierMax is a thousand times, in hundredths.
+	multiplierMax = 1000 * 100
+)
+
+// CreateLoyaltyTiers adds tiers to a program. Members are in them at once.
+func (e *Loyalty) CreateLoyaltyTiers(ctx context.Context, c core.Call, program string, req []wire.LoyaltyTierCreate) ([]wire.LoyaltyTier, error) {
+	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleUser)
+	if err != nil {
+		return nil, err
+	}
+	if len(req) == 0 {
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "", "The body is a list of tiers, and has none")
+	}
+	contents := make([]*offers.LoyaltyTierContent, len(req))
+	for i := range req {
+		if contents[i], err = e.tierContent(&c, found, "["+strconv.Itoa(i)+"].", &req[i]); err != nil {
+			return nil, err
+		}
+	}
+	clash := e.tiersClash(&c, found, contents)
+	out := make([]wire.LoyaltyTier, 0, len(req))
+	for i, content := range contents {
+		one := c
+		if c.Key != "" {
+			one.Key = c.Key + "\x00" + strconv.Itoa(i)
+		}
+		said := struct {
+			Program string
+			Tiers   []wire.LoyaltyTierCreate
+		}{found.ID, req}
+		body, err := json.Marshal(content)
+		if err != nil {
+			return nil, core.AsWire(&c, err)
+		}
+		put := &catalog.PutDocument{Project: found.Project, Kind: tierKind.Kind, Key: found.ID + "/" + content.Name, Campaign: found.Ordinal, Body: body}
+		if clash != nil && i == 0 { // unless it is a retry, which clashes with what it has made itself
+			if _, err := e.core.InsteadOf(ctx, clash, &one, tierKind.Op, said, put); err != nil {
+				return nil, err
+			}
+		}
+		d, err := e.core.CreateDocument(ctx, &one, tierKind, said, put)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, e.renderTier(e.core.Catalog.View(), d))
+	}
+	return out, nil
+}
+
+// tierContent checks a tier for itself; at is its path.
+func (e *Loyalty) tierContent(c *core.Call, program *catalog.Campaign, at string, req *wire.LoyaltyTierCreate) (t *offers.LoyaltyTierContent, err error) {
+	t = &offers.LoyaltyTierContent{Name: req.Name, Points: req.Points, Metadata: req.Metadata}
+	switch from, said := req.Points.From.Get(); {
+	case req.Name == "":
+		return nil, core.Field(c, wire.KeyInvalidPayload, at+"name", "is required")
+	case !said:
+		return nil, core.Field(c, wire.KeyInvalidPayload, at+"points.from", "is required")
+	case req.Points.To.Or(from) < from:
+		return nil, core.Field(c, wire.KeyInvalidPayload, at+"points.to", "must not be below points.from")
+	}
+	v := e.core.Catalog.View()
+	t.EarningRules, err = readMappings(c, at+"earning_rules", req.EarningRules, func(id string) string {
+		if d, ok := v.DocumentByRef(program.Project, catalog.DocumentEarningRule, id); !ok || d.Campaign != program.Ordinal {
+			return "is no earning rule of the program"
+		}
+		return ""
+	})
+	if err != nil {
+		return nil, err
+	}
+	if t.Rewards, err = readMappings(c, at+"rewards", req.Rewards, func(id string) string { return e.hasPrice(v, program, id) }); err != nil {
+		return nil, err
+	}
+	return t, core.CheckBytes(c, wire.KeyInvalidPayload, at+"metadata", len(req.Metadata), coupon.MetadataBytesMax)
+}
+
+// hasPrice says why an id is not that of a reward of the program, nor of its assignment; "" where it is.
+func (e *Loyalty) hasPrice(v catalog.View, program *catalog.Campaign, id string) string {
+	d, ok := v.DocumentByRef(program.Project, catalog.DocumentAssignment, offers.AssignmentKey(id, program.ID))
+	if !ok {
+		d, ok = v.DocumentByRef(program.Project, catalog.DocumentAssignment, id)
+		ok = ok && d.ID == id
+	}
+	if !ok || d.Campaign != program.Ordinal {
+		return "is no reward of the program"
+	}
+	return ""
+}
+
+// readMappings reads what a tier changes, by ids. refuses says what is wrong with an id.
+func readMappings(c *core.Call, field string, said wire.Raw, refuses func(id string) string) (map[string]wire.TierMapping, error) {
+	var members map[string]json.RawMessage
+	if len(said) > 0 && json.Unmarshal(said, &members) != nil {
+		return nil, core.Field(c, wire.KeyInvalidPayload, field, "must be an object")
+	}
+	out := map[string]wire.TierMapping{}
+	for _, id := range slices.Sorted(maps.Keys(members)) {
+		var m wire.TierMapping
+		why := refuses(id)
+		switch err := wire.Decode(members[id], &m); {
+		case why != "":
+		case err != nil:
+			why = "is no mapping: " + err.Error()
+		case m.Type == wire.MappingMultiply && m.Multiplier.Set && m.Multiplier.Value <= multiplierMax && !m.Points.Set:
+		case m.Type == wire.MappingCustom && m.Points.Set && coupon.CheckAmount(m.Points.Value) == nil && !m.Multiplier.Set:
+		default:
+			why = "must have the type MULTIPLY and a multiplier of 1,000 at most, or the type CUSTOM and points"
+		}
+		if why != "" {
+			return nil, core.Field(c, wire.KeyInvalidPayload, field+"."+id, why)
+		}
+		out[id] = m
+	}
+	return out, nil
+}
+
+// tiersClash refuses new tiers that have the name or some points of another one.
+func (e *Loyalty) tiersClash(c *core.Call, program *catalog.Campaign, fresh []*offers.LoyaltyTierContent) error {
+	var all []*offers.LoyaltyTierContent
+	for _, t := range e.offers.TiersOf(e.core.Catalog.View(), program.Ordinal) {
+		all = append(all, t.LoyaltyTierContent)
+	}
+	if len(all)+len(fresh) > tiersMax {
+		return core.Fail(c, wire.KeyInvalidPayload, "A program has at most "+strconv.Itoa(tiersMax)+" tiers")
+	}
+	for i, t := range fresh {
+		for _, other := range all {
+			switch at := "[" + strconv.Itoa(i) + "]."; {
+			case other.Name == t.Name:
+				return core.Field(c, wire.KeyDuplicateFound, at+"name", "is that of another tier of the program")
+			case other.Has(t.Points.From.Value) || t.Has(other.Points.From.Value):
+				return core.Field(c, wire.KeyInvalidPayload, at+"points", "overlap with those of the tier "+other.Name)
+			}
+		}
+		all = append(all, t)
+	}
+	return nil
+}
+
+func (e *Loyalty) findTier(ctx context.Context, c *core.Call, program, id, role string) (*offers.LoyaltyTier, error) {
+	found, err := e.offers.FindProgram(ctx, c, program, role)
+	if err != nil {
+		return nil, err
+	}
+	for _, t := range e.offers.TiersOf(e.core.Catalog.View(), found.Ordinal) {
+		if t.ID == id {
+			return t, nil
+		}
+	}
+	return nil, core.Missing(c, tierKind.Name, id)
+}
+
+// LoyaltyTier reads a tier of a program.
+func (e *Loyalty) LoyaltyTier(ctx context.Context, c core.Call, program, id string) (*wire.LoyaltyTier, error) {
+	t, err := e.findTier(ctx, &c, program, id, core.RoleViewer)
+	if err != nil {
+		return nil, err
+	}
+	out := e.renderTier(e.core.Catalog.View(), t.Document)
+	return &out, nil
+}
+
+// LoyaltyTiers lists the tiers of a program.
+func (e *Loyalty) LoyaltyTiers(ctx context.Context, c core.Call, program string, p offers.Page) (*wire.List[wire.LoyaltyTier], error) {
+	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleViewer)
+	if err != nil {
+		return nil, err
+	}
+	return offers.ListDocuments(ctx, e.offers, &c, tierKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == found.Ordinal }, e.renderTier)
+}
+
+// DeleteLoyaltyTier takes a tier out of its program. What its members have earned stays.
+func (e *Loyalty) DeleteLoyaltyTier(ctx context.Context, c core.Call, program, id string) error {
+	if _, err := e.findTier(ctx, &c, program, id, core.RoleUser); err != nil {
+		return err
+	}
+	if err := offers.MayGiveCards(&c, true); err != nil { // its members may earn more without it
+		return err
+	}
+	return e.core.DeleteDocument(ctx, &c, tierKind, id)
+}
+
+func (e *Loyalty) renderTier(v catalog.View, d *catalog.Document) wire.LoyaltyTier {
+	t, ok := e.offers.LoyaltyTiers.Of(d)
+	if !ok {
+		t = new(offers.LoyaltyTierContent)
+	}
+	out := wire.LoyaltyTier{ID: d.ID, Name: t.Name, Points: t.Points, Config: wire.TierConfig{Points: t.Points}, EarningRules: showMappings(t.EarningRules),
+		Rewards: showMappings(t.Rewards), Metadata: offers.MetadataOr(t.Metadata), CreatedAt: wire.Time(d.Created), Object: "loyalty_tier"}
+	if program := v.Campaign(d.Campaign); program != nil {
+		out.CampaignID = program.ID
+	}
+	return out
+}
+
+func showMappings(mappings map[string]wire.TierMapping) wire.Raw {
+	if len(mappings) == 0 {
+		return offers.MetadataOr(nil)
+	}
+	text, err := json.Marshal(mappings)
+	if err != nil {
+		panic("what was read from JSON has none: " + err.Error())
+	}
+	return text
+}

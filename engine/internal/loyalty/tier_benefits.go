@@ -1,0 +1,89 @@
+package loyalty
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// tierOf is the tier of a card now, or before a cause, with all that was acknowledged. No card is in none.
+func (e *Loyalty) tierOf(ctx context.Context, c *core.Call, card *shard.CodeView, cause *shard.Record) (*offers.LoyaltyTier, error) {
+	v := e.core.Catalog.View()
+	if card == nil || len(e.offers.TiersOf(v, card.Campaign)) == 0 {
+		return nil, nil
+	}
+	if err := e.offers.AwaitViews(ctx); err != nil {
+		return nil, offers.ViewError(c, err)
+	}
+	return e.offers.TierOf(c, v, card, cause)
+}
+
+// inTier is what a card gets where a rule gives so many points for a cause.
+func (e *Loyalty) inTier(ctx context.Context, c *core.Call, card *shard.CodeView, rule *catalog.Document, cause *shard.Record, points int64) (int64, error) {
+	if points == 0 {
+		return 0, nil
+	}
+	tier, err := e.tierOf(ctx, c, card, cause)
+	return tier.Earns(rule, points), err
+}
+
+// MemberTiers lists the tier that a member is in, or none.
+func (e *Loyalty) MemberTiers(ctx context.Context, c core.Call, member string) (*wire.List[wire.LoyaltyTier], error) {
+	l, err := e.offers.FindMember(ctx, &c, "", member)
+	if err != nil {
+		return nil, err
+	}
+	tier, err := e.tierOf(ctx, &c, &l.View, nil)
+	if err != nil {
+		return nil, err
+	}
+	out := offers.EmptyList[wire.LoyaltyTier](wire.ListData)
+	if tier != nil {
+		out.Data, out.Total = append(out.Data, e.renderTier(e.core.Catalog.View(), tier.Document)), 1
+	}
+	return out, nil
+}
+
+// TierEarningRules lists the earning rules of a program as they are for the members of a tier. A rule whose
+// proportional points are multiplied keeps its rate: the tier multiplies what that comes to.
+func (e *Loyalty) TierEarningRules(ctx context.Context, c core.Call, program, id string, p offers.Page) (*wire.List[wire.EarningRule], error) {
+	t, err := e.findTier(ctx, &c, program, id, core.RoleViewer)
+	if err != nil {
+		return nil, err
+	}
+	return offers.ListDocuments(ctx, e.offers, &c, earningRuleKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == t.Campaign },
+		func(v catalog.View, d *catalog.Document) wire.EarningRule {
+			out := *e.offers.RenderEarningRule(v, d)
+			if m, ok := t.EarningRules[d.ID]; ok {
+				out.TierMapping = &m
+				if m.Type == wire.MappingCustom || out.Loyalty.Type == wire.EarnFixed {
+					out.Loyalty = wire.EarnedPoints{Type: wire.EarnFixed, Points: wire.Some(t.Earns(d, out.Loyalty.Points.Or(1)))}
+				}
+			}
+			return out
+		})
+}
+
+// TierRewards lists the rewards of a program with what they cost the members of a tier.
+func (e *Loyalty) TierRewards(ctx context.Context, c core.Call, program, id string, p offers.Page) (*wire.List[wire.MemberReward], error) {
+	t, err := e.findTier(ctx, &c, program, id, core.RoleViewer)
+	if err != nil {
+		return nil, err
+	}
+	return offers.ListDocuments(ctx, e.offers, &c, assignKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == t.Campaign },
+		func(v catalog.View, d *catalog.Document) wire.MemberReward {
+			return e.rewardIn(v, t, d, "loyalty_tier_reward")
+		})
+}
+
+// rewardIn shows a reward with its price in a tier.
+func (e *Loyalty) rewardIn(v catalog.View, t *offers.LoyaltyTier, assignment *catalog.Document, object string) wire.MemberReward {
+	out := wire.MemberReward{Reward: *e.offers.RenderReward(v, v.Document(assignment.Parent)), Assignment: *e.renderAssignment(v, assignment), Object: object}
+	price := &out.Assignment.Parameters.Loyalty.Points
+	price.Value = t.Costs(v, assignment, price.Value)
+	return out
+}

@@ -1,0 +1,219 @@
+package offers
+
+import (
+	"cmp"
+	"math/bits"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// In which tier of its program a card is. That is not stored: it follows from the card's ledger, so it is the same on
+// every node, after a restore, and however late somebody asks about an order.
+
+// LoyaltyTierContent is what the catalog keeps of a tier.
+type LoyaltyTierContent struct {
+	Name   string          `json:"name"`
+	Points wire.TierPoints `json:"points"`
+	// EarningRules and Rewards are by ids.
+	EarningRules map[string]wire.TierMapping `json:"earning_rules,omitempty"`
+	Rewards      map[string]wire.TierMapping `json:"rewards,omitempty"`
+	Metadata     wire.Raw                    `json:"metadata,omitempty"`
+}
+
+// LoyaltyTier is a tier as it is read. Nil is no tier, in which all is as the program says.
+type LoyaltyTier struct {
+	*catalog.Document
+	*LoyaltyTierContent
+}
+
+// Has reports points with which a member is in the tier.
+func (t *LoyaltyTierContent) Has(points int64) bool {
+	return t.Points.From.Value <= points && points <= t.Points.To.Or(coupon.IntMax)
+}
+
+// Earns is what a member of the tier gets where a rule gives so many points. Fractions are dropped.
+func (t *LoyaltyTier) Earns(rule *catalog.Document, points int64) int64 {
+	if t == nil || points == 0 {
+		return points
+	}
+	return mapped(t.EarningRules[rule.ID], points)
+}
+
+// Costs is what a member of the tier pays for a reward with a price: a point at least.
+func (t *LoyaltyTier) Costs(v catalog.View, assignment *catalog.Document, price int64) int64 {
+	reward := v.Document(assignment.Parent)
+	if t == nil || reward == nil || price == 0 {
+		return price
+	}
+	return max(mapped(cmp.Or(t.Rewards[assignment.ID], t.Rewards[reward.ID]), price), 1)
+}
+
+func mapped(m wire.TierMapping, points int64) int64 {
+	switch m.Type {
+	case wire.MappingCustom:
+		return m.Points.Value
+	case wire.MappingMultiply:
+		n, _ := mulDiv(points, int64(m.Multiplier.Value), 100)
+		return n
+	}
+	return points
+}
+
+// mulDiv is a × b ÷ c without its fraction, at most coupon.AmountMax, and whether there was one.
+func mulDiv(a, b, c int64) (n int64, fraction bool) {
+	high, low := bits.Mul64(uint64(a), uint64(b))
+	if high >= uint64(c) {
+		return coupon.AmountMax, false
+	}
+	quotient, rest := bits.Div64(high, low, uint64(c))
+	return int64(min(quotient, coupon.AmountMax)), rest != 0
+}
+
+// TiersOf are those of a program, the highest first.
+func (e *Offers) TiersOf(v catalog.View, program uint32) (tiers []*LoyaltyTier) {
+	for _, d := range v.DocumentsOfCampaign(program) {
+		if d.Kind != catalog.DocumentLoyaltyTier {
+			continue
+		}
+		if content, ok := e.LoyaltyTiers.Of(d); ok {
+			tiers = append(tiers, &LoyaltyTier{d, content})
+		}
+	}
+	slices.SortStableFunc(tiers, func(a, b *LoyaltyTier) int { return cmp.Compare(b.Points.From.Value, a.Points.From.Value) })
+	return tiers
+}
+
+// TierOf is the tier that a card is in now, or with a cause that it was in before that order or event. For a cause the
+// views have to be as far as the log.
+func (e *Offers) TierOf(c *core.Call, v catalog.View, card *shard.CodeView, cause *shard.Record) (*LoyaltyTier, error) {
+	program := v.Campaign(card.Campaign)
+	if program == nil {
+		return nil, nil
+	}
+	tiers := e.TiersOf(v, program.Ordinal)
+	if cause != nil {
+		tiers = slices.DeleteFunc(tiers, func(t *LoyaltyTier) bool { return t.Created > cause.Stamp })
+	}
+	if len(tiers) == 0 {
+		return nil, nil
+	}
+	s := &standing{clock: e.tierClockOf(v, program), cause: cause, at: max(e.core.Clock.UnixMilli(), v.Time()), balance: card.Balance}
+	if cause != nil {
+		s.at = cause.Stamp
+	}
+	if s.clock != nil || cause != nil {
+		if err := e.readStanding(c, card, s); err != nil {
+			return nil, err
+		}
+	}
+	reached := s.points()
+	for _, t := range tiers {
+		if slices.ContainsFunc(reached, t.Has) {
+			return t, nil
+		}
+	}
+	return nil, nil
+}
+
+// standing is what the ledger of a card says of its tier at an instant.
+type standing struct {
+	clock   *tierClock
+	cause   *shard.Record
+	at      int64
+	balance int64
+	kept    []int64         // earlier balances whose tiers have not ended
+	sums    map[int64]int64 // what came in each period whose tier has not ended
+}
+
+// points are all by which the card is in a tier.
+func (s *standing) points() []int64 {
+	if s.clock == nil || s.clock.months == 0 {
+		return append(s.kept, s.balance)
+	}
+	all := []int64{0}
+	for _, sum := range s.sums {
+		all = append(all, sum)
+	}
+	return all
+}
+
+// readStanding goes back through the newest entries of the ledger, as far as they matter.
+func (e *Offers) readStanding(c *core.Call, card *shard.CodeView, s *standing) error {
+	page, err := e.Views.List(views.ListQuery{Kind: views.Transactions, Project: card.Project, Descending: true, Limit: LedgerLookMax,
+		Code: &views.Place{Slot: card.Slot, Ordinal: card.Ordinal}})
+	if err != nil {
+		return ViewError(c, err)
+	}
+	s.sums = map[int64]int64{}
+	for i, ref := range page.Refs {
+		var rec shard.Record
+		if ok, err := Record(e.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
+			return HistoryError(c, err)
+		}
+		if rec.Kind == shard.KindImport || rec.Kind == shard.KindCreate { // what a card began with it had from the start
+			break
+		}
+		if i == 0 && s.cause != nil { // the card may be further than the views by now
+			s.balance = rec.Balance
+		}
+		switch later, err := e.isLater(&rec, s.cause); {
+		case err != nil:
+			return HistoryError(c, err)
+		case later:
+			s.balance -= creditsOf(&rec)
+		case !s.add(&rec):
+			return nil
+		}
+	}
+	s.balance = max(s.balance, 0)
+	return nil
+}
+
+// isLater reports an entry that a cause cannot count on: its own, and what came after it. Points of an earlier order may
+// have been written later, and count.
+func (e *Offers) isLater(entry, cause *shard.Record) (bool, error) {
+	if cause == nil {
+		return false, nil
+	}
+	if earned, ok := entry.Earned(); ok && MomentOf(cause).IsBefore(entry) {
+		var by shard.Record
+		if ok, err := Event(e.core.ShardOf(earned.Cause.Slot), earned.Cause, &by); !ok {
+			return true, err
+		}
+		return !MomentOf(&by).IsBefore(cause), nil
+	}
+	return entry.ID == cause.ID || entry.Ref == cause.ID || MomentOf(cause).IsBefore(entry), nil
+}
+
+// add takes note of an entry, and reports whether older ones may matter.
+func (s *standing) add(rec *shard.Record) bool {
+	switch _, earned := rec.Earned(); {
+	case s.clock == nil:
+		return rec.Stamp >= s.at
+	case s.clock.until(rec.Stamp) <= s.at:
+		return false
+	case s.clock.months == 0:
+		s.kept = append(s.kept, rec.Balance, rec.Balance-creditsOf(rec))
+	case rec.Kind == shard.KindPending, rec.Kind == shard.KindBalance && !rec.IsTransfer() && (earned || rec.Gift > 0):
+		s.sums[s.clock.periodOf(min(rec.Stamp, s.at))] += rec.Gift
+	}
+	return true
+}
+
+// priceByTier has a reward cost what it does for the member.
+func (r *Redemption) priceByTier(p *part) error {
+	if p.reward == nil {
+		return nil
+	}
+	tier, err := r.E.TierOf(r.C, r.View, &p.Look.View, nil)
+	if tier != nil {
+		p.reward.points, p.reward.byBalance = tier.Costs(r.View, r.View.Document(p.reward.assignment), p.reward.points), true
+	}
+	return err
+}

@@ -1,0 +1,50 @@
+package httpapi
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+const loyaltyTierID = "loyaltyTierId"
+
+// createLoyaltyTiers is POST /v1/loyalties/{campaignId}/tiers: a list of them.
+func createLoyaltyTiers(x *exchange) error {
+	return putOne(x, func(ctx context.Context, c engine.Call, program string, req *[]wire.LoyaltyTierCreate) (*[]wire.LoyaltyTier, error) {
+		tiers, err := x.server.engine.CreateLoyaltyTiers(ctx, c, program, *req)
+		return &tiers, err
+	})
+}
+
+func listLoyaltyTiers(x *exchange) error { return listWithin(x, x.server.engine.LoyaltyTiers) }
+
+func getLoyaltyTier(x *exchange) error {
+	return readWithin(x, loyaltyTierID, x.server.engine.LoyaltyTier)
+}
+
+func deleteLoyaltyTier(x *exchange) error {
+	return deleteWithin(x, loyaltyTierID, x.server.engine.DeleteLoyaltyTier)
+}
+
+func listTierEarningRules(x *exchange) error { return listOfTier(x, x.server.engine.TierEarningRules) }
+func listTierRewards(x *exchange) error      { return listOfTier(x, x.server.engine.TierRewards) }
+
+func listOfTier[T any](x *exchange, list func(context.Context, engine.Call, string, string, engine.Page) (*wire.List[T], error)) error {
+	q, page := x.catalogPage()
+	if q.err != nil {
+		return q.err
+	}
+	return readWithin(x, loyaltyTierID, func(ctx context.Context, c engine.Call, program, id string) (*wire.List[T], error) {
+		return list(ctx, c, program, id, page)
+	})
+}
+
+// listMemberTiers is GET /v1/loyalties/members/{memberId}/tiers.
+func listMemberTiers(x *exchange) error {
+	_, member, err := x.ofMember()
+	if err != nil {
+		return err
+	}
+	return x.answer(x.server.engine.MemberTiers(x.ctx, x.call, member))
+}
