@@ -10834,7 +10834,7 @@ components:
         redeemed: {type: [integer, 'null'], description: 'null: it is not counted.'}
         attributes: {$ref: '#/components/schemas/RewardAttributes'}
         metadata: {type: object}
-        type: {type: string, enum: [CAMPAIGN, MATERIAL]}
+        type: {type: string, enum: [CAMPAIGN, COIN, MATERIAL]}
         parameters: {$ref: '#/components/schemas/RewardParameters'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
@@ -10850,7 +10850,7 @@ components:
         redeemed: {type: [integer, 'null'], description: 'null: it is not counted.'}
         attributes: {$ref: '#/components/schemas/RewardAttributes'}
         metadata: {type: object}
-        type: {type: string, enum: [CAMPAIGN, MATERIAL]}
+        type: {type: string, enum: [CAMPAIGN, COIN, MATERIAL]}
         parameters: {$ref: '#/components/schemas/RewardParameters'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
@@ -10864,11 +10864,19 @@ components:
         image_url: {type: string, maxLength: 2048}
         description: {type: string}
     RewardParameters:
-      description: 'RewardParameters say what the member gets: a code of a campaign, or a product.'
+      description: 'RewardParameters say what the member gets: a code of a campaign, a product, or money off an order.'
       type: object
       properties:
         campaign: {$ref: '#/components/schemas/RewardCampaign'}
         product: {$ref: '#/components/schemas/RewardProduct'}
+        coin: {$ref: '#/components/schemas/RewardCoin'}
+    RewardCoin:
+      description: 'RewardCoin lets points pay: points_ratio of them, or one, are worth exchange_ratio.'
+      type: object
+      required: [exchange_ratio]
+      properties:
+        exchange_ratio: {type: number, description: 'In whole units of the currency of the project, with at most two decimals: 20 is 20.00.'}
+        points_ratio: {type: integer, minimum: 1}
     RewardCampaign:
       description: 'RewardCampaign is the campaign whose codes are given: one of the type AUTO_UPDATE. Its type follows from it.'
       type: object

@@ -140,7 +140,7 @@ func (s *Shard) reverseAll(h *Header, q *Reversal, order *Record, r *Reply) {
 			}
 			ids = append(ids, coupon.ID{Slot: b.red.ID.Slot})
 			rec.Gift += money(b.red.Currency, b.credits())
-			if !b.isGift() {
+			if b.red.IsDiscount() {
 				rec.Discount += b.discount()
 			}
 		}

@@ -145,7 +145,7 @@ func (b *refund) ask(amount int64) bool {
 		b.amount = min(amount, left)
 	default:
 		b.amount = amount
-		return amount == left || amount < left && b.isGift()
+		return amount == left || amount < left && !b.red.IsDiscount()
 	}
 	return true
 }
@@ -193,7 +193,7 @@ func (s *Shard) giveBack(b *refund, q *Rollback, rec *Record) codeRow {
 	rec.Currency, rec.Order, rec.Gift, rec.Ref, rec.Details = red.Currency, red.Order, b.credits(), q.Redemption, q.Details
 	rec.Flags |= red.Flags&(RecordIsGift|RecordForeign) | stood(rec.Flags, v)
 	rec.Uses, rec.Balance = v.Used, v.Balance+b.credits()
-	if !b.isGift() {
+	if red.IsDiscount() {
 		rec.Discount = b.discount()
 	}
 	if b.isGift() || !end { // the end of a discount never said it, and nobody asks then

@@ -181,12 +181,20 @@ func (m *model) leftOf(red *modelEvent) (left int64, gift bool) {
 	return red.applied - red.back, false
 }
 
+// paidWithPoints is the money that the points of a redemption took off its order.
+func (m *model) paidWithPoints(red *modelEvent) int64 {
+	if _, _, gift, currency := m.limits(red.code); gift && currency == modelPoints {
+		return red.applied
+	}
+	return 0
+}
+
 func (m *model) mayGiveBack(h *Header, q *Rollback, red *modelEvent) coupon.Outcome {
 	left, gift := m.leftOf(red)
 	switch {
 	case red.over:
 		return coupon.AlreadyRolledBack
-	case h.Kind != KindReturn && q.Amount != RollbackAll && (q.Amount > left || !gift && q.Amount != left), m.now >= h.ValidUntil:
+	case h.Kind != KindReturn && q.Amount != RollbackAll && (q.Amount > left || (!gift || m.paidWithPoints(red) > 0) && q.Amount != left), m.now >= h.ValidUntil:
 		return coupon.InvalidRollback
 	}
 	return coupon.OK
@@ -228,6 +236,7 @@ func (m *model) giveBack(h *Header, q *Rollback, red *modelEvent) Reply {
 	}
 	if gift && red.over {
 		ca.sums.appliedBack += red.applied
+		amount += m.paidWithPoints(red)
 	}
 	return m.close(e, red.customer, amount)
 }
@@ -315,6 +324,9 @@ func (m *model) giveAllBack(h *Header, q *Reversal) Reply {
 	for i, red := range left {
 		if gives(i) {
 			e.reply.Applied += m.money(red.code, m.giveBack(h, &q.Children[i], red).Applied)
+			if red.over {
+				e.reply.Applied += m.paidWithPoints(red)
+			}
 			m.events[len(m.events)-1].h.Key = coupon.Hash{}
 		}
 	}

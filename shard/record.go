@@ -51,6 +51,15 @@ func (r *Record) Summed(amount int64) int64 {
 	return amount
 }
 
+// PaysWithPoints reports the redemption of a loyalty card whose points took something off the order: Gift has the
+// points, Applied the money. It goes back whole or not at all, so the two always belong together.
+func (r *Record) PaysWithPoints() bool {
+	return r.Kind == KindRedeem && r.Flags&RecordIsGift != 0 && r.Currency == coupon.Points.Numeric() && r.Applied > 0
+}
+
+// IsDiscount reports a redemption that is a discount to its order, and no payment by a card.
+func (r *Record) IsDiscount() bool { return r.Flags&RecordIsGift == 0 || r.PaysWithPoints() }
+
 // money leaves points out of a sum of what cards paid.
 func money(currency uint16, credits int64) int64 {
 	if currency == coupon.Points.Numeric() {

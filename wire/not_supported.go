@@ -9,12 +9,11 @@ import "fmt"
 // send those for fields that nobody set. Building a feature ends with taking
 // its row out.
 var notBuilt = map[string]fieldNames{
-	"RewardUse":        {"assignment_id"},
-	"RewardPut":        {"stock"},
-	"RewardCampaign":   {"balance"},
-	"RewardParameters": {"coin"},
-	"RewardAssign":     {"validation_rules"},
-	"RewardPrice":      {"auto_redeem"},
+	"RewardUse":      {"assignment_id"},
+	"RewardPut":      {"stock"},
+	"RewardCampaign": {"balance"},
+	"RewardAssign":   {"validation_rules"},
+	"RewardPrice":    {"auto_redeem"},
 	"Discount": {
 		"amount_off_formula", "percent_off_formula", "fixed_amount_formula", "unit_off_formula",
 		"is_dynamic",

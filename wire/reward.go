@@ -4,6 +4,7 @@ package wire
 const (
 	RewardCampaignType = "CAMPAIGN"
 	RewardMaterialType = "MATERIAL"
+	RewardCoinType     = "COIN"
 )
 
 // Reward is something that members of loyalty programs get for points.
@@ -27,10 +28,18 @@ type RewardAttributes struct {
 	Description string `json:"description,omitempty"`
 }
 
-// RewardParameters say what the member gets: a code of a campaign, or a product.
+// RewardParameters say what the member gets: a code of a campaign, a product, or money off an order.
 type RewardParameters struct {
 	Campaign *RewardCampaign `json:"campaign,omitempty"`
 	Product  *RewardProduct  `json:"product,omitempty"`
+	Coin     *RewardCoin     `json:"coin,omitempty"`
+}
+
+// RewardCoin lets points pay: PointsRatio of them, or one, are worth ExchangeRatio. That is in whole units of the
+// project's currency, as Voucherify has it: 20 is 20.00.
+type RewardCoin struct {
+	ExchangeRatio Opt[Decimal] `json:"exchange_ratio,omitzero" loose:"true"`
+	PointsRatio   Opt[int64]   `json:"points_ratio,omitzero" loose:"true"`
 }
 
 // RewardCampaign is the campaign whose codes are given. Its type follows from it.

@@ -154,7 +154,7 @@ func (r *rowReader) redemption(red *shard.Record) error {
 	case red.Flags&shard.RecordIsGift == 0:
 		row.DiscountAmount = red.Applied
 	case red.Currency == coupon.Points.Numeric():
-		row.Points, taken, row.Currency = red.Gift, red.Gift, ""
+		row.Points, taken, row.Currency, row.DiscountAmount = red.Gift, red.Gift, "", red.Applied
 	default:
 		row.GiftAmount, taken = red.Gift, red.Gift
 	}

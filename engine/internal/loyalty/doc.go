@@ -28,6 +28,7 @@
 // Rewards and referrals:
 //
 //	reward.go               rewards, and what they cost in points
+//	reward_coin.go          rewards that let points pay, and what a point is worth
 //	tier.go                 the tiers of a program; tier_benefits.go what their members earn and pay
 //	reward_give.go          gives a reward for points, or the points back
 //	referrals.go            finds referrals that succeeded

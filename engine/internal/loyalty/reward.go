@@ -15,12 +15,15 @@ import (
 // assignment, a document of both.
 
 var (
-	rewardKind = core.DocumentKind{Kind: catalog.DocumentReward, Name: "reward", Op: core.OpReward, Invalid: wire.KeyInvalidPayload}
+	rewardKind = core.DocumentKind{Kind: catalog.DocumentReward, Name: "reward", Op: core.OpReward, Invalid: wire.KeyInvalidPayload, Fence: catalog.ProjectFence}
 	assignKind = core.DocumentKind{Kind: catalog.DocumentAssignment, Name: "reward assignment", Op: core.OpAssign, Invalid: wire.KeyInvalidPayload, Fence: catalog.CampaignFence}
 )
 
 // CreateReward creates a reward.
 func (e *Loyalty) CreateReward(ctx context.Context, c core.Call, req *wire.RewardPut) (*wire.Reward, error) {
+	if err := e.mayPayWithPoints(ctx, &c, req); err != nil {
+		return nil, err
+	}
 	text, err := e.rewardBody(&c, &offers.RewardContent{}, req)
 	if err != nil {
 		return nil, err
@@ -34,6 +37,9 @@ func (e *Loyalty) CreateReward(ctx context.Context, c core.Call, req *wire.Rewar
 
 // UpdateReward changes the fields that the request has.
 func (e *Loyalty) UpdateReward(ctx context.Context, c core.Call, id string, req *wire.RewardPut) (*wire.Reward, error) {
+	if err := e.mayPayWithPoints(ctx, &c, req); err != nil {
+		return nil, err
+	}
 	plain := *req // of which copy the request was made is no part of what it asks for
 	plain.Copied = wire.Copied{}
 	var saved *offers.Edit
@@ -42,10 +48,10 @@ func (e *Loyalty) UpdateReward(ctx context.Context, c core.Call, id string, req 
 		if err := offers.ReadContent(old.Body, &now); err != nil {
 			return "", nil, core.AsWire(&c, err)
 		}
-		saved = &offers.Edit{Kind: rewardKind.Name, ID: old.ID, Updated: offers.ChangedAt(old), Was: [...]string{now.Campaign, now.Product, now.SKU}}
+		saved = &offers.Edit{Kind: rewardKind.Name, ID: old.ID, Updated: offers.ChangedAt(old), Was: [...]any{now.Campaign, now.Product, now.SKU, now.Coin}}
 		text, err := e.rewardBody(&c, &now, req)
 		if err == nil {
-			err = e.offers.GuardCopy(&c, saved, &req.Copied, [...]string{now.Campaign, now.Product, now.SKU})
+			err = e.offers.GuardCopy(&c, saved, &req.Copied, [...]any{now.Campaign, now.Product, now.SKU, now.Coin})
 		}
 		return "", text, err
 	})
@@ -75,8 +81,8 @@ func (e *Loyalty) rewardBody(c *core.Call, r *offers.RewardContent, req *wire.Re
 	switch {
 	case r.Name == "":
 		return nil, core.Field(c, wire.KeyInvalidPayload, "name", "is required")
-	case r.Campaign == "" && r.Product == "" && r.SKU == "":
-		return nil, core.Field(c, wire.KeyInvalidPayload, "parameters", "must name a campaign or a product: what the member gets")
+	case r.Campaign == "" && r.Product == "" && r.SKU == "" && r.Coin == nil:
+		return nil, core.Field(c, wire.KeyInvalidPayload, "parameters", "must name a campaign or a product, or have coin: what the member gets")
 	}
 	if err := core.CheckBytes(c, wire.KeyInvalidPayload, "metadata", len(r.Metadata), coupon.MetadataBytesMax); err != nil {
 		return nil, err
@@ -88,7 +94,10 @@ func (e *Loyalty) rewardBody(c *core.Call, r *offers.RewardContent, req *wire.Re
 // placeReward finds what the member gets.
 func (e *Loyalty) placeReward(c *core.Call, r *offers.RewardContent, q *wire.RewardParameters) error {
 	v := e.core.Catalog.View()
-	r.Campaign, r.Product, r.SKU = "", "", ""
+	r.Campaign, r.Product, r.SKU, r.Coin = "", "", "", nil
+	if paysWithPoints(q) {
+		return placeCoin(c, r, q)
+	}
 	if q.Campaign != nil && q.Product != nil {
 		return core.Field(c, wire.KeyInvalidPayload, "parameters.product", "excludes campaign")
 	}
@@ -146,7 +155,7 @@ func (e *Loyalty) AssignReward(ctx context.Context, c core.Call, program, reward
 	if err != nil {
 		return nil, err
 	}
-	text, err := priceOf(&c, req)
+	text, err := e.priceOf(&c, d, req)
 	if err != nil {
 		return nil, err
 	}
@@ -164,12 +173,15 @@ func (e *Loyalty) AssignReward(ctx context.Context, c core.Call, program, reward
 	return e.renderAssignment(e.core.Catalog.View(), made), nil
 }
 
-func priceOf(c *core.Call, req *wire.RewardAssign) (json.RawMessage, error) {
+func (e *Loyalty) priceOf(c *core.Call, reward *catalog.Document, req *wire.RewardAssign) (json.RawMessage, error) {
 	points := int64(0)
 	if req.Parameters != nil {
 		points = req.Parameters.Loyalty.Points.Or(0)
 	}
-	if points < 1 || coupon.CheckAmount(points) != nil {
+	switch pays := e.isCoin(reward); {
+	case pays && points != 0:
+		return nil, core.Field(c, wire.KeyInvalidPayload, "parameters.loyalty.points", "is no part of a reward that pays with points: the member says how many she spends")
+	case !pays && (points < 1 || coupon.CheckAmount(points) != nil):
 		return nil, core.Field(c, wire.KeyInvalidPayload, "parameters.loyalty.points", "is required, and must be at least 1: what the reward costs")
 	}
 	text, err := json.Marshal(&offers.RewardContent{Points: points})
@@ -182,7 +194,7 @@ func (e *Loyalty) UpdateAssignment(ctx context.Context, c core.Call, within, id 
 		return nil, err
 	}
 	d, err := e.core.EditDocument(ctx, &c, assignKind, id, req, func(old *catalog.Document) (string, json.RawMessage, error) {
-		text, err := priceOf(&c, req)
+		text, err := e.priceOf(&c, e.core.Catalog.View().Document(old.Parent), req)
 		return old.Key, text, err
 	})
 	if err != nil {
@@ -243,7 +255,7 @@ func (e *Loyalty) DeleteAssignment(ctx context.Context, c core.Call, within, id 
 
 func (e *Loyalty) renderAssignment(v catalog.View, d *catalog.Document) *wire.RewardAssignment {
 	out := &wire.RewardAssignment{ID: d.ID, RelatedObjectType: wire.ObjectCampaign, CreatedAt: wire.Time(d.Created), UpdatedAt: offers.ChangedAt(d), Object: "reward_assignment"}
-	if r, ok := e.offers.Rewards.Of(d); ok {
+	if r, ok := e.offers.Rewards.Of(d); ok && r.Points > 0 {
 		out.Parameters.Loyalty.Points = wire.Some(r.Points)
 	}
 	if reward := v.Document(d.Parent); reward != nil {

@@ -107,6 +107,9 @@ func (e *Loyalty) hasPrice(v catalog.View, program *catalog.Campaign, id string)
 	if !ok || d.Campaign != program.Ordinal {
 		return "is no reward of the program"
 	}
+	if e.isCoin(v.Document(d.Parent)) {
+		return "pays with points, which are worth the same in all tiers"
+	}
 	return ""
 }
 

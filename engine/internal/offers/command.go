@@ -93,7 +93,7 @@ func (r *Redemption) proposal() (*shard.Order, error) {
 	if !r.several() {
 		p := r.chosen[0]
 		q.Amount = result.Amount
-		if !p.Look.View.IsGift {
+		if !p.Look.View.IsGift || p.pays() {
 			p.use.Lines = r.lineShares(result)
 		}
 		p.use.Details = r.withPast(withFormer(r.C, r.withTaken(p.withReward(r.withTier(r.withDiscount(r.detailsOf(result), p, result), p)))))

@@ -80,10 +80,10 @@ func (r *Redemption) withDiscount(details []byte, p *part, result *promo.Result)
 	case len(d) == 0 && p.campaign != nil:
 		d = p.campaign.Voucher.Discount
 	}
-	if v.IsGift || len(result.Lines) == 0 {
+	if v.IsGift && !p.pays() || len(result.Lines) == 0 {
 		return details
 	}
-	if len(r.lines) > 0 || p.converted || len(r.lastStep().Discount.Scopes) > 0 { // the step's own discount has what the catalog and rules said of the lines, and the currency
+	if len(r.lines) > 0 || p.converted || p.pays() || len(r.lastStep().Discount.Scopes) > 0 { // the step's own discount has what the catalog and rules said of the lines, and the currency
 		d = promo.AppendDiscount(nil, r.lastStep().Discount)
 	}
 	r.buffers.details = shard.AppendLong(details, shard.TagDiscount, d)

@@ -219,6 +219,9 @@ func documentGives(v catalog.View, d *catalog.Document) (*giving, error) {
 		if err := ReadContent(d.Body, &r); err != nil {
 			return nil, err
 		}
+		if r.Coin != nil {
+			return &giving{terms: textOf(r.Coin)}, nil
+		}
 		if given, ok := v.CampaignByRef(d.Project, r.Campaign); ok && IsOfCards(given) {
 			return &giving{terms: r.Campaign}, nil
 		}

@@ -68,6 +68,7 @@ type RewardContent struct {
 	Campaign   string                `json:"campaign,omitempty"` // id
 	Product    string                `json:"product,omitempty"`  // id
 	SKU        string                `json:"sku,omitempty"`      // id
+	Coin       *wire.RewardCoin      `json:"coin,omitempty"`     // what points are worth that pay
 	Attributes wire.RewardAttributes `json:"attributes,omitzero"`
 	Metadata   wire.Raw              `json:"metadata,omitempty"`
 	Points     int64                 `json:"points,omitempty"`
@@ -80,6 +81,10 @@ func (e *Offers) RenderReward(v catalog.View, d *catalog.Document) *wire.Reward 
 	}
 	out := &wire.Reward{ID: d.ID, Name: r.Name, Attributes: r.Attributes, Metadata: MetadataOr(r.Metadata), Type: wire.RewardMaterialType,
 		CreatedAt: wire.Time(d.Created), UpdatedAt: ChangedAt(d), Object: "reward"}
+	if r.Coin != nil {
+		out.Type, out.Parameters.Coin = wire.RewardCoinType, r.Coin
+		return out
+	}
 	if r.Campaign == "" {
 		out.Parameters.Product = &wire.RewardProduct{ID: r.Product, SKUID: r.SKU}
 		return out

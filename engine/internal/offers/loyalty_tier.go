@@ -208,7 +208,7 @@ func (s *standing) add(rec *shard.Record) bool {
 
 // priceByTier has a reward cost what it does for the member.
 func (r *Redemption) priceByTier(p *part) error {
-	if p.reward == nil {
+	if p.reward == nil || p.pays() {
 		return nil
 	}
 	tier, err := r.E.TierOf(r.C, r.View, &p.Look.View, nil)

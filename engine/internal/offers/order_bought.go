@@ -85,7 +85,7 @@ func (r *RedeemedOn) takes(s *storedOrder) (off, ofCards int64, err error) {
 		for _, u := range s.Steps[k].Units {
 			one -= u.Cost
 		}
-		if off += max(one, 0); red.Flags&shard.RecordIsGift != 0 {
+		if off += max(one, 0); !red.IsDiscount() {
 			ofCards += max(one, 0)
 		}
 	}

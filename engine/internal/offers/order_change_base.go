@@ -54,6 +54,9 @@ func (x *replacement) readUsed(e *Offers, c *core.Call) error {
 		if err != nil || s == nil {
 			return HistoryError(c, err)
 		}
+		if s.isPaidWithPoints() {
+			return errPaidWithPoints(c)
+		}
 		sold, err := readSold(on.G, s)
 		if err != nil {
 			return HistoryError(c, err)

@@ -222,12 +222,12 @@ func (r *Redemption) notePaid(red *shard.Record, back int64, stands bool) error 
 		return err
 	}
 	r.paid.amount = max(r.paid.amount, amount)
-	if red.Currency == r.orderCurrency() {
+	if r.isInOrderCurrency(red) {
 		r.paid.taken += max(red.Applied+red.Money()-back, 0)
 	}
 	switch {
-	case red.Flags&shard.RecordIsGift == 0:
-		if own == nil && red.Currency == r.orderCurrency() {
+	case red.IsDiscount():
+		if own == nil && r.isInOrderCurrency(red) {
 			r.paid.discount += max(red.Applied-back, 0)
 		}
 	case own == nil && red.Currency == r.orderCurrency():

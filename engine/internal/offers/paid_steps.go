@@ -6,7 +6,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/promo"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -53,9 +52,10 @@ func (r *Redemption) readSteps(o *ShopOrder) error {
 			if err != nil {
 				return err
 			}
-			stands = stands || !over
-			isGift := red.Flags&shard.RecordIsGift != 0
-			if red.Currency != r.orderCurrency() || isGift && r.rules.GiftCards == wire.CardsLast ||
+			if stands = stands || !over; !over && red.PaysWithPoints() {
+				left = red.Applied // the money, not the points
+			}
+			if !r.isInOrderCurrency(red) || !red.IsDiscount() && r.rules.GiftCards == wire.CardsLast ||
 				(r.validates || r.namesCard()) && r.named(red) != nil { // asked for anew, or once more
 				continue
 			}

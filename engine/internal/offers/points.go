@@ -11,18 +11,18 @@ import (
 
 // Loyalty cards. To the shard they are gift cards whose currency is coupon.Points: so what is
 // spent of them, reserved and given back is as exact as money. Where they differ is here.
-// The request names how many points it spends, since nothing says what a point is worth;
-// for the same reason the order costs what it did.
+// The request names how many points it spends, or a reward that has a price; the order costs
+// what it did. Where a reward says what a point is worth they pay: points_pay.go.
 
 // pointsFit reports that the request names points where the code is a loyalty card, and
 // nowhere else: neither may a card be used for nothing, nor money be taken for points.
 func (p *part) pointsFit() bool {
-	return p.Look.View.InPoints() == (p.points() > 0) && (p.reward != nil || p.asked.Reward.ID == "")
+	return p.Look.View.InPoints() == (p.points() > 0 || p.pays()) && (p.reward != nil || p.asked.Reward.ID == "")
 }
 
 // points are those that the request asks for: the price of a reward, or its own number.
 func (p *part) points() int64 {
-	if p.reward != nil {
+	if p.reward != nil && !p.pays() {
 		return p.reward.points
 	}
 	return p.asked.Reward.Points.Or(0)
@@ -37,8 +37,12 @@ func (r *Redemption) pointsDemand(p *part) (field, details string) {
 	case id == "":
 		return "reward.points", "A loyalty card is redeemed for a number of points, and the request does not name one"
 	}
-	if _, ok := r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentReward, id); !ok {
+	d, ok := r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentReward, id)
+	if !ok {
 		return "reward.id", "Cannot find reward with id " + id
+	}
+	if reward, ok := r.E.Rewards.Of(d); ok && reward.Coin != nil && r.replaces != nil {
+		return "reward.id", "Points do not pay in a change of an order: redeem them on it afterwards"
 	}
 	return "reward.id", "The loyalty program of this card has no such reward to give: it is not assigned to it, its campaign is over, or nobody has the card"
 }
@@ -46,6 +50,9 @@ func (r *Redemption) pointsDemand(p *part) (field, details string) {
 // payPoints asks the card for the points that the request names. To the arithmetic of
 // orders a loyalty card is a gift card that pays nothing.
 func (r *Redemption) payPoints(p *part) coupon.Outcome {
+	if p.pays() {
+		return r.payWithPoints(p)
+	}
 	points := p.points()
 	p.use.Gift, p.use.GiftMax, p.use.GiftAsked = points, points, points
 	return r.stack.Gift(promo.Gift{HasCredits: true})

@@ -160,10 +160,10 @@ func OrderOf(rec *shard.Record) (*wire.OrderCalculated, error) {
 		return nil, err
 	}
 	var res promo.Result
-	if rec.Flags&shard.RecordIsGift != 0 {
-		giftLines(rec, items, &res)
-	} else {
+	if rec.IsDiscount() {
 		discountLines(rec, items, &res)
+	} else {
+		giftLines(rec, items, &res)
 	}
 	fillOrder(&out, &res)
 	takeOff(&out, takenBefore(rec))

@@ -56,10 +56,10 @@ func (e *Offers) EventData(v catalog.View, p *catalog.Project, g *core.ShardGrou
 	switch rec.Kind {
 	case shard.KindRedeem, shard.KindOrder:
 		d.RedemptionID, d.OrderID = e.knownID(rec), string(shard.DetailOf(rec.Details, shard.TagOrderSource))
-		d.Amount = wire.Some(rec.Applied + rec.Gift)
+		d.Amount = amountOfEvent(rec, rec.Applied)
 	case shard.KindRollback, shard.KindOrderRollback, shard.KindReturn:
 		d.RollbackID, d.RedemptionID = e.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), e.backOf(rec)
-		d.Amount = wire.Some(rec.Gift + rec.Discount)
+		d.Amount = amountOfEvent(rec, rec.Discount)
 	case shard.KindCustomer:
 		who := rec.Customer
 		if rec.Flags&shard.RecordCreated != 0 {
@@ -131,6 +131,14 @@ func moneyOfOrder(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) erro
 	}
 	d.OrderSourceID = string(shard.DetailOf(of.Details, shard.TagOrderSource))
 	return nil
+}
+
+// amountOfEvent is what a record took or gave back, in its currency: for a loyalty card the points, also where they paid.
+func amountOfEvent(rec *shard.Record, discount int64) wire.Opt[int64] {
+	if rec.Flags&shard.RecordIsGift != 0 {
+		return wire.Some(rec.Gift)
+	}
+	return wire.Some(rec.Gift + discount)
 }
 
 // eventVoucher names the code that an event is about. Those of an order as a whole, which

@@ -179,6 +179,9 @@ func (r *GoodsReturn) coin() int64 {
 // Command computes what goes back, from what came back before.
 func (r *GoodsReturn) Command() (*shard.Reversal, error) {
 	s, c := r.Sold, r.C
+	if s.isPaidWithPoints() {
+		return nil, errPaidWithPoints(c)
+	}
 	before, sum, err := returnedBefore(r.G, s)
 	if err != nil {
 		return nil, HistoryError(c, err)

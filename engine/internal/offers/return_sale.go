@@ -45,13 +45,13 @@ func ReadAlone(rec *shard.Record) (s orderSteps, err error) {
 	if s.items, err = storedItems(rec); err != nil {
 		return s, err
 	}
-	step := promo.Step{Order: rec.Money()} // points pay nothing
+	step := promo.Step{Order: rec.Money()} // points are no money
 	if s.has {
 		var res promo.Result
-		if rec.Flags&shard.RecordIsGift != 0 {
-			giftLines(rec, s.items, &res)
-		} else {
+		if rec.IsDiscount() {
 			discountLines(rec, s.items, &res)
+		} else {
+			giftLines(rec, s.items, &res)
 		}
 		step = s.beforeAlone(&res)
 	}

@@ -20,6 +20,7 @@ type pricedReward struct {
 	assignment uint32
 	campaign   uint32 // whose code it gives; 0 for a product
 	points     int64
+	coin       *wire.RewardCoin // what points are worth that pay; nil for a reward with a price
 	// byBalance: the points rest on what the card has, and are computed again if that changes meanwhile.
 	byBalance bool
 }
@@ -37,6 +38,12 @@ func (r *Redemption) findReward(p *part) *pricedReward {
 		return nil
 	}
 	out := &pricedReward{assignment: d.Ordinal, points: price.Points}
+	if reward.Coin != nil {
+		if r.replaces != nil {
+			return nil
+		}
+		out.points, out.coin, out.byBalance = 0, reward.Coin, true
+	}
 	if reward.Campaign != "" {
 		given, ok := r.View.CampaignByRef(r.project.Ordinal, reward.Campaign)
 		if !ok || !given.Active || given.End != 0 && r.Now >= given.End || p.Look.View.Holder == (coupon.ID{}) {

@@ -104,6 +104,9 @@ func (e *Offers) rollback(ctx context.Context, call *core.Call, id string, red c
 			return nil, err
 		}
 	}
+	if rec.PaysWithPoints() && rec.Project == c.Caller.Project && req.Amount.Or(rec.Gift) < rec.Gift {
+		return nil, errPaidWithPoints(&c)
+	}
 	if HasText(req.Metadata) {
 		q.Details = e.EncryptTexts(shard.KindRollback, q.Project, rec.Customer, q.Details, coupon.TailBytesMax)
 	}

@@ -42,9 +42,12 @@ func (r *Redemption) sort() {
 	}
 }
 
-// paysOnOrder is 1 for a gift card. Points pay nothing.
+// paysOnOrder is 0 for what takes off, 1 for points that pay what is left of the goods, and 2 for a gift card.
 func (p *part) paysOnOrder() int {
 	if v := &p.Look.View; v.Found && v.IsGift && !v.InPoints() {
+		return 2
+	}
+	if p.pays() {
 		return 1
 	}
 	return 0

@@ -1,0 +1,53 @@
+package loyalty
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Rewards that let points pay. What a redemption does with one says offers/points_pay.go.
+
+// ratioMax bounds both sides of what points are worth, so that no product of them wraps.
+const ratioMax = 1_000_000_000
+
+// paysWithPoints: SDKs send {} for what nobody has set.
+func paysWithPoints(q *wire.RewardParameters) bool {
+	return q != nil && q.Coin != nil && *q.Coin != wire.RewardCoin{}
+}
+
+// mayPayWithPoints waits for the nodes that would roll such a redemption back in another way.
+func (e *Loyalty) mayPayWithPoints(ctx context.Context, c *core.Call, req *wire.RewardPut) error {
+	if !paysWithPoints(req.Parameters) {
+		return nil
+	}
+	if err := e.offers.MayEdit(ctx, c); err != nil {
+		return err
+	}
+	if err := e.core.VersionFor(ctx, catalog.NewestVersion); err != nil {
+		return core.Replication(c, err)
+	}
+	return nil
+}
+
+func placeCoin(c *core.Call, r *offers.RewardContent, q *wire.RewardParameters) error {
+	worth, points := int64(q.Coin.ExchangeRatio.Value), q.Coin.PointsRatio.Or(1)
+	switch {
+	case q.Campaign != nil || q.Product != nil:
+		return core.Field(c, wire.KeyInvalidPayload, "parameters.coin", "excludes campaign and product")
+	case worth < 1 || worth > ratioMax*100:
+		return core.Field(c, wire.KeyInvalidPayload, "parameters.coin.exchange_ratio", "must be from 0.01 to 1,000,000,000: what the points are worth")
+	case points < 1 || points > ratioMax:
+		return core.Field(c, wire.KeyInvalidPayload, "parameters.coin.points_ratio", "must be from 1 to 1,000,000,000")
+	}
+	r.Coin = &wire.RewardCoin{ExchangeRatio: q.Coin.ExchangeRatio, PointsRatio: wire.Some(points)}
+	return nil
+}
+
+func (e *Loyalty) isCoin(reward *catalog.Document) bool {
+	r, ok := e.offers.Rewards.Of(reward)
+	return ok && r.Coin != nil
+}

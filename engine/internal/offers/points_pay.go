@@ -1,0 +1,75 @@
+package offers
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Points that pay. With a reward of the type COIN a loyalty card buys a discount of the goods: its one record has the
+// points that the card gave and the money that the order got off (shard.Record.PaysWithPoints). A part of the money is
+// no whole number of points, so such a redemption goes back whole or not at all.
+
+// pays reports a card whose points are to pay.
+func (p *part) pays() bool { return p.reward != nil && p.reward.coin != nil }
+
+// payWithPoints takes off the order what the points are worth: those that the request names, or all that are free. The
+// card gives no more of them than the order needs, and the last one also for a fraction of its worth.
+func (r *Redemption) payWithPoints(p *part) coupon.Outcome {
+	v, coin := &p.Look.View, p.reward.coin
+	switch {
+	case !r.cart.has:
+		return coupon.MissingOrder
+	case r.cart.isForeign():
+		return coupon.CurrencyMismatch
+	}
+	// So many minor units for so many points; the ratio is in hundredths of a whole unit.
+	money, points := int64(coin.ExchangeRatio.Value), coin.PointsRatio.Value*100
+	for range r.cart.home.Exponent() {
+		money *= 10
+	}
+	offered := p.points()
+	if offered == 0 {
+		offered = max(v.Balance-v.ReservedBalance, 1) // a card without any is refused for that
+	}
+	worth, _ := mulDiv(offered, money, points)
+	p.own = promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(worth, 1), OfGoods: true}
+	if refusal := r.stack.Discount(&p.own); refusal != coupon.OK {
+		return refusal
+	}
+	step := r.lastStep()
+	if p.use.GiftAsked = offered; worth == 0 || step.Taken() == 0 { // whatever the project says of codes: points are not spent for nothing
+		return coupon.NoEffect
+	}
+	needed, fraction := mulDiv(step.Taken(), points, money)
+	if fraction {
+		needed++
+	}
+	p.fillStep(step)
+	p.use.Gift = min(needed, offered)
+	p.use.GiftMax = p.use.Gift
+	return coupon.OK
+}
+
+// errPaidWithPoints refuses to give back a part of an order on which points have paid.
+func errPaidWithPoints(c *core.Call) error {
+	return core.Fail(c, wire.KeyNotSupported, "Points have paid for this order, and they go back whole or not at all in this version. "+
+		"Roll the redemption back, and redeem anew for what the customer keeps")
+}
+
+func (s *storedOrder) isPaidWithPoints() bool {
+	return slices.ContainsFunc(s.children, func(red shard.Record) bool { return red.PaysWithPoints() })
+}
+
+// isInOrderCurrency reports a redemption of an earlier request whose amounts are in the currency of this one. Points
+// pay in that of the project.
+func (r *Redemption) isInOrderCurrency(red *shard.Record) bool {
+	if red.PaysWithPoints() {
+		return r.cart.projectCurrency(r.project).Numeric() == r.orderCurrency()
+	}
+	return red.Currency == r.orderCurrency()
+}
