@@ -70,6 +70,11 @@ func (c *Client) ProductCollection(ctx context.Context, ref string) (*wire.Produ
 	return get[wire.ProductCollection](ctx, c, reading("product-collections", ref))
 }
 
+// UpdateProductCollection gives a collection another name, or another filter.
+func (c *Client) UpdateProductCollection(ctx context.Context, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
+	return send[wire.ProductCollection](ctx, c, changing(http.MethodPut, nil, "product-collections", ref), req)
+}
+
 // ProductCollections lists collections.
 func (c *Client) ProductCollections(ctx context.Context, p Page) (*wire.List[wire.ProductCollection], error) {
 	return get[wire.List[wire.ProductCollection]](ctx, c, reading("product-collections").ask(p.values()))

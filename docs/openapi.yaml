@@ -1415,6 +1415,7 @@ paths:
         - {name: source_id, in: query, schema: {type: string}, description: 'What the caller called the publication.'}
         - $ref: '#/components/parameters/CreatedAfter'
         - $ref: '#/components/parameters/CreatedBefore'
+        - {name: voucher_type, in: query, schema: {type: string, enum: [discount, gift, loyalty, lucky_draw]}}
       responses:
         '200':
           description: Done.
@@ -1718,6 +1719,8 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
           description: Done.
@@ -1788,6 +1791,8 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
           description: Done.
@@ -1811,6 +1816,8 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
           description: Done.
@@ -1847,6 +1854,8 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
           description: Done.
@@ -1966,6 +1975,8 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
           description: Done.
@@ -2048,6 +2059,8 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
           description: Done.
@@ -2133,6 +2146,8 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
           description: Done.
@@ -2218,6 +2233,8 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
           description: Done.
@@ -2889,6 +2906,7 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
       responses:
         '200':
           description: Done.
@@ -3206,6 +3224,57 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OAuthToken'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/oauth/introspect:
+    post:
+      operationId: introspectToken
+      tags: [access]
+      summary: Ask whether a bearer token still opens
+      description: 'A token of another key is not active.'
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema: {type: object, properties: {access_token: {type: string}, token: {type: string, description: 'The same.'}}}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OAuthTokenState'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/oauth/token/revoke:
+    post:
+      operationId: revokeToken
+      tags: [access]
+      summary: End a bearer token of this key
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema: {type: object, properties: {access_token: {type: string}, token: {type: string, description: 'The same.'}}}
+      responses:
+        '204':
+          description: Done.
+        default: {$ref: '#/components/responses/Error'}
+  /v1/promotions/tiers/{promotionTierId}/validation:
+    post:
+      operationId: validateTier
+      tags: [promotions]
+      summary: Ask whether one tier applies to an order
+      parameters:
+        - $ref: '#/components/parameters/PromotionTierId'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PromotionValidationRequest'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TierValidation'}
         default: {$ref: '#/components/responses/Error'}
   /v1/promotions/validation:
     post:
@@ -3783,6 +3852,8 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
           description: Done.
@@ -3866,6 +3937,8 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
           description: Done.
@@ -3952,6 +4025,8 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
           description: Done.
@@ -3978,6 +4053,24 @@ paths:
               schema: {$ref: '#/components/schemas/ProductCollection'}
         default: {$ref: '#/components/responses/Error'}
   /v1/product-collections/{productCollectionId}:
+    put:
+      operationId: updateProductCollection
+      tags: [products]
+      summary: Change the name or the filter of a collection
+      parameters:
+        - $ref: '#/components/parameters/ProductCollectionId'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ProductCollectionUpdate'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ProductCollection'}
+        default: {$ref: '#/components/responses/Error'}
     get:
       operationId: getProductCollection
       tags: [products]
@@ -4016,6 +4109,8 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
           description: Done.
@@ -4038,6 +4133,8 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
           description: Done.
@@ -4114,6 +4211,8 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
           description: Done.
@@ -6623,6 +6722,8 @@ components:
     CreatedBefore: {name: 'created_at[before]', in: query, schema: {type: string, format: date-time}}
     UpdatedAfter: {name: 'updated_at[after]', in: query, schema: {type: string, format: date-time}, description: 'Inclusive. Refused for objects that have no updated_at.'}
     UpdatedBefore: {name: 'updated_at[before]', in: query, schema: {type: string, format: date-time}}
+    StartDate: {name: start_date, in: query, schema: {type: string}, description: 'Only what was created then or later: an instant or a date.'}
+    EndDate: {name: end_date, in: query, schema: {type: string}, description: 'Only what was created before: an instant or a date.'}
     ErrorKeyFilter: {name: key, in: query, schema: {type: string}, description: 'The key of the error that was answered.'}
     LastEventId: {name: Last-Event-ID, in: header, schema: {type: string}}
     VouchersCount: {name: vouchers_count, in: query, schema: {type: integer, minimum: 1, default: 1}}
@@ -8265,6 +8366,31 @@ components:
         promotions: {type: array, items: {$ref: '#/components/schemas/PromotionOffer'}}
         tracking_id: {type: string}
         as_of: {type: string, format: date-time, description: 'An addition to the Voucherify API. The instant for which the answer holds.'}
+    TierValidation:
+      description: 'TierValidation says whether a tier applies. Where it does not, there is no order, and error says why.'
+      type: object
+      required: [applied_discount_amount, banner, campaign_id, discount, discount_amount, hierarchy, id, metadata, name, object, valid]
+      properties:
+        valid: {type: boolean}
+        id: {type: string}
+        name: {type: string}
+        banner: {type: string}
+        discount: {$ref: '#/components/schemas/Discount'}
+        discount_amount: {type: integer}
+        applied_discount_amount: {type: integer}
+        order: {$ref: '#/components/schemas/OrderCalculated'}
+        hierarchy: {type: integer}
+        campaign_id: {type: string}
+        category: {type: string}
+        metadata: {type: object}
+        start_date: {type: string, format: date-time}
+        expiration_date: {type: string, format: date-time}
+        object: {type: string, const: promotion_tier}
+        tracking_id: {type: string}
+        applicable_to: {$ref: '#/components/schemas/DiscountTargets'}
+        inapplicable_to: {$ref: '#/components/schemas/DiscountTargets'}
+        reason: {type: string}
+        error: {$ref: '#/components/schemas/Error'}
     PromotionOffer:
       description: 'PromotionOffer is a tier that applies, and what the order would be with it alone.'
       type: object
@@ -8610,11 +8736,20 @@ components:
         attributes: {type: [object, 'null']}
         image_url: {type: [string, 'null'], maxLength: 1024}
         metadata: {type: [object, 'null']}
+    ProductCollectionUpdate:
+      description: 'ProductCollectionUpdate changes the fields that it has. type and products cannot change, and may be sent back as they were read.'
+      type: object
+      properties:
+        name: {type: string, maxLength: 255}
+        filter: {type: object}
+        type: {type: string, enum: [STATIC, AUTO_UPDATE]}
+        products: {type: array, maxItems: 20000, items: {$ref: '#/components/schemas/CollectionItem'}}
     ProductCollection:
       description: 'ProductCollection is a set of products and SKUs that discounts and rules name.'
       type: object
       required: [id, name, type, created_at, object]
       properties:
+        updated_at: {type: string, format: date-time}
         id: {type: string}
         name: {type: string}
         type: {type: string, enum: [STATIC, AUTO_UPDATE]}
@@ -9442,6 +9577,18 @@ components:
         code: {type: string}
         row: {type: integer}
         reason: {type: string}
+    OAuthTokenState:
+      description: 'OAuthTokenState says whether a bearer token opens. Of one that is not active it says nothing else.'
+      type: object
+      required: [active]
+      properties:
+        active: {type: boolean}
+        access_token: {type: string}
+        token_type: {type: string}
+        expires_in: {type: integer}
+        expires_at: {type: integer}
+        client_id: {type: string}
+        scope: {type: string}
     OAuthToken:
       description: 'OAuthToken is the answer of POST /v1/oauth/token.'
       type: object

@@ -243,3 +243,8 @@ func (e *Engine) ValidateVoucher(ctx context.Context, c Call, code string, req *
 func (e *Engine) VoucherRedemptions(ctx context.Context, c Call, code string, p Page) (*wire.List[wire.RedemptionEntry], error) {
 	return e.offers.VoucherRedemptions(ctx, c, code, p)
 }
+
+// ValidateTier is Validate for one promotion tier, in the older shape of /promotions/tiers/{id}/validation.
+func (e *Engine) ValidateTier(ctx context.Context, c Call, id string, req *wire.RedeemRequest) (*wire.TierValidation, error) {
+	return e.offers.ValidateTier(ctx, c, id, req)
+}

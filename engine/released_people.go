@@ -343,3 +343,13 @@ func (e *Engine) UseMailer(m Mailer) { e.people.UseMailer(m) }
 func (e *Engine) UseStaffLink(ctx context.Context, c Call, from Visitor, req *wire.StaffLinkUse) (*Entry, error) {
 	return e.people.UseStaffLink(ctx, c, from, req)
 }
+
+// IntrospectToken says whether a bearer token of the caller's key opens anything. That of another key is not active.
+func (e *Engine) IntrospectToken(ctx context.Context, c Call, token string) (*wire.OAuthTokenState, error) {
+	return e.people.IntrospectToken(ctx, c, token)
+}
+
+// RevokeToken ends a bearer token of the caller's key. One that opens nothing needs no end.
+func (e *Engine) RevokeToken(ctx context.Context, c Call, token string) error {
+	return e.people.RevokeToken(ctx, c, token)
+}

@@ -158,3 +158,8 @@ var ()
 const ()
 
 var ()
+
+// UpdateProductCollection gives a collection another name, or another filter. When it returns, redemptions follow.
+func (e *Engine) UpdateProductCollection(ctx context.Context, c Call, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
+	return e.offers.UpdateProductCollection(ctx, c, ref, req)
+}

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/base64"
 	"encoding/json"
 	"net/url"
@@ -183,6 +184,40 @@ func oauthToken(x *exchange) error {
 		return err
 	}
 	return x.json(&granted)
+}
+
+// introspectToken is POST /v1/oauth/introspect.
+func introspectToken(x *exchange) error {
+	token, err := x.tokenNamed()
+	if err != nil {
+		return err
+	}
+	return x.answer(x.server.engine.IntrospectToken(x.ctx, x.call, token))
+}
+
+// revokeToken is POST /v1/oauth/token/revoke.
+func revokeToken(x *exchange) error {
+	token, err := x.tokenNamed()
+	if err == nil {
+		err = x.server.engine.RevokeToken(x.ctx, x.call, token)
+	}
+	if err == nil {
+		x.http.SetStatusCode(fasthttp.StatusNoContent)
+	}
+	return err
+}
+
+// tokenNamed reads the token that a form is about: access_token, as Voucherify has it, or token (RFC 7662, RFC 7009).
+func (x *exchange) tokenNamed() (string, error) {
+	form, err := url.ParseQuery(string(x.body))
+	if err != nil {
+		return "", refuse(wire.KeyInvalidPayload, "The form cannot be read")
+	}
+	token := cmp.Or(form.Get("access_token"), form.Get("token"))
+	if token == "" {
+		return "", refuseField(wire.KeyInvalidPayload, "access_token", "access_token is required")
+	}
+	return token, nil
 }
 
 // clientPair reads the credentials of a token request. With Basic, both parts

@@ -23,6 +23,7 @@ func putSKU(x *exchange) error    { return putWithin(x, "skuId", x.server.engine
 func deleteSKU(x *exchange) error { return deleteWithin(x, "skuId", x.server.engine.DeleteSKU) }
 
 func createCollection(x *exchange) error { return answered(x, x.server.engine.CreateProductCollection) }
+func updateCollection(x *exchange) error { return putOne(x, x.server.engine.UpdateProductCollection) }
 func getCollection(x *exchange) error    { return readOne(x, x.server.engine.ProductCollection) }
 func deleteCollection(x *exchange) error {
 	return deleteOne(x, x.server.engine.DeleteProductCollection)

@@ -43,6 +43,10 @@ var checkoutCases = []givingCase{
 	{"qualifications.vouchers", post, "/v1/vouchers/qualification", `{"order":{"amount":2000},` + annSent + `}`},
 	{"qualifications.campaigns", post, "/v1/campaigns/qualification", `{"order":{"amount":2000},` + annSent + `}`},
 	{"members.rewards", get, "/v1/loyalties/members/POINTS/rewards", ``},
+	{"promotions.validate_tier", post, "/v1/promotions/tiers/{TIER}/validation", `{"order":{"amount":2000},` + annSent + `}`},
+	{"loyalty_tiers.of_member", get, "/v1/loyalties/members/POINTS/tiers", ``},
+	{"oauth.introspect", post, "/v1/oauth/introspect", `token=sat_1`},
+	{"oauth.revoke", post, "/v1/oauth/token/revoke", `token=sat_1`},
 	{"project.get", get, "/v1/project", ``},
 
 	{"redemptions.create", post, "/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"SAVE"}],"order":{"amount":2000},` + annSent + `}`},

@@ -52,6 +52,8 @@ type authenticator interface {
 	// OpensFrom is asked for callers that are Bound.
 	OpensFrom(c engine.Caller, addr netip.Addr) bool
 	OAuthToken(appID, token []byte) (wire.OAuthToken, error)
+	RevokeToken(ctx context.Context, c engine.Call, token string) error
+	IntrospectToken(ctx context.Context, c engine.Call, token string) (*wire.OAuthTokenState, error)
 	// Denied reports a refused request: an app id without a valid key, or a caller whose role
 	// is not sufficient.
 	Denied(appID []byte, caller engine.Caller)
@@ -173,6 +175,7 @@ type promotionKeeper interface {
 	CampaignStacks(ctx context.Context, c engine.Call, campaign string) (*wire.List[wire.PromotionStack], error)
 	Qualify(ctx context.Context, c engine.Call, req *wire.QualificationRequest) (*wire.Qualification, error)
 	ValidatePromotions(ctx context.Context, c engine.Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error)
+	ValidateTier(ctx context.Context, c engine.Call, id string, req *wire.RedeemRequest) (*wire.TierValidation, error)
 }
 
 type customerKeeper interface {
@@ -199,6 +202,7 @@ type catalogKeeper interface {
 	SKUs(ctx context.Context, c engine.Call, product string, p engine.Page) (*wire.List[wire.SKU], error)
 	DeleteSKU(ctx context.Context, c engine.Call, product, idOrSource string) error
 	CreateProductCollection(ctx context.Context, c engine.Call, req *wire.ProductCollectionCreate) (*wire.ProductCollection, error)
+	UpdateProductCollection(ctx context.Context, c engine.Call, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error)
 	ProductCollection(ctx context.Context, c engine.Call, idOrName string) (*wire.ProductCollection, error)
 	ProductCollections(ctx context.Context, c engine.Call, p engine.Page) (*wire.List[wire.ProductCollection], error)
 	CollectionProducts(ctx context.Context, c engine.Call, idOrName string, p engine.Page) (*wire.List[wire.CollectionProduct], error)

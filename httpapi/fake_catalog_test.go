@@ -149,3 +149,19 @@ func (f *fake) ChangeMatching(ctx context.Context, c engine.Call, req *wire.Matc
 func (f *fake) ChangeMetadata(_ context.Context, c engine.Call, kind string, req *wire.MetadataChange) (*wire.Accepted, error) {
 	return &wire.Accepted{AsyncActionID: "aa_1"}, f.saw(c, "ChangeMetadata", kind, len(req.SourceIDs)+len(req.Codes))
 }
+
+func (f *fake) UpdateProductCollection(_ context.Context, c engine.Call, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
+	return new(wire.ProductCollection), f.saw(c, "UpdateProductCollection", ref, req.Name)
+}
+
+func (f *fake) ValidateTier(_ context.Context, c engine.Call, id string, req *wire.RedeemRequest) (*wire.TierValidation, error) {
+	return new(wire.TierValidation), f.saw(c, "ValidateTier", id, req.TrackingID)
+}
+
+func (f *fake) IntrospectToken(_ context.Context, c engine.Call, token string) (*wire.OAuthTokenState, error) {
+	return new(wire.OAuthTokenState), f.saw(c, "IntrospectToken", token)
+}
+
+func (f *fake) RevokeToken(_ context.Context, c engine.Call, token string) error {
+	return f.saw(c, "RevokeToken", token)
+}

@@ -174,8 +174,11 @@ func (n *realServer) ask(who, method, path, body string) (status int, answer str
 		path, body = strings.ReplaceAll(path, "{"+name+"}", id), strings.ReplaceAll(body, "{"+name+"}", id)
 	}
 	kind := "application/json"
-	if strings.HasSuffix(path, "CSV") {
+	switch {
+	case strings.HasSuffix(path, "CSV"):
 		kind = "text/csv"
+	case strings.Contains(path, "/oauth/"):
+		kind = "application/x-www-form-urlencoded"
 	}
 	if _, err := staff.ParseRole(who); err == nil {
 		status, answer, _ = n.asStaff(who, method, path, body, "Content-Type", kind)

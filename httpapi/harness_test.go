@@ -112,7 +112,9 @@ func (n *testServer) as(role, method, path, body string, headers ...string) answ
 		req.Header.Set("X-App-Id", role)
 		req.Header.Set("X-App-Token", goodToken)
 	}
-	if body != "" {
+	if strings.Contains(path, "/oauth/") {
+		req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	} else if body != "" {
 		req.Header.Set("Content-Type", "application/json")
 	}
 	for i := 0; i+1 < len(headers); i += 2 {

@@ -71,3 +71,22 @@ func validatePromotions(x *exchange) error {
 	}
 	return x.answer(x.server.engine.ValidatePromotions(x.ctx, x.call, &req))
 }
+
+// validateTier is the older POST /v1/promotions/tiers/{promotionTierId}/validation.
+func validateTier(x *exchange) error {
+	id, err := x.idParam()
+	if err != nil {
+		return err
+	}
+	var req wire.RedeemRequest
+	if err := req.DecodeCart(x.body); err != nil {
+		return err
+	}
+	if req.Session != nil {
+		return refuseField(wire.KeyNotSupported, "session", "session is not carried out here: POST /v1/validations reserves a tier")
+	}
+	if err := x.acquireOrderMemory(&req); err != nil {
+		return err
+	}
+	return x.answer(x.server.engine.ValidateTier(x.ctx, x.call, id, &req))
+}

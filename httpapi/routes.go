@@ -75,6 +75,8 @@ func routes() []route {
 func keyRoutes() []route {
 	return []route{
 		{method: post, path: tokenPath, name: "oauth.token", access: accessToken, body: bodyForm, handle: oauthToken},
+		{method: post, path: "/v1/oauth/introspect", name: "oauth.introspect", access: accessRead, area: staff.Project, body: bodyForm, handle: introspectToken},
+		{method: post, path: "/v1/oauth/token/revoke", name: "oauth.revoke", access: accessRead, area: staff.Project, body: bodyForm, handle: revokeToken},
 
 		{method: post, path: "/v1/redemptions", name: "redemptions.create", access: accessChange, area: staff.Redeem, body: bodyJSON, handle: redeem, redeems: true, minimal: true, fast: true},
 		{method: post, path: "/v1/redemptions/batch", name: "redemptions.batch", access: accessChange, area: staff.RedeemMany, body: bodyJSON, handle: redeemBatch, redeems: true, limit: coupon.BatchBodyBytesMax, minimal: true},
@@ -149,6 +151,7 @@ func keyRoutes() []route {
 		{method: post, path: "/v1/product-collections", name: "product_collections.create", access: accessChange, area: staff.Offers, body: bodyJSON, handle: createCollection, limit: listBodyBytesMax},
 		{method: get, path: "/v1/product-collections", name: "product_collections.list", access: accessRead, area: staff.Offers, body: bodyNone, handle: listCollections},
 		{method: get, path: "/v1/product-collections/{productCollectionId}", name: "product_collections.get", access: accessRead, area: staff.Offers, body: bodyNone, handle: getCollection},
+		{method: put, path: "/v1/product-collections/{productCollectionId}", name: "product_collections.update", access: accessChange, area: staff.Offers, body: bodyJSON, handle: updateCollection, limit: listBodyBytesMax},
 		{method: del, path: "/v1/product-collections/{productCollectionId}", name: "product_collections.delete", access: accessChange, area: staff.Offers, body: bodyNone, handle: deleteCollection},
 		{method: get, path: "/v1/product-collections/{productCollectionId}/products", name: "product_collections.products", access: accessRead, area: staff.Offers, body: bodyNone, handle: listCollectionProducts},
 		{method: post, path: "/v1/segments", name: "segments.create", access: accessChange, area: staff.Offers, body: bodyJSON, handle: createSegment, limit: listBodyBytesMax},
@@ -237,6 +240,7 @@ func keyRoutes() []route {
 		{method: del, path: "/v1/promotions/tiers/{promotionTierId}", name: "promotions.delete_tier", access: accessChange, area: staff.Offers, body: bodyNone, handle: deleteTier},
 		{method: post, path: "/v1/promotions/tiers/{promotionTierId}/enable", name: "promotions.enable_tier", access: accessChange, area: staff.Offers, body: bodyNone, handle: enableTier},
 		{method: post, path: "/v1/promotions/tiers/{promotionTierId}/disable", name: "promotions.disable_tier", access: accessChange, area: staff.Offers, body: bodyNone, handle: disableTier},
+		{method: post, path: "/v1/promotions/tiers/{promotionTierId}/validation", name: "promotions.validate_tier", access: accessRead, area: staff.Try, body: bodyJSON, handle: validateTier},
 		{method: post, path: "/v1/promotions/tiers/{promotionTierId}/redemption", name: "promotions.redeem_tier", access: accessChange, area: staff.Redeem, body: bodyJSON, handle: redeemTier, redeems: true, minimal: true},
 		{method: post, path: "/v1/promotions/{campaignId}/tiers", name: "promotions.create_tier", access: accessChange, area: staff.Offers, body: bodyJSON, handle: createTier},
 		{method: get, path: "/v1/promotions/{campaignId}/tiers", name: "promotions.campaign_tiers", access: accessRead, area: staff.Offers, body: bodyNone, handle: listCampaignTiers},

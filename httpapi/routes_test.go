@@ -32,6 +32,11 @@ var calls = map[string]struct {
 	"explain":               {"/v1/explain", redeemBody, "Explain SPRING", 200},
 	"find":                  {"/v1/find", `{"text":"B-17"}`, "Find B-17", 200},
 
+	"oauth.introspect":           {"/v1/oauth/introspect", "access_token=sat_1", "IntrospectToken sat_1", 200},
+	"oauth.revoke":               {"/v1/oauth/token/revoke", "token=sat_1", "RevokeToken sat_1", 204},
+	"product_collections.update": {"/v1/product-collections/pc_1", `{"name":"Summer"}`, "UpdateProductCollection pc_1 Summer", 200},
+	"promotions.validate_tier":   {"/v1/promotions/tiers/promo_1/validation", `{"tracking_id":"t1"}`, "ValidateTier promo_1 t1", 200},
+
 	"loyalty_tiers.create":        {"/v1/loyalties/club/tiers", `[{"name":"Gold"}]`, "CreateLoyaltyTiers club 1", 200},
 	"loyalty_tiers.list":          {"/v1/loyalties/club/tiers?limit=3", "", "LoyaltyTiers club 3", 200},
 	"loyalty_tiers.get":           {"/v1/loyalties/club/tiers/ltr_1", "", "LoyaltyTier club ltr_1", 200},

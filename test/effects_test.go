@@ -81,8 +81,11 @@ func (e *effects) note(r *route, x *exchange) {
 	}
 }
 
-// object returns the names in the path of a request.
+// object returns the names in the path of a request, or the token that its form is about.
 func (r *route) object(x *exchange) (names []string) {
+	if token, ok := bytes.CutPrefix(x.reqBody, []byte("access_token=")); ok {
+		return []string{string(token)}
+	}
 	for i, s := range strings.Split(strings.TrimSuffix(x.path, "/"), "/") {
 		if strings.HasPrefix(r.segments[i], "{") {
 			names = append(names, s)
@@ -105,9 +108,9 @@ func (e *effects) change(r *route, object []string, said, shown map[string]bool)
 }
 
 // changes reports whether an operation changes something: what does takes an idempotency key
-// if it is a POST, but for the one that gives tokens.
+// if it is a POST, but for those that give and end tokens.
 func (r *route) changes() bool {
-	return r.method != http.MethodGet && (r.method != http.MethodPost || strings.HasSuffix(r.path, "/token") ||
+	return r.method != http.MethodGet && (r.method != http.MethodPost || strings.HasSuffix(strings.TrimSuffix(r.path, "/revoke"), "/token") ||
 		r.op.Parameters.GetByInAndName("header", "Idempotency-Key") != nil)
 }
 

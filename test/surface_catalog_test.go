@@ -79,6 +79,13 @@ func tellCollections(s *surface, shoe *wire.Product, red *wire.SKU) {
 	if len(list.Data) != 2 || list.Data[0].Name != "P-heavy" {
 		s.Errorf("%+v", list.Data)
 	}
+	_, err = s.c.UpdateProductCollection(s.ctx, few.ID, &wire.ProductCollectionUpdate{Name: "P-fewer", Products: read.Products})
+	s.ok(err)
+	if renamed, err := s.c.ProductCollection(s.ctx, "P-fewer"); err != nil || renamed.ID != few.ID || len(renamed.Products) != 1 {
+		s.Errorf("%+v, %v", renamed, err)
+	}
+	_, err = s.c.UpdateProductCollection(s.ctx, few.ID, &wire.ProductCollectionUpdate{Filter: wire.Raw(`{"price":{"conditions":{"$more_than":[1]}}}`)})
+	s.refused(err, wire.KeyInvalidPayload)
 	s.ok(s.c.DeleteProductCollection(s.ctx, few.ID))
 	_, err = s.c.ProductCollection(s.ctx, few.ID)
 	s.refused(err, wire.KeyNotFound)

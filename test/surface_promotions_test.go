@@ -2,6 +2,7 @@ package test
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/scrip-engine/scrip/client"
@@ -27,6 +28,10 @@ func tellPromotions(s *surface) {
 		}
 		if len(ids) != len(want) || len(ids) > 0 && ids[0] != want[0] {
 			s.Errorf("offered %v, want %v", ids, want)
+		}
+		_, one := s.send("POST", "/v1/promotions/tiers/"+first+"/validation", "application/json", `{"order":{"amount":5000}}`)
+		if strings.HasPrefix(one, `{"valid":true`) != slices.Contains(ids, first) {
+			s.Errorf("offered %v, and of %s alone is said %s", ids, first, one)
 		}
 	}
 	offered(first)

@@ -753,15 +753,24 @@ func tellOAuth(s *surface) {
 	if err := json.Unmarshal([]byte(body), &token); err != nil || status != 200 || token.AccessToken == "" {
 		s.Fatalf("%d %s", status, body)
 	}
-	req, err := http.NewRequestWithContext(s.ctx, http.MethodGet, s.url+"/v1/vouchers", nil)
-	s.ok(err)
-	req.Header.Set("Authorization", "Bearer "+token.AccessToken)
-	res, err := s.raw.Do(req)
-	s.ok(err)
-	s.ok(res.Body.Close())
-	if res.StatusCode != 200 {
-		s.Errorf("the bearer opens nothing: %d", res.StatusCode)
+	about := url.Values{"access_token": {token.AccessToken}}.Encode()
+	opens := func(want int, state string) {
+		s.Helper()
+		req, err := http.NewRequestWithContext(s.ctx, http.MethodGet, s.url+"/v1/vouchers", nil)
+		s.ok(err)
+		req.Header.Set("Authorization", "Bearer "+token.AccessToken)
+		res, err := s.raw.Do(req)
+		s.ok(err)
+		s.ok(res.Body.Close())
+		if _, body := s.send(http.MethodPost, "/v1/oauth/introspect", "application/x-www-form-urlencoded", about); res.StatusCode != want || !strings.Contains(body, state) {
+			s.Errorf("the bearer gets %d, want %d; of it is said %s", res.StatusCode, want, body)
+		}
 	}
+	opens(200, `"active":true`)
+	if status, body := s.send(http.MethodPost, "/v1/oauth/token/revoke", "application/x-www-form-urlencoded", about); status != 204 {
+		s.Errorf("%d %s", status, body)
+	}
+	opens(401, `{"active":false}`)
 	form.Set("client_secret", "wrong")
 	if status, body := s.send(http.MethodPost, "/v1/oauth/token", "application/x-www-form-urlencoded", form.Encode()); status != 401 {
 		s.Errorf("%d %s", status, body)

@@ -11,6 +11,17 @@ type OAuthToken struct {
 	Scope     string `json:"scope,omitempty"`
 }
 
+// OAuthTokenState is the answer of POST /v1/oauth/introspect. Of a token that is not active it says nothing else.
+type OAuthTokenState struct {
+	Active      bool   `json:"active"`
+	AccessToken string `json:"access_token,omitempty"`
+	TokenType   string `json:"token_type,omitempty"`
+	ExpiresIn   int64  `json:"expires_in,omitempty"`
+	ExpiresAt   int64  `json:"expires_at,omitempty"`
+	ClientID    string `json:"client_id,omitempty"`
+	Scope       string `json:"scope,omitempty"`
+}
+
 // OAuthError is the answer to a token request that is refused, in the shape of
 // RFC 6749 section 5.2, with this API's fields beside it.
 type OAuthError struct {

@@ -99,7 +99,17 @@ type ProductCollection struct {
 	Products  []CollectionItem `json:"products,omitempty"`
 	Filter    Raw              `json:"filter,omitempty"`
 	CreatedAt Time             `json:"created_at"`
+	UpdatedAt Time             `json:"updated_at,omitzero"`
 	Object    string           `json:"object"` // products_collection
+}
+
+// ProductCollectionUpdate is the body of PUT /v1/product-collections/{id}, which changes the fields that it has.
+type ProductCollectionUpdate struct {
+	Name   string `json:"name,omitempty" max:"255"`
+	Filter Raw    `json:"filter,omitempty"`
+	// Type and Products cannot change, and may be sent back as they were read.
+	Type     string           `json:"type,omitempty" enum:"STATIC,AUTO_UPDATE"`
+	Products []CollectionItem `json:"products,omitempty" most:"20000"`
 }
 
 // CollectionItem is a product or SKU of a static collection.

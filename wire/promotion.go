@@ -152,6 +152,17 @@ type PromotionOffer struct {
 	Object                string           `json:"object"` // promotion_tier
 }
 
+// TierValidation is the answer of POST /v1/promotions/tiers/{id}/validation. Where the tier does not apply, it has
+// no order, and Error says why.
+type TierValidation struct {
+	PromotionOffer
+	TrackingID     string          `json:"tracking_id,omitempty"`
+	ApplicableTo   DiscountTargets `json:"applicable_to,omitzero"` // as in RedeemableResult
+	InapplicableTo DiscountTargets `json:"inapplicable_to,omitzero"`
+	Reason         string          `json:"reason,omitempty"`
+	Error          *Error          `json:"error,omitempty"`
+}
+
 // append leaves it to the standard encoder: tiers are rare among redemptions.
 func (v *PromotionTier) append(w *writer) {
 	text, err := marshalPlain(v)

@@ -38,6 +38,9 @@ func (t DiscountTargets) IsZero() bool { return t.Object == "" }
 
 // TargetsOf lists targets.
 func TargetsOf(targets []DiscountTarget) DiscountTargets {
+	if targets == nil {
+		targets = []DiscountTarget{}
+	}
 	return DiscountTargets{Data: targets, Total: int64(len(targets)), DataRef: "data", Object: "list"}
 }
 

@@ -3,6 +3,7 @@ package offers
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"slices"
 	"strconv"
 
@@ -81,7 +82,7 @@ func (e *Offers) ProductCollections(ctx context.Context, c core.Call, p Page) (*
 		func(v catalog.View, d *catalog.Document) wire.ProductCollection { return *e.renderCollection(v, d) })
 }
 
-// formerKind are the names of deleted collections. A rule may name a collection in plain words, and
+// formerKind are the names that collections had. A rule may name a collection in plain words, and
 // would take it for a product that nobody buys: "none of them" would let every order pass.
 var formerKind = core.DocumentKind{Kind: catalog.DocumentFormer, Name: "name of a product collection", Op: core.OpCollection, Invalid: wire.KeyInvalidPayload}
 
@@ -91,14 +92,49 @@ func (e *Offers) DeleteProductCollection(ctx context.Context, c core.Call, ref s
 	if err != nil {
 		return err
 	}
-	if _, known := e.core.Catalog.View().DocumentByRef(d.Project, formerKind.Kind, d.Key); !known && d.Key != "" {
-		own := core.Call{Caller: c.Caller, RequestID: c.RequestID}
-		_, err := e.core.PutDocument(ctx, &own, formerKind, struct{ Former string }{d.Key}, &catalog.PutDocument{Key: d.Key, Body: []byte("{}")})
-		if err != nil && !core.IsKey(err, wire.KeyDuplicateFound) {
-			return err
-		}
+	if err := e.keepFormerName(ctx, &c, d); err != nil {
+		return err
 	}
 	return e.core.DeleteDocument(ctx, &c, collectionKind, ref)
+}
+
+func (e *Offers) keepFormerName(ctx context.Context, c *core.Call, d *catalog.Document) error {
+	if _, known := e.core.Catalog.View().DocumentByRef(d.Project, formerKind.Kind, d.Key); known || d.Key == "" {
+		return nil
+	}
+	own := core.Call{Caller: c.Caller, RequestID: c.RequestID}
+	_, err := e.core.PutDocument(ctx, &own, formerKind, struct{ Former string }{d.Key}, &catalog.PutDocument{Key: d.Key, Body: []byte("{}")})
+	if core.IsKey(err, wire.KeyDuplicateFound) {
+		return nil
+	}
+	return err
+}
+
+// UpdateProductCollection gives a collection another name, or another filter. When it returns, redemptions follow.
+func (e *Offers) UpdateProductCollection(ctx context.Context, c core.Call, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
+	d, err := e.core.EditDocument(ctx, &c, collectionKind, ref, req, func(old *catalog.Document) (name string, body json.RawMessage, err error) {
+		now := e.renderCollection(e.core.Catalog.View(), old)
+		name, body = cmp.Or(req.Name, old.Key), old.Body
+		switch same := func(a, b wire.CollectionItem) bool { return a.ID == b.ID }; {
+		case req.Type != "" && req.Type != now.Type:
+			err = core.Field(&c, wire.KeyNotSupported, "type", "cannot change: make another collection")
+		case len(req.Products) > 0 && !slices.EqualFunc(req.Products, now.Products, same):
+			err = core.Field(&c, wire.KeyNotSupported, "products", "cannot change: delete the collection, and make another of its name")
+		case len(req.Filter) > 0 && now.Type != wire.CollectionAutoUpdate:
+			err = core.Field(&c, wire.KeyInvalidPayload, "filter", "belongs to collections of type AUTO_UPDATE; this one lists its products")
+		case len(req.Filter) > 0:
+			body = json.RawMessage(textOf(&setContent{Type: now.Type, Filter: req.Filter}))
+			err = cmp.Or(productFilter(&c, req.Filter), core.CheckBytes(&c, wire.KeyInvalidPayload, "filter", len(body), catalog.RawBytesMax))
+		}
+		if err == nil && name != old.Key {
+			err = e.keepFormerName(ctx, &c, old)
+		}
+		return name, body, err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return e.renderCollection(e.core.Catalog.View(), d), nil
 }
 
 // CollectionProducts lists the products and SKUs that a collection has at the moment.
@@ -181,7 +217,7 @@ func (e *Offers) renderGoods(v catalog.View, d *catalog.Document) wire.Collectio
 }
 
 func (e *Offers) renderCollection(v catalog.View, d *catalog.Document) *wire.ProductCollection {
-	out := &wire.ProductCollection{ID: d.ID, Name: d.Key, CreatedAt: wire.Time(d.Created), Object: "products_collection"}
+	out := &wire.ProductCollection{ID: d.ID, Name: d.Key, CreatedAt: wire.Time(d.Created), UpdatedAt: ChangedAt(d), Object: "products_collection"}
 	var content setContent
 	if err := ReadContent(d.Body, &content); err != nil {
 		return out // a later version wrote it

@@ -121,6 +121,7 @@
 //	promotion.go              promotion tiers: discounts without a code
 //	promotion_campaign.go     campaigns of the type PROMOTION, and their first tiers
 //	promotion_redeem.go       how a tier is redeemed: its limits, its schedule, its hidden code
+//	promotion_validate.go     whether one tier applies, as older clients ask
 //	promotion_stack.go        several tiers under one id
 //	preflight.go              tries a campaign before it starts; preflight_cost.go the most that it can cost
 //	report.go                 a campaign by day

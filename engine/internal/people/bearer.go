@@ -57,12 +57,8 @@ func (e *People) OAuthToken(appID, token []byte) (wire.OAuthToken, error) {
 
 // AuthenticateBearer finds who a bearer token belongs to.
 func (e *People) AuthenticateBearer(token []byte) (core.Caller, bool) {
-	text, ok := strings.CutPrefix(string(token), bearerPrefix)
-	if !ok {
-		return core.Caller{}, false
-	}
-	b, err := base64.RawURLEncoding.DecodeString(text)
-	if err != nil {
+	b := bearerOf(string(token))
+	if b == nil {
 		return core.Caller{}, false
 	}
 	v := e.core.Catalog.View()
@@ -71,6 +67,16 @@ func (e *People) AuthenticateBearer(token []byte) (core.Caller, bool) {
 		return e.opensBearer(e.core.Catalog.View(), b)
 	}
 	return caller, ok
+}
+
+// bearerOf is what the text of a token says; nil for another text.
+func bearerOf(token string) []byte {
+	text, ok := strings.CutPrefix(token, bearerPrefix)
+	b, err := base64.RawURLEncoding.DecodeString(text)
+	if !ok || err != nil {
+		return nil
+	}
+	return b
 }
 
 func (e *People) opensBearer(v catalog.View, b []byte) (core.Caller, bool) {
@@ -82,7 +88,7 @@ func (e *People) opensBearer(v catalog.View, b []byte) (core.Caller, bool) {
 	case bearerBytes1:
 		k, secret = e.openFirstBearer(v, b)
 	}
-	if k == nil {
+	if k == nil || e.isRevoked(v, k.Project, b) {
 		return core.Caller{}, false
 	}
 	return e.caller(v, k, secret, catalog.ServerKey)

@@ -16,6 +16,7 @@
 //	keys.go              makes, rotates and revokes keys
 //	authenticate.go      who a request comes from, and which limits its key has
 //	bearer.go            tokens of /oauth/token, and when they end
+//	bearer_revoke.go     whether a token still opens, and how its key ends it
 //	key_uses.go          when a key was used last
 //	attempts.go          logs and counts wrong keys and codes, and stops nobody
 //	projects.go          the list of projects, new ones, and who may govern them

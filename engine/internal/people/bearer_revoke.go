@@ -1,0 +1,78 @@
+package people
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/binary"
+	"encoding/hex"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A key may ask about its own bearer tokens, and end one before its time. Those that were ended stand beside the links of
+// customers that were used, until they would have ended anyway: portal_ends.go.
+
+// IntrospectToken says whether a bearer token of the caller's key opens anything. That of another key is not active.
+func (e *People) IntrospectToken(ctx context.Context, c core.Call, token string) (*wire.OAuthTokenState, error) {
+	b, err := e.ownBearer(ctx, &c, token)
+	if b == nil || err != nil {
+		return new(wire.OAuthTokenState), err
+	}
+	until := endOfBearer(b)
+	return &wire.OAuthTokenState{Active: true, AccessToken: token, TokenType: "Bearer", ExpiresAt: until / 1000, ExpiresIn: (until - e.core.Clock.UnixMilli()) / 1000,
+		ClientID: e.core.Catalog.View().Key(c.Caller.Key).AppID, Scope: "api"}, nil
+}
+
+// RevokeToken ends a bearer token of the caller's key. One that opens nothing needs no end.
+func (e *People) RevokeToken(ctx context.Context, c core.Call, token string) error {
+	b, err := e.ownBearer(ctx, &c, token)
+	if err != nil {
+		return err
+	}
+	if b == nil {
+		if _, opens := e.AuthenticateBearer([]byte(token)); opens {
+			return core.Field(&c, wire.KeyForbidden, "access_token", "is of another key, which alone can revoke it")
+		}
+		return nil
+	}
+	if err := e.core.VersionFor(ctx, catalog.NewestVersion); err != nil { // older nodes would go on taking it
+		return core.Replication(&c, err)
+	}
+	mark := markOfBearer(b)
+	return e.changeEnds(ctx, &c, mark, func(ends *portalEndsBody) error {
+		ends.Marks[mark] = endOfBearer(b)
+		return nil
+	})
+}
+
+// ownBearer reads a token that opens for the caller's key now; nil for any other text.
+func (e *People) ownBearer(ctx context.Context, c *core.Call, token string) ([]byte, error) {
+	if err := e.core.Admit(ctx, c, core.RoleViewer); err != nil {
+		return nil, err
+	}
+	b := bearerOf(token)
+	if of, ok := e.opensBearer(e.core.Catalog.View(), b); !ok || of.Key != c.Caller.Key {
+		return nil, nil
+	}
+	return b, nil
+}
+
+func (e *People) isRevoked(v catalog.View, project uint32, b []byte) bool {
+	mark := markOfBearer(b)
+	_, ends := e.endsAt(v, project, mark)
+	_, ended := ends.Marks[mark]
+	return ended
+}
+
+// markOfBearer tells a token from all others, and is no part of it.
+func markOfBearer(b []byte) string {
+	sum := sha256.Sum256(b)
+	return hex.EncodeToString(sum[:8])
+}
+
+// endOfBearer stands just before the signature in both forms.
+func endOfBearer(b []byte) int64 {
+	return int64(binary.LittleEndian.Uint64(b[len(b)-sha256.Size-8:]))
+}
