@@ -7016,7 +7016,7 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/OrderItemCalculated'}}
         metadata: {type: object}
         customer_id: {type: [string, 'null']}
-        customer: {$ref: '#/components/schemas/OrderCustomer', description: 'Of an order that is read by itself.'}
+        customer: {$ref: '#/components/schemas/OrderCustomer', description: 'Of an order that is read by itself, and of a validation with the defaults of Voucherify.'}
         referrer_id: {type: [string, 'null']}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}

@@ -11,6 +11,8 @@ import (
 type CodeQuery struct {
 	Project  uint32 // required
 	Campaign uint32
+	// Standalone, without Campaign and Holder, asks for the codes that have no campaign.
+	Standalone bool
 	// Holder's codes come in order of allocation, and Created is its instant.
 	Holder coupon.ID
 
@@ -56,7 +58,7 @@ func (v *Views) Codes(q CodeQuery) (page CodePage, err error) {
 				return campaign == q.Campaign, nil
 			}
 		}
-	case q.Campaign != 0:
+	case q.Campaign != 0 || q.Standalone:
 		s = campaignScope(q.Project, q.Campaign)
 	}
 	err = v.read(func(sn *snapshot) error {

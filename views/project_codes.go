@@ -70,11 +70,7 @@ func (p *projector) issued(rec *shard.Record, r run) error {
 	if err := p.issuedUpTo(r.first + uint64(r.count)); err != nil {
 		return err
 	}
-	scopes := []scope{projectScope(rec.Project)}
-	if rec.Campaign != 0 {
-		scopes = append(scopes, campaignScope(rec.Project, rec.Campaign))
-	}
-	for _, s := range scopes {
+	for _, s := range [...]scope{projectScope(rec.Project), campaignScope(rec.Project, rec.Campaign)} {
 		if _, err := p.append(s, classCodes, r); err != nil {
 			return err
 		}
@@ -241,10 +237,8 @@ func (p *projector) delete(rec *shard.Record) error {
 	if err != nil {
 		return err
 	}
-	if rec.Campaign != 0 {
-		if _, err := p.markSeq(campaignScope(rec.Project, rec.Campaign), classCodes, seq, offset); err != nil {
-			return err
-		}
+	if _, err := p.markSeq(campaignScope(rec.Project, rec.Campaign), classCodes, seq, offset); err != nil {
+		return err
 	}
 	if _, err := p.markSeq(projectScope(rec.Project), classCodes, seq, offset); err != nil {
 		return err

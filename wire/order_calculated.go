@@ -26,7 +26,7 @@ type OrderCalculated struct {
 	Items      []OrderItemCalculated `json:"items,omitempty"`
 	Metadata   Raw                   `json:"metadata"`
 	CustomerID Nullable              `json:"customer_id"`
-	Customer   *OrderCustomer        `json:"customer,omitempty"` // of an order that is read by itself
+	Customer   *OrderCustomer        `json:"customer,omitempty"` // of an order that is read by itself, or validated
 	ReferrerID Nullable              `json:"referrer_id"`
 	CreatedAt  Time                  `json:"created_at,omitzero"`
 	UpdatedAt  Time                  `json:"updated_at,omitzero"`

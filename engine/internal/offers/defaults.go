@@ -18,22 +18,18 @@ type Defaults struct {
 	unlimited bool
 	// open: anybody may redeem a code that has a holder, unless the code or its campaign says holder_only.
 	open bool
+	// offersStandalone: qualifications list the discount codes that have neither a campaign nor a holder.
+	offersStandalone bool
 	// TheirShapes: answers have the form of Voucherify's description where releases of Scrip have promised another one.
 	TheirShapes bool
 }
 
-var (
-	scripDefaults = Defaults{applicable: wire.RedeemablesMax, perCategory: wire.RedeemablesMax, NoEffect: wire.NoEffectSkip}
-	// The numbers are the defaults of StackingRules in Voucherify's published description.
-	voucherifyDefaults = Defaults{applicable: 5, perCategory: 1, NoEffect: wire.NoEffectRedeem, unlimited: true, open: true, TheirShapes: true}
-)
-
-// DefaultsOf are those of a project. Nobody writes into them.
-func DefaultsOf(p *catalog.Project) *Defaults {
-	if p.Defaults == wire.DefaultsVoucherify {
-		return &voucherifyDefaults
+// DefaultsOf are those of a project.
+func DefaultsOf(p *catalog.Project) Defaults {
+	if p.Defaults == wire.DefaultsVoucherify { // the numbers are those of StackingRules in its published description
+		return Defaults{applicable: 5, perCategory: 1, NoEffect: wire.NoEffectRedeem, unlimited: true, open: true, offersStandalone: true, TheirShapes: true}
 	}
-	return &scripDefaults
+	return Defaults{applicable: wire.RedeemablesMax, perCategory: wire.RedeemablesMax, NoEffect: wire.NoEffectSkip}
 }
 
 // DefaultsShown is the API's word for whose they are.
@@ -49,7 +45,7 @@ func DefaultsKept(said string) string {
 
 // liftsLimit reports that what a request makes has no limit of uses, since the request names none. The rows of a list
 // do not ask here: the report of an import promises what each of them is worth.
-func (d *Defaults) liftsLimit(said *wire.RedemptionLimit) bool {
+func (d Defaults) liftsLimit(said *wire.RedemptionLimit) bool {
 	_, set := limitOf(said)
 	return d.unlimited && !set
 }

@@ -302,9 +302,7 @@ func (e *Offers) nameOrder(o *ShopOrder, out *wire.OrderCalculated) error {
 		}
 	}
 	if customer != (coupon.ID{}) {
-		customer = e.core.ShardOf(customer.Slot).State.Lead(customer)
-		out.CustomerID = wire.Nullable(e.CustomerID(customer))
-		out.Customer = &wire.OrderCustomer{ID: string(out.CustomerID), Object: "customer"}
+		e.nameCustomer(out, e.core.ShardOf(customer.Slot).State.Lead(customer))
 	}
 	return nil
 }

@@ -36,7 +36,7 @@ var scenarios = map[string]Scenario{
 }
 
 const (
-	// walletMax bounds the codes of a customer that one qualification evaluates, the newest first.
+	// walletMax bounds the codes of a customer, and those without a campaign, that one qualification evaluates, the newest first.
 	walletMax = 100
 	// nearMax is how many offers are shown that the order does not get yet.
 	nearMax = 5

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -84,7 +85,11 @@ func (q *Qualification) Candidates(o *wire.QualificationOptions) ([]Offer, error
 			return nil, err
 		}
 	}
-	out := wallet
+	open, err := q.standalone()
+	if err != nil {
+		return nil, err
+	}
+	out := slices.Concat(wallet, open)
 	for _, one := range q.E.offers.of(q.E, q.View, q.project) {
 		object := one.Object()
 		if object == wire.ObjectCampaign && q.canGive(one.Campaign) || object == wire.ObjectPromotionTier && q.tiers || object == wire.ObjectPromotionStack && q.stacks {
@@ -156,18 +161,36 @@ func (q *Qualification) field(o *Offer, name string) []byte {
 // roleOf is what the customer is to a code of his.
 func (q *Qualification) roleOf(o *Offer) string {
 	var l shard.Look
-	if o.Ref.Look(&l); l.View.Referral {
+	switch o.Ref.Look(&l); {
+	case l.View.Holder == coupon.ID{}:
+		return ""
+	case l.View.Referral:
 		return wire.HolderReferrer
 	}
 	return wire.HolderOwner
 }
 
 // held are the codes that were given to the customer.
-func (q *Qualification) held() (out []Offer, err error) {
+func (q *Qualification) held() ([]Offer, error) {
 	if q.customer.ID == (coupon.ID{}) || IsStranger(q.C) {
 		return nil, nil
 	}
-	page, err := q.E.Views.Codes(views.CodeQuery{Project: q.project.Ordinal, Holder: q.customer.ID, Descending: true, Limit: walletMax})
+	return q.newest(views.CodeQuery{Holder: q.customer.ID}, func(*shard.CodeView) bool { return true })
+}
+
+// standalone are the discount codes without a campaign that nobody holds, where the project offers them as it offers
+// promotions. Whoever learns such a code can use it, so only those are told who may list codes.
+func (q *Qualification) standalone() ([]Offer, error) {
+	if !q.tiers || !DefaultsOf(q.project).offersStandalone || core.AsShopper(q.C) != nil || !q.C.Caller.May(staff.Codes, staff.Read) {
+		return nil, nil
+	}
+	return q.newest(views.CodeQuery{Standalone: true}, func(v *shard.CodeView) bool { return !v.IsGift && v.Holder == coupon.ID{} })
+}
+
+// newest are those that are wanted among the newest codes of a list.
+func (q *Qualification) newest(list views.CodeQuery, wanted func(*shard.CodeView) bool) (out []Offer, err error) {
+	list.Project, list.Descending, list.Limit = q.project.Ordinal, true, walletMax
+	page, err := q.E.Views.Codes(list)
 	if err != nil {
 		return nil, ViewError(q.C, err)
 	}
@@ -176,7 +199,7 @@ func (q *Qualification) held() (out []Offer, err error) {
 	}
 	var l shard.Look
 	for _, ref := range page.Codes {
-		if q.E.LookAt(q.project, ref, &l); !l.View.Found || l.View.Deleted {
+		if q.E.LookAt(q.project, ref, &l); !l.View.Found || l.View.Deleted || !wanted(&l.View) {
 			continue
 		}
 		code := string(l.View.Code)

@@ -106,3 +106,8 @@ func (e *Offers) customerAnswer(id coupon.ID, c *wire.Customer, created, updated
 	out.Address = &a
 	return out
 }
+
+func (e *Offers) nameCustomer(out *wire.OrderCalculated, customer coupon.ID) {
+	out.CustomerID = wire.Nullable(e.CustomerID(customer))
+	out.Customer = &wire.OrderCustomer{ID: string(out.CustomerID), Object: "customer"}
+}

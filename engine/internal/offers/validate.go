@@ -175,6 +175,9 @@ func (r *Redemption) fillValidation(out *wire.ValidationResponse) error {
 	if out.Order, err = s.Whole(); err != nil {
 		return core.AsWire(r.C, err)
 	}
+	if out.Order != nil && DefaultsOf(r.project).TheirShapes && r.customer.ID != (coupon.ID{}) && r.customer.Create == nil && core.AsShopper(r.C) == nil {
+		r.E.nameCustomer(out.Order, r.customer.ID)
+	}
 	return nil
 }
 

@@ -2,11 +2,14 @@ package people
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/handout"
+	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -176,4 +179,41 @@ func TestNewProjectsHaveTheDefaultsOfTheFirst(t *testing.T) {
 	w.setProject(theirDefaults)
 	f(`{"name":"c"}`, wire.DefaultsVoucherify, wire.NoEffectRedeem)
 	f(`{"name":"d","defaults":"scrip"}`, wire.DefaultsScrip, wire.NoEffectSkip)
+}
+
+// Without it a client of Voucherify never offers a code for everybody, or a till learns codes that it may not list.
+func TestWhoIsOfferedCodesOfNobody(t *testing.T) {
+	w := newWorld(t, 2)
+	ann := w.Customer(`{"source_id":"ann"}`)
+	for _, code := range []string{"OPEN", "GONE"} {
+		w.Create(code, `{`+tenOff+`}`)
+	}
+	w.Create("ANNS", `{`+tenOff+`,"holder_id":"`+ann.ID+`"}`)
+	w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500}}`)
+	w.Add(w.TenPercent("Spring", "", "").ID, "SPRING", `{}`)
+	w.OK(w.Offers.DeleteVoucher(t.Context(), w.Call, "GONE"))
+	f := func(c core.Call, more string, want ...string) {
+		t.Helper()
+		var req wire.QualificationRequest
+		w.OK(req.Decode([]byte(`{"order":{"amount":5000}` + more + `}`)))
+		found, err := w.Offers.Qualify(t.Context(), c, &req)
+		w.OK(err)
+		var got []string
+		for _, one := range found.Redeemables.Data {
+			if one.Object == wire.ObjectVoucher {
+				got = append(got, one.ID)
+			}
+		}
+		if slices.Sort(got); !slices.Equal(got, want) {
+			t.Errorf("%s: offered %v, want %v", more, got, want)
+		}
+	}
+	f(w.Call, "")
+	w.setProject(theirDefaults)
+	f(w.Call, "", "OPEN")
+	f(w.Call, `,"customer":{"source_id":"ann"}`, "ANNS", "OPEN")
+	f(w.Call, `,"customer":{"source_id":"ann"},"scenario":"CUSTOMER_WALLET"`, "ANNS")
+	till := w.Call
+	till.Caller.Limits = staff.KeyLimits(staff.Checkout, nil)
+	f(till, "")
 }
