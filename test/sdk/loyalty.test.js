@@ -1,18 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { setTimeout as wait } from 'node:timers/promises'
-import { done, refused, sum, voucherify } from './scrip.js'
+import { api, done, eventually, refused, sum, voucherify } from './scrip.js'
 
 const card = (points) => ({ type: 'LOYALTY_CARD', loyalty_card: { points, balance: points } })
 const order = { amount: 5000, source_id: 'loyal-1' }
-
-// eventually waits for what follows an order a moment later.
-const eventually = async (isSo) => {
-  for (let tries = 0; !await isSo(); tries++) {
-    assert.ok(tries < 200, 'it did not happen')
-    await wait(50)
-  }
-}
 
 test('points are added, spent, given back, and the ledger sums up to the balance', async () => {
   const made = await voucherify.vouchers.create({ code: 'POINTS-1', ...card(1000) })
@@ -158,4 +149,39 @@ test('members get rewards for points', async () => {
   await voucherify.loyalties.deleteRewardAssignment(program.id, price.id)
   await voucherify.rewards.delete(reward.id)
   await refused(voucherify.rewards.get(reward.id), 404, 'not_found')
+})
+
+test('a member rises to a tier, and earns there what the estimate says', async () => {
+  const program = await voucherify.loyalties.create({ name: 'sdk riders', type: 'AUTO_UPDATE', voucher: { type: 'LOYALTY_CARD', loyalty_card: { points: 0 } } })
+  const [rule] = await voucherify.loyalties.createEarningRule(program.id, [{ event: 'order.paid', loyalty: { type: 'FIXED', points: 10 } }])
+  const [, gold] = await voucherify.loyalties.createTiers(program.id, [
+    { name: 'Silver', points: { from: 0, to: 499 } },
+    { name: 'Gold', points: { from: 500 }, earning_rules: { [rule.id]: { type: 'MULTIPLY', multiplier: 1.5 } } },
+  ])
+  assert.equal((await voucherify.loyalties.listTiers(program.id)).total, 2)
+  assert.equal((await voucherify.loyalties.getTier(program.id, gold.id)).name, 'Gold')
+  assert.equal((await voucherify.loyalties.listLoyaltyTierEarningRules(program.id, gold.id)).data[0].loyalty.points, 15)
+
+  const customer = { source_id: 'sdk-rider' }
+  const { code } = await voucherify.loyalties.createMember(program.id, { customer })
+  const tier = async () => (await voucherify.loyalties.listMemberLoyaltyTiers(code)).data[0].name
+  assert.equal(await tier(), 'Silver')
+  await voucherify.loyalties.addOrRemoveCardBalance(code, { points: 500 })
+  assert.equal(await tier(), 'Gold')
+  assert.match(JSON.stringify(await api('POST', `/v1/loyalties/${program.id}/qualifications`, { customer, order: { amount: 100 } })), /"points_estimation":15\b/)
+  await voucherify.orders.create({ source_id: 'sdk-ride-1', status: 'PAID', amount: 100, customer })
+  await eventually(async () => (await voucherify.customers.get(customer.source_id)).loyalty.campaigns['sdk riders']?.points === 515)
+})
+
+test('points pay for an order', async () => {
+  const program = await voucherify.loyalties.create({ name: 'sdk payers', type: 'AUTO_UPDATE', voucher: { type: 'LOYALTY_CARD', loyalty_card: { points: 100 } } })
+  const { code } = await voucherify.loyalties.createMember(program.id, { customer: { source_id: 'sdk-payer' } })
+  const coin = await voucherify.rewards.create({ name: 'sdk coins', parameters: { coin: { exchange_ratio: 20, points_ratio: 100 } } })
+  await voucherify.rewards.createAssignment(coin.id, { campaign: program.id })
+  const balance = async () => (await voucherify.loyalties.getMember(null, code)).loyalty_card.balance
+
+  const paid = await voucherify.loyalties.redeemReward(program.id, code, { reward: { id: coin.id, points: 30 }, order: { amount: 2500 } })
+  assert.deepEqual([paid.amount, paid.order.total_amount, await balance()], [30, 1900, 70])
+  await voucherify.redemptions.rollback(paid.id)
+  assert.equal(await balance(), 100)
 })

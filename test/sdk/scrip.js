@@ -4,11 +4,11 @@ import assert from 'node:assert/strict'
 import { setTimeout as wait } from 'node:timers/promises'
 import sdk from '@voucherify/sdk'
 
-export const voucherify = sdk.VoucherifyServerSide({
-  applicationId: process.env.SCRIP_APP_ID,
-  secretKey: process.env.SCRIP_APP_TOKEN,
-  apiUrl: process.env.SCRIP_URL,
-})
+const firstKey = { app_id: process.env.SCRIP_APP_ID, app_token: process.env.SCRIP_APP_TOKEN }
+const sdkOf = (key) => sdk.VoucherifyServerSide({ applicationId: key.app_id, secretKey: key.app_token, apiUrl: process.env.SCRIP_URL })
+const headersOf = (key) => ({ 'X-App-Id': key.app_id, 'X-App-Token': key.app_token })
+
+export const voucherify = sdkOf(firstKey)
 
 // refused requires that a call fails with this status and key, as the SDK's own
 // error shows it.
@@ -38,12 +38,28 @@ export async function done({ async_action_id: id }) {
 
 export const sum = (list, of) => list.reduce((total, element) => total + of(element), 0)
 
+// eventually waits for what follows an order a moment later.
+export async function eventually(isSo) {
+  for (let tries = 0; !await isSo(); tries++) {
+    assert.ok(tries < 200, 'it did not happen')
+    await wait(50)
+  }
+}
+
+const caller = (headers) => async (method, path, body) => {
+  const answer = await fetch(process.env.SCRIP_URL + path, { method, body: body && JSON.stringify(body), headers: { ...headers, 'Content-Type': 'application/json' } })
+  const text = await answer.text()
+  assert.equal(answer.status, 200, `${method} ${path}: ${text}`)
+  return JSON.parse(text)
+}
+
 // api calls what the SDK has no method for.
-export async function api(method, path, body) {
-  const answer = await fetch(process.env.SCRIP_URL + path, {
-    method, body: body && JSON.stringify(body),
-    headers: { 'X-App-Id': process.env.SCRIP_APP_ID, 'X-App-Token': process.env.SCRIP_APP_TOKEN, 'Content-Type': 'application/json' },
-  })
-  assert.equal(answer.status, 200, `${method} ${path}`)
-  return answer.json()
+export const api = caller(headersOf(firstKey))
+
+// movedProject makes a project with the defaults of Voucherify, and gives the SDK and api for it.
+export async function movedProject(name) {
+  const manager = await api('POST', '/v1/keys', { role: 'MANAGEMENT' })
+  const manage = caller({ 'X-Management-Id': manager.app_id, 'X-Management-Token': manager.app_token })
+  const { server_side_key: key } = await manage('POST', '/management/v1/projects', { name, currency: 'EUR', timezone: 'UTC', defaults: 'voucherify' })
+  return { voucherify: sdkOf(key), api: caller(headersOf(key)), headers: headersOf(key) }
 }
