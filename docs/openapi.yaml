@@ -7311,7 +7311,7 @@ components:
       properties:
         valid: {type: boolean}
         redeemables: {type: array, items: {$ref: '#/components/schemas/RedeemableResult'}}
-        inapplicable_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'What is refused. In the mode PARTIAL redeemables has only what applies, or all if nothing does.'}
+        inapplicable_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'What is refused; in the mode ALL only with the defaults of Voucherify. In the mode PARTIAL redeemables has only what applies, or all if nothing does.'}
         skipped_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'What is skipped; with ALL redeemables has it, too.'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
         tracking_id: {type: string}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/refusals"
@@ -164,7 +165,7 @@ func (r *Redemption) fillValidation(out *wire.ValidationResponse) error {
 		}
 	}
 	out.Redeemables = inRequest(out.Redeemables, r.sorted)
-	out.Inapplicable, out.Skipped = wire.LeftOut(out.Redeemables)
+	ListLeftOut(out, r.project, r.partial)
 	if check != nil {
 		return nil
 	}
@@ -179,6 +180,15 @@ func (r *Redemption) fillValidation(out *wire.ValidationResponse) error {
 		r.E.nameCustomer(out.Order, r.customer.ID)
 	}
 	return nil
+}
+
+// ListLeftOut lists once more what is not applicable. Clients of Scrip take the list of what is
+// inapplicable for the sign that the rest was assessed without it, which it was in the mode
+// PARTIAL alone. Those of Voucherify get it in both modes.
+func ListLeftOut(out *wire.ValidationResponse, p *catalog.Project, partial bool) {
+	if out.Inapplicable, out.Skipped = wire.LeftOut(out.Redeemables); !partial && !DefaultsOf(p).TheirShapes {
+		out.Inapplicable = nil
+	}
 }
 
 // trackingID is that of the request. With the shapes of Voucherify a customer has one, too: the name that the request

@@ -45,7 +45,7 @@ func (e *People) PublicValidate(ctx context.Context, c core.Call, s Shopper, req
 			out.Redeemables = append(out.Redeemables, wire.SkippedFor(req.Redeemables[i].ID, wire.SkipAfterRefusal).Of(object))
 		}
 	}
-	out.Inapplicable, out.Skipped = wire.LeftOut(out.Redeemables)
+	offers.ListLeftOut(out, offers.ProjectOf(call, e.core.Catalog.View()), partial)
 	return nil
 }
 
