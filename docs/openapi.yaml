@@ -7743,7 +7743,6 @@ components:
         category: {type: string}
         category_id: {type: string, description: 'The id of the category, where there is one of that name.'}
         type: {type: string, enum: [DISCOUNT_VOUCHER, GIFT_VOUCHER, LOYALTY_CARD]}
-        categories: {type: array, items: {$ref: '#/components/schemas/Category'}, description: 'The one of category_id, or none.'}
         discount: {$ref: '#/components/schemas/Discount'}
         gift: {$ref: '#/components/schemas/Gift'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}

@@ -365,12 +365,6 @@ func (v *Voucher) append(w *writer) {
 	w.optStr("campaign_id", v.CampaignID)
 	w.optStr("category", v.Category)
 	w.optStr("category_id", v.CategoryID)
-	w.openList("categories")
-	for i := range v.Categories {
-		w.comma()
-		v.Categories[i].append(w)
-	}
-	w.closeList()
 	w.str("type", v.Type)
 	if v.Discount != nil {
 		w.name("discount")

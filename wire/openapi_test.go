@@ -127,9 +127,6 @@ func fixVoucher(v *Voucher) {
 		return
 	}
 	v.Object, v.Type = "voucher", VoucherDiscount
-	for i := range v.Categories {
-		v.Categories[i].Object = "category"
-	}
 	if v.Publish != nil {
 		v.Publish.Object = "list"
 	}

@@ -7,7 +7,9 @@ type ValidationResponse struct {
 	// Redeemables has the verdict on each, in the order in which they are applied.
 	// Those that are not applicable stand in the lists of theirs as well, and in ModePartial
 	// only there, unless none is applicable.
-	Redeemables  []RedeemableResult `json:"redeemables"`
+	Redeemables []RedeemableResult `json:"redeemables"`
+	// Inapplicable is there in ModePartial alone: clients take it for the sign that the
+	// others were assessed without these. With DefaultsVoucherify it is there in both modes.
 	Inapplicable []RedeemableResult `json:"inapplicable_redeemables,omitempty"`
 	Skipped      []RedeemableResult `json:"skipped_redeemables,omitempty"`
 	// Order is the order after all that are applicable.

@@ -15,7 +15,6 @@ type Voucher struct {
 	CampaignID  string       `json:"campaign_id,omitempty"`
 	Category    string       `json:"category,omitempty"`
 	CategoryID  string       `json:"category_id,omitempty"`
-	Categories  []Category   `json:"categories"` // the one of CategoryID, or none
 	Type        string       `json:"type"`
 	Discount    *Discount    `json:"discount,omitempty"`
 	Gift        *Gift        `json:"gift,omitempty"`

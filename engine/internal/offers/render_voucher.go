@@ -85,7 +85,6 @@ func (e *Offers) RenderVoucher(v catalog.View, code *shard.CodeView) *wire.Vouch
 		}
 	}
 	out.CategoryID = categoryID(v, code.Project, out.Category)
-	out.Categories = categoriesOf(v, code.Project, out.Category)
 	e.renderOwnTerms(v, out, code, c)
 	out.Redemption = redemptionSummary(out.ID, code)
 	if code.InPoints() {
