@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/spelling"
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // Cells as people and spreadsheets write them. All of this is for files that were studied
@@ -243,7 +244,7 @@ func (row *csvRow) settleValue(currency string) *FieldError {
 // withoutMinus is the column value. People and some shops write what a code takes off with a minus: -10%.
 func (row *csvRow) withoutMinus() string {
 	if row.value[0] == '-' || strings.HasPrefix(row.value, "−") {
-		if row.out.Type != VoucherGift && (row.discountType != "" || isName(" discount "+discountNames, foldName(row.valued.plain))) {
+		if row.out.Type != VoucherGift && (row.discountType != "" || isName(" discount "+vocabulary.DiscountNames, foldName(row.valued.plain))) {
 			return strings.TrimLeft(row.value, "-−")
 		}
 	}
@@ -256,7 +257,7 @@ func (row *csvRow) implyDiscount(f *numeral) {
 	case row.discountType != "":
 	case f.percent, row.valued.unit == "%":
 		row.discountType = DiscountPercent
-	case f.currency != "", hasWord(" amountoff discountamount ", foldName(row.valued.plain)):
+	case f.currency != "", hasWord(vocabulary.AmountOffNames, foldName(row.valued.plain)):
 		row.discountType = DiscountAmount
 	default:
 		row.discountType = row.how.Discount

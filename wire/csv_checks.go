@@ -32,20 +32,6 @@ func (r *CSVReader) Header() ([]string, error) {
 // ColumnName is what a column is called, whatever the case and whatever stands between the words.
 func ColumnName(header string) string { return foldName(header) }
 
-// IsColumnName reports a ColumnName of a list, which has blanks between its names and at both ends. People also write
-// them without the accents of their language.
-func IsColumnName(list, name string) bool { return isName(list, name) }
-
-// ColumnNames are what else a column of a file of codes is called, as IsColumnName takes them.
-func ColumnNames(column string) string {
-	for i := range otherNames[ofCode] {
-		if row := &otherNames[ofCode][i]; row.name == column {
-			return " " + row.also + " " + row.later + " "
-		}
-	}
-	return ""
-}
-
 // recognise looks at the first bytes. It sets what parts the cells, and returns what the
 // file is if it is none of text.
 func (r *CSVReader) recognise() string {

@@ -7,9 +7,10 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/spelling"
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
-// setterOf returns what a column of otherNames does with its cells; nil for one that becomes
+// setterOf returns what a column of vocabulary.Codes does with its cells; nil for one that becomes
 // metadata. Columns that only report are read and dropped.
 func setterOf(name string) func(*csvRow, string) *FieldError {
 	switch name {
@@ -128,11 +129,11 @@ func csvUnknown(zeros bool) func(*csvRow, string) *FieldError {
 // csvNeeded is for a column that nobody knows and whose name says that it restricts, spends or discounts.
 func csvNeeded(header string, zeros bool) (set func(*csvRow, string) *FieldError, needed bool) {
 	switch {
-	case isName(discountNames, foldName(header)):
+	case isName(vocabulary.DiscountNames, foldName(header)):
 		return csvDiscount, true
-	case isName(amountNames, foldName(header)):
+	case isName(vocabulary.AmountNames, foldName(header)):
 		return csvWhichAmount, true
-	case isName(oftenNames, foldName(header)):
+	case isName(vocabulary.OftenNames, foldName(header)):
 		return csvLeftOrUsed(true), true
 	case spends(header):
 		return csvLeftOrUsed(zeros), true

@@ -3,6 +3,8 @@ package wire
 import (
 	"fmt"
 	"strings"
+
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // metadataPrefix begins the name of a column that is metadata, whatever it is called.
@@ -11,7 +13,7 @@ const metadataPrefix = "metadata."
 // newColumn says what a header means, or why the file is refused for it.
 func newColumn(header string, early bool) (c csvColumn, bad string) {
 	m := meaningOfColumn(header, early)
-	c = csvColumn{header: header, key: header, plain: header, name: m.name, first: hasWord(firstColumns, foldName(header)), twin: -1}
+	c = csvColumn{header: header, key: header, plain: header, name: m.name, first: hasWord(vocabulary.FirstColumns, foldName(header)), twin: -1}
 	c.utc = !early && inUTC(header)
 	if plain, unit := plainHeader(header); !early && plain != header {
 		if known, ok := besideUnit(plain, unit); ok {
@@ -37,7 +39,7 @@ func newColumn(header string, early bool) (c csvColumn, bad string) {
 		c.name, c.limits = personColumn, m.limits
 		return c, ""
 	}
-	if c.name == "" && !early && isName(targetNames, foldName(c.plain)) {
+	if c.name == "" && !early && isName(vocabulary.TargetNames, foldName(c.plain)) {
 		c.name = targetColumn
 		return c, ""
 	}
@@ -57,7 +59,7 @@ func newColumn(header string, early bool) (c csvColumn, bad string) {
 	if meant := misspeltColumn(header); meant != "" {
 		return c, fmt.Sprintf("the column %s is not known; did you mean %s? To keep it as metadata, call it %s%s", shown(header), meant, metadataPrefix, shown(header))
 	}
-	if m.limits || !early && isName(lastingNames+oftenNames, foldName(c.plain)) {
+	if m.limits || !early && isName(vocabulary.LastingNames+vocabulary.OftenNames, foldName(c.plain)) {
 		c.set, c.needed = csvNeeded(c.plain, m.zeros)
 	} else if m.id {
 		c.name = "kept"

@@ -4,28 +4,12 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // Headers as people write them: Balance (EUR), Discount %, Gift card number. What a name can mean depends on the
 // others of the file: Amount is the value of a code unless another column is.
-
-const (
-	// codeNames are what the column of codes is called where none has a name of its table.
-	codeNames = " codes couponcodes vouchercodes promocodes discountcodes giftcardcodes giftcodes ndecarte giftvouchercode geschenkkartencode geschenkkartennummer cardnumber cardno cardid giftcardnumber giftcardno vouchernumber voucherno couponnumber gutscheinnummer gutscheinnr kartennummer kartennr rabattcode " +
-		"gutscheincodes codecartecadeau codecarte codepromo codederéduction numérodecarte código codigo codigodescuento códigodedescuento códigopromocional " +
-		"númerodetarjeta codice codicesconto codicebuono numerocarta kod kodrabatowy numerkarty cadeaukaartcode cadeaukaartnummer kortingscode kaartnummer kartnumarası hediyekartınumarası kuponnumarası númerodocartão kód číslokarty presentkortsnummer gavekortnummer kártyaszám kuponszám utalványszám ajándékkártyaszám "
-	// cardNames are what it is called where no other column can have the codes: else the name of a card may stand there.
-	cardNames = " giftcard giftvoucher geschenkkarte geschenkgutschein cartecadeau tarjetaregalo cartaregalo kartapodarunkowa cadeaukaart voucher coupon gutschein promo cadeaubon card karte carte tarjeta carta kaart karta kupon hediyekartı cupom cupón kupón kupong presentkort gavekort kártya utalvány ajándékkártya ajándékutalvány "
-	// giftCardNames are those that nobody gives a discount.
-	giftCardNames = " giftcard giftcards giftcardcode giftcardnumber giftcardno giftcardid giftvoucher giftvouchercode geschenkkarte geschenkkartencode geschenkkartennummer geschenkgutschein " +
-		"cartecadeau codecartecadeau tarjetaregalo cartaregalo kartapodarunkowa cadeaukaart cadeaukaartcode cadeaukaartnummer hediyekartı hediyekartıkodu hediyekartınumarası presentkort " +
-		"presentkortskod presentkortsnummer gavekort gavekortkode gavekortnummer ajándékkártya ajándékkártyakód ajándékkártyaszám ajándékutalvány ajándékutalványkód "
-	numberWords = " serial number numbers no nr id nummer numer numéro número numero key ean barcode "
-	// amountNames say that money stands there, and not of what.
-	amountNames = " amount betrag montant importe importo kwota bedrag tutar miktar částka belopp beløb beløp összeg "
-	// percentWords in a name say the type of a discount.
-	percentWords = " percent percentage prozent pourcentage porcentaje percentuale procent yüzde percentual procento százalék "
-)
 
 // plainHeader is a name without its unit, the form of its cells and the mark of a footnote: Balance (EUR),
 // Valid until (dd.mm.yyyy)*. The unit is as it was written.
@@ -34,7 +18,7 @@ func plainHeader(header string) (name, unit string) {
 	if open := strings.LastIndexAny(name, "(["); open > 0 && strings.ContainsAny(name[len(name)-1:], ")]") {
 		inside := strings.TrimSpace(name[open+1 : len(name)-1])
 		switch unit = unitOf(inside); {
-		case unit != "", hasWord(" yn jn on sn tn yesno janein ouinon truefalse utc gmt brutto netto ttc ht gross net incl inclusive including inklusive inkl inclus compris incluido ", foldName(inside)), strings.Trim(foldName(inside), "ymdtjag") == "":
+		case unit != "", hasWord(vocabulary.RemarkWords, foldName(inside)), strings.Trim(foldName(inside), "ymdtjag") == "":
 			name = name[:open]
 		default: // Limit (per customer) is another thing
 			return header, ""
@@ -65,7 +49,7 @@ const wordsNoCodes = " all bam bob cup gel lak mad mop pen sos top try "
 // unitOfMoney reports a name beside which a currency, or %, is one.
 func unitOfMoney(name, folded string) bool {
 	return hasWord(" value discount gift_amount gift_balance discount_amount_limit redeemed_amount minimum_order_amount maximum_order_amount ", name) ||
-		isName(amountNames, folded) || isName(discountNames, folded)
+		isName(vocabulary.AmountNames, folded) || isName(vocabulary.DiscountNames, folded)
 }
 
 // otherCode finds the column of codes where none has a name of its table; -1 for none.
@@ -73,17 +57,17 @@ func (v *VoucherCSV) otherCode() int {
 	called := func(names string) int {
 		return slices.IndexFunc(v.columns, func(c csvColumn) bool { return isName(names, foldName(c.plain)) })
 	}
-	at := called(codeNames)
+	at := called(vocabulary.CodeNames)
 	if at < 0 {
 		at = slices.IndexFunc(v.columns, func(c csvColumn) bool { return numbersThings(words(c.plain)) })
 	}
 	if at < 0 && !slices.ContainsFunc(v.columns, func(c csvColumn) bool {
-		return slices.ContainsFunc(words(c.header), func(word string) bool { return hasWord(numberWords, word) })
+		return slices.ContainsFunc(words(c.header), func(word string) bool { return hasWord(vocabulary.NumberWords, word) })
 	}) {
-		at = called(cardNames)
+		at = called(vocabulary.CardNames)
 	}
 	if at < 0 && v.has(" gift_balance ") { // of a till that writes the number of a card and what it has left
-		at = called(" number nummer numéro número numero numer ")
+		at = called(vocabulary.NumberNames)
 	}
 	if at >= 0 {
 		c := &v.columns[at]
@@ -94,23 +78,19 @@ func (v *VoucherCSV) otherCode() int {
 
 // isCardName reports a column of codes that is called a card, or a certificate: what it is worth in money can be spent in parts.
 func isCardName(name string) bool {
-	const (
-		cards   = " card cards certificate certificates karte karten carte cartes tarjeta tarjetas carta carte kaart kaarten karta karty kart kartı cartão kort kortet kártya "
-		numbers = " cardnumber cardno cardid cardcode kartennummer kartennr kartencode kaartnummer kaartcode kortnummer kortnr kortkode kortkod kártyaszám kártyakód kártyaazonosító kartnumarası kartkodu "
-	)
-	return isName(numbers, foldName(name)) || slices.ContainsFunc(words(name), func(word string) bool { return isName(cards, word) })
+	return isName(vocabulary.CardNumberNames, foldName(name)) || slices.ContainsFunc(words(name), func(word string) bool { return isName(vocabulary.CardWords, word) })
 }
 
 // isGiftName reports a column of codes that are gift cards.
 func isGiftName(name string) bool {
-	return isName(giftCardNames, foldName(name)) || slices.Contains(words(name), "gift")
+	return isName(vocabulary.GiftCardNames, foldName(name)) || slices.Contains(words(name), "gift")
 }
 
 // numbersThings reports a name like Gift voucher no.
 func numbersThings(said []string) bool {
 	thing, number := false, false
 	for _, word := range said {
-		isThing, isNumber := hasWord(" gift card voucher coupon certificate promo ", word), hasWord(" code number num no ", word)
+		isThing, isNumber := hasWord(vocabulary.CodeThingWords, word), hasWord(vocabulary.CodeNumberWords, word)
 		if !isThing && !isNumber {
 			return false
 		}
@@ -157,12 +137,12 @@ func (v *VoucherCSV) settleWorth() {
 	for i := range v.columns {
 		c := &v.columns[i]
 		folded := foldName(c.plain)
-		isAmount, isDiscount := isName(amountNames, folded), c.name == "discount" || isName(discountNames, folded)
+		isAmount, isDiscount := isName(vocabulary.AmountNames, folded), c.name == "discount" || isName(vocabulary.DiscountNames, folded)
 		if !(isAmount && ofMoney) && (!isDiscount || v.how.Type == VoucherGift || v.how.Type == VoucherLoyalty) ||
-			first != nil && !(hasWord(eitherNames, folded) && hasWord(eitherNames, foldName(first.plain))) {
+			first != nil && !(hasWord(vocabulary.EitherNames, folded) && hasWord(vocabulary.EitherNames, foldName(first.plain))) {
 			continue
 		}
-		if isDiscount && (strings.HasPrefix(folded, "percent") || slices.ContainsFunc(words(c.header), func(word string) bool { return hasWord(percentWords, word) })) {
+		if isDiscount && (strings.HasPrefix(folded, "percent") || slices.ContainsFunc(words(c.header), func(word string) bool { return hasWord(vocabulary.PercentWords, word) })) {
 			c.unit = "%"
 		}
 		c.name, c.needed, c.set = "value", false, csvValue
@@ -176,9 +156,6 @@ func (v *VoucherCSV) settleWorth() {
 		first = c
 	}
 }
-
-// eitherNames are those of two columns of which each row fills one.
-const eitherNames = " percentoff percentageoff percent percentage percentdiscount discountpercent discountpercentage amountoff amountdiscount discountamount "
 
 func csvValueOrDiscount(row *csvRow, cell string) *FieldError {
 	if strings.HasPrefix(strings.TrimSpace(cell), "{") {
@@ -207,12 +184,6 @@ func orCustomers(header []string) string {
 }
 
 const (
-	// pointNames are what people call the points that a loyalty card has left.
-	pointNames = " points pointsbalance pointbalance balanceofpoints currentpoints availablepoints remainingpoints pointsleft pointsremaining loyaltypointsbalance " +
-		"punkte punktestand punkteguthaben restpunkte soldedepoints pointsrestants puntos saldodepuntos puntosdisponibles punti saldopunti punten puntensaldo punkty saldopunktów pontok pontegyenleg "
-	// tierNames are what they call what a customer has reached in a program, or gets in it.
-	tierNames = " tier tiername loyaltytier viptier membershiptier membertier customertier level levelname loyaltylevel viplevel vipstatus membershiplevel membershipstatus memberlevel customerlevel " +
-		"loyaltystatus stufe statusstufe vipstufe niveau nivel livello poziom reward rewards rewardname prämie prämien belohnung récompense recompensa premio nagroda "
 	// tierColumn is the name of such a column, which is metadata of all codes but loyalty cards.
 	tierColumn = "tier"
 )
@@ -226,9 +197,9 @@ func (v *VoucherCSV) settleProgram(valued bool) {
 			continue
 		}
 		switch folded := foldName(c.plain); {
-		case c.set == nil && isName(tierNames, folded):
+		case c.set == nil && isName(vocabulary.TierNames, folded):
 			c.name = tierColumn
-		case isName(pointNames, folded) && !valued && (v.how.Type == "" || v.how.Type == VoucherLoyalty):
+		case isName(vocabulary.PointNames, folded) && !valued && (v.how.Type == "" || v.how.Type == VoucherLoyalty):
 			c.name, c.set, c.needed, valued = "loyalty_balance", setterOf("loyalty_balance"), false, true
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // What a code is, and what it takes off, as programs and people say it.
@@ -80,9 +82,9 @@ const (
 	couponKinds = " coupon couponcode discountcode promocode promotioncode rabattgutschein rabattcode codepromo "
 	// moneyKinds are words for a discount of an amount. Those of fixedKinds are, too, beside one of besideFixed:
 	// alone they may be what the whole order costs.
-	moneyKinds  = amountNames + " összegű kwotowy kwotowa geldbetrag pénz money flat dollar dollars euro euros pound pounds festbetrag "
+	moneyKinds  = vocabulary.AmountNames + " összegű kwotowy kwotowa geldbetrag pénz money flat dollar dollars euro euros pound pounds festbetrag "
 	fixedKinds  = " fixed fester festes fix fixe fijo fisso vast stały "
-	besideFixed = amountNames + " discount off cart order basket rabatt nachlass "
+	besideFixed = vocabulary.AmountNames + " discount off cart order basket rabatt nachlass "
 	// kindWords may stand beside them and change nothing. Any other word does: of a product, for shipping.
 	kindWords = " discount discounts off of the from in on by value cart order orders basket entire whole total code coupon rabatt nachlass remise réduction descuento sconto korting rabat zniżka indirim desconto sleva kedvezmény árengedmény "
 )
@@ -94,7 +96,7 @@ func kindInWords(cell string) string {
 	said := strings.FieldsFunc(cell, func(c rune) bool { return !unicode.IsLetter(c) && !unicode.Is(unicode.Sc, c) })
 	for _, word := range said {
 		switch {
-		case hasWord(percentWords, word), hasWord(" prozentual prozentuell prozentrabatt prozentsatz pct pourcent porcentual percentual percentueel procentowy procentowa procentní procentuell procentuel prosentvis procento százalékos ", word):
+		case hasWord(vocabulary.PercentWords, word), hasWord(" prozentual prozentuell prozentrabatt prozentsatz pct pourcent porcentual percentual percentueel procentowy procentowa procentní procentuell procentuel prosentvis procento százalékos ", word):
 			percent = true
 		case hasWord(fixedKinds, word):
 			fixed = true

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"github.com/scrip-engine/scrip/internal/spelling"
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // A person beside a discount may be the only one who can use the code, or the one who has used it. As a note,
@@ -16,43 +17,20 @@ import (
 const (
 	// personColumn is the name of a column of persons. Beside cards it limits nothing.
 	personColumn = "person"
-	// contactWords are those for how a person is reached, and personBegins begin words for persons.
-	contactWords = " email emails mail mails emailaddress mailaddress emailadresse mailadresse courriel correo correoelectrónico eposta epost phone phones phonenumber telephone mobile cell msisdn " +
-		"telefon telefonnummer handy handynummer téléphone portable teléfono móvil telefono cellulare telefoon telefoonnummer telefonszám "
-	personBegins = " customer client kunde kundin kundn klant klient cliente müşteri musteri zákazník zakaznik user username benutzer nutzer utilisateur usuario usuário utente gebruiker użytkownik " +
-		"kullanıcı member mitglied membre miembro socio membro lid członek üye holder cardholder inhaber karteninhaber titulaire titular houder posiadacz owner besitzer eigentümer propriétaire propietario " +
-		"proprietario proprietário eigenaar właściciel recipient empfänger destinataire destinatario destinatário ontvanger odbiorca alıcı assigned assignee zugewiesen zugeordnet attribué asignado assegnato " +
-		"toegewezen przypisany beneficiary begünstigte bénéficiaire beneficiario buyer käufer acheteur comprador person guest gast ügyfél vásárló vevő címzett tulajdonos felhasználónév "
-	// personNames are such names as a whole.
-	personNames = " issuedto sentto sendto givento belongsto "
-	// otherWords beside them say that it is somebody else, or something else about them.
-	otherWords = " sender absender expéditeur remitente mittente afzender nadawca gönderen seller verkäufer vendor vendeur shop store filiale support created made issued printed author cashier employee agent " +
-		"note notes notiz comment comments message order invoice city country zip postcode street language gender birthday birthdate age since registered date newsletter sent count rating "
-)
-
-const (
-	// senderWords are those for who gave a card away.
-	senderWords = " sender senders absender expéditeur remitente mittente afzender nadawca gönderen "
-	// besidePersons may stand beside words for a person, and say who it is or how to reach it. Others say what somebody
-	// is or has, as in Customer group.
-	besidePersons = " name names namen nom nombre nome naam imię név neve first last full given middle surname vorname nachname id ids number no nr num nummer numer numéro número numero address addresses adresse adress " +
-		"of the to from for by contact private home work billing shipping source external integration issued sent gift card voucher coupon code de du des del della di da der van von "
-	// ownNames name persons as a whole.
-	ownNames = personNames + " firstname givenname lastname surname familyname fullname fromname toname vorname nachname familienname prénom apellido apellidos achternaam voornaam nazwisko imię keresztnév vezetéknév családnév "
 )
 
 // NamesSomebody reports metadata that says who somebody is, or how to reach her, by its name.
 func NamesSomebody(name string) (yes bool) {
-	if hasWord(ownNames, foldName(name)) {
+	if hasWord(vocabulary.OwnNames, foldName(name)) {
 		return true
 	}
 	for _, word := range words(name) {
 		switch {
-		case hasWord(contactWords+senderWords, word):
+		case hasWord(vocabulary.ContactWords+vocabulary.SenderWords, word):
 			yes = true
-		case !strings.HasPrefix(word, "membership") && slices.ContainsFunc(strings.Fields(personBegins), func(begin string) bool { return strings.HasPrefix(word, begin) }):
+		case !strings.HasPrefix(word, "membership") && slices.ContainsFunc(strings.Fields(vocabulary.PersonBegins), func(begin string) bool { return strings.HasPrefix(word, begin) }):
 			yes = true
-		case !hasWord(besidePersons, word) && len(word) > 1:
+		case !hasWord(vocabulary.BesidePersonWords, word) && len(word) > 1:
 			return false
 		}
 	}
@@ -98,20 +76,20 @@ type csvAside struct {
 // of codes have always had such columns.
 func namesPerson(name string) (yes bool) {
 	folded := foldName(name)
-	if hasWord(personNames, folded) {
+	if hasWord(vocabulary.PersonNames, folded) {
 		return true
 	}
-	if hasWord(limitingNames, folded) && !strings.HasPrefix(folded, "customer") || folded == "customerselection" {
+	if hasWord(vocabulary.LimitingNames, folded) && !strings.HasPrefix(folded, "customer") || folded == "customerselection" {
 		return false
 	}
 	if strings.HasSuffix(folded, "address") && !strings.Contains(folded, "mail") {
 		return false
 	}
 	for _, word := range append(words(name), folded) {
-		if hasWord(otherWords, word) || hasWord(limitingWords, word) && word != "assigned" {
+		if hasWord(vocabulary.OtherPersonWords, word) || hasWord(vocabulary.LimitingWords, word) && word != "assigned" {
 			return false
 		}
-		yes = yes || slices.ContainsFunc(strings.Fields(personBegins), func(begin string) bool { return strings.HasPrefix(word, begin) })
+		yes = yes || slices.ContainsFunc(strings.Fields(vocabulary.PersonBegins), func(begin string) bool { return strings.HasPrefix(word, begin) })
 	}
 	return yes
 }
@@ -133,7 +111,7 @@ func isPerson(name, cell string) bool {
 		return false
 	}
 	of := words(name)
-	if slices.ContainsFunc(of, func(word string) bool { return !hasWord(contactWords, word) && len(word) > 1 }) {
+	if slices.ContainsFunc(of, func(word string) bool { return !hasWord(vocabulary.ContactWords, word) && len(word) > 1 }) {
 		return true
 	}
 	return strings.ContainsFunc(cell, unicode.IsDigit) // a phone
@@ -144,7 +122,7 @@ func holderField(name, cell string) string {
 	switch {
 	case strings.Contains(cell, "@"):
 		return "holder_email"
-	case slices.ContainsFunc(words(name), func(word string) bool { return hasWord(contactWords, word) }):
+	case slices.ContainsFunc(words(name), func(word string) bool { return hasWord(vocabulary.ContactWords, word) }):
 		return "holder_phone"
 	}
 	return "holder_source_id"
@@ -191,7 +169,6 @@ func (row *csvRow) losePersons() (first *FieldError) {
 const (
 	// targetColumn is the name of a column of products, which is a note beside codes without a discount of their own.
 	targetColumn = "target"
-	targetNames  = " product item article artikel produkt produit producto prodotto collection brand marke "
 )
 
 // loseTargets refuses a discount for one product, which would be for all.

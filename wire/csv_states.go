@@ -5,12 +5,13 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/internal/spelling"
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // csvBlocked is for a column that says what active denies, or since when: Deleted at.
 func csvBlocked(row *csvRow, cell string) *FieldError {
 	if row.how != nil && row.isDay(cell) {
-		if name := foldName(row.column.plain); !hasWord(endedNames, name) {
+		if name := foldName(row.column.plain); !hasWord(vocabulary.EndedNames, name) {
 			row.off = true
 			return nil
 		}
@@ -23,9 +24,6 @@ func csvBlocked(row *csvRow, cell string) *FieldError {
 	row.off = row.off || blocked.Or(false)
 	return nil
 }
-
-// endedNames are those under which a day is the end of a code, and yes says that it is over.
-const endedNames = " expired abgelaufen expiré caducado scaduto verlopen "
 
 // csvValid is for a column that says whether a code works, until when, or from when to when.
 func csvValid(row *csvRow, cell string) *FieldError {

@@ -5,11 +5,8 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
-
-// countWords stand beside the name of a number of uses: Used (pcs), Felhasznált db, Anzahl eingelöst.
-const countWords = " x pc pcs piece pieces qty quantity count time times number stk stck stück anzahl menge mal pièces nb nombre quantité fois ud uds unidades cantidad veces pz pezzi quantità volte un unid quantidade vezes st stuks aantal keer " +
-	"szt sztuk sztuki ilość liczba razy ks kus kusů kusy počet krát antal gånger antall gange ganger ad adet sayı kez kere db darab darabszám mennyiség alkalom alkalommal "
 
 // countedHeader finds the column that a name with such a word means.
 func countedHeader(header string) (plain string, m meaning, ok bool) {
@@ -18,9 +15,9 @@ func countedHeader(header string) (plain string, m meaning, ok bool) {
 	switch {
 	case n < 2:
 		return "", m, false
-	case hasWord(countWords, said[n-1]):
+	case hasWord(vocabulary.CountWords, said[n-1]):
 		said = said[:n-1]
-	case hasWord(countWords, said[0]):
+	case hasWord(vocabulary.CountWords, said[0]):
 		said = said[1:]
 	default:
 		return "", m, false
@@ -30,7 +27,7 @@ func countedHeader(header string) (plain string, m meaning, ok bool) {
 	switch {
 	case m.name == "spent":
 		m.name = "redeemed_quantity"
-	case m.name == "" && (isName(leftNames, foldName(plain)) || columnOfFile(foldName(plain)) == "usable"):
+	case m.name == "" && (isName(vocabulary.LeftNames, foldName(plain)) || columnOfFile(foldName(plain)) == "usable"):
 		m.name = "uses_left"
 	}
 	return plain, m, hasWord(" redeemed_quantity uses_left redemption_quantity redemption_per_customer ", m.name)
@@ -46,7 +43,7 @@ func besideUnit(plain, unit string) (m meaning, ok bool) {
 	case unit == "%":
 	case m.name == "spent":
 		m.name = "redeemed_amount"
-	case m.name == "uses_left", m.name == "" && (isName(leftNames, folded) || columnOfFile(folded) == "usable"):
+	case m.name == "uses_left", m.name == "" && (isName(vocabulary.LeftNames, folded) || columnOfFile(folded) == "usable"):
 		m.name = "gift_balance"
 	}
 	return m, unitOfMoney(m.name, folded)

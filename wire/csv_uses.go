@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/internal/spelling"
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // Columns in which people say in their own way how often a code can be used: yes under "Single use" or "Used", 3
@@ -177,7 +178,7 @@ func (row *csvRow) left() *FieldError {
 // saysWhen reads the day on which a code was used: Redeemed at.
 func (row *csvRow) saysWhen(cell string) bool {
 	if row == nil || row.how == nil || row.how.Type == VoucherGift || row.how.Type == VoucherLoyalty ||
-		!slices.ContainsFunc(words(row.column.header), func(word string) bool { return hasWord(usedWords, word) }) {
+		!slices.ContainsFunc(words(row.column.header), func(word string) bool { return hasWord(vocabulary.UsedWords, word) }) {
 		return false
 	}
 	if when := row.how.readDate(cell); when.none || when.wrong != "" || strings.Trim(cell, digits) == "" {

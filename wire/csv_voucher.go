@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/csvrows"
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // Rows are the rows below the header of a file, of whatever kind the file is.
@@ -22,7 +23,7 @@ type Rows interface {
 	Key(column int)
 }
 
-// VoucherCSV reads codes from a CSV file. Its first row names the columns (names_table.go),
+// VoucherCSV reads codes from a CSV file. Its first row names the columns (package vocabulary),
 // whatever the case and whatever stands between the words. Another column becomes a
 // metadata key where its name begins with metadata., or where it is text and no word of its name
 // says that it restricts a code.
@@ -58,7 +59,7 @@ type csvColumn struct {
 	cents    bool                              // it says that money is in the smallest unit
 	utc      bool                              // and that its moments are in UTC
 	key      string                            // in the metadata
-	name     string                            // in otherNames; "" for one that is not there
+	name     string                            // in vocabulary.Codes; "" for one that is not there
 	first    bool                              // the first release had the name
 	set      func(*csvRow, string) *FieldError // nil: metadata
 	twin     int                               // an earlier column for the same; -1 for none
@@ -187,7 +188,7 @@ func (v *VoucherCSV) Zone(zone *time.Location) { v.zone = zone }
 // AsFirst reports that each column means what it meant to the first release.
 func (v *VoucherCSV) AsFirst() bool {
 	return !slices.ContainsFunc(v.columns, func(c csvColumn) bool {
-		return c.key != c.header || c.set != nil && !hasWord(firstColumns, foldName(c.header))
+		return c.key != c.header || c.set != nil && !hasWord(vocabulary.FirstColumns, foldName(c.header))
 	})
 }
 

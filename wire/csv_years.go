@@ -3,6 +3,8 @@ package wire
 import (
 	"slices"
 	"strings"
+
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // Years of two digits between points. Most people write 27.01.31 for a day of 2031; in Hungary and East Asia it is one of 2027.
@@ -45,7 +47,7 @@ func (u *understanding) yearFirst(column string) bool {
 		zones      = " Europe/Budapest Asia/Tokyo Asia/Seoul Asia/Shanghai Asia/Taipei Asia/Ulaanbaatar "
 		begins     = "lejar erveny kezdet kezdo felhaszn bevalt"
 	)
-	return hasWord(currencies, u.Currency) || hasWord(zones, u.Zone) || slices.ContainsFunc(words(withoutAccents.Replace(strings.ToLower(column))), func(word string) bool {
+	return hasWord(currencies, u.Currency) || hasWord(zones, u.Zone) || slices.ContainsFunc(words(vocabulary.WithoutAccents(strings.ToLower(column))), func(word string) bool {
 		return slices.ContainsFunc(strings.Fields(begins), func(begin string) bool { return strings.HasPrefix(word, begin) })
 	})
 }

@@ -33,7 +33,7 @@
 //
 // The package refuses to decide anything about the business: it knows what a
 // negative amount looks like, not whether a code may be redeemed. It has no state. Of the project it
-// imports coupon, and for files internal/csvrows and internal/spelling.
+// imports coupon, and for files internal/csvrows, internal/spelling and internal/vocabulary.
 //
 // The encoders of frequent answers are generated from the struct tags (encode.go). The decoders of
 // the hot requests are written by hand: most of their fields also accept what shops send beside the
@@ -47,7 +47,7 @@
 //	errors.go             the body of an error
 //	not_supported.go      fields of Voucherify's that this version refuses
 //	unknown_fields.go     fields that nobody knows: which are ignored, which refused
-//	names_table.go        other names of fields and columns; names.go how to ask for them
+//	names_table.go        other names of fields; those of columns are in internal/vocabulary; names.go how to ask for them
 //	nearest.go            which word a misspelt one was probably meant to be
 //	meant_field.go        shows what to write in place of another program's field
 //	weighing_words.go     names that may mean money, a limit or an end; figures.go columns that may, by their cells

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // A field that nobody knows is ignored (W4), unless its name says that it limits, ends, spends
@@ -184,7 +186,7 @@ func restriction(of, name string, value []byte) *FieldError {
 		if !m.limits || saysNothing(cell, !m.zeros) {
 			return nil
 		}
-		if isName(discountNames, foldName(name)) {
+		if isName(vocabulary.DiscountNames, foldName(name)) {
 			return takesOff(of, name, string(value))
 		}
 		return notSupported("", "says %q, which may limit, end or spend the code, and is not understood; what is for you alone belongs into metadata", shown(cell))

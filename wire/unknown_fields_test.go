@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"strings"
 	"testing"
+
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // Without this a code that ends, is limited or switched off under a name that others use never ends,
@@ -92,11 +94,11 @@ func TestOffersSayNothingInVain(t *testing.T) {
 
 // Without this whoever writes a column's name in JSON is told to write the same once more.
 func TestAFieldThatIsNoneIsNotProposed(t *testing.T) {
-	for _, row := range otherNames[ofCode] {
+	for _, row := range vocabulary.Codes {
 		for _, value := range []string{`"x"`, `{"a":1}`, `5`, `true`} {
-			body := []byte(`{"` + row.name + `":` + value + `}`)
+			body := []byte(`{"` + row.Name + `":` + value + `}`)
 			for _, err := range []error{Decode(body, new(VoucherCreate)), Decode(body, new(VoucherUpdate)), Decode(body, new(CampaignCreate))} {
-				if err != nil && strings.Contains(err.Error(), "did you mean "+row.name+"?") {
+				if err != nil && strings.Contains(err.Error(), "did you mean "+row.Name+"?") {
 					t.Error(err)
 				}
 			}

@@ -2,5 +2,5 @@
 // system or a spreadsheet has named them. Whoever reads such a list asks it, so that one list means the same everywhere.
 //
 //	heading.go  the columns, and how their cells are read
-//	names.go    what others call them
+//	names.go    what others call them, by package vocabulary; which are passwords
 package heading

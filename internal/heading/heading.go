@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/spelling"
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -34,16 +35,16 @@ const (
 type Table struct {
 	// Own are those of Scrip, by their wire.ColumnName.
 	Own     map[string]Column
-	others  []otherNames
-	prices  []otherNames
+	others  []vocabulary.Column
+	prices  bool
 	persons bool // a list of them often has their passwords, and their numbers as ID
 }
 
 // What is read from lists of rows.
 var (
-	Customers = Table{Own: customerColumns, others: otherCustomerNames, persons: true}
-	Products  = Table{Own: productColumns, others: otherProductNames, prices: otherPriceNames}
-	SKUs      = Table{Own: skuColumns, prices: otherPriceNames}
+	Customers = Table{Own: customerColumns, others: vocabulary.Customers, persons: true}
+	Products  = Table{Own: productColumns, others: vocabulary.Products, prices: true}
+	SKUs      = Table{Own: skuColumns, prices: true}
 )
 
 // MemberOf is what a cell fills.
@@ -66,16 +67,16 @@ func (t *Table) Of(header []string) []Column {
 	has := func(member string) bool {
 		return slices.ContainsFunc(all, func(c Column) bool { return c.Member == member })
 	}
-	whole, others := has("name"), slices.Concat(t.others, t.prices)
+	whole, others := has("name"), t.otherNames()
 	for i, name := range names {
 		if all[i].Member != "" || name == "" {
 			continue
 		}
-		at := slices.IndexFunc(others, func(o otherNames) bool { return wire.IsColumnName(o.names, name) })
-		if at < 0 || has(others[at].member) || whole && strings.HasPrefix(others[at].member, "name.") {
+		at := slices.IndexFunc(others, func(o vocabulary.Column) bool { return vocabulary.IsName(o.Names, name) })
+		if at < 0 || has(others[at].Name) || whole && strings.HasPrefix(others[at].Name, "name.") {
 			continue
 		}
-		all[i] = t.called(others[at].member)
+		all[i] = t.called(others[at].Name)
 	}
 	if t.persons && !has("source_id") { // then a column ID is the shop's
 		for i := range all {

@@ -5,7 +5,7 @@
 //
 // # Files
 //
-//	spelling.go  figures of any script; yes and no
+//	spelling.go  figures of any script; yes and no; names without case and signs
 //	day.go       days as a spreadsheet counts them
 //	damage.go    what a spreadsheet has shortened or could not calculate
 //	persons.go   the remark about columns that name persons

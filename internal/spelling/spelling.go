@@ -67,3 +67,13 @@ func YesNo(cell string) (flag, ok bool) {
 	flag = strings.Contains(yes, " "+word+" ")
 	return flag, flag || strings.Contains(no, " "+word+" ")
 }
+
+// Fold folds a name for matching: letters, digits and nothing else, without case.
+func Fold(s string) string {
+	return strings.Map(func(c rune) rune {
+		if unicode.IsLetter(c) || unicode.IsDigit(c) || unicode.IsMark(c) {
+			return unicode.ToLower(c)
+		}
+		return -1
+	}, s)
+}

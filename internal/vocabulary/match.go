@@ -1,0 +1,69 @@
+package vocabulary
+
+import (
+	"strings"
+	"unicode"
+)
+
+// Column is one of a list: its name in the docs, and what else it is called. A list of names has each as spelling.Fold writes it,
+// with a blank on both sides.
+type Column struct{ Name, Names string }
+
+// NamesOf returns what else a column of a table is called.
+func NamesOf(table []Column, name string) string {
+	for _, c := range table {
+		if c.Name == name {
+			return c.Names
+		}
+	}
+	return ""
+}
+
+// Has reports a word of a list that is parted by blanks.
+func Has(list, word string) bool {
+	if word == "" || strings.IndexByte(word, ' ') >= 0 {
+		return false
+	}
+	for from := 0; ; from++ {
+		at := strings.Index(list[from:], word)
+		if at < 0 {
+			return false
+		}
+		from += at
+		end := from + len(word)
+		if (from == 0 || list[from-1] == ' ') && (end == len(list) || list[end] == ' ') {
+			return true
+		}
+	}
+}
+
+// Words cuts a name where it is not a letter and where a capital follows a small one.
+func Words(name string) []string {
+	var b strings.Builder
+	small := false
+	for _, c := range name {
+		if !unicode.IsLetter(c) || small && unicode.IsUpper(c) {
+			b.WriteByte(' ')
+		}
+		if unicode.IsLetter(c) {
+			b.WriteRune(unicode.ToLower(c))
+		}
+		small = unicode.IsLower(c)
+	}
+	return strings.Fields(b.String())
+}
+
+// IsName is Has for names of columns, which people also write without the accents of their language.
+func IsName(list, folded string) bool {
+	return Has(list, folded) || Has(withoutAccents.Replace(list), withoutAccents.Replace(folded)) || Has(umlauts.Replace(list), folded)
+}
+
+var (
+	withoutAccents = strings.NewReplacer("á", "a", "à", "a", "â", "a", "ä", "a", "ã", "a", "å", "a", "ą", "a", "æ", "a", "ç", "c", "ć", "c", "č", "c", "ď", "d", "é", "e", "è", "e", "ê", "e", "ë", "e", "ę", "e", "ě", "e", "ğ", "g",
+		"í", "i", "ì", "i", "î", "i", "ï", "i", "ı", "i", "ł", "l", "ñ", "n", "ń", "n", "ň", "n", "ó", "o", "ò", "o", "ô", "o", "ö", "o", "õ", "o", "ø", "o", "ő", "o", "ř", "r", "ś", "s", "š", "s", "ş", "s", "ť", "t",
+		"ú", "u", "ù", "u", "û", "u", "ü", "u", "ů", "u", "ű", "u", "ý", "y", "ż", "z", "ź", "z", "ž", "z")
+	umlauts = strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "ß", "ss", "æ", "ae", "ø", "oe", "å", "aa")
+)
+
+// WithoutAccents writes small letters as people do whose keyboard lacks them.
+func WithoutAccents(text string) string { return withoutAccents.Replace(text) }
