@@ -76,6 +76,7 @@ const (
 	DocumentCardSales    DocumentKind = 38 // what a key or a member has sold in gift cards today
 	DocumentAutomations  DocumentKind = 39 // what happens by itself in a project
 	DocumentLoyaltyTier  DocumentKind = 40 // of a loyalty program
+	DocumentImportAnswer DocumentKind = 41 // what somebody has said of a column of a list
 )
 
 // documentKinds has the prefix of the ids, and the name in the catalog's journal. quiet is the active
@@ -125,6 +126,7 @@ var documentKinds = [...]struct {
 	DocumentCardSales:    {prefix: coupon.PrefixDue, name: "card_sales", quiet: 1},
 	DocumentAutomations:  {prefix: coupon.PrefixDue, name: "automations"},
 	DocumentLoyaltyTier:  {prefix: coupon.PrefixLoyaltyTier, name: "loyalty_tier"},
+	DocumentImportAnswer: {prefix: coupon.PrefixImportAnswer, name: "import_answer"},
 }
 
 func (k DocumentKind) known() bool { return int(k) < len(documentKinds) && documentKinds[k].name != "" }

@@ -74,6 +74,8 @@ type Project struct {
 	GoodwillADay int64 `json:"goodwill_a_day,omitempty" since:"2"`
 	// CardSalesADay is for how much each key or member may sell gift cards in a day who may not change balances; 0 is nothing.
 	CardSalesADay int64 `json:"card_sales_a_day,omitempty" since:"3"`
+	// QuestionsStop: a list with open questions is not imported.
+	QuestionsStop bool `json:"questions_stop_imports,omitempty" since:"3"`
 	// Evaluation is by which rules new discounts are computed, where they do not say it; 0 is 1.
 	Evaluation uint8 `json:"evaluation,omitempty" since:"3"`
 	// Defaults says whose defaults hold where a request says nothing, in the API's word; empty is Scrip's.

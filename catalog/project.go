@@ -48,6 +48,7 @@ type UpdateProject struct {
 	Fees                Patch[[]string] `json:"fees,omitzero" since:"3"`
 	CardSalesADay       Patch[int64]    `json:"card_sales_a_day,omitzero" since:"3"`
 	Defaults            Patch[string]   `json:"defaults,omitzero" since:"3"`
+	QuestionsStop       Patch[bool]     `json:"questions_stop_imports,omitzero" since:"3"`
 }
 
 func (*Init) kind() Kind          { return KindInit }
@@ -164,6 +165,7 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	b.CancelRollsBack.onto(&p.CancelRollsBack, "cancel_rolls_back", &changed)
 	b.GoodwillADay.onto(&p.GoodwillADay, "goodwill_a_day", &changed)
 	b.CardSalesADay.onto(&p.CardSalesADay, "card_sales_a_day", &changed)
+	b.QuestionsStop.onto(&p.QuestionsStop, "questions_stop_imports", &changed)
 	b.Evaluation.onto(&p.Evaluation, "evaluation", &changed)
 	b.Defaults.onto(&p.Defaults, "defaults", &changed)
 	switches := len(changed)

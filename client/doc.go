@@ -51,6 +51,7 @@
 //	publications.go      codes that are given to customers
 //	customers.go         customers
 //	orders.go            orders, and events that a shop sends
+//	import_answers.go    lists with answers to their questions, and what a project remembers of these
 //	automations.go       what happens by itself: birthdays, reminders, budgets
 //	sold_cards.go        gift cards that orders and tills sell
 //	catalog.go           products, collections, segments, categories, schemas

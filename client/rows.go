@@ -12,44 +12,32 @@ import (
 // ImportCustomersCSV uploads a CSV file of customers and returns the job that changes or
 // creates them. Everything else is as with ImportCSV. Options: Key.
 func (c *Client) ImportCustomersCSV(ctx context.Context, file io.Reader, opts ...Option) (*wire.Accepted, error) {
-	return c.importRows(ctx, "customers", file, opts)
+	return c.ImportList(ctx, "customers", file, "", opts...)
 }
 
 // ImportProductsCSV does it for products. Their prices are in major units. Options: Key.
 func (c *Client) ImportProductsCSV(ctx context.Context, file io.Reader, opts ...Option) (*wire.Accepted, error) {
-	return c.importRows(ctx, "products", file, opts)
+	return c.ImportList(ctx, "products", file, "", opts...)
 }
 
 // ImportSKUsCSV does it for SKUs, whose products must be there. Options: Key.
 func (c *Client) ImportSKUsCSV(ctx context.Context, file io.Reader, opts ...Option) (*wire.Accepted, error) {
-	return c.importRows(ctx, "skus", file, opts)
+	return c.ImportList(ctx, "skus", file, "", opts...)
 }
 
 // TryCustomersCSV says what would come of a file of customers, and changes nothing.
 func (c *Client) TryCustomersCSV(ctx context.Context, file io.Reader) (*wire.ImportReport, error) {
-	return c.tryRows(ctx, "customers", file)
+	return c.TryList(ctx, "customers", file, "")
 }
 
 // TryProductsCSV does it for products.
 func (c *Client) TryProductsCSV(ctx context.Context, file io.Reader) (*wire.ImportReport, error) {
-	return c.tryRows(ctx, "products", file)
+	return c.TryList(ctx, "products", file, "")
 }
 
 // TrySKUsCSV does it for SKUs.
 func (c *Client) TrySKUsCSV(ctx context.Context, file io.Reader) (*wire.ImportReport, error) {
-	return c.tryRows(ctx, "skus", file)
-}
-
-func (c *Client) tryRows(ctx context.Context, objects string, file io.Reader) (*wire.ImportReport, error) {
-	q := changing(http.MethodPost, nil, objects, "importCSV")
-	q.upload, q.transfer, q.query = newUpload(objects+".csv", file), true, url.Values{"dry": {"true"}}
-	return get[wire.ImportReport](ctx, c, q)
-}
-
-func (c *Client) importRows(ctx context.Context, objects string, file io.Reader, opts []Option) (*wire.Accepted, error) {
-	q := changing(http.MethodPost, opts, objects, "importCSV")
-	q.upload, q.transfer = newUpload(objects+".csv", file), true
-	return get[wire.Accepted](ctx, c, q)
+	return c.TryList(ctx, "skus", file, "")
 }
 
 // UpdateCustomers changes or creates many customers with one job. Options: Key.

@@ -87,6 +87,7 @@ const (
 	PrefixSourceState      = "srcs_"
 	PrefixDeadLetter       = "dead_"
 	PrefixDue              = "due_"
+	PrefixImportAnswer     = "ians_"
 )
 
 const (

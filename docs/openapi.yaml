@@ -98,6 +98,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportAnswers'
         - $ref: '#/components/parameters/ImportFrom'
         - $ref: '#/components/parameters/ImportAmounts'
         - $ref: '#/components/parameters/ImportDates'
@@ -129,6 +130,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportAnswers'
         - $ref: '#/components/parameters/ImportFrom'
         - $ref: '#/components/parameters/ImportAmounts'
         - $ref: '#/components/parameters/ImportDates'
@@ -886,6 +888,7 @@ paths:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportAnswers'
         - $ref: '#/components/parameters/ImportFrom'
         - $ref: '#/components/parameters/ImportAmounts'
         - $ref: '#/components/parameters/ImportDates'
@@ -917,6 +920,7 @@ paths:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportAnswers'
         - $ref: '#/components/parameters/ImportFrom'
         - $ref: '#/components/parameters/ImportAmounts'
         - $ref: '#/components/parameters/ImportDates'
@@ -2891,6 +2895,38 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OrderCalculated'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/import-answers:
+    get:
+      operationId: listImportAnswers
+      tags: [vouchers]
+      summary: List the answers about lists that the project remembers
+      parameters:
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Page'
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/Order'
+        - $ref: '#/components/parameters/Filters'
+        - $ref: '#/components/parameters/Search'
+        - $ref: '#/components/parameters/UpdatedAfter'
+        - $ref: '#/components/parameters/UpdatedBefore'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImportAnswerList'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/import-answers/{answerId}:
+    delete:
+      operationId: deleteImportAnswer
+      tags: [vouchers]
+      summary: Forget an answer
+      description: 'The next list with that column is asked again. Codes that were imported stay as they are.'
+      parameters:
+        - {name: answerId, in: path, required: true, schema: {type: string}}
+      responses:
+        '204': {description: Forgotten.}
         default: {$ref: '#/components/responses/Error'}
   /v1/async-actions:
     get:
@@ -5115,6 +5151,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportAnswers'
       requestBody:
         required: true
         content:
@@ -5141,6 +5178,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportAnswers'
       requestBody:
         required: true
         content:
@@ -5167,6 +5205,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportAnswers'
       requestBody:
         required: true
         content:
@@ -5250,6 +5289,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
+        - $ref: '#/components/parameters/ImportAnswers'
       requestBody:
         required: true
         content:
@@ -6736,6 +6776,7 @@ components:
     ImportAmounts: {name: amounts, in: query, schema: {type: string, enum: [major, minor]}, description: 'An addition: the unit of all money in the file. 12.50 is major, and the same in minor is 1250.'}
     ImportDates: {name: dates, in: query, schema: {type: string, enum: [dmy, mdy, ymd]}, description: 'An addition: the order of day, month and year in dates of three numbers.'}
     ImportDrop: {name: drop, in: query, schema: {type: string}, description: 'An addition: columns, parted by commas, without which the codes are imported.'}
+    ImportAnswers: {name: answers, in: query, schema: {type: string}, description: 'An addition: answers to the questions about the file, with a hyphen between them. Each is the id of a question and the letters of its answers: 4821b-0937a. The project remembers them. A list in JSON has no questions.'}
     ImportSkip: {name: skip, in: query, schema: {type: string}, description: 'An addition: columns, parted by commas. A code that would lose what one of them says is left out.'}
     Now: {name: now, in: query, schema: {type: string, format: date-time}, description: 'An addition to the Voucherify API. As in the body: the instant to decide for, where nothing is changed.'}
   schemas:
@@ -9386,6 +9427,7 @@ components:
         replayed: {type: boolean, description: 'An addition to the Voucherify API. The request had been accepted before, and the job is that one.'}
         warning: {type: string, description: 'An addition to the Voucherify API. The codes are short for their number.'}
         metadata_columns: {type: array, items: {type: string}, description: 'An addition: the columns of an imported CSV file that are kept as metadata.'}
+        questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'An addition: what is open about an imported file.'}
         notes: {type: array, items: {type: string}, description: 'An addition: how an imported file was read, where that is not plain.'}
         campaigns: {type: array, items: {$ref: '#/components/schemas/CampaignMade'}, description: 'An addition: the campaigns that an import has made for its codes.'}
     CampaignMade:
@@ -9415,9 +9457,75 @@ components:
         campaigns: {type: array, items: {$ref: '#/components/schemas/ImportCampaign'}, description: 'Where the codes go; absent for codes that stand alone.'}
         first: {type: array, items: {$ref: '#/components/schemas/VoucherCreate'}, description: 'The first rows as they will be.'}
         objects: {type: array, items: {type: object}, description: 'The same of a file of customers, products, SKUs or orders.'}
+        questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'What could change what the codes are worth, and nobody has answered.'}
+        answered: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'What the request, or an earlier one, has answered.'}
+        inactive_count: {type: integer, description: 'How many of the codes are switched off.'}
         rejected_count: {type: integer}
         rejects: {type: array, items: {$ref: '#/components/schemas/ImportReject'}, description: 'Each kind of row that would not become a code, the most frequent first.'}
         refused: {type: array, items: {type: string}, description: 'Why nothing of the file would be imported, and what to say or to change. Empty for a file that would be.'}
+    ImportQuestion:
+      description: 'ImportQuestion asks what a list does not tell, and what could change what its codes are worth.'
+      type: object
+      required: [answers, id, kind, text]
+      properties:
+        id: {type: string, description: 'Four digits. They follow from the column and the answers, and stay when the counts change.'}
+        kind: {type: string, enum: [column, worth, secret, state, filled, person, day, number, common, amounts, dates]}
+        column: {type: string}
+        text: {type: string}
+        values: {type: array, items: {$ref: '#/components/schemas/ImportValue'}, description: 'All that the column has, or some samples. Those of a secret are never told.'}
+        answers: {type: array, items: {$ref: '#/components/schemas/ImportChoice'}}
+        answer: {type: string, description: 'The one that was given, as the parameter answers takes it.'}
+        stops: {type: boolean, description: 'While it is open, it stops an import in a project with questions_stop_imports.'}
+        remembered: {type: boolean, description: 'It was given with an earlier list.'}
+    ImportValue:
+      description: 'ImportValue is what stands in some rows of a column; an empty text is nothing.'
+      type: object
+      required: [rows, value]
+      properties:
+        value: {type: string}
+        rows: {type: integer}
+        line: {type: integer, description: 'Of the first of them.'}
+        new: {type: boolean, description: 'The answer that is remembered does not cover it.'}
+    ImportChoice:
+      description: 'ImportChoice is an answer that can be given.'
+      type: object
+      required: [id, means, text]
+      properties:
+        id: {type: string, description: 'A letter.'}
+        text: {type: string}
+        means: {type: string, description: 'note, nothing, values, filled, empty, percent_off, amount_off, ask, a unit of money, an order of dates, or the name of a column in the docs.'}
+        column: {type: string, description: 'The column that it chooses.'}
+        value: {type: string, description: 'The value that it chooses, or what the sample is by it.'}
+        samples: {type: array, items: {type: string}}
+        several: {type: boolean, description: 'It can be given together with others that say so.'}
+        rows: {type: integer, description: 'Those whose codes work by it.'}
+        money: {type: string, description: 'What is left on their gift cards, where that is known.'}
+    ImportAnswer:
+      description: 'ImportAnswer is an answer that a project remembers, so that the next list is not asked again.'
+      type: object
+      required: [column, kind, list, means]
+      properties:
+        id: {type: string}
+        list: {type: string, enum: [codes, customers, products, skus]}
+        kind: {type: string, description: 'Of the question.'}
+        column: {type: string}
+        means: {type: string, description: 'As in ImportChoice.'}
+        works: {type: array, items: {type: string}, description: 'The values under which codes work, in small letters.'}
+        'off': {type: array, items: {type: string}, description: 'Those under which they are switched off.'}
+        created_at: {type: string, format: date-time}
+        updated_at: {type: string, format: date-time}
+        object: {type: string, const: import_answer}
+    ImportAnswerList:
+      description: One page of a list.
+      type: object
+      required: [object, data_ref, data, total, has_more]
+      properties:
+        object: {type: string, const: list}
+        data_ref: {type: string, const: data}
+        data: {type: array, items: {$ref: '#/components/schemas/ImportAnswer'}}
+        total: {type: integer, minimum: 0}
+        has_more: {type: boolean}
+        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
     ImportCampaign:
       description: 'ImportCampaign is a campaign that codes of a file go to.'
       type: object
@@ -9445,6 +9553,7 @@ components:
         smallest: {type: string}
         largest: {type: string}
         sum: {type: string, description: 'Of gift cards.'}
+        inactive: {type: string, description: 'The part of the sum on cards that are switched off.'}
     ImportReject:
       description: 'ImportReject is one kind of row that is not created, with an example.'
       type: object
@@ -9499,6 +9608,7 @@ components:
         progress: {type: integer, minimum: 0, maximum: 100, description: 'The done part in percent, from what is applied.'}
         processing_time: {type: integer, description: 'In milliseconds since the job began.'}
         waits_for: {type: string, description: 'Ours: what keeps a job from going on, such as a full disk.'}
+        questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'Ours: what nobody had answered about the file of an import. Samples of cells are left out.'}
         can_undo: {type: boolean, description: 'Ours: POST /v1/async-actions/{id}/undo takes back what the job has done.'}
         campaign: {type: string, description: 'Ours: the name of the campaign that the job is about. It has none if there are several.'}
         cancelled_at: {type: string, format: date-time, description: 'Ours: when somebody cancelled the job. It is FAILED a moment later, unless nothing was left to do.'}
@@ -9640,7 +9750,7 @@ components:
     Project:
       description: 'Project is the tenant that a key belongs to.'
       type: object
-      required: [cancel_rolls_back, card_sales_a_day, case_sensitive, created_at, currency, defaults, email_identity, evaluation, goodwill_a_day, id, idempotency_source, name, not_goods, object, public_keys, rollback_window_seconds, sessions_per_customer, stacking_rules, time_zone]
+      required: [cancel_rolls_back, card_sales_a_day, case_sensitive, created_at, currency, defaults, email_identity, evaluation, goodwill_a_day, id, idempotency_source, name, not_goods, object, public_keys, questions_stop_imports, rollback_window_seconds, sessions_per_customer, stacking_rules, time_zone]
       properties:
         id: {type: string}
         name: {type: string}
@@ -9654,6 +9764,7 @@ components:
         time_zone: {type: string, description: 'An IANA name: by its clocks the days, weeks and months of limits are counted, where a campaign has no other.'}
         sessions_per_customer: {type: integer, description: 'How many sessions one customer may have open.'}
         goodwill_a_day: {type: [integer, 'null'], description: 'How much goodwill each member of support may put on gift cards in a day, in minor units; null is nothing.'}
+        questions_stop_imports: {type: boolean, description: 'A list with open questions is not imported until they are answered.'}
         card_sales_a_day: {type: [integer, 'null'], description: 'For how much each key or member who may not change balances may sell gift cards in a day, in minor units; null is nothing.'}
         evaluation: {type: integer, minimum: 1, description: 'How new discounts are computed that do not say it: evaluation of Discount.'}
         not_goods: {$ref: '#/components/schemas/NotGoods'}
@@ -9687,6 +9798,7 @@ components:
         time_zone: {type: [string, 'null'], maxLength: 64}
         sessions_per_customer: {type: [integer, 'null'], minimum: 1, maximum: 1000}
         goodwill_a_day: {type: [integer, 'null'], minimum: 1}
+        questions_stop_imports: {type: [boolean, 'null']}
         card_sales_a_day: {type: [integer, 'null'], minimum: 1}
         evaluation: {type: integer, minimum: 1}
         not_goods: {oneOf: [{$ref: '#/components/schemas/NotGoodsUpdate'}, {type: 'null'}]}

@@ -116,6 +116,16 @@ func (e *Engine) Import(ctx context.Context, c Call, campaign string, format Imp
 	return e.bulk.Import(ctx, c, campaign, format, body)
 }
 
+// ImportAnswers lists what the project remembers of the answers about its lists.
+func (e *Engine) ImportAnswers(ctx context.Context, c Call, page Page) (*wire.List[wire.ImportAnswer], error) {
+	return e.bulk.ImportAnswers(ctx, c, page)
+}
+
+// DeleteImportAnswer forgets an answer: the next list with that column is asked again.
+func (e *Engine) DeleteImportAnswer(ctx context.Context, c Call, id string) error {
+	return e.bulk.DeleteImportAnswer(ctx, c, id)
+}
+
 // ImportFile is Import for a request that says more of the file. The whole file is read before there
 // is a job: one that would be misread is refused. The report is that of a dry run.
 func (e *Engine) ImportFile(ctx context.Context, c Call, req *ImportRequest, body io.Reader) (*wire.Accepted, *wire.ImportReport, error) {

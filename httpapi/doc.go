@@ -62,6 +62,7 @@
 //	catalog.go           products, collections, segments, categories, metadata schemas
 //	customers.go         customers; consents.go what they agree to
 //	orders.go            orders, and events that a shop sends
+//	import_answers.go    what a project remembers of the answers about its lists
 //	due.go               gift cards that are sold, automations, and their pages
 //	publications.go      codes that are given to customers; a customer's wallet
 //	loyalties.go         loyalty programs and their members

@@ -139,6 +139,8 @@ type campaignKeeper interface {
 	ImportRows(ctx context.Context, c engine.Call, kind string, format engine.ImportFormat, body io.Reader) (*wire.Accepted, error)
 	// TryRows says what would come of such a file, and changes nothing.
 	TryRows(ctx context.Context, c engine.Call, kind string, format engine.ImportFormat, body io.Reader) (*wire.ImportReport, error)
+	ImportAnswers(ctx context.Context, c engine.Call, page engine.Page) (*wire.List[wire.ImportAnswer], error)
+	DeleteImportAnswer(ctx context.Context, c engine.Call, id string) error
 	PreviewMatching(ctx context.Context, c engine.Call, req *wire.MatchingChange) (*wire.MatchingPreview, error)
 	ChangeMatching(ctx context.Context, c engine.Call, req *wire.MatchingChange) (*wire.Accepted, error)
 	ChangeMetadata(ctx context.Context, c engine.Call, kind string, req *wire.MetadataChange) (*wire.Accepted, error)

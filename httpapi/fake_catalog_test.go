@@ -165,3 +165,11 @@ func (f *fake) IntrospectToken(_ context.Context, c engine.Call, token string) (
 func (f *fake) RevokeToken(_ context.Context, c engine.Call, token string) error {
 	return f.saw(c, "RevokeToken", token)
 }
+
+func (f *fake) ImportAnswers(_ context.Context, c engine.Call, _ engine.Page) (*wire.List[wire.ImportAnswer], error) {
+	return new(wire.List[wire.ImportAnswer]), f.saw(c, "ImportAnswers")
+}
+
+func (f *fake) DeleteImportAnswer(_ context.Context, c engine.Call, id string) error {
+	return f.saw(c, "DeleteImportAnswer", id)
+}

@@ -206,6 +206,8 @@ func keyRoutes() []route {
 		{method: post, path: "/v1/products/metadata/async", name: "products.metadata", access: accessChange, area: staff.Offers, body: bodyJSON, handle: changeProductsMetadata, limit: listBodyBytesMax},
 		{method: post, path: "/v1/vouchers/metadata/async", name: "vouchers.metadata", access: accessChange, area: staff.Codes, body: bodyJSON, handle: changeVouchersMetadata, limit: listBodyBytesMax},
 
+		{method: get, path: "/v1/import-answers", name: "import_answers.list", access: accessRead, area: staff.Codes, body: bodyNone, handle: listImportAnswers},
+		{method: del, path: "/v1/import-answers/{answerId}", name: "import_answers.delete", access: accessChange, area: staff.Codes, body: bodyNone, handle: deleteImportAnswer},
 		{method: get, path: "/v1/async-actions", name: "async_actions.list", access: accessRead, area: staff.Offers, body: bodyNone, handle: listAsyncActions},
 		{method: get, path: "/v1/async-actions/{asyncActionId}", name: "async_actions.get", access: accessRead, area: staff.Offers, body: bodyNone, handle: getAsyncAction},
 		{method: post, path: "/v1/async-actions/{asyncActionId}/undo", name: "async_actions.undo", access: accessChange, area: staff.Codes, body: bodyNone, handle: undoAsyncAction},

@@ -22,6 +22,8 @@ var calls = map[string]struct {
 	"orders.send_gift_card": {"/v1/orders/o-1/gift-cards/2/send", "", "SendCard o-1 2", 200},
 	"vouchers.activate":     {"/v1/vouchers/CARD/activation", `{"amount":2500,"source_id":"17"}`, "ActivateCard CARD 2500", 200},
 	"gift_cards.page":       {"/gift-cards/a_1_b", "", "CardPage a_1_b", 200},
+	"import_answers.list":   {"/v1/import-answers", "", "ImportAnswers", 200},
+	"import_answers.delete": {"/v1/import-answers/ians_1", "", "DeleteImportAnswer ians_1", 204},
 	"automations.get":       {"/v1/automations", "", "Automations", 200},
 	"automations.update":    {"/v1/automations", `{"consent":"offers"}`, "UpdateAutomations offers", 200},
 	"stop.page":             {"/stop/a_b", "", "StopPage a_b false", 200},

@@ -39,19 +39,24 @@ func importInto(x *exchange, format engine.ImportFormat) error {
 func importAs(x *exchange, campaign string, format engine.ImportFormat) error {
 	q := x.query()
 	req := &engine.ImportRequest{Campaign: campaign, Format: format, DryRun: q.oneOf("dry", "true", "false") == "true", ImportHints: wire.ImportHints{
-		From: q.text("from"), Amounts: q.oneOf("amounts", wire.AmountsMajor, wire.AmountsMinor),
+		From: q.text("from"), Answers: q.text("answers"), Amounts: q.oneOf("amounts", wire.AmountsMajor, wire.AmountsMinor),
 		Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY, wire.DatesYMD)}}
 	req.Drop, req.Skip = namesIn(q.text("drop")), namesIn(q.text("skip"))
 	if q.err != nil {
 		return q.err
 	}
 	how := &req.ImportHints
-	req.ByJob = how.From+how.Amounts+how.Dates == "" && len(how.Drop)+len(how.Skip) == 0
+	req.ByJob = how.From+how.Amounts+how.Dates+how.Answers == "" && len(how.Drop)+len(how.Skip) == 0
+	return x.importFile(req)
+}
+
+// importFile gives the engine the file of the request, and answers with the job, or with the report of a dry run.
+func (x *exchange) importFile(req *engine.ImportRequest) error {
 	var job *wire.Accepted
 	var report *wire.ImportReport
 	err := x.takeFile(func(file io.Reader) (err error) {
 		if x.campaignPart != nil {
-			if campaign != "" {
+			if req.Campaign != "" {
 				return refuseField(wire.KeyInvalidPayload, "campaign", "The path names the campaign already")
 			}
 			req.Create = new(wire.CampaignCreate)

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -62,6 +64,8 @@ type ImportParams struct {
 	Listed bool `json:"listed,omitempty"`
 	// Refused is why nothing of the file may be imported.
 	Refused string `json:"refused,omitempty"`
+	// Questions are those about the file that nobody had answered.
+	Questions []wire.ImportQuestion `json:"questions,omitempty"`
 }
 
 // Maker is a job that made codes, and where to look for them.
@@ -81,6 +85,38 @@ func (p *ImportParams) Encode() (json.RawMessage, error) { return encodeParams(p
 
 // Refuse has the job fail for a reason, of which it keeps what a job's result tells.
 func (p *ImportParams) Refuse(why string) { p.Refused = cutText(why, catalog.RefBytesMax) }
+
+// Ask has the job keep open questions, as many of the first ones as it has room for.
+func (p *ImportParams) Ask(open []wire.ImportQuestion) {
+	for p.Questions = open; len(p.Questions) > 0; p.Questions = p.Questions[:len(p.Questions)-1] {
+		if _, err := p.Encode(); err == nil {
+			return
+		}
+	}
+}
+
+// QuestionsOf returns what a job keeps of open questions.
+func QuestionsOf(job *catalog.Job) []wire.ImportQuestion {
+	var p struct{ Questions []wire.ImportQuestion }
+	if !bytes.Contains(job.Params, []byte(`"questions":[`)) || json.Unmarshal(job.Params, &p) != nil {
+		return nil // the job itself says what is wrong with its parameters
+	}
+	return p.Questions
+}
+
+// Meant is the header of a job by rows, with the names of Scrip where somebody has said what a column is.
+func (p *ImportParams) Meant(header []string) []string {
+	if p.Reading == nil {
+		return header
+	}
+	meant := slices.Clone(header)
+	for _, m := range p.Reading.Meanings {
+		if at := slices.IndexFunc(header, func(name string) bool { return strings.TrimSpace(name) == m.Column }); at >= 0 {
+			meant[at] = m.Means
+		}
+	}
+	return meant
+}
 
 func encodeParams(p any) (json.RawMessage, error) {
 	b, err := json.Marshal(p)

@@ -26,8 +26,9 @@ import (
 type Row struct {
 	Number int64  // from 1; the header of a CSV file does not count
 	Object []byte // of a JSON file
-	// Header and Cells are those of a CSV file. The header is as it was written.
+	// Header and Cells are those of a CSV file. The header is as it was written, but for what was answered.
 	Header, Cells []string
+	Dates         string // the order of the numbers in its days, where that is known
 }
 
 // byRows reports the kinds of jobs that go by rows.
@@ -51,7 +52,7 @@ func (w *work) openRows(ctx context.Context) (src *source, rows int64, err error
 	if !spoolName(w.job.Spool) {
 		return nil, 0, failf(wire.KeyInternalError, "the job names no spooled file")
 	}
-	src = &source{ctx: ctx, fs: w.r.cfg.FS, path: w.r.path(w.job.Spool), format: p.Format}
+	src = &source{ctx: ctx, fs: w.r.cfg.FS, path: w.r.path(w.job.Spool), format: p.Format, how: p.Reading}
 	if err := src.checkDigest(w.job.Digest); err != nil {
 		return nil, 0, err
 	}
@@ -161,13 +162,16 @@ type RowsFile struct {
 	Notes  []string // how it was read, where that is not plain
 }
 
-// Rows reads a file of a job by rows that was spooled. One that cannot be read is a *table.FileError.
-func (r *Runner) Rows(ctx context.Context, name, kind, format string) (f RowsFile, err error) {
+// Rows reads a file of a job by rows that was spooled, and lends see each row that can be read. A file that cannot is a
+// *table.FileError.
+func (r *Runner) Rows(ctx context.Context, name, kind, format string, see func(*Row)) (f RowsFile, err error) {
 	src := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: format}
 	src.key = func(header []string) int { return r.cfg.Host.RowKey(kind, header) }
-	f.Notes, err = src.rows(func(row *Row, _ *csvrows.Error) error {
+	f.Notes, err = src.rows(func(row *Row, bad *csvrows.Error) error {
 		f.Header = row.Header
-		f.Rows++
+		if f.Rows++; bad == nil {
+			see(row)
+		}
 		return nil
 	})
 	var unreadable *failure
@@ -179,8 +183,8 @@ func (r *Runner) Rows(ctx context.Context, name, kind, format string) (f RowsFil
 
 // TryRows reads such a file as its job will, and adds to the report what would come of its rows. try says why one would
 // fail, and what its object is called.
-func (r *Runner) TryRows(ctx context.Context, name, kind, format string, report *wire.ImportReport, try func(*Row) (object string, bad *wire.Error)) error {
-	src := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: format}
+func (r *Runner) TryRows(ctx context.Context, name, kind string, p *ImportParams, report *wire.ImportReport, try func(*Row) (object string, bad *wire.Error)) error {
+	src := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: p.Format, how: p.Reading}
 	src.key = func(header []string) int { return r.cfg.Host.RowKey(kind, header) }
 	rejects, row, before := make(rejectKinds), int64(0), r.written()
 	_, err := src.rows(func(one *Row, unreadable *csvrows.Error) error {
@@ -260,10 +264,16 @@ func (s *source) rows(yield func(*Row, *csvrows.Error) error) (notes []string, e
 	if err != nil {
 		return nil, err
 	}
-	if key := s.key(t.Header()); key >= 0 {
+	header := (&ImportParams{Reading: s.how}).Meant(t.Header())
+	if key := s.key(header); key >= 0 {
 		t.Key(key)
 	}
-	err = eachCells(t.Header(), t.Read, yield)
+	err = eachCells(header, t.Read, func(row *Row, bad *csvrows.Error) error {
+		if s.how != nil {
+			row.Dates = s.how.Dates
+		}
+		return yield(row, bad)
+	})
 	return t.Notes(), err
 }
 

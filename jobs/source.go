@@ -14,6 +14,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/questions"
 	"github.com/scrip-engine/scrip/internal/table"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -36,6 +37,11 @@ type source struct {
 	header func(column string) string
 	// unclear is why nobody can say what the file means. One that was begun is finished as it was.
 	unclear error
+
+	// talk is what is asked about a table that is studied, doubts what its last reading has left open, and watched its rows.
+	talk    *questions.Talk
+	doubts  []wire.Doubt
+	watched watched
 }
 
 // record is one row of a file: an item, or what is wrong with it.

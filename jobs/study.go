@@ -9,6 +9,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/scrip-engine/scrip/internal/questions"
 	"github.com/scrip-engine/scrip/internal/table"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,6 +20,8 @@ type Asked struct {
 	Reading wire.ImportReading // what is known of it before it is read
 	Named   bool               // the codes go to the campaigns that the rows name
 	Now     wire.Time
+	// Memory is what the project remembers of answers, by the keys of Studied.Learned.
+	Memory map[string]wire.ImportAnswer
 	// Check begins a reading of the file. What it returns says why a row would not become a code. It
 	// is nil for a file that is imported: then the notes say what the answer of a dry run has in fields.
 	Check func() func(*wire.VoucherImport) *wire.Error
@@ -32,6 +35,9 @@ type Studied struct {
 	Params    ImportParams // for a job that reads it in the same way
 	Report    *wire.ImportReport
 	Campaigns []*CampaignFound // that rows name, in the order of the file
+
+	// Learned is what the project is to remember of the answers of the request.
+	Learned map[string]wire.ImportAnswer
 
 	// CommandBytes is what all codes take in commands at most, and Customers how many customers they name.
 	CommandBytes, Customers int64
@@ -51,10 +57,14 @@ func (r *Runner) Study(ctx context.Context, name string, q *Asked) (*Studied, er
 	t := newTally(q)
 	add := r.paced(ctx, t.add)
 	p := ImportParams{Format: q.Format, Reading: &q.Reading}
+	var learned map[string]wire.ImportAnswer
 	if q.Format == FormatJSON {
+		talk := questions.NewTalk(ListOfCodes, nil, q.Reading.Answers, nil) // a list in JSON has no questions
+		talk.Read(p.Reading)
 		err = s.studyJSON(&p, t, add)
+		TellQuestions(talk, &t.report)
 	} else {
-		err = s.studyTable(&p, t, add)
+		learned, err = s.studyAsking(&p, t, add, r.paced(ctx, func(record) error { return nil }))
 	}
 	if unreadable := refusalOf(err); unreadable != "" {
 		t.report.Refused, err = append(t.report.Refused, unreadable), nil
@@ -68,7 +78,7 @@ func (r *Runner) Study(ctx context.Context, name string, q *Asked) (*Studied, er
 		t.report.Refused = append(t.report.Refused, fmt.Sprintf("the rows name more than %d campaigns. To let the codes stand alone, say --drop campaign", CampaignsNamedMax))
 	}
 	p.Rows, p.Named = t.report.Rows, len(t.campaigns.all) > 0
-	return &Studied{Params: p, Report: t.done(&p), Campaigns: t.campaigns.all, CommandBytes: t.commandBytes, Customers: t.customers}, nil
+	return &Studied{Params: p, Report: t.done(&p), Campaigns: t.campaigns.all, Learned: learned, CommandBytes: t.commandBytes, Customers: t.customers}, nil
 }
 
 // EachCode reads a file that was studied, as its job will, and hands out the rows that can be read. Each is
@@ -143,7 +153,8 @@ func (s *source) kind(said string) (format string, err error) {
 // studyTable reads a table twice at most: again only if its rows mean something else than the first
 // reading supposed. Its sums would be wrong.
 func (s *source) studyTable(p *ImportParams, t *tally, add func(record) error) error {
-	var found []string
+	var found, refused []string
+	s.doubts = nil
 	for study := true; ; study = false {
 		again := false
 		err := s.table(p.Reading, study, func(rows *table.Table, codes *wire.VoucherCSV) error {
@@ -151,24 +162,24 @@ func (s *source) studyTable(p *ImportParams, t *tally, add func(record) error) e
 			if t.header = s.header; t.check == nil {
 				codes.Unseen()
 			}
-			if err := s.eachRow(codes, add); err != nil {
+			if err := s.eachRow(codes, s.withMoney(p.Reading, add)); err != nil {
 				return err
 			}
 			if study {
-				*p.Reading, again, t.report.Refused = codes.Understood()
-				found = codes.Notes()
-				for _, texts := range [...][]string{t.report.Refused, found} {
+				*p.Reading, again, refused = codes.Understood()
+				found, s.doubts = codes.Notes(), codes.Doubts()
+				for _, texts := range [...][]string{refused, found} {
 					for i := range texts {
 						texts[i] = s.from.inTheirs(texts[i])
 					}
 				}
 			}
 			t.report.Notes, t.report.Columns = append(append([]string{}, rows.Notes()...), found...), codes.Columns()
-			t.report.MetadataColumns = append([]string{}, codes.Metadata()...)
+			t.report.MetadataColumns, t.report.Refused = append([]string{}, codes.Metadata()...), append(t.report.Refused, refused...)
 			s.from.tell(&t.report)
 			return nil
 		})
-		if err != nil || !again || len(t.report.Refused) > 0 {
+		if open, _ := s.talk.Questions(); err != nil || !again || len(t.report.Refused) > 0 && len(open) == 0 { // questions tell sums
 			return err
 		}
 	}
@@ -190,22 +201,29 @@ func (s *source) studyJSON(p *ImportParams, t *tally, add func(record) error) er
 	return s.each(add)
 }
 
-// table opens the file as rows of codes.
-func (s *source) table(how *wire.ImportReading, study bool, read func(*table.Table, *wire.VoucherCSV) error) error {
+// openTable opens the file as rows of cells.
+func (s *source) openTable(read func(*table.Table) error) (err error) {
 	f, err := s.fs.Open(s.path, vfs.SequentialReadsOption)
 	if err != nil {
 		return fmt.Errorf("open the spooled file: %w", err)
 	}
-	err = func() error {
-		info, err := f.Stat()
-		if err != nil {
-			return err
-		}
-		rows, err := table.Open(&atUntilDone{s.ctx, f}, info.Size(), table.Options{IsHeader: namesCodes})
-		if err != nil {
-			return err
-		}
-		header, in := rows.Header(), wire.Rows(rows)
+	defer func() { err = errors.Join(err, f.Close()) }()
+	info, err := f.Stat()
+	if err != nil {
+		return err
+	}
+	rows, err := table.Open(&atUntilDone{s.ctx, f}, info.Size(), table.Options{IsHeader: namesCodes})
+	if err != nil {
+		return err
+	}
+	return read(rows)
+}
+
+// table opens the file as rows of codes.
+func (s *source) table(how *wire.ImportReading, study bool, read func(*table.Table, *wire.VoucherCSV) error) error {
+	return s.openTable(func(rows *table.Table) (err error) {
+		s.watched.Rows = rows
+		header, in := rows.Header(), wire.Rows(&s.watched)
 		if s.from, err = translate(header, rows, how); err != nil {
 			return err
 		}
@@ -221,8 +239,7 @@ func (s *source) table(how *wire.ImportReading, study bool, read func(*table.Tab
 			s.header = func(column string) string { return s.from.from.Header(codes.Header(column)) }
 		}
 		return read(rows, codes)
-	}()
-	return errors.Join(err, f.Close())
+	})
 }
 
 // atUntilDone ends a long read when the runner is closed.

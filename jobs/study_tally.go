@@ -27,7 +27,7 @@ type tally struct {
 
 type moneyKind struct{ of, currency string }
 
-type sum struct{ count, smallest, largest, total int64 }
+type sum struct{ count, smallest, largest, total, inactive int64 }
 
 // firstRows is how many rows a report shows as they will be.
 const firstRows = 5
@@ -38,9 +38,14 @@ func newTally(q *Asked) *tally {
 	return t
 }
 
-func (t *tally) begin() {
-	t.report = wire.ImportReport{Object: "import_report", Notes: []string{}, Columns: []wire.ImportColumn{}, MetadataColumns: []string{},
+// NewReport returns one that says nothing yet.
+func NewReport() *wire.ImportReport {
+	return &wire.ImportReport{Object: "import_report", Notes: []string{}, Columns: []wire.ImportColumn{}, MetadataColumns: []string{},
 		Money: []wire.ImportMoney{}, First: []wire.VoucherImport{}, Rejects: []wire.ImportReject{}, Refused: []string{}}
+}
+
+func (t *tally) begin() {
+	t.report = *NewReport()
 	t.campaigns = campaignsFound{}
 	t.money, t.rejects, t.once, t.ended = make(map[moneyKind]*sum), make(rejectKinds), 0, 0
 	t.commandBytes, t.customers = 0, 0
@@ -115,11 +120,15 @@ func (t *tally) sumUp(v *wire.VoucherImport) {
 	if v.ExpirationDate != 0 && v.ExpirationDate <= t.q.Now {
 		t.ended++
 	}
+	if !v.Active.Or(true) {
+		t.report.Inactive++
+	}
 	kind := cmp.Or(v.Type, how.Type)
 	switch {
 	case v.Gift != nil:
-		left := v.Gift.Balance.Or(max(0, v.Gift.Amount.Or(0)-v.Redemption.RedeemedAmount.Or(0)))
-		t.addMoney("gift_cards", cmp.Or(v.Gift.Currency, how.Currency), left)
+		if s := t.addMoney("gift_cards", cmp.Or(v.Gift.Currency, how.Currency), moneyLeft(v)); !v.Active.Or(true) {
+			s.inactive += moneyLeft(v)
+		}
 		kind = wire.VoucherGift
 	case v.LoyaltyCard != nil:
 		t.report.Points += v.LoyaltyCard.Balance.Or(v.LoyaltyCard.Points.Or(0))
@@ -147,7 +156,12 @@ func (t *tally) sumUp(v *wire.VoucherImport) {
 	t.report.UsesLeft += max(0, left-v.Redemption.RedeemedQuantity.Or(0))
 }
 
-func (t *tally) addMoney(of, currency string, amount int64) {
+// moneyLeft is what a gift card has.
+func moneyLeft(v *wire.VoucherImport) int64 {
+	return v.Gift.Balance.Or(max(0, v.Gift.Amount.Or(0)-v.Redemption.RedeemedAmount.Or(0)))
+}
+
+func (t *tally) addMoney(of, currency string, amount int64) *sum {
 	key := moneyKind{of, currency}
 	s := t.money[key]
 	if s == nil {
@@ -157,6 +171,7 @@ func (t *tally) addMoney(of, currency string, amount int64) {
 	s.count++
 	s.total += amount
 	s.smallest, s.largest = min(s.smallest, amount), max(s.largest, amount)
+	return s
 }
 
 // done completes the report.
@@ -169,6 +184,9 @@ func (t *tally) done(p *ImportParams) *wire.ImportReport {
 		one := wire.ImportMoney{Of: key.of, Count: s.count, Smallest: wire.Money(s.smallest, key.currency), Largest: wire.Money(s.largest, key.currency)}
 		if key.of == "gift_cards" {
 			one.Sum = wire.Money(s.total, key.currency)
+		}
+		if s.inactive > 0 {
+			one.Inactive = wire.Money(s.inactive, key.currency)
 		}
 		r.Money = append(r.Money, one)
 	}

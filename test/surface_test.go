@@ -53,6 +53,7 @@ func TestGoClient(t *testing.T) {
 		{"customers", tellCustomers},
 		{"products", tellProducts},
 		{"files of customers and products", tellFiles},
+		{"questions about lists", tellQuestions},
 		{"segments", tellSegments},
 		{"categories", tellCategories},
 		{"metadata schemas", tellSchemas},

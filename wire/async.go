@@ -56,6 +56,8 @@ type Accepted struct {
 	Notes *[]string `json:"notes,omitempty"`
 	// Campaigns are ours: those that an import has made for its codes.
 	Campaigns *[]CampaignMade `json:"campaigns,omitempty"`
+	// Questions are ours: what is open about an imported file. A pointer, as above.
+	Questions *[]ImportQuestion `json:"questions,omitempty"`
 	// Warning is ours: the codes are short for their number.
 	Warning string `json:"warning,omitempty"`
 }
@@ -83,6 +85,8 @@ type AsyncAction struct {
 	CancelledAt Time `json:"cancelled_at,omitzero"`
 	// CanUndo is ours: POST /v1/async-actions/{id}/undo takes back what the job has done.
 	CanUndo bool `json:"can_undo,omitempty"`
+	// Questions are ours: what nobody had answered about the file of an import. A pointer, since programs compare values of this type.
+	Questions *[]ImportQuestion `json:"questions,omitempty"`
 	// Campaign is ours: the name of the campaign that the job is about. It has none if there are several.
 	Campaign  string       `json:"campaign,omitempty"`
 	Result    *AsyncResult `json:"result,omitempty"`

@@ -2,6 +2,7 @@ package wire
 
 import (
 	"fmt"
+	"slices"
 	"time"
 )
 
@@ -30,4 +31,23 @@ func ParseDates(cells []string, zone *time.Location) (times []Time, unclear stri
 		}
 	}
 	return times, ""
+}
+
+// OrderOfDays finds the order of the numbers in a column of days, such as DatesDMY, where some cell needs one. If the
+// others do not tell it, there is a doubt.
+func OrderOfDays(column string, cells []string) (order string, doubt *Doubt) {
+	u := &understanding{zone: time.UTC, studying: true, dates: make(map[dateKey]*datesSeen), read: make(map[string]*readDate)}
+	for i, cell := range cells {
+		u.date(column, cell, i+1, false) // what is wrong with a cell is told where its row is read
+	}
+	u.settleDates()
+	switch {
+	case len(u.doubts) > 0:
+		first := slices.MinFunc(u.doubts, func(a, b Doubt) int { return a.Line - b.Line })
+		first.Line = 0 // of the cells, not of the file
+		return "", &first
+	case len(u.Forms) == 1:
+		return u.Forms[0].Order, nil
+	}
+	return "", nil
 }

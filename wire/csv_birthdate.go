@@ -9,9 +9,15 @@ import (
 // BirthdateOf reads a birthdate as files have it, such as 31.12.1990, and returns it as rules and
 // segments read it: 1990-12-31; "" where the cell says that there is none. wrong is what to say of a
 // cell that is no date, or could be two.
-func BirthdateOf(cell string) (date, wrong string) {
+func BirthdateOf(cell string) (date, wrong string) { return BirthdateIn(cell, "") }
+
+// BirthdateIn is BirthdateOf in a list whose days have an order, such as DatesDMY; "" for none that is known.
+func BirthdateIn(cell, order string) (date, wrong string) {
 	const write = ": write it like 1990-12-31"
 	w, none, no := parseDate(cell)
+	if o := orderOf(order); w.orders&o != 0 {
+		w.orders = o
+	}
 	switch {
 	case none:
 		return "", ""

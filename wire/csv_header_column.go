@@ -2,13 +2,83 @@ package wire
 
 import (
 	"fmt"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // metadataPrefix begins the name of a column that is metadata, whatever it is called.
 const metadataPrefix = "metadata."
+
+// newVoucherCSV says what each column of a header means.
+func newVoucherCSV(header []string, rows Rows, line int, how *understanding) (*VoucherCSV, error) {
+	v := &VoucherCSV{rows: rows, code: -1, line: line, zone: time.UTC, how: how}
+	if bad := v.readHeader(header); bad != "" {
+		return nil, &CSVError{Line: line, Message: bad}
+	}
+	if v.code < 0 {
+		if how != nil && strings.ContainsAny(header[0], digits) && !slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.name != "" }) {
+			return nil, &CSVError{Line: line, Message: "the first row has no names of columns, but " + listed(header) + ". Put a row above it that names them: code for the codes"}
+		}
+		return nil, &CSVError{Line: line, Message: "the header row has no column named code; it has " + listed(header) + ". Give this name to the column that has the codes" + orCustomers(header)}
+	}
+	rows.Key(v.code)
+	v.alike = v.newAlike()
+	v.alone = how != nil && len(v.columns) == 1 && !isPlainCode(header[v.code])
+	return v, nil
+}
+
+// readHeader finds all columns. It returns the first reason for which the file is refused.
+func (v *VoucherCSV) readHeader(header []string) (first string) {
+	seen := make(map[string]bool)
+	for i, name := range header {
+		if v.how.dropped(name) {
+			v.columns = append(v.columns, csvColumn{header: name, name: "reported", twin: -1, set: setterOf("reported")})
+			continue
+		}
+		c, bad := newColumn(strings.TrimSpace(name), v.how == nil)
+		if m := v.how.meaningOf(c.header); m != nil {
+			c, bad = meantColumn(c.header, m), ""
+		}
+		folded := foldName(name)
+		if c.header != "" && (c.set != nil && seen[folded] || slices.ContainsFunc(v.columns, func(o csvColumn) bool { return o.key == c.key })) {
+			bad = "the column " + c.header + " occurs twice"
+		}
+		if first == "" {
+			first = bad
+		}
+		seen[folded] = true
+		if c.name != "" && c.name != "reported" && c.name != "refused" && c.name != "spent" && c.name != "used_at" {
+			c.twin = slices.IndexFunc(v.columns, func(o csvColumn) bool { return o.name == c.name })
+		}
+		if c.name == "code" && v.code < 0 {
+			v.code = i
+		}
+		v.columns = append(v.columns, c)
+	}
+	if v.how != nil {
+		v.settleHeader()
+	}
+	if !v.has(" gift_balance loyalty_balance ") {
+		v.forgetBegan()
+	}
+	v.export = seen["redeemedquantity"] && seen["giftbalance"] && seen["createdat"]
+	v.guarded = v.export && seen["holderonly"] && seen["additionalinfo"]
+	v.cards = v.has(" gift_balance gift_amount loyalty_balance loyalty_points ") && !v.has(" value discount discount_type ")
+	return first
+}
+
+// forgetBegan takes what cards began with for a column that nobody knows: without a balance, it
+// may be all that they have.
+func (v *VoucherCSV) forgetBegan() {
+	for i := range v.columns {
+		if v.columns[i].name == "began" {
+			v.columns[i].name = ""
+		}
+	}
+}
 
 // newColumn says what a header means, or why the file is refused for it.
 func newColumn(header string, early bool) (c csvColumn, bad string) {
@@ -57,6 +127,7 @@ func newColumn(header string, early bool) (c csvColumn, bad string) {
 		return c, ""
 	}
 	if meant := misspeltColumn(header); meant != "" {
+		c.misspelt = true
 		return c, fmt.Sprintf("the column %s is not known; did you mean %s? To keep it as metadata, call it %s%s", shown(header), meant, metadataPrefix, shown(header))
 	}
 	if m.limits || !early && isName(vocabulary.LastingNames+vocabulary.OftenNames, foldName(c.plain)) {

@@ -112,12 +112,14 @@ const (
 	cardColumns = " gift_amount gift_balance began "
 )
 
+// isDiscount reports a column of what a code takes off.
+func (c *csvColumn) isDiscount() bool {
+	return c.name == "discount" || c.name == "discount_type" || isName(vocabulary.DiscountNames, foldName(c.plain))
+}
+
 // settleLeft finds what Left and Used say: of cards it is money.
 func (v *VoucherCSV) settleLeft() {
-	isDiscount := func(c csvColumn) bool {
-		return c.name == "discount" || c.name == "discount_type" || isName(vocabulary.DiscountNames, foldName(c.plain))
-	}
-	off := slices.ContainsFunc(v.columns, isDiscount)
+	off := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.isDiscount() })
 	amount := v.how.Type != VoucherDiscount && slices.ContainsFunc(v.columns, func(c csvColumn) bool { return isName(vocabulary.AmountNames, foldName(c.plain)) })
 	left := slices.IndexFunc(v.columns, func(c csvColumn) bool { return c.name == "" && isName(vocabulary.LeftNames, foldName(c.plain)) })
 	cards := !off && (v.how.Type == VoucherGift || v.how.ofCards || v.has(cardColumns) || amount && left >= 0)

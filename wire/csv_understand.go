@@ -24,7 +24,8 @@ type understanding struct {
 	read     map[string]*readDate // cells that were read before
 	amounts  amountsSeen
 	lost     []loss // in the order in which they were seen
-	morning  place  // the first end that is the beginning of a day
+	doubts   []Doubt
+	morning  place // the first end that is the beginning of a day
 	asked    struct {
 		currency string
 		digits   int
@@ -225,7 +226,7 @@ func (u *understanding) settleDates() (unclear []string) {
 			order = other
 		}
 		if order == 0 || order&(order-1) != 0 {
-			unclear = append(unclear, seen.ask())
+			unclear = append(unclear, u.askOrder(seen))
 			continue
 		}
 		u.Forms = append(u.Forms, DateForm{Column: key.column, Sign: string(key.sign), Order: order.name()})
@@ -233,22 +234,6 @@ func (u *understanding) settleDates() (unclear []string) {
 	unclear = append(unclear, u.settleYears()...)
 	sortForms(u.Forms)
 	return unclear
-}
-
-// ask says with which words a request settles the order.
-func (s *datesSeen) ask() string {
-	var ways []string
-	for _, o := range [...]dateOrder{dayMonthYear, monthDayYear, yearMonthDay} {
-		if s.as.orders&o != 0 || s.as.turned && o == yearMonthDay {
-			d := s.as.in(o)
-			ways = append(ways, fmt.Sprintf("--dates %s for %04d-%02d-%02d", o.name(), d.year, d.month, d.day))
-		}
-	}
-	at := s.open
-	if at.line == 0 {
-		at = s.turned
-	}
-	return fmt.Sprintf("%s, and the other rows do not tell which number is the month. Say it with %s", at, strings.Join(ways, " or "))
 }
 
 // amountsSeen is what the numbers of a file tell of its money. What depends on the mark of fractions is

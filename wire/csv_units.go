@@ -52,6 +52,8 @@ func besideUnit(plain, unit string) (m meaning, ok bool) {
 // askUnit says with which words a request settles the unit.
 func (u *understanding) askUnit(at place, currency string) string {
 	major, minor, _ := u.either(at, currency)
+	u.doubts = append(u.doubts, Doubt{Kind: QuestionAmounts, Column: at.column, Cell: at.cell, Line: at.line,
+		Ways: []ImportChoice{{Means: AmountsMajor, Value: major}, {Means: AmountsMinor, Value: minor}}})
 	return fmt.Sprintf("%s, and no row tells in which unit money is. Say it with --amounts major for %s, or --amounts minor for %s", at, major, minor)
 }
 

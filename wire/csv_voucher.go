@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/csvrows"
@@ -68,6 +67,8 @@ type csvColumn struct {
 	needed   bool                              // without it money or uses would be back, or nothing taken off
 	figures  figures                           // what was counted of one that nobody knows
 	somebody bool                              // it is no metadata, since it names persons
+	misspelt bool                              // its name is nearly one that weighs
+	state    *ColumnMeaning                    // under which of its cells a code works, where somebody has said so
 }
 
 // csvRow is a row while its cells come in: the discount and the gift are put
@@ -123,63 +124,6 @@ func NewVoucherCSV(rows *CSVReader) (*VoucherCSV, error) {
 		return ReadVouchers(header, rows.rows, ImportReading{ImportHints: ImportHints{Amounts: AmountsMinor}, Decimal: "."}, false)
 	}
 	return newVoucherCSV(header, rows.rows, rows.Line(), nil)
-}
-
-// newVoucherCSV says what each column of a header means.
-func newVoucherCSV(header []string, rows Rows, line int, how *understanding) (*VoucherCSV, error) {
-	v := &VoucherCSV{rows: rows, code: -1, line: line, zone: time.UTC, how: how}
-	seen := make(map[string]bool)
-	for i, name := range header {
-		if how.dropped(name) {
-			v.columns = append(v.columns, csvColumn{header: name, name: "reported", twin: -1, set: setterOf("reported")})
-			continue
-		}
-		c, bad := newColumn(strings.TrimSpace(name), how == nil)
-		folded := foldName(name)
-		if c.header != "" && (c.set != nil && seen[folded] || slices.ContainsFunc(v.columns, func(o csvColumn) bool { return o.key == c.key })) {
-			bad = "the column " + c.header + " occurs twice"
-		}
-		if bad != "" {
-			return nil, &CSVError{Line: line, Message: bad}
-		}
-		seen[folded] = true
-		if c.name != "" && c.name != "reported" && c.name != "refused" && c.name != "spent" && c.name != "used_at" {
-			c.twin = slices.IndexFunc(v.columns, func(o csvColumn) bool { return o.name == c.name })
-		}
-		if c.name == "code" && v.code < 0 {
-			v.code = i
-		}
-		v.columns = append(v.columns, c)
-	}
-	if how != nil {
-		v.settleHeader()
-	}
-	if v.code < 0 {
-		if how != nil && strings.ContainsAny(header[0], digits) && !slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.name != "" }) {
-			return nil, &CSVError{Line: line, Message: "the first row has no names of columns, but " + listed(header) + ". Put a row above it that names them: code for the codes"}
-		}
-		return nil, &CSVError{Line: line, Message: "the header row has no column named code; it has " + listed(header) + ". Give this name to the column that has the codes" + orCustomers(header)}
-	}
-	rows.Key(v.code)
-	if !v.has(" gift_balance loyalty_balance ") {
-		v.forgetBegan()
-	}
-	v.export = seen["redeemedquantity"] && seen["giftbalance"] && seen["createdat"]
-	v.guarded = v.export && seen["holderonly"] && seen["additionalinfo"]
-	v.cards = v.has(" gift_balance gift_amount loyalty_balance loyalty_points ") && !v.has(" value discount discount_type ")
-	v.alike = v.newAlike()
-	v.alone = how != nil && len(v.columns) == 1 && !isPlainCode(header[v.code])
-	return v, nil
-}
-
-// forgetBegan takes what cards began with for a column that nobody knows: without a balance, it
-// may be all that they have.
-func (v *VoucherCSV) forgetBegan() {
-	for i := range v.columns {
-		if v.columns[i].name == "began" {
-			v.columns[i].name = ""
-		}
-	}
 }
 
 // Zone sets the time zone in which a date without a time is a day; without it, UTC.
@@ -240,6 +184,7 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	*row = csvRow{out: out, made: &v.made, zone: v.zone, how: v.how, line: v.rows.Line(), unseen: v.unseen, cards: v.cards,
 		metadata: row.metadata[:0], money: row.money[:0], asides: row.asides[:0], text: row.text[:0]}
 	failed, refused, filled := v.fill(row, cells)
+	row.off = row.off || v.switchedOff(cells)
 	if bad := row.settle(); bad != nil && failed == "" { // in any case: what stands in a bad row tells the unit, too
 		failed = bad.Error()
 	}

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -83,8 +84,27 @@ func (u *understanding) settleYears() (unclear []string) {
 		case yearMonthDay:
 			u.Forms = append(u.Forms, DateForm{Column: key.column, Sign: string(key.sign), Order: DatesYMD})
 		default:
-			unclear = append(unclear, seen.ask())
+			unclear = append(unclear, u.askOrder(seen))
 		}
 	}
 	return unclear
+}
+
+// askOrder says with which words a request settles the order.
+func (u *understanding) askOrder(s *datesSeen) string {
+	at := s.open
+	if at.line == 0 {
+		at = s.turned
+	}
+	doubt := Doubt{Kind: QuestionDates, Column: at.column, Cell: at.cell, Line: at.line}
+	var ways []string
+	for _, o := range [...]dateOrder{dayMonthYear, monthDayYear, yearMonthDay} {
+		if s.as.orders&o != 0 || s.as.turned && o == yearMonthDay {
+			d := s.as.in(o)
+			ways = append(ways, fmt.Sprintf("--dates %s for %04d-%02d-%02d", o.name(), d.year, d.month, d.day))
+			doubt.Ways = append(doubt.Ways, ImportChoice{Means: o.name(), Value: fmt.Sprintf("%04d-%02d-%02d", d.year, d.month, d.day)})
+		}
+	}
+	u.doubts = append(u.doubts, doubt)
+	return fmt.Sprintf("%s, and the other rows do not tell which number is the month. Say it with %s", at, strings.Join(ways, " or "))
 }

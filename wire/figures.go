@@ -20,19 +20,30 @@ type figures struct{ all, figures, answers, money int }
 func (v *VoucherCSV) weigh(cells []string) {
 	for i := range min(len(cells), len(v.columns)) {
 		c := &v.columns[i]
-		if c.name != "" || c.set != nil || isPlaceholder(cells[i]) {
-			continue
-		}
-		c.figures.all++
-		if isFigure(cells[i]) {
-			c.figures.figures++
-			if !strings.ContainsAny(cells[i], digits) {
-				c.figures.answers++
-			} else if f, _ := parseFigure(cells[i]); currenciesOf(f.currency) != "" {
-				c.figures.money++
-			}
+		if c.name == "" && c.set == nil {
+			c.figures.count(cells[i])
 		}
 	}
+}
+
+func (f *figures) count(cell string) {
+	if isPlaceholder(cell) {
+		return
+	}
+	if f.all++; !isFigure(cell) {
+		return
+	}
+	f.figures++
+	if !strings.ContainsAny(cell, digits) {
+		f.answers++
+	} else if amount, _ := parseFigure(cell); currenciesOf(amount.currency) != "" {
+		f.money++
+	}
+}
+
+// weigh reports cells that are no notes under the name of this column.
+func (f *figures) weigh(c *csvColumn) bool {
+	return f.figures*2 > f.all && (mayWeigh(c.plain) || hasUnit(c.header) || max(f.answers, f.money)*2 > f.all)
 }
 
 // Unclear refuses a file that Count has read for the columns that nobody knows and that hold
@@ -47,7 +58,7 @@ func (v *VoucherCSV) Unclear() error {
 func (v *VoucherCSV) unclear() string {
 	var names []string
 	for i := range v.columns {
-		if c := &v.columns[i]; c.figures.figures*2 > c.figures.all && (mayWeigh(c.plain) || hasUnit(c.header) || max(c.figures.answers, c.figures.money)*2 > c.figures.all) {
+		if c := &v.columns[i]; c.figures.weigh(c) {
 			names = append(names, c.header)
 		}
 	}

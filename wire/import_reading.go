@@ -20,6 +20,9 @@ type ImportHints struct {
 	Drop []string `json:"drop,omitempty"`
 	// Skip names the columns of which the codes may lose nothing: those that would are left out.
 	Skip []string `json:"skip,omitempty"`
+	// Answers are those to the questions about the file, with a hyphen between them: 4821b-0937a. Each is the id of a
+	// question and the letters of its answers.
+	Answers string `json:"answers,omitempty"`
 }
 
 // Skips reports a column whose codes are left out where they would lose what it says.
@@ -41,6 +44,8 @@ type ImportReading struct {
 	Decimal string `json:"decimal,omitempty"`
 	// Forms are what the rows tell of the order of dates.
 	Forms []DateForm `json:"forms,omitempty"`
+	// Meanings are what the answers, of this request and of earlier ones, say of columns.
+	Meanings []ColumnMeaning `json:"meanings,omitempty"`
 	// Zone, Currency, Type, Discount and Quantity are those of the campaign and the project: a row
 	// that says none has them.
 	Zone     string     `json:"zone,omitempty"`
@@ -88,6 +93,11 @@ type ImportReport struct {
 	// Refused says why nothing of the file would be imported, and what to say or to change; empty
 	// for a file that would be.
 	Refused []string `json:"refused"`
+	// Questions are open; Answered are those that the request, or an earlier one, has answered.
+	Questions []ImportQuestion `json:"questions,omitempty"`
+	Answered  []ImportQuestion `json:"answered,omitempty"`
+	// Inactive is how many of the codes are switched off.
+	Inactive int64 `json:"inactive_count,omitempty"`
 }
 
 // ImportCampaign is a campaign that codes of a file go to.
@@ -116,6 +126,8 @@ type ImportMoney struct {
 	Smallest string `json:"smallest"`
 	Largest  string `json:"largest"`
 	Sum      string `json:"sum,omitempty"` // of gift cards
+	// Inactive is the part of the sum on cards that are switched off.
+	Inactive string `json:"inactive,omitempty"`
 }
 
 // ImportReject is one kind of row that is not created, with an example.

@@ -30,6 +30,8 @@ type Project struct {
 	SessionsPerCustomer int64 `json:"sessions_per_customer"`
 	// CancelRollsBack: an order whose status becomes CANCELED gives back what was redeemed on it.
 	CancelRollsBack bool `json:"cancel_rolls_back"`
+	// QuestionsStopImports: a list with open questions is not imported until they are answered.
+	QuestionsStopImports bool `json:"questions_stop_imports"`
 	// GoodwillADay is how much each member of support may put on gift cards in a day; null is nothing.
 	GoodwillADay Opt[int64] `json:"goodwill_a_day"`
 	// CardSalesADay is for how much each key or member may sell gift cards in a day who may not change balances; null is nothing.
@@ -55,6 +57,7 @@ type ProjectUpdate struct {
 	Defaults              string                   `json:"defaults,omitempty" enum:"scrip,voucherify"`
 	SessionsPerCustomer   Opt[int64]               `json:"sessions_per_customer,omitzero" null:"keep"`
 	CancelRollsBack       Opt[bool]                `json:"cancel_rolls_back,omitzero" null:"keep"`
+	QuestionsStopImports  Opt[bool]                `json:"questions_stop_imports,omitzero" null:"keep"`
 	GoodwillADay          Opt[int64]               `json:"goodwill_a_day,omitzero" null:"keep"`
 	CardSalesADay         Opt[int64]               `json:"card_sales_a_day,omitzero" null:"keep"`
 	StackingRules         Opt[StackingRulesUpdate] `json:"stacking_rules,omitzero" null:"keep"`

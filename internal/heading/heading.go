@@ -34,7 +34,9 @@ const (
 // Table is what a kind of list has for columns.
 type Table struct {
 	// Own are those of Scrip, by their wire.ColumnName.
-	Own     map[string]Column
+	Own map[string]Column
+	// Asked are the members for which a column is asked, where none has their name.
+	Asked   []string
 	others  []vocabulary.Column
 	prices  bool
 	persons bool // a list of them often has their passwords, and their numbers as ID
@@ -42,9 +44,9 @@ type Table struct {
 
 // What is read from lists of rows.
 var (
-	Customers = Table{Own: customerColumns, others: vocabulary.Customers, persons: true}
-	Products  = Table{Own: productColumns, others: vocabulary.Products, prices: true}
-	SKUs      = Table{Own: skuColumns, prices: true}
+	Customers = Table{Own: customerColumns, Asked: []string{"source_id", "email", "phone", "name"}, others: vocabulary.Customers, persons: true}
+	Products  = Table{Own: productColumns, Asked: []string{"source_id", "price", "name"}, others: vocabulary.Products, prices: true}
+	SKUs      = Table{Own: skuColumns, Asked: []string{"product_id", "source_id", "price"}, prices: true}
 )
 
 // MemberOf is what a cell fills.

@@ -18,6 +18,7 @@ var layers = [][]string{
 	{"internal/csvrows"},
 	{"wire", "internal/table"},
 	{"internal/heading", "internal/eventtypes"},
+	{"internal/questions"},
 	{"shard", "catalog", "promo", "bloom", "staff"},
 	{"raftstore", "history"},
 	{"views", "jobs", "refusals", "backups", "mails", "webhooks", "sinks"},

@@ -174,10 +174,10 @@ const Filling = " no nr num number id code by at on of the date time last first 
 const State = " sold paid unpaid done stolen lost claimed used redeemed cashed spent activated activation active live status state refunded returned replaced transferred merged reissued closed frozen approved confirmed available published consumed "
 
 // Limit: It may limit a code, or say what a card has left.
-const Limit = " max maximum min minimum limit cap quota budget threshold use usage redemption times quantity qty count left remaining balance available per once only duration days months applies apply applicable eligible eligibility restriction condition require required requirement exclude excluded stackable combinable scope above over "
+const Limit = " max maximum min minimum limit cap quota budget threshold use usage redemption times quantity qty count left remaining balance available per once only duration days months applies apply applicable eligible eligibility restriction condition require required requirement exclude excluded stackable combinable scope above over terms policy owner holder "
 
-// End: It may be the end of a code.
-const End = " end until till thru through expire expiry expiration expiring valid validity due deadline before stop close cutoff "
+// End: It may be the end of a code, or its start.
+const End = " end until till thru through expire expiry expiration expiring valid validity due deadline before stop close cutoff start begin "
 
 // Target: It may say what a discount is for.
 const Target = " product item sku variant plan service course class ticket event department category categories collection brand treatment room membership subscription package group segment tier channel country countries region location type "
@@ -186,7 +186,7 @@ const Target = " product item sku variant plan service course class ticket event
 const Secret = " pin pincode cvv cvc csc cvv2 password passcode secret securitycode validationcode verificationcode accesscode scratchcode cardsecuritycode geheimzahl passwort sicherheitscode codesecret motdepasse contraseña códigodeseguridad senha pinkod pinkód "
 
 // Printed: It may have the code, beside a column that numbers the cards.
-const Printed = " barcode code number serial ean qr qrcode card voucher coupon token "
+const Printed = " barcode code number serial ean qr qrcode card voucher coupon token reference "
 
 // PasswordParts: They stand anywhere in the names of columns of passwords, which are left out. Letters that some systems write in two parts are
 // missing at the ends.

@@ -17,6 +17,7 @@
 //	import_rule.go       validation rules that come with codes, and what refuses a row
 //	import_earning.go    earning rules that come with a loyalty program
 //	import_lean.go       what a code has from its campaign and not for itself
+//	import_answers.go    what a project remembers of the answers about its lists; whether open questions stop an import
 //	import_key.go        when two files are the same import
 //	import_room.go       how much memory a file will take
 //	room.go              whether the memory has room for many codes, and what waits if not
@@ -25,6 +26,7 @@
 // Other files, one request a row:
 //
 //	rows.go              customers, products, orders and others: what a row changes, and in which order
+//	rows_file.go         takes such a file, and says how it is read
 //	rows_csv.go          how the cells of a row become a request; the currency of prices
 //	rows_try.go          what would come of such a file
 //	matching.go          changes or deletes all codes that match a filter

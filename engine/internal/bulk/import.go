@@ -28,6 +28,9 @@ type ImportRequest struct {
 	// ByJob has a file that would be misread refused by its job, which fails at once and creates
 	// nothing: programs that know nothing of readings follow the job of each file that they send.
 	ByJob bool
+	// Kind is that of ImportRows for a list of customers, products or SKUs, and "" for one of codes. Of the rest such a list takes
+	// Format, DryRun and Answers.
+	Kind string
 	wire.ImportHints
 }
 
@@ -42,6 +45,18 @@ func (e *Bulk) Import(ctx context.Context, c core.Call, campaign string, format 
 // ImportFile is Import for a request that says more of the file. The whole file is read before there
 // is a job: one that would be misread is refused. The report is that of a dry run.
 func (e *Bulk) ImportFile(ctx context.Context, c core.Call, req *ImportRequest, body io.Reader) (*wire.Accepted, *wire.ImportReport, error) {
+	switch {
+	case req.Kind == "":
+		return e.importCodes(ctx, c, req, body)
+	case req.DryRun:
+		report, err := e.tryRows(ctx, c, req, body)
+		return nil, report, err
+	}
+	accepted, err := e.importRows(ctx, c, req, body)
+	return accepted, nil, err
+}
+
+func (e *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest, body io.Reader) (*wire.Accepted, *wire.ImportReport, error) {
 	if err := e.offers.MayEdit(ctx, &c); err != nil {
 		return nil, nil, err
 	}
@@ -82,6 +97,7 @@ func (e *Bulk) ImportFile(ctx context.Context, c core.Call, req *ImportRequest, 
 		e.Jobs.Runner.Discard(name)
 		return nil, nil, studyError(&c, err)
 	}
+	e.stopAtQuestions(&c, studied.Report)
 	i := &fileImport{req: req, found: found, put: put, Studied: studied, size: size}
 	if err := e.roomForFile(ctx, &c, i); err != nil {
 		e.Jobs.Runner.Discard(name)
@@ -179,12 +195,10 @@ func (e *Bulk) importStudied(ctx context.Context, c *core.Call, i *fileImport) (
 		return nil, err
 	}
 	accepted := &wire.Accepted{AsyncActionID: reply.ID, Replayed: reply.Replayed}
-	if len(i.Report.MetadataColumns) > 0 {
-		accepted.MetadataColumns = &i.Report.MetadataColumns
+	if !reply.Replayed && len(i.Report.Refused) == 0 {
+		i.Report.Notes = append(i.Report.Notes, e.remember(ctx, c, i.Learned)...)
 	}
-	if len(i.Report.Notes) > 0 {
-		accepted.Notes = &i.Report.Notes
-	}
+	tell(accepted, i.Report)
 	if made := e.madeBy(reply.Job); len(made) > 0 {
 		accepted.Campaigns = &made
 	}
@@ -212,6 +226,11 @@ func (e *Bulk) fillJob(ctx context.Context, c *core.Call, i *fileImport) (refusa
 		refusal = core.Fail(c, wire.KeyCapacity, text)
 	default:
 		refusal = core.Fail(c, wire.KeyInvalidPayload, text)
+	}
+	if refusal == nil {
+		if err := e.withQuestions(ctx, c, &i.Params, i.Report.Questions); err != nil {
+			return nil, err
+		}
 	}
 	i.put.Params, err = i.Params.Encode()
 	if err != nil {
@@ -253,7 +272,7 @@ func (e *Bulk) asked(c *core.Call, req *ImportRequest, campaign *catalog.Campaig
 			how.Discount = d.Kind.String()
 		}
 	}
-	q := &jobs.Asked{Format: req.Format, Reading: how, Named: campaign == nil, Now: wire.Time(e.core.Clock.UnixMilli())}
+	q := &jobs.Asked{Format: req.Format, Reading: how, Named: campaign == nil, Now: wire.Time(e.core.Clock.UnixMilli()), Memory: e.memory(c)}
 	check := func() func(*wire.VoucherImport) *wire.Error { return e.rowCheck(c, p, campaign) }
 	if req.DryRun {
 		q.Check = check

@@ -67,6 +67,9 @@ func (e *Bulk) renderJob(j *catalog.Job) *wire.AsyncAction {
 		out.Type = wire.AsyncVouchersUpdate
 	}
 	out.CanUndo, out.Campaign = e.isUndoable(j), e.campaignOfJob(j)
+	if open := jobs.QuestionsOf(j); len(open) > 0 {
+		out.Questions = &open
+	}
 	switch out.Status {
 	case wire.AsyncDone:
 		out.OperationStatus = wire.OperationSuccess

@@ -7,9 +7,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
@@ -18,7 +16,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/internal/heading"
-	"github.com/scrip-engine/scrip/internal/table"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -35,16 +32,17 @@ type rowKind struct {
 	needs   []string // of them
 	schema  string   // of its metadata
 	persons bool
+	list    string // by which answers about such files are remembered
 }
 
 func rowKindOf(kind string) rowKind {
 	switch kind {
 	case wire.AsyncCustomersImport, wire.AsyncCustomersUpdate, wire.AsyncCustomersMetadata:
-		return rowKind{read: (*Bulk).customerRow, columns: heading.Customers, schema: offers.SchemaCustomer, persons: true}
+		return rowKind{read: (*Bulk).customerRow, list: "customers", columns: heading.Customers, schema: offers.SchemaCustomer, persons: true}
 	case wire.AsyncProductsImport, wire.AsyncProductsUpdate, wire.AsyncProductsMetadata:
-		return rowKind{read: (*Bulk).productRow, columns: heading.Products, needs: []string{"source_id"}, schema: offers.SchemaProduct}
+		return rowKind{read: (*Bulk).productRow, list: "products", columns: heading.Products, needs: []string{"source_id"}, schema: offers.SchemaProduct}
 	case wire.AsyncSKUsImport:
-		return rowKind{read: (*Bulk).skuRow, columns: heading.SKUs, needs: []string{"product_id", "source_id"}, schema: offers.SchemaSKU}
+		return rowKind{read: (*Bulk).skuRow, list: "skus", columns: heading.SKUs, needs: []string{"product_id", "source_id"}, schema: offers.SchemaSKU}
 	case wire.AsyncOrdersImport:
 		return rowKind{read: (*Bulk).orderRow}
 	case wire.AsyncVouchersUpdate, wire.AsyncVouchersMetadata:
@@ -67,7 +65,7 @@ func (j *jobRunner) Row(job *catalog.Job, row *jobs.Row) (object string, names [
 	if k.read == nil {
 		err = core.Fail(&c, wire.KeyNotSupported, "This version does not know the job "+job.Kind)
 	} else if text == nil {
-		text, err = j.e.objectOfCells(&c, &k, row.Header, row.Cells)
+		text, err = j.e.objectOfCells(&c, &k, row)
 	}
 	var r readRow
 	if err == nil {
@@ -203,82 +201,6 @@ func (e *Bulk) voucherRow(c *core.Call, row []byte) (r readRow, err error) {
 		_, err := e.offers.UpdateVoucher(ctx, c, req.Code, req)
 		return err
 	}}, nil
-}
-
-// ImportRows takes a file whose rows change or create an object each: it is on disk with its
-// digest before the answer, and a job goes through it, also after a crash.
-func (e *Bulk) ImportRows(ctx context.Context, c core.Call, kind string, format ImportFormat, body io.Reader) (*wire.Accepted, error) {
-	if err := e.offers.MayEdit(ctx, &c); err != nil {
-		return nil, err
-	}
-	if err := e.core.MayChange(&c); err != nil {
-		return nil, err
-	}
-	limit := rowsBytesMax(format)
-	name, digest, size, err := e.Jobs.Runner.Spool(ctx, body, limit)
-	if err != nil {
-		return nil, spoolError(&c, err, format, limit)
-	}
-	put := &catalog.PutJob{Project: c.Caller.Project, NewJob: catalog.NewJob{Kind: kind, Spool: name, Digest: digest}}
-	accepted := new(wire.Accepted)
-	_, refusal := e.checkRows(ctx, &c, put, format, accepted)
-	if put.Params, err = (&jobs.ImportParams{Format: format, Rows: put.Total}).Encode(); err != nil {
-		return nil, core.AsWire(&c, err)
-	}
-	if refusal == nil && kind == wire.AsyncVouchersUpdate {
-		refusal = e.mayChangeCards(ctx, &c, put)
-	}
-	reply, err := e.putJob(ctx, &c, refusal, importSaid{Format: format, Digest: digest, Size: size}, nil, put)
-	var failed *wire.Error
-	if unknown := errors.As(err, &failed) && failed.Outcome == wire.Unknown; !unknown && (err != nil || reply.Replayed) {
-		e.Jobs.Runner.Discard(name) // of an unknown outcome the next start knows more
-	}
-	if err != nil {
-		return nil, err
-	}
-	e.Jobs.wake()
-	accepted.AsyncActionID = reply.ID
-	return accepted, nil
-}
-
-func rowsBytesMax(format ImportFormat) int64 {
-	if format == FormatJSON {
-		return jobs.JSONBytesMax
-	}
-	return coupon.UploadBytesMax
-}
-
-// checkRows refuses a file that cannot be read, before there is a job. The answer gets which columns
-// are kept as metadata, and how the file was read.
-func (e *Bulk) checkRows(ctx context.Context, c *core.Call, put *catalog.PutJob, format ImportFormat, to *wire.Accepted) (header []string, err error) {
-	file, err := e.Jobs.Runner.Rows(ctx, put.Spool, put.Kind, format)
-	var bad *table.FileError
-	switch {
-	case errors.As(err, &bad):
-		return nil, core.Fail(c, wire.KeyInvalidPayload, bad.Message)
-	case err != nil:
-		return nil, core.AsWire(c, err)
-	case file.Rows == 0:
-		return nil, core.Fail(c, wire.KeyInvalidPayload, "The file has no rows")
-	}
-	put.Total = file.Rows
-	if format == FormatCSV {
-		k := rowKindOf(put.Kind)
-		metadata, secret, err := checkHeader(c, &k, file.Header)
-		if err != nil {
-			return nil, err
-		}
-		if len(metadata) > 0 {
-			to.MetadataColumns = &metadata
-		}
-		if len(secret) > 0 {
-			file.Notes = append(file.Notes, "left out, since Scrip keeps no passwords of customers: "+strings.Join(secret, ", "))
-		}
-	}
-	if len(file.Notes) > 0 {
-		to.Notes = &file.Notes
-	}
-	return file.Header, nil
 }
 
 // RowKey satisfies jobs.Host.

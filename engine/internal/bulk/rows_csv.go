@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/internal/heading"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -55,8 +56,8 @@ func checkHeader(c *core.Call, k *rowKind, header []string) (metadata, secret []
 }
 
 // objectOfCells writes a row as the request that does the same. An empty cell says nothing.
-func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, header, cells []string) ([]byte, error) {
-	v := e.core.Catalog.View()
+func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, error) {
+	v, header, cells := e.core.Catalog.View(), row.Header, row.Cells
 	var schema *promo.Schema
 	if d, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentSchema, k.schema); ok {
 		schema, _ = e.offers.Schemas.Of(d)
@@ -97,7 +98,7 @@ func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, header, cells []string) (
 		case column.Member == "currency":
 			object[column.Member] = currency
 		case column.Member != "":
-			value, err := valueOf(c, &column, cell, currency)
+			value, err := valueOf(c, &column, cell, currency, row.Dates)
 			if err != nil {
 				return nil, err
 			}
@@ -177,7 +178,7 @@ func reported(header string) bool {
 	return header == "id" || header == "created_at" || header == "updated_at"
 }
 
-func valueOf(c *core.Call, r *heading.Column, cell, currency string) (any, error) {
+func valueOf(c *core.Call, r *heading.Column, cell, currency, dates string) (any, error) {
 	switch r.As {
 	case heading.Money:
 		unit, err := coupon.ParseCurrency(currency)
@@ -190,7 +191,7 @@ func valueOf(c *core.Call, r *heading.Column, cell, currency string) (any, error
 		}
 		return amount, nil
 	case heading.Day:
-		day, wrong := wire.BirthdateOf(cell)
+		day, wrong := wire.BirthdateIn(cell, dates)
 		if wrong != "" {
 			return nil, core.Field(c, wire.KeyInvalidPayload, r.Member, "is "+strconv.Quote(cell)+", which "+wrong)
 		}

@@ -6,7 +6,6 @@ import (
 	"io"
 	"slices"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
@@ -18,6 +17,11 @@ const triedRowsMax = 5
 // TryRows says what would come of a file for ImportRows, and changes nothing. Each row is checked as its change
 // would be.
 func (e *Bulk) TryRows(ctx context.Context, c core.Call, kind string, format ImportFormat, body io.Reader) (*wire.ImportReport, error) {
+	return e.tryRows(ctx, c, &ImportRequest{Kind: kind, Format: format}, body)
+}
+
+func (e *Bulk) tryRows(ctx context.Context, c core.Call, req *ImportRequest, body io.Reader) (*wire.ImportReport, error) {
+	kind, format := req.Kind, req.Format
 	if err := errors.Join(e.offers.MayEdit(ctx, &c), e.core.MayChange(&c)); err != nil {
 		return nil, core.AsWire(&c, err)
 	}
@@ -32,34 +36,15 @@ func (e *Bulk) TryRows(ctx context.Context, c core.Call, kind string, format Imp
 		return nil, spoolError(&c, err, format, limit)
 	}
 	defer e.Jobs.Runner.Discard(name)
-	report := &wire.ImportReport{Object: "import_report", Format: format, Notes: []string{}, Columns: []wire.ImportColumn{}, MetadataColumns: []string{},
-		Money: []wire.ImportMoney{}, First: []wire.VoucherImport{}, Rejects: []wire.ImportReject{}, Refused: []string{}}
-	said := new(wire.Accepted)
-	put := &catalog.PutJob{Project: c.Caller.Project, NewJob: catalog.NewJob{Kind: kind, Spool: name}}
-	header, err := e.checkRows(ctx, &c, put, format, said)
-	var refused *wire.Error
-	switch {
-	case errors.As(err, &refused) && refused.Key == wire.KeyInvalidPayload:
-		report.Refused = append(report.Refused, jobs.Sentence(refused))
-		return report, nil
-	case err != nil:
+	file, err := e.studyRows(ctx, &c, req, name)
+	if err != nil {
 		return nil, err
 	}
-	if said.Notes != nil {
-		report.Notes = *said.Notes
+	k, report := rowKindOf(kind), file.report
+	if len(report.Refused) > 0 {
+		return report, nil
 	}
-	if said.MetadataColumns != nil {
-		report.MetadataColumns = *said.MetadataColumns
-	}
-	k := rowKindOf(kind)
-	for i, column := range k.columns.Of(header) {
-		field := column.Member
-		if slices.Contains(report.MetadataColumns, metadataName(header[i])) && field == "" {
-			field = "metadata." + metadataName(header[i])
-		}
-		report.Columns = append(report.Columns, wire.ImportColumn{Name: header[i], Field: field})
-	}
-	err = e.Jobs.Runner.TryRows(ctx, name, kind, format, report, func(row *jobs.Row) (string, *wire.Error) {
+	err = e.Jobs.Runner.TryRows(ctx, name, kind, &file.params, report, func(row *jobs.Row) (string, *wire.Error) {
 		object, text, err := e.tryRow(ctx, c, &k, row)
 		if err != nil {
 			return object, core.AsWire(&c, err)
@@ -79,7 +64,7 @@ func (e *Bulk) TryRows(ctx context.Context, c core.Call, kind string, format Imp
 func (e *Bulk) tryRow(ctx context.Context, c core.Call, k *rowKind, row *jobs.Row) (object string, text []byte, err error) {
 	core.Proof(&c.Caller).Tries, c.Key = true, ""
 	if text = row.Object; text == nil {
-		if text, err = e.objectOfCells(&c, k, row.Header, row.Cells); err != nil {
+		if text, err = e.objectOfCells(&c, k, row); err != nil {
 			return "", nil, err
 		}
 	}

@@ -84,6 +84,7 @@ const (
 	opOwnDocument  Operation = 67
 	OpAutomations  Operation = 68
 	OpLoyaltyTier  Operation = 75
+	OpImportAnswer Operation = 69
 )
 
 // KeyHash hashes (project, operation, key). The anchor is not part of it: the

@@ -85,6 +85,7 @@ func (e *People) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cata
 	body.CardSalesADay = offers.PatchOf(req.CardSalesADay)
 	body.GoodwillADay = offers.PatchOf(req.GoodwillADay)
 	body.TimeZone, body.SessionsPerCustomer = offers.PatchOf(req.TimeZone), offers.PatchOf(req.SessionsPerCustomer)
+	body.QuestionsStop = offers.PatchOf(req.QuestionsStopImports)
 	body.CancelRollsBack = offers.PatchOf(req.CancelRollsBack)
 	if body.PublicKeys, err = patchPublicKeys(c, req.PublicKeys); err != nil {
 		return err
@@ -128,6 +129,7 @@ func renderProject(p *catalog.Project) *wire.Project {
 		PublicKeys: renderPublicKeys(&p.PublicKeys), Evaluation: offers.EvaluationOf(p),
 		NotGoods:  wire.NotGoods{Shipping: orEmpty(p.Shipping), Fees: orEmpty(p.Fees)},
 		CreatedAt: wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
+	out.QuestionsStopImports = p.QuestionsStop
 	if p.GoodwillADay != 0 {
 		out.GoodwillADay = wire.Some(p.GoodwillADay)
 	}

@@ -1,0 +1,42 @@
+package client
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"net/url"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// ImportList is ImportCustomersCSV and its like with answers to the questions about the file, as wire.ImportHints has them. list is
+// customers, products or skus. Options: Key.
+func (c *Client) ImportList(ctx context.Context, list string, file io.Reader, answers string, opts ...Option) (*wire.Accepted, error) {
+	return get[wire.Accepted](ctx, c, listCall(list, file, answers, opts))
+}
+
+// TryList says what would come of ImportList, and which questions are open. It changes nothing.
+func (c *Client) TryList(ctx context.Context, list string, file io.Reader, answers string) (*wire.ImportReport, error) {
+	q := listCall(list, file, answers, nil)
+	q.query.Set("dry", "true")
+	return get[wire.ImportReport](ctx, c, q)
+}
+
+func listCall(list string, file io.Reader, answers string, opts []Option) *call {
+	q := changing(http.MethodPost, opts, list, "importCSV")
+	q.upload, q.transfer, q.query = newUpload(list+".csv", file), true, url.Values{}
+	if answers != "" {
+		q.query.Set("answers", answers)
+	}
+	return q
+}
+
+// ImportAnswers lists what the project remembers of the answers about its lists.
+func (c *Client) ImportAnswers(ctx context.Context, p Page) (*wire.List[wire.ImportAnswer], error) {
+	return get[wire.List[wire.ImportAnswer]](ctx, c, reading("import-answers").ask(p.values()))
+}
+
+// DeleteImportAnswer forgets an answer: the next list with that column is asked again.
+func (c *Client) DeleteImportAnswer(ctx context.Context, id string) error {
+	return c.do(ctx, changing(http.MethodDelete, nil, "import-answers", id), nil)
+}

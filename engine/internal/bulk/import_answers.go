@@ -1,0 +1,127 @@
+package bulk
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/internal/questions"
+	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// What was answered about a list is a document of the project, one for each column. Package questions makes its key.
+
+var answerKind = core.DocumentKind{Kind: catalog.DocumentImportAnswer, Name: "import answer", Op: core.OpImportAnswer, Invalid: wire.KeyInvalidPayload}
+
+const (
+	// answersMax bounds those of a project: each import reads all of them. A shop has some dozen.
+	answersMax = 1000
+	// answersSince is the version of the log whose nodes read the meanings and the questions of a job.
+	answersSince = 3
+)
+
+// ImportAnswers lists what the project remembers of the answers about its lists.
+func (e *Bulk) ImportAnswers(ctx context.Context, c core.Call, page offers.Page) (*wire.List[wire.ImportAnswer], error) {
+	return offers.ListDocuments(ctx, e.offers, &c, answerKind, page, wire.ListData, nil, func(_ catalog.View, d *catalog.Document) wire.ImportAnswer {
+		answer, _ := answerOf(d) // of one that cannot be read the id is enough to forget it
+		return answer
+	})
+}
+
+// DeleteImportAnswer forgets an answer: the next list with that column is asked again.
+func (e *Bulk) DeleteImportAnswer(ctx context.Context, c core.Call, id string) error {
+	return e.core.DeleteDocument(ctx, &c, answerKind, id)
+}
+
+func answerOf(d *catalog.Document) (a wire.ImportAnswer, err error) {
+	err = offers.ReadContent(d.Body, &a)
+	a.ID, a.CreatedAt, a.UpdatedAt, a.Object = d.ID, wire.Time(d.Created), wire.Time(d.Updated), "import_answer"
+	return a, err
+}
+
+// memory returns the answers of the caller's project by their keys. One that a later version wrote is asked again.
+func (e *Bulk) memory(c *core.Call) map[string]wire.ImportAnswer {
+	all := map[string]wire.ImportAnswer{}
+	e.core.Catalog.View().EachDocument(c.Caller.Project, answerKind.Kind, func(d *catalog.Document) {
+		if answer, err := answerOf(d); err == nil {
+			all[d.Key] = answer
+		}
+	})
+	return all
+}
+
+// remember keeps the answers of an import that has its job. That job runs in any case, so what goes wrong here is a note.
+func (e *Bulk) remember(ctx context.Context, c *core.Call, learned map[string]wire.ImportAnswer) (notes []string) {
+	if len(learned) == 0 {
+		return nil
+	}
+	own, known := core.Call{Caller: c.Caller, RequestID: c.RequestID}, e.memory(c)
+	for _, key := range slices.Sorted(maps.Keys(learned)) {
+		answer := learned[key]
+		was, is := known[key]
+		if !is && len(known) >= answersMax {
+			return []string{"the answers are not remembered, since the project has too many: forget some"}
+		}
+		if known[key] = answer; is && answer.Kind != wire.QuestionColumn && answer.Kind != wire.QuestionWorth && sameAnswer(&was, &answer) {
+			continue // of those two kinds the newest counts
+		}
+		put := offers.Upsert{Key: key, Said: &answer, Edit: func([]byte) ([]byte, error) { return json.Marshal(&answer) }}
+		if _, err := e.offers.UpsertDocument(ctx, &own, answerKind, put); err != nil {
+			e.core.Log.Warn("the answers about a list are not remembered", "error", err)
+			return []string{"the answers are not remembered, and the next list is asked again"}
+		}
+	}
+	return nil
+}
+
+func sameAnswer(a, b *wire.ImportAnswer) bool {
+	return a.Kind == b.Kind && a.Means == b.Means && slices.Equal(a.Works, b.Works) && slices.Equal(a.Off, b.Off)
+}
+
+// stopAtQuestions refuses a file with open questions where the project says so.
+func (e *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
+	var open []string
+	for _, q := range r.Questions {
+		if q.Stops {
+			open = append(open, q.ID)
+		}
+	}
+	if open != nil && offers.ProjectOf(c, e.core.Catalog.View()).QuestionsStop {
+		r.Refused = append(r.Refused, "open questions stop an import in this project: send the file again with answers to "+strings.Join(open, ", "))
+	}
+}
+
+// withQuestions gives the job what is open, once all nodes can read that. What was answered cannot be left out.
+func (e *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportParams, open []wire.ImportQuestion) error {
+	answered := p.Reading != nil && len(p.Reading.Meanings) > 0
+	if len(open) == 0 && !answered {
+		return nil
+	}
+	switch err := e.core.VersionFor(ctx, answersSince); {
+	case err == nil:
+		p.Ask(questions.ForJob(open))
+	case answered || !errors.Is(err, core.ErrOlderNodes):
+		return core.Replication(c, err)
+	}
+	return nil
+}
+
+// tell adds to the answer of an import what its report says.
+func tell(to *wire.Accepted, r *wire.ImportReport) {
+	if len(r.MetadataColumns) > 0 {
+		to.MetadataColumns = &r.MetadataColumns
+	}
+	if len(r.Notes) > 0 {
+		to.Notes = &r.Notes
+	}
+	if len(r.Questions) > 0 {
+		to.Questions = &r.Questions
+	}
+}

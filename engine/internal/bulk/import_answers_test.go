@@ -1,0 +1,228 @@
+package bulk
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/base"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+func (w *world) dry(kind, file, answers string) *wire.ImportReport {
+	w.Helper()
+	_, r, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Kind: kind, Format: FormatCSV, DryRun: true, ImportHints: wire.ImportHints{Answers: answers}}, strings.NewReader(file))
+	w.OK(err)
+	return r
+}
+
+// answersTo gives, to one question after the other, the answers whose texts begin so; + parts several. No question may be left.
+func (w *world) answersTo(kind, file string, texts ...string) (answers string) {
+	w.Helper()
+	for _, text := range texts {
+		r := w.dry(kind, file, answers)
+		if len(r.Questions) == 0 {
+			w.Fatalf("%s\nno question for %q: %v", file, text, r.Refused)
+		}
+		q := r.Questions[0]
+		answers += "-" + q.ID
+		for one := range strings.SplitSeq(text, "+") {
+			at := slices.IndexFunc(q.Answers, func(a wire.ImportChoice) bool { return strings.HasPrefix(a.Text, one) })
+			if at < 0 {
+				w.Fatalf("no answer %q: %+v", one, q)
+			}
+			answers += q.Answers[at].ID
+		}
+	}
+	if r := w.dry(kind, file, answers); len(r.Questions)+len(r.Refused)+len(r.Rejects) > 0 {
+		w.Fatalf("%s\nstill open: %+v %v %v", file, r.Questions, r.Refused, r.Rejects)
+	}
+	return answers
+}
+
+func (w *world) importAnswering(kind, file string, texts ...string) *wire.Accepted {
+	w.Helper()
+	return w.importJob(w.Call, &ImportRequest{Kind: kind, Format: FormatCSV, ImportHints: wire.ImportHints{Answers: w.answersTo(kind, file, texts...)}}, file)
+}
+
+func (w *world) forgetAnswers() {
+	w.Helper()
+	all, err := w.ImportAnswers(w.Context(), w.Call, offers.Page{Limit: 100})
+	w.OK(err)
+	for _, answer := range all.Data {
+		w.OK(w.DeleteImportAnswer(w.Context(), w.Call, answer.ID))
+	}
+}
+
+func (w *world) hasAll(v any, parts ...string) {
+	w.Helper()
+	for _, part := range parts {
+		if text, absent := strings.CutPrefix(part, "!"); strings.Contains(jsonOf(w, v), text) == absent {
+			w.Errorf("want %s: %s", part, jsonOf(w, v))
+		}
+	}
+}
+
+// Without this unsold stock, used codes and replaced cards pay, or an answer does something else than it says.
+func TestAnswersMakeCodesWorthWhatTheListSays(t *testing.T) {
+	w := newWorld(t, 1)
+	const on, off = `"active":true`, `"active":false`
+	f := func(file, answers string, want map[string][]string) {
+		t.Helper()
+		w.importAnswering("", file, strings.Split(answers, "|")...)
+		for code, parts := range want {
+			w.hasAll(w.Voucher(code), parts...)
+		}
+		w.forgetAnswers()
+	}
+	type codes = map[string][]string
+	f("Card number,Balance,Sold\nSTOCK-1,50.00,no\nSTOCK-2,50.00,yes\n", "yes|50.00", codes{"STOCK-1": {off, `"Sold":"no"`}, "STOCK-2": {on, `"balance":5000`}})
+	f("Code,Discount,Done\nDONE-1,10%,x\nDONE-2,10%,\n", "empty", codes{"DONE-1": {off}, "DONE-2": {on}})
+	f("Card number,Balance,Replaced by\nOLD-1,50.50,NEW-1\nNEW-1,50.50,\n", "only those where it is empty", codes{"OLD-1": {off}, "NEW-1": {on}})
+	f("Card number,Balance,Activated on\nACT-1,5.50,2020-01-31\nACT-2,5.50,\n", "only those where it is filled", codes{"ACT-1": {on}, "ACT-2": {off}})
+	f("Code,Discount,Status\nST-1,5%,CanBeUsed\nST-2,5%,Inactive\nST-3,5%,Gone\nST-4,5%,Active\nST-5,5%,Fresh\n", "Fresh+CanBeUsed",
+		codes{"ST-1": {on}, "ST-2": {off}, "ST-3": {off}, "ST-4": {on}, "ST-5": {on}})
+	f("Card ID,Card Unique Code,Current Balance\n11,6301180000000000011,30.50\n12,6301180000000000012,50.00\n", "Card Unique Code",
+		codes{"6301180000000000011": {`"balance":3050`, `"Card ID":"11"`}})
+	f("Card ID,Barcode,Balance\n21,4000000000021,30.50\n22,4000000000022,50.00\n", "Barcode", codes{"4000000000022": {`"balance":5000`}})
+	f("code,discount_type,discount_value,ticket_type_ids\nTICKET-99,percentage,99,tt_59\n", "the products", codes{"TICKET-99": {`tt_59`, `!"ticket_type_ids"`}})
+	f("Code,Discount,Max\nMAX-1,10%,5\nMAX-2,10%,5\n", "how often each", codes{"MAX-1": {`"per_customer":5`}})
+	f("Code,Discount,Claimed by\nCL-1,10%,ann@shop.example\nCL-2,10%,\n", "all, and a code", codes{"CL-1": {`"holder_id":"cust_`}, "CL-2": {`!holder_id":"`}})
+	f("Korttinumero,Jäljellä,Voimassa\nFI-100001,12.50,2099-01-31\nFI-100002,7.00,2099-02-28\n", "Korttinumero|Jäljellä is the money|the last day",
+		codes{"FI-100001": {`"balance":1250`, `"expiration_date":"2099-02-01`}})
+	f("Κωδικός,Έκπτωση,Λήξη\nGR-1,15,01/02/2099\nGR-2,15,01/03/2099\n", "Κωδικός|Έκπτωση is per cent|the last day|2099-02-01", codes{"GR-1": {`"percent_off":15`, `"expiration_date":"2099-02-02`}})
+	f("Code,Discount,Occasion,Room\nOC-1,5%,Wedding,\nOC-2,5%,Birthday,\nOC-3,5%,Birthday,\n", "Occasion|Birthday", codes{"OC-1": {off}, "OC-2": {on}})
+
+	w.Refused("CL-1", order50+`,"customer":{"email":"bob@shop.example"}`, wire.KeyCustomerRulesViolated)
+	w.Redeem("CL-1", order50+`,"customer":{"email":"ann@shop.example"}`)
+	w.Wants(func() error { _, err := w.Try("", "STOCK-1", order50); return err }(), wire.KeyVoucherDisabled)
+	w.Wants(func() error { _, err := w.Try("", "11", order50); return err }(), wire.KeyNotFound)
+}
+
+// Without this an answer does not say what follows from it, or says the money of a first reading in the wrong unit.
+func TestAnAnswerSaysWhatItConcerns(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "Card number,Balance,Sold\nA-1,12.50,yes\nA-2,50.00,no\nA-3,20,Yes\n"
+	q := w.dry("", file, "").Questions[0]
+	w.hasAll(q, `"Sold: yes 2, no 1. Which of these can be redeemed?"`, `{"value":"no","rows":1,"line":3}`, `"yes: 2 codes, 32.50 `, `The other 1 will be switched off`)
+	w.hasAll(w.dry("", file, q.ID+"b"), `"inactive_count":1`, `"inactive":"50.00 `, `!"questions"`)
+	for _, wrong := range []string{"0000a", q.ID + "z", q.ID + "ab", q.ID + "b-" + q.ID + "c", "yes"} {
+		w.hasAll(w.dry("", file, wrong).Refused, "these answers are for other questions")
+	}
+	_, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: q.ID + "b"}}, strings.NewReader("Code,Discount\nB-1,5%\n"))
+	w.Wants(err, wire.KeyInvalidPayload)
+}
+
+// Without this next month's list is asked again, or its cards pay under a value that nobody has seen.
+func TestAnswersAreRememberedWithTheProject(t *testing.T) {
+	w := newWorld(t, 1)
+	month := func(n int, sold ...string) (file string) {
+		for i, cell := range sold {
+			file += fmt.Sprintf("M%d-%d,50.00,%s,Ulm\n", n, i, cell)
+		}
+		return "Card number,Balance,Sold,Occasion\n" + file
+	}
+	answers := w.answersTo("", month(1, "yes", "no"), "yes", "no, keep", "50.00")
+	if len(w.dry("", month(1, "yes", "no"), "").Questions) != 3 {
+		t.Error("a dry run has remembered its answers")
+	}
+	first := &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}
+	w.importJob(w.Keyed("first"), first, month(1, "yes", "no"))
+	w.reopen()
+	if again := w.importJob(w.Keyed("first"), first, month(1, "yes", "no")); !again.Replayed {
+		t.Error("the same request is another import")
+	}
+	for n, sold := range [][]string{{"no", "no", "YES"}, {"no"}, {"yes"}} {
+		w.hasAll(w.importAnswering("", month(2+n, sold...)), `!"questions"`, "read by the answers about earlier lists: Sold")
+		w.hasAll(w.Voucher(fmt.Sprintf("M%d-0", 2+n)), fmt.Sprintf(`"active":%t`, sold[0] == "yes"), `"balance":5000`)
+	}
+
+	night := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, month(7, "yes", "lost"))
+	job, err := w.AsyncAction(w.Context(), w.Call, night.AsyncActionID)
+	w.OK(err)
+	w.hasAll(job, `"DONE"`, `{"value":"lost","rows":1,"line":3,"new":true}`)
+	w.hasAll(w.Voucher("M7-1"), `"active":false`)
+	w.importAnswering("", month(8, "yes", "lost"), "yes")
+	w.importAnswering("", month(9, "lost", "no", "yes"))
+
+	other := w.Project("other", "ADMIN")
+	_, r, err := w.ImportFile(w.Context(), other, &ImportRequest{Format: FormatCSV, DryRun: true}, strings.NewReader(month(1, "yes", "no")))
+	if w.OK(err); len(r.Questions) != 3 {
+		t.Errorf("another project has the answers: %+v", r.Answered)
+	}
+	w.forgetAnswers()
+	if len(w.dry("", month(1, "yes", "no"), "").Questions) != 3 {
+		t.Error("the answers are not forgotten")
+	}
+}
+
+// Without this a program's nightly list is refused for a new column, or passes though the project says otherwise.
+func TestOpenQuestionsStopAnImportWhereTheProjectSaysSo(t *testing.T) {
+	w := newWorld(t, 1)
+	night := func(file string) *wire.AsyncAction {
+		t.Helper()
+		job, err := w.AsyncAction(w.Context(), w.Call, w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, file).AsyncActionID)
+		w.OK(err)
+		return job
+	}
+	w.hasAll(night("Code,Discount,Done,Email\nN-1,10%,x,ann@shop.example\nN-2,10%,,\n"), `"DONE"`, `"done_count":2`, `"column":"Done"`, `"column":"Email"`, `!ann@`)
+	w.hasAll(w.Voucher("N-1"), `"active":true`, `"Done":"x"`)
+	_, err := w.Core.ChangeCatalog(w.Context(), &w.Call, core.OpUpdate, "stop", &catalog.UpdateProject{Project: w.Call.Caller.Project, QuestionsStop: catalog.Set(true)})
+	w.OK(err)
+	w.hasAll(night("Code,Discount,Done\nN-3,10%,x\nN-4,10%,\n"), `"FAILED"`, `"done_count":0`, "open questions stop an import", `"column":"Done"`)
+	w.hasAll(night("Code,Discount,Occasion\nN-5,10%,Wedding\n"), `"DONE"`, `"kind":"common"`)
+	_, err = w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader("source_id,Hinta\ntea,4.50\n"))
+	w.Wants(err, wire.KeyInvalidPayload)
+}
+
+// Without this whoever sees a card, a report or a job reads the PIN.
+func TestAPINIsNoMetadata(t *testing.T) {
+	w := newWorld(t, 1)
+	for i, name := range []string{"PIN", "Security code", "Validation code", "One Time PIN", "Senha", "CVV"} {
+		file := fmt.Sprintf("Card No,%s,Balance\n8800%d,7788,30.50\n", name, i)
+		w.hasAll(w.dry("", file, ""), `"kind":"secret"`, "!7788")
+		accepted := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, file)
+		w.hasAll(accepted, "would read its PIN: "+name, "!metadata_columns")
+		w.hasAll(w.Voucher(fmt.Sprintf("8800%d", i)).Metadata, "!7788")
+	}
+}
+
+// Without this an older node takes over a job whose parameters it cannot read, and fails it.
+func TestQuestionsWaitForOlderNodes(t *testing.T) {
+	w := newWorld(t, 1, func(c *base.Config) { c.Config.Supports = 2 })
+	const file = "Code,Discount,Done,PIN\nO-1,10%,x,7788\nO-2,10%,,1234\n"
+	accepted := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, file)
+	job, _ := w.Core.Catalog.View().JobByID(w.Call.Caller.Project, accepted.AsyncActionID)
+	w.hasAll(job.Params, "!questions", "!meanings", "!answers")
+	w.hasAll(accepted, `"column":"Done"`)
+	w.hasAll(w.Voucher("O-1").Metadata, "!7788")
+	answers := w.answersTo("", strings.ReplaceAll(file, "O-", "P-"), "empty", "leave it out")
+	_, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}, strings.NewReader(file))
+	if err == nil || !strings.Contains(err.Error(), "older nodes") {
+		t.Error(err)
+	}
+}
+
+// Without this a list of customers in a language that has no names here is all metadata, and its days are refused one by one.
+func TestListsOfCustomersAndProductsAreAsked(t *testing.T) {
+	w := newWorld(t, 1)
+	customer := func(id string) *wire.CustomerAnswer {
+		t.Helper()
+		c, err := w.Offers.Customer(w.Context(), w.Call, id)
+		w.OK(err)
+		return c
+	}
+	const header = "Asiakasnumero;Nimi;Sähköposti;Puhelin;birthdate\n"
+	w.importAnswering(wire.AsyncCustomersImport, header+"FI-1;Aino Virta;aino@shop.example;+358401234567;04/05/1990\n", "Asiakasnumero", "Sähköposti", "Puhelin", "Nimi", "1990-05-04")
+	w.hasAll(customer("FI-1"), `"name":"Aino Virta"`, `"email":"aino@shop.example"`, `"phone":"+358401234567"`, `"birthdate":"1990-05-04"`, "!Nimi")
+	w.importAnswering(wire.AsyncCustomersImport, header+"FI-2;Eero Koski;eero@shop.example;+358401234568;04/05/1990\nFI-3;Ida Aho;ida@shop.example;+358401234569;12/31/1990\n")
+	w.hasAll(customer("FI-2"), `"email":"eero@shop.example"`, `"birthdate":"1990-04-05"`)
+	w.importAnswering(wire.AsyncProductsImport, "Tuotekoodi,name,Hinta,Paino\nT-1,Tea,4.50,0.25\nT-2,Cup,12.00,0.25\n", "Tuotekoodi", "Hinta")
+	tea, err := w.Offers.Product(w.Context(), w.Call, "T-1")
+	w.OK(err)
+	w.hasAll(tea, `"price":450`, `"Paino":"0.25"`)
+}

@@ -1,0 +1,152 @@
+package bulk
+
+import (
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/questions"
+	"github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// ImportRows takes a file whose rows change or create an object each: it is on disk with its
+// digest before the answer, and a job goes through it, also after a crash.
+func (e *Bulk) ImportRows(ctx context.Context, c core.Call, kind string, format ImportFormat, body io.Reader) (*wire.Accepted, error) {
+	return e.importRows(ctx, c, &ImportRequest{Kind: kind, Format: format}, body)
+}
+
+func (e *Bulk) importRows(ctx context.Context, c core.Call, req *ImportRequest, body io.Reader) (*wire.Accepted, error) {
+	if err := e.offers.MayEdit(ctx, &c); err != nil {
+		return nil, err
+	}
+	if err := e.core.MayChange(&c); err != nil {
+		return nil, err
+	}
+	limit := rowsBytesMax(req.Format)
+	name, digest, size, err := e.Jobs.Runner.Spool(ctx, body, limit)
+	if err != nil {
+		return nil, spoolError(&c, err, req.Format, limit)
+	}
+	put := &catalog.PutJob{Project: c.Caller.Project, NewJob: catalog.NewJob{Kind: req.Kind, Spool: name, Digest: digest}}
+	file, refusal := e.studyRows(ctx, &c, req, name)
+	if refusal == nil {
+		refusal = e.fillRowsJob(ctx, &c, file, put)
+	}
+	said := importSaid{Format: req.Format, Digest: digest, Size: size, Read: wire.ImportHints{Answers: req.Answers}}
+	reply, err := e.putJob(ctx, &c, refusal, said, nil, put)
+	var failed *wire.Error
+	if unknown := errors.As(err, &failed) && failed.Outcome == wire.Unknown; !unknown && (err != nil || reply.Replayed) {
+		e.Jobs.Runner.Discard(name) // of an unknown outcome the next start knows more
+	}
+	if err != nil {
+		return nil, err
+	}
+	e.Jobs.wake()
+	accepted := &wire.Accepted{AsyncActionID: reply.ID}
+	if refusal == nil {
+		if !reply.Replayed {
+			file.report.Notes = append(file.report.Notes, e.remember(ctx, &c, file.learned)...)
+		}
+		tell(accepted, file.report)
+	}
+	return accepted, nil
+}
+
+func rowsBytesMax(format ImportFormat) int64 {
+	if format == FormatJSON {
+		return jobs.JSONBytesMax
+	}
+	return coupon.UploadBytesMax
+}
+
+// fillRowsJob says in the job how the file is read, or returns why there can be none.
+func (e *Bulk) fillRowsJob(ctx context.Context, c *core.Call, file *rowsFile, put *catalog.PutJob) (err error) {
+	if refused := file.report.Refused; len(refused) > 0 {
+		return core.Fail(c, wire.KeyInvalidPayload, strings.Join(refused, ". "))
+	}
+	if err := e.withQuestions(ctx, c, &file.params, file.report.Questions); err != nil {
+		return err
+	}
+	put.Total = file.params.Rows
+	if put.Params, err = file.params.Encode(); err != nil {
+		return core.AsWire(c, err)
+	}
+	if put.Kind == wire.AsyncVouchersUpdate {
+		return e.mayChangeCards(ctx, c, put)
+	}
+	return nil
+}
+
+// rowsFile is a file that was read, before there is a job.
+type rowsFile struct {
+	params  jobs.ImportParams
+	header  []string           // as it is written
+	report  *wire.ImportReport // how it was read, what is asked, and why it is refused
+	learned map[string]wire.ImportAnswer
+}
+
+// studyRows reads a spooled file once.
+func (e *Bulk) studyRows(ctx context.Context, c *core.Call, req *ImportRequest, name string) (*rowsFile, error) {
+	k, r := rowKindOf(req.Kind), jobs.NewReport()
+	f := &rowsFile{params: jobs.ImportParams{Format: req.Format}, report: r}
+	r.Format = req.Format
+	var list *questions.Objects
+	file, err := e.Jobs.Runner.Rows(ctx, name, req.Kind, req.Format, func(row *jobs.Row) {
+		if list == nil {
+			list = questions.OfObjects(&k.columns, k.needs, row.Header)
+		}
+		list.Add(row.Cells, 0)
+	})
+	var bad *table.FileError
+	switch {
+	case errors.As(err, &bad):
+		r.Refused = append(r.Refused, bad.Message)
+		return f, nil
+	case err != nil:
+		return nil, core.AsWire(c, err)
+	case file.Rows == 0:
+		r.Refused = append(r.Refused, "The file has no rows")
+		return f, nil
+	}
+	f.params.Rows, f.header, r.Notes = file.Rows, file.Header, append(r.Notes, file.Notes...)
+	talk := questions.NewTalk(k.list, file.Header, req.Answers, e.memory(c))
+	if how := new(wire.ImportReading); req.Format == FormatCSV && list != nil {
+		if list.Ask(talk, how); how.Dates != "" || how.Meanings != nil {
+			f.params.Reading = how
+		}
+	}
+	if req.Format == FormatCSV {
+		f.readHeader(c, &k)
+	}
+	jobs.TellQuestions(talk, r)
+	e.stopAtQuestions(c, r)
+	f.learned = talk.Learned()
+	return f, nil
+}
+
+// readHeader says in the report what each column is, or why the header is refused.
+func (f *rowsFile) readHeader(c *core.Call, k *rowKind) {
+	r, header := f.report, f.params.Meant(f.header)
+	metadata, secret, refusal := checkHeader(c, k, header)
+	if refusal != nil {
+		r.Refused = append(r.Refused, jobs.Sentence(core.AsWire(c, refusal)))
+		return
+	}
+	if r.MetadataColumns = append(r.MetadataColumns, metadata...); len(secret) > 0 {
+		r.Notes = append(r.Notes, "left out, since Scrip keeps no passwords of customers: "+strings.Join(secret, ", "))
+	}
+	for i, column := range k.columns.Of(header) {
+		field := column.Member
+		if slices.Contains(metadata, metadataName(header[i])) && field == "" {
+			field = "metadata." + metadataName(header[i])
+		}
+		r.Columns = append(r.Columns, wire.ImportColumn{Name: f.header[i], Field: field})
+	}
+}

@@ -1,0 +1,277 @@
+package questions
+
+import (
+	"cmp"
+	"hash/maphash"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/spelling"
+	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// weight is how much a column is asked about.
+type weight int
+
+const (
+	note   weight = iota
+	common        // it is named in the one question at the end
+	own           // it has a question, unless there are too many
+	always
+)
+
+const (
+	// formRowsMin is how many rows show the form of a column. Of fewer nothing is taken for a note by its form.
+	formRowsMin = 20
+	// ownMax is how many questions people answer with care. More go into the common one.
+	ownMax = 3
+	// shortCodeMax is the length of numbers that are rather those of rows than codes.
+	shortCodeMax = 5
+)
+
+// Codes is the survey of a list of codes.
+type Codes struct {
+	Survey
+	sense    *wire.HeaderSense
+	campaign bool // one says what the codes give
+	now      wire.Time
+}
+
+// doubted are the fields of columns that the reader knows, and whose cells may leave something open.
+const doubted = " code reported status spent valid usable uses_left "
+
+// OfCodes begins the survey of a list with this header. how is what is known before it is read.
+func OfCodes(header []string, how wire.ImportReading, now wire.Time) (*Codes, error) {
+	sense, err := wire.SenseOf(header, how)
+	if err != nil {
+		return nil, err
+	}
+	l := &Codes{sense: sense, now: now, campaign: how.Type != "" || slices.Contains(sense.Fields, "campaign")}
+	l.Survey = Survey{code: slices.Index(sense.Fields, "code"), codes: map[uint64]struct{}{}, seed: maphash.MakeSeed()}
+	if headless := !slices.ContainsFunc(sense.Fields, func(f string) bool { return f != "" }) && strings.ContainsAny(header[0], spelling.Digits); headless || sense.Export {
+		return l, nil
+	}
+	for at, field := range sense.Fields {
+		if field == "" || vocabulary.Has(doubted, field) {
+			l.watch(at, header[at], field)
+		}
+	}
+	if len(l.columns) == 1 && l.code >= 0 {
+		l.columns = nil
+	}
+	return l, nil
+}
+
+// Needed reports that the rows have to be added. Most lists of programs leave nothing open.
+func (s *Survey) Needed() bool { return len(s.columns) > 0 }
+
+func (l *Codes) has(fields string) bool {
+	return slices.ContainsFunc(l.sense.Fields, func(f string) bool { return vocabulary.Has(fields, f) })
+}
+
+// Ask puts the questions about the list, once all rows are added.
+func (l *Codes) Ask(t *Talk) {
+	t.survey = &l.Survey
+	rest := slices.DeleteFunc(slices.Clone(l.columns), func(c *column) bool { return c.filled.rows == 0 })
+	for _, c := range rest {
+		if c.field == "" && c.says(vocabulary.Secret) {
+			t.secrets = append(t.secrets, c.header)
+		}
+	}
+	rest, open := l.askCode(t, rest)
+	rest = slices.DeleteFunc(rest, func(c *column) bool {
+		return c.field == "code" || c.field == "reported" || l.sense.Reads(c.at) && !l.refuses(c)
+	})
+	kind := gives{cards: l.sense.Cards, balance: l.has(" gift_balance loyalty_balance ")}
+	if !open {
+		rest, open = l.askWorth(t, rest, &kind)
+	}
+	if open { // the other questions depend on it
+		return
+	}
+	var all []*question
+	for _, c := range rest {
+		q := l.about(c, kind, t.remembers(c))
+		q.weight = l.weigh(c, q.kind, kind)
+		if l.refuses(c) {
+			q.weight = max(q.weight, common) // Q1
+		}
+		all = append(all, q)
+	}
+	t.putColumns(all)
+}
+
+// gives is what the codes of a list are.
+type gives struct{ cards, balance bool }
+
+func (l *Codes) refuses(c *column) bool {
+	return c.any(func(v *value) bool { return l.sense.Refuses(c.at, v.text) })
+}
+
+// askCode asks which column has the codes: where none is called so, where two are, or where short numbers are beside longer ones.
+// It returns the other columns, and whether no code can be read without an answer.
+func (l *Codes) askCode(t *Talk, all []*column) (rest []*column, open bool) {
+	var named, others []*column
+	for _, c := range all {
+		switch {
+		case c.field == "code" && (named == nil || c.values[0].key != named[0].values[0].key):
+			named = append(named, c)
+		case (c.field == "" || c.field == "reported") && c.tellsApart() && !c.says(vocabulary.Secret):
+			others = append(others, c)
+		}
+	}
+	if len(named) == 1 {
+		short := named[0].all(isDigits) && named[0].longest() <= shortCodeMax
+		doubtful := !named[0].tellsApart() && l.rows >= formRowsMin || slices.Contains(vocabulary.Words(named[0].header), "id")
+		others = slices.DeleteFunc(others, func(c *column) bool {
+			return c.longest() <= shortCodeMax || !(short && !c.isHarmless() || (short || doubtful) && c.says(vocabulary.Printed))
+		})
+	} else if named != nil {
+		others = nil
+	}
+	if len(named) == 1 && len(others) == 0 || len(named)+len(others) == 0 || l.code >= 0 && named == nil {
+		return all, l.code < 0
+	}
+	among := append(named, others...)
+	chosen := t.putChoice(whichColumn("code", among, false))
+	switch {
+	case chosen == nil:
+		return without(all, among), l.code < 0
+	case l.code < 0:
+		return without(all, []*column{chosen.of}), false
+	}
+	for _, c := range among { // the other questions were put beside this one, and stay the same (Q2)
+		if c != chosen.of {
+			t.mean(wire.ColumnMeaning{Column: c.header, Means: wire.MeansNote})
+		}
+	}
+	return without(all, among), false
+}
+
+func without(all, some []*column) []*column {
+	return slices.DeleteFunc(all, func(c *column) bool { return slices.Contains(some, c) })
+}
+
+// askWorth asks which column says what a code is worth, where nothing does.
+func (l *Codes) askWorth(t *Talk, all []*column, kind *gives) (rest []*column, open bool) {
+	if l.campaign || l.has(" value discount gift_amount gift_balance loyalty_points loyalty_balance ") {
+		return all, false
+	}
+	among := slices.DeleteFunc(slices.Clone(all), func(c *column) bool {
+		return !c.most(isNumber) || c.most(isDay) || c.says(vocabulary.Secret) || c.isHarmless() && !c.any(isFraction) || c.isYesAndNo()
+	})
+	if len(among) == 0 {
+		return all, false
+	}
+	chosen := t.putChoice(whichWorth(among, kind.cards))
+	if chosen == nil {
+		return all, true
+	}
+	if chosen.Means == "gift_balance" || chosen.Means == "loyalty_balance" {
+		*kind = gives{cards: true, balance: true}
+	}
+	return without(all, []*column{chosen.of}), false
+}
+
+// weigh is the rule. The first case that fits decides.
+func (l *Codes) weigh(c *column, asks string, kind gives) weight {
+	switch {
+	case c.field == "status", c.says(vocabulary.Secret):
+		return always
+	case l.hasCodes(c):
+		return own
+	case c.isHarmless():
+		return note
+	case l.sense.Reads(c.at), c.isMark():
+		return own
+	case asks == wire.QuestionDay:
+		return l.weighDays(c)
+	case asks == wire.QuestionPerson:
+		return l.weighPeople(c, kind)
+	case len(c.values) == 1 && !c.partly():
+		return l.weighOne(c, kind)
+	case asks == wire.QuestionSecret, c.isYesAndNo(), c.says(vocabulary.State), !kind.cards && c.says(vocabulary.Target):
+		return own
+	case asks == wire.QuestionNumber:
+		return l.weighNumbers(c, kind)
+	case c.says(vocabulary.Limit), c.says(vocabulary.End), l.refuses(c):
+		return own
+	case c.few(), len(c.values) <= statesMax && !c.differs(), c.partly() && (c.most(isName) || c.most(isWords)), c.says(vocabulary.Target):
+		return common
+	}
+	return l.byForm()
+}
+
+// byForm is for a column that is a note by its form alone.
+func (l *Codes) byForm() weight {
+	if l.rows < formRowsMin {
+		return common
+	}
+	return note
+}
+
+func (l *Codes) weighDays(c *column) weight {
+	if c.partly() || c.says(vocabulary.End) || c.says(vocabulary.State) && l.refuses(c) || l.comes(c) {
+		return own
+	}
+	return l.byForm()
+}
+
+// comes reports a column with a day in the future.
+func (l *Codes) comes(c *column) bool {
+	return c.any(func(v *value) bool { return wire.FormOf(v.text).Day > l.now })
+}
+
+// weighPeople lets those be whom a card was sent to: whoever has a card can spend it.
+func (l *Codes) weighPeople(c *column, kind gives) weight {
+	switch {
+	case c.says(vocabulary.State), l.refuses(c), !kind.cards && (c.partly() || c.most(isEmail)):
+		return own
+	case !kind.cards, c.says(vocabulary.Limit):
+		return common
+	}
+	return note
+}
+
+// weighOne is for one value in all rows.
+func (l *Codes) weighOne(c *column, kind gives) weight {
+	switch {
+	case c.says(vocabulary.State):
+		return own
+	case isNeutral(c.values[0]):
+		return note
+	case c.says(vocabulary.Limit), c.says(vocabulary.End), !kind.cards && c.says(vocabulary.Target), l.refuses(c):
+		return own
+	case c.says(vocabulary.Target), c.isForeign(), isNumber(c.values[0]):
+		return common
+	}
+	return l.byForm()
+}
+
+func (l *Codes) weighNumbers(c *column, kind gives) weight {
+	money := c.any(isFraction)
+	switch {
+	case c.says(vocabulary.Limit), c.any(isPercent), money && !kind.cards, kind.cards && !kind.balance && (money || !c.differs()):
+		return own
+	case money:
+		return note // what a card had at first, or what was spent
+	case !c.differs(), c.partly():
+		return common
+	}
+	return l.byForm()
+}
+
+// limitOwn leaves so many questions of their own, and one at least. Those come first that say whether a code works, then those of days.
+func limitOwn(all []*question, most int) {
+	first := []string{wire.QuestionDay, wire.QuestionPerson, wire.QuestionFilled, wire.QuestionState}
+	ranked := slices.Clone(all)
+	slices.SortStableFunc(ranked, func(a, b *question) int {
+		return cmp.Or(cmp.Compare(b.weight, a.weight), cmp.Compare(slices.Index(first, b.kind), slices.Index(first, a.kind)))
+	})
+	for _, q := range ranked[min(max(most, 1), len(ranked)):] {
+		if q.weight == own && q.kind != wire.QuestionSecret {
+			q.weight, q.crowded = common, true
+		}
+	}
+}

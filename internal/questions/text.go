@@ -1,0 +1,232 @@
+package questions
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// samplesMax is how many cells show what a column is.
+const samplesMax = 3
+
+// fields say what a column is that an answer makes one of the docs.
+var fields = map[string]string{
+	"code": "the code", "source_id": "what each row is known by", "name": "the name", "email": "the e-mail address", "phone": "the phone", "price": "the price", "product_id": "the product of a SKU",
+	"expiration_date": "the last day on which a code works", "start_date": "the first day on which a code works",
+	"gift_balance": "the money that a card has left", "gift_amount": "the money that a card had at first", "redeemed_amount": "the money that was spent of a card",
+	"loyalty_balance": "the points that a card has left", wire.MeansPercent: "per cent off", wire.MeansAmount: "money off", "value": "what a code takes off",
+	"redemption_quantity": "how often a code can be used", "redemption_per_customer": "how often each customer can use it",
+	"redeemed_quantity": "how often it was used", "uses_left": "how often it still can be used",
+	"single_use": "yes means that a code can be used once", "once_per_customer": "yes means once for each customer", "first_order": "yes means for a customer's first order",
+	"minimum_order_amount": "the least that an order must cost", "maximum_order_amount": "the most that an order may cost", "discount_amount_limit": "the most that a code takes off",
+	"applicable_to": "the products that a code is for, by the ids that orders have",
+	"holder_email":  holder, "holder_phone": holder, "holder_source_id": holder,
+}
+
+const holder = "all, and a code with a name only by who is named"
+
+// Questions returns those that are open, and those that have an answer.
+func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
+	priced := !t.mixed && !slices.ContainsFunc(t.put, func(q *question) bool { return q.kind == wire.QuestionAmounts && q.chosen == nil })
+	for _, q := range t.put {
+		out := wire.ImportQuestion{ID: q.id, Kind: q.kind, Text: q.text(), Values: q.shown(), Remembered: q.remembered, Stops: q.kind != wire.QuestionCommon || q.crowded}
+		switch {
+		case q.of != nil:
+			out.Column = q.of.header
+		case q.doubt != nil:
+			out.Column = q.doubt.Column
+		}
+		for _, one := range q.choices {
+			if !one.hidden || slices.Contains(q.chosen, one) {
+				out.Answers = append(out.Answers, t.worded(q, one, priced))
+			}
+		}
+		if q.chosen == nil {
+			open = append(open, out)
+			continue
+		}
+		out.Answer = q.id
+		for _, one := range q.chosen {
+			out.Answer += one.ID
+		}
+		answered = append(answered, out)
+	}
+	return open, answered
+}
+
+// shown are the values of a question, or samples of its column. Those of people and secrets are not shown (Q4).
+func (q *question) shown() (all []wire.ImportValue) {
+	values := q.values
+	switch {
+	case q.doubt != nil:
+		return []wire.ImportValue{{Value: q.doubt.Cell, Rows: 1, Line: q.doubt.Line}}
+	case q.of == nil || q.kind == wire.QuestionSecret:
+		return nil
+	case values == nil:
+		values = slices.Clone(q.of.values[:min(len(q.of.values), samplesMax)])
+		if q.of.partly() {
+			values = append(values, &q.of.empty)
+		}
+	}
+	for _, v := range values {
+		all = append(all, wire.ImportValue{Value: v.text, Rows: v.rows, Line: v.line, New: slices.Contains(q.fresh, v)})
+	}
+	return all
+}
+
+// text has no samples: a job keeps it, and a sample may be a code or somebody's name.
+func (q *question) text() string {
+	const redeemed = "Which of these can be redeemed?"
+	c := q.of
+	switch q.kind {
+	case wire.QuestionColumn:
+		if q.field == "code" {
+			return "Which column has what the customer shows or types?"
+		}
+		return "Which column is " + fields[q.field] + "?"
+	case wire.QuestionWorth:
+		return "Which column says what a code is worth?"
+	case wire.QuestionCommon:
+		return "Does one of these columns say what a code is for, who may use it, or whether it works?"
+	case wire.QuestionAmounts:
+		return fmt.Sprintf("%s: how much is %s?", q.doubt.Column, q.doubt.Cell)
+	case wire.QuestionDates:
+		return fmt.Sprintf("%s: which day is %s?", q.doubt.Column, q.doubt.Cell)
+	case wire.QuestionSecret:
+		return c.header + ": is this a PIN, which whoever types the code must type, too?"
+	case wire.QuestionState:
+		var counts []string
+		for _, v := range q.values {
+			counts = append(counts, fmt.Sprintf("%s %d", v.shown(), v.rows))
+			if slices.Contains(q.fresh, v) {
+				counts[len(counts)-1] += " (new)"
+			}
+		}
+		return fmt.Sprintf("%s: %s. %s", c.header, strings.Join(counts, ", "), redeemed)
+	case wire.QuestionDay:
+		return fmt.Sprintf("%s: a day in %s. What is it?", c.header, c.rowsInWords())
+	case wire.QuestionNumber:
+		return fmt.Sprintf("%s: a number in %s. What is it?", c.header, c.rowsInWords())
+	}
+	return fmt.Sprintf("%s: filled in %s. %s", c.header, c.rowsInWords(), redeemed)
+}
+
+func (v *value) shown() string {
+	if v.key == "" {
+		return "empty"
+	}
+	return v.text
+}
+
+func (c *column) rowsInWords() string {
+	text := counted(c.filled.rows, "row")
+	if c.partly() {
+		text += fmt.Sprintf(", empty in %d", c.empty.rows)
+	}
+	return text
+}
+
+func counted(n int64, thing string) string {
+	if n == 1 {
+		return "1 " + thing
+	}
+	return fmt.Sprintf("%d %ss", n, thing)
+}
+
+// worded is an answer with what would follow from it.
+func (t *Talk) worded(q *question, one *choice, priced bool) wire.ImportChoice {
+	out := one.ImportChoice
+	if q.of == nil && one.of != nil && !one.of.looksLikePINs() {
+		for _, v := range one.of.values[:min(len(one.of.values), samplesMax)] {
+			out.Samples = append(out.Samples, v.text)
+		}
+	}
+	out.Text = q.answerText(one)
+	v := one.works
+	if v == nil || v.rows == 0 {
+		return out
+	}
+	out.Rows = v.rows
+	out.Text += ": " + counted(v.rows, "code")
+	if priced && v.cards == v.rows {
+		out.Money = wire.Money(v.money, t.currency)
+		out.Text += ", " + out.Money
+	}
+	if len(q.values) <= 2 && q.of.field != "status" {
+		out.Text += fmt.Sprintf(". The other %d will be switched off", t.survey.rows-v.rows)
+	}
+	return out
+}
+
+func (q *question) answerText(one *choice) string {
+	switch {
+	case q.doubt != nil:
+		return one.Value
+	case one.Means == wire.MeansNote:
+		return q.noteText()
+	case one.Means == wire.MeansNothing && q.kind == wire.QuestionSecret:
+		return "leave it out: the code alone pays"
+	case one.Means == wire.MeansNothing:
+		return "none of them"
+	case q.kind == wire.QuestionWorth:
+		return one.Column + " is " + fields[one.Means]
+	case q.of == nil:
+		return one.Column
+	case one.Means == wire.MeansValues && one.works != nil:
+		return one.works.shown()
+	case one.Means == wire.MeansValues, one.Means == wire.MeansEmpty && one.works.rows == 0:
+		return "none: the codes are switched off, since it says something that they cannot have here"
+	case one.Means == wire.MeansFilled:
+		return "only those where it is filled work"
+	case one.Means == wire.MeansEmpty:
+		return "only those where it is empty work"
+	}
+	return fields[one.Means]
+}
+
+func (q *question) noteText() string {
+	offers := func(means string) bool {
+		return slices.ContainsFunc(q.choices, func(one *choice) bool { return one.Means == means })
+	}
+	switch {
+	case q.kind == wire.QuestionCommon:
+		return "no, keep them as notes"
+	case q.of.field == "status":
+		return "all of these"
+	case offers("expiration_date"):
+		return "only a note: the codes do not end by it"
+	case q.kind == wire.QuestionDay, q.kind == wire.QuestionNumber, q.kind == wire.QuestionSecret:
+		return "only a note"
+	case offers("applicable_to"):
+		return "all, and for everything; " + q.of.header + " is only a note"
+	}
+	return "all; " + q.of.header + " is only a note"
+}
+
+// ForJob is what a job keeps of open questions: without the samples of cells, but for states.
+func ForJob(open []wire.ImportQuestion) []wire.ImportQuestion {
+	kept := slices.Clone(open)
+	for i := range kept {
+		q := &kept[i]
+		if q.Kind != wire.QuestionState {
+			q.Values = slices.Clone(q.Values)
+			for v := range q.Values {
+				if q.Values[v].Value != "" {
+					q.Values[v].Value = "…"
+				}
+			}
+		}
+		q.Answers = slices.Clone(q.Answers)
+		for a := range q.Answers {
+			q.Answers[a].Samples = nil
+		}
+	}
+	return kept
+}
+
+// Chosen returns the first answer that was given to a question.
+func Chosen(q *wire.ImportQuestion) wire.ImportChoice {
+	return q.Answers[slices.IndexFunc(q.Answers, func(one wire.ImportChoice) bool { return strings.Contains(q.Answer, one.ID) })]
+}

@@ -1,0 +1,118 @@
+package jobs
+
+import (
+	"cmp"
+	"errors"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/csvrows"
+	"github.com/scrip-engine/scrip/internal/origin"
+	"github.com/scrip-engine/scrip/internal/questions"
+	"github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// ListOfCodes is wire.ImportAnswer.List of what is answered about a file of codes.
+const ListOfCodes = "codes"
+
+// studyAsking is studyTable with what is asked and answered about the file. An answer about its money or its days
+// has it read once more.
+func (s *source) studyAsking(p *ImportParams, t *tally, add func(record) error, pace func(record) error) (learned map[string]wire.ImportAnswer, err error) {
+	if s.talk, err = s.survey(t.q, pace); err != nil {
+		return nil, err
+	}
+	leftOut := s.talk.Read(p.Reading)
+	for {
+		before := *p.Reading
+		if err = s.studyTable(p, t, add); refusalOf(err) != "" {
+			t.report.Refused, err = append(t.report.Refused, refusalOf(err)), nil
+		}
+		if err != nil {
+			return nil, err
+		}
+		if s.from != nil || !s.talk.Doubts(s.doubts, &before) {
+			break
+		}
+		*p.Reading = before
+	}
+	if len(leftOut) > 0 {
+		t.report.Notes = append(t.report.Notes, "left out, since whoever sees a code would read its PIN: "+strings.Join(leftOut, ", "))
+	}
+	TellQuestions(s.talk, &t.report)
+	return s.talk.Learned(), nil
+}
+
+// TellQuestions adds to a report what was asked and answered, after the last question. It refuses answers that belong to none.
+func TellQuestions(talk *questions.Talk, r *wire.ImportReport) {
+	r.Questions, r.Answered = talk.Questions()
+	var before []string
+	for _, q := range r.Answered {
+		if q.Remembered {
+			before = append(before, cmp.Or(q.Column, questions.Chosen(&q).Column))
+		}
+	}
+	if before = slices.DeleteFunc(before, func(column string) bool { return column == "" }); len(before) > 0 {
+		r.Notes = append(r.Notes, "read by the answers about earlier lists: "+strings.Join(slices.Compact(before), ", "))
+	}
+	if wrong := talk.Wrong(); len(wrong) > 0 {
+		r.Refused = slices.Insert(r.Refused, 0, "these answers are for other questions, or no answers at all: "+strings.Join(wrong[:min(len(wrong), firstRows)], ", ")+". A dry run shows those of this file")
+	}
+}
+
+// survey reads the columns that the reader does not know, and puts the questions about them. The files of other shop
+// systems have none.
+func (s *source) survey(q *Asked, pace func(record) error) (talk *questions.Talk, err error) {
+	err = s.openTable(func(rows *table.Table) error {
+		header := rows.Header()
+		talk = questions.NewTalk(ListOfCodes, header, q.Reading.Answers, q.Memory)
+		if from := q.Reading.From; from != nobodys && (from != "" || origin.Recognise(header) != nil) {
+			return nil
+		}
+		list, err := questions.OfCodes(header, q.Reading, q.Now)
+		if err != nil || !list.Needed() {
+			return err
+		}
+		for row := int64(1); ; row++ {
+			cells, err := rows.Read()
+			var bad *csvrows.Error
+			switch {
+			case errors.Is(err, io.EOF):
+				list.Ask(talk)
+				return nil
+			case err == nil:
+				list.Add(cells, rows.Line())
+			case !errors.As(err, &bad):
+				return err
+			}
+			if err := pace(record{row: row}); err != nil {
+				return err
+			}
+		}
+	})
+	return talk, err
+}
+
+// watched are rows of which somebody needs the cells besides the code that they become.
+type watched struct {
+	wire.Rows
+	cells []string // of the row that was read last
+}
+
+// Read satisfies wire.Rows.
+func (w *watched) Read() (_ []string, err error) {
+	w.cells, err = w.Rows.Read()
+	return w.cells, err
+}
+
+// withMoney has the gift cards of a reading added to the answers that concern them.
+func (s *source) withMoney(how *wire.ImportReading, add func(record) error) func(record) error {
+	s.talk.BeginMoney()
+	return func(rec record) error {
+		if rec.item != nil && rec.item.Gift != nil && s.from == nil {
+			s.talk.AddMoney(s.watched.cells, moneyLeft(rec.item), cmp.Or(rec.item.Gift.Currency, how.Currency))
+		}
+		return add(rec)
+	}
+}

@@ -1,0 +1,86 @@
+package wire
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/vocabulary"
+)
+
+// What somebody has said of a column comes before its name.
+
+// CellValue is a cell as answers know it: without case and blanks around it, and "" where it says nothing.
+func CellValue(cell string) string {
+	if cell = strings.TrimSpace(FromSheet(cell)); isPlaceholder(cell) || len(cell) > 1 && isZeroDate(cell) {
+		return ""
+	}
+	return strings.ToLower(cell)
+}
+
+// meaningOf returns what was said of a column; nil for nothing.
+func (u *understanding) meaningOf(header string) *ColumnMeaning {
+	if u == nil {
+		return nil
+	}
+	if i := slices.IndexFunc(u.Meanings, func(m ColumnMeaning) bool { return m.Column == header }); i >= 0 {
+		return &u.Meanings[i]
+	}
+	return nil
+}
+
+// meantColumn is newColumn for a header of which something was said. It has no plain name: nothing is to be found by it.
+func meantColumn(header string, m *ColumnMeaning) csvColumn {
+	plain, unit := plainHeader(header)
+	c := csvColumn{header: header, key: header, name: m.Means, unit: unit, utc: inUTC(header), twin: -1}
+	switch m.Means {
+	case MeansValues, MeansFilled, MeansEmpty:
+		if known, _ := newColumn(header, false); known.name == "status" && m.Means == MeansValues {
+			c.name, c.set = known.name, csvStatusBy(m)
+			return c
+		}
+		c.state = m
+		fallthrough
+	case MeansNote:
+		c.name, c.somebody = "kept", NamesSomebody(plain)
+		return c
+	case MeansPercent:
+		c.name, c.unit = "value", "%"
+	case MeansAmount:
+		c.name, c.plain = "value", MeansAmount
+	case "code":
+		c.plain = plain // which may say that these are gift cards
+	}
+	c.cents = slices.ContainsFunc(words(header), func(word string) bool { return hasWord(vocabulary.CentWords, word) })
+	c.set = setterOf(c.name)
+	return c
+}
+
+// csvStatusBy is csvStatus with the states that were asked for.
+func csvStatusBy(m *ColumnMeaning) func(*csvRow, string) *FieldError {
+	return func(row *csvRow, cell string) *FieldError {
+		switch value := CellValue(cell); {
+		case slices.Contains(m.Off, value):
+			row.off = true
+		case !slices.Contains(m.Works, value):
+			return csvStatus(row, cell)
+		}
+		return nil
+	}
+}
+
+// switchedOff reports a row whose code does not work by what was said. A value that nobody was asked for switches it off.
+func (v *VoucherCSV) switchedOff(cells []string) bool {
+	for i := range v.columns {
+		m, value := v.columns[i].state, ""
+		if m == nil {
+			continue
+		}
+		if i < len(cells) {
+			value = CellValue(cells[i])
+		}
+		if m.Means == MeansValues && !slices.Contains(m.Works, value) || m.Means == MeansFilled && value == "" || m.Means == MeansEmpty && value != "" {
+			return true
+		}
+	}
+	return false
+}

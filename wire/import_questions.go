@@ -1,0 +1,90 @@
+package wire
+
+// Values of ImportQuestion.Kind.
+const (
+	QuestionColumn  = "column"  // which of some columns has the code, the number of a customer, a price
+	QuestionWorth   = "worth"   // which says what a code is worth
+	QuestionSecret  = "secret"  // a PIN
+	QuestionState   = "state"   // a few values: under which of them a code works
+	QuestionFilled  = "filled"  // texts that may say what a code is for, or that it is gone
+	QuestionPerson  = "person"  // somebody beside a code
+	QuestionDay     = "day"     // days that may be its end
+	QuestionNumber  = "number"  // numbers that may be a limit or money
+	QuestionCommon  = "common"  // whether one of the remaining columns matters
+	QuestionAmounts = "amounts" // the unit of money
+	QuestionDates   = "dates"   // which number is the month
+)
+
+// Values of ColumnMeaning.Means and ImportChoice.Means, beside the names that columns have in the docs.
+const (
+	MeansNote    = "note"        // it is metadata
+	MeansNothing = "nothing"     // it is left out
+	MeansValues  = "values"      // codes work under some of its values, and are switched off under others
+	MeansFilled  = "filled"      // codes work where something stands in it
+	MeansEmpty   = "empty"       // and where nothing does
+	MeansPercent = "percent_off" // it is the discount, in per cent
+	MeansAmount  = "amount_off"  // or in money
+	MeansAsk     = "ask"         // of the common question: the column gets a question of its own
+)
+
+// ImportQuestion asks what a list does not tell, and what could change what its codes are worth.
+type ImportQuestion struct {
+	// ID has four digits. They follow from the column and the answers, and stay when the counts change.
+	ID     string `json:"id"`
+	Kind   string `json:"kind"`
+	Column string `json:"column,omitempty"`
+	Text   string `json:"text"`
+	// Values are all that the column has, or some samples. Those of a secret are never told.
+	Values  []ImportValue  `json:"values,omitempty"`
+	Answers []ImportChoice `json:"answers"`
+	// Stops says that it stops an import while it is open, in a project whose questions do.
+	Stops bool `json:"stops,omitempty"`
+	// Answer is the one that was given, as ImportHints.Answers takes it; Remembered says that it was with an earlier list.
+	Answer     string `json:"answer,omitempty"`
+	Remembered bool   `json:"remembered,omitempty"`
+}
+
+// ImportValue is what stands in some rows of a column; "" is nothing.
+type ImportValue struct {
+	Value string `json:"value"`
+	Rows  int64  `json:"rows"`
+	Line  int    `json:"line,omitempty"` // of the first of them
+	// New says that the answer which is remembered does not cover it.
+	New bool `json:"new,omitempty"`
+}
+
+// ImportChoice is an answer that can be given.
+type ImportChoice struct {
+	ID    string `json:"id"` // a letter
+	Text  string `json:"text"`
+	Means string `json:"means"`
+	// Column is the one that it chooses, Value the value, unit or order.
+	Column  string   `json:"column,omitempty"`
+	Value   string   `json:"value,omitempty"`
+	Samples []string `json:"samples,omitempty"`
+	// Several says that it can be given together with others that say so.
+	Several bool `json:"several,omitempty"`
+	// Rows are those whose codes work by it, and Money is what is left on their gift cards, where that is known.
+	Rows  int64  `json:"rows,omitempty"`
+	Money string `json:"money,omitempty"`
+}
+
+// ColumnMeaning is what somebody has said of a column. It holds whatever the column is called.
+type ColumnMeaning struct {
+	Column string `json:"column"`
+	Means  string `json:"means"`
+	// Works and Off are the values of MeansValues, as CellValue has them.
+	Works []string `json:"works,omitempty"`
+	Off   []string `json:"off,omitempty"`
+}
+
+// ImportAnswer is an answer that a project remembers, so that the next list is not asked again.
+type ImportAnswer struct {
+	ID   string `json:"id,omitempty"`
+	List string `json:"list"` // codes, customers, products or skus
+	Kind string `json:"kind"` // of the question
+	ColumnMeaning
+	CreatedAt Time   `json:"created_at,omitzero"`
+	UpdatedAt Time   `json:"updated_at,omitzero"`
+	Object    string `json:"object,omitempty"` // import_answer
+}
