@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bufio"
 	"context"
 	"encoding/json"
 	"errors"
@@ -23,8 +24,9 @@ type app struct {
 	terminal bool // stderr is one: progress bars and readable logs
 	screen   bool // stdout is one: nobody else reads it
 	json     bool
-	answers  io.Reader   // of who sits at the terminal; nil where nobody does
-	hungUp   func() bool // see closedTerminal
+	answers  io.Reader     // of who sits at the terminal; nil where nobody does
+	lines    *bufio.Reader // of answers, once something was asked
+	hungUp   func() bool   // see closedTerminal
 
 	parsed *kong.Context // for config show
 	files  *fileResolver
@@ -73,6 +75,27 @@ func (a *app) say(format string, args ...any) {
 	for line := range strings.SplitSeq(fmt.Sprintf(format, args...), "\n") {
 		_, _ = fmt.Fprintln(a.err, printable(line)) // nobody left to tell
 	}
+}
+
+// prompt reads a line of whoever sits at the terminal, in small letters. ok is false after an interrupt, and at the end of the input.
+func (a *app) prompt(text string) (line string, ok bool) {
+	if a.lines == nil {
+		a.lines = bufio.NewReader(a.answers)
+	}
+	_, _ = fmt.Fprint(a.err, text) // nobody left to tell
+	typed := make(chan string, 1)
+	go func() {
+		line, _ := a.lines.ReadString('\n') // an end is a line without anything
+		typed <- line
+	}()
+	select {
+	case <-a.ctx.Done():
+	case line = <-typed:
+	}
+	if line == "" {
+		a.say("")
+	}
+	return strings.ToLower(strings.TrimSpace(line)), line != ""
 }
 
 // show prints a result: v as JSON, or what text writes.

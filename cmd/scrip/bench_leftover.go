@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -105,19 +104,8 @@ func (a *app) agrees(question string) bool {
 	if a.answers == nil || a.json || a.ctx.Err() != nil {
 		return false
 	}
-	_, _ = fmt.Fprintf(a.err, "%s [y/N] ", question)
-	answer := make(chan string, 1)
-	go func() {
-		line, _ := bufio.NewReader(a.answers).ReadString('\n') // an end without an answer is a no
-		answer <- strings.ToLower(strings.TrimSpace(line))
-	}()
-	select {
-	case <-a.ctx.Done():
-		a.say("")
-		return false
-	case text := <-answer:
-		return text == "y" || text == "yes"
-	}
+	text, _ := a.prompt(question + " [y/N] ")
+	return text == "y" || text == "yes"
 }
 
 // delete deletes what an earlier measurement has left.

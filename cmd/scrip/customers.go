@@ -1,24 +1,18 @@
 package main
 
-import "github.com/scrip-engine/scrip/client"
-
 type customersCmd struct {
 	Import customersImportCmd `cmd:"" help:"Change or create customers from a CSV file or a workbook."`
 	Export customersExportCmd `cmd:"" help:"Write all customers to a file that an import reads, on another server, too."`
 }
 
 type customersImportCmd struct {
-	connection
-	File   string `arg:"" help:"CSV or .xlsx file with a header row; each row has a source_id, email, phone or name."`
-	DryRun bool   `help:"Show how the file is understood and what would come of it. Nothing is changed."`
+	listFlags
+	File string `arg:"" help:"CSV or .xlsx file with a header row; each row has a source_id, email, phone or name."`
 }
 
 // Run uploads the file and follows the job. The same file again changes nothing.
 func (c *customersImportCmd) Run(a *app) error {
-	if c.DryRun {
-		return c.tryRows(a, c.File, (*client.Client).TryCustomersCSV)
-	}
-	return c.importRows(a, c.File, (*client.Client).ImportCustomersCSV)
+	return c.run(a, "customers", "scrip customers import", c.File)
 }
 
 type customersExportCmd struct {

@@ -26,6 +26,7 @@ type importCmd struct {
 	Dates    string   `help:"The order of the numbers in dates: dmy, mdy or ymd." enum:",dmy,mdy,ymd" default:""`
 	Drop     []string `help:"Import the codes without what this column says. May be repeated." placeholder:"COLUMN" sep:"none"`
 	Skip     []string `help:"Leave out the codes that would lose what this column says. May be repeated." placeholder:"COLUMN" sep:"none"`
+	Answers  string   `help:"Answers to the questions about the file, such as 4821b-0937a. A terminal asks for those that are missing."`
 	Create   string   `help:"If there is no such campaign, create it from this JSON file." placeholder:"FILE"`
 	Again    bool     `help:"Import the file once more, though it was imported before: codes were deleted since, or the import was undone."`
 	Rejects  string   `help:"Write the rows that were not imported to this file; without it, FILE.rejects.csv." placeholder:"FILE"`
@@ -48,14 +49,23 @@ func (c *importCmd) Run(a *app) (err error) {
 		return usage(err)
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
-	how := c.hints()
 	create, err := c.toCreate(a, cl)
 	if err != nil {
 		return err
 	}
+	try := c.trial(a, cl, create, file)
 	if c.DryRun {
-		return c.try(a, cl, create, file, how)
+		return c.try(a, try)
 	}
+	if c.Answers, err = a.interview(try, c.Answers); err != nil {
+		return err
+	}
+	return c.send(a, cl, create, file, try)
+}
+
+// send uploads the file and follows the job.
+func (c *importCmd) send(a *app, cl *client.Client, create *wire.CampaignCreate, file io.ReadSeeker, try trial) error {
+	how := c.hints()
 	key, size, err := importKey(file, c.Campaign, how)
 	if err != nil {
 		return fmt.Errorf("read %s: %w", c.File, err)
@@ -72,7 +82,7 @@ func (c *importCmd) Run(a *app) (err error) {
 	for once := c.Again; ; once = true {
 		job, err := c.upload(a, cl, create, file, size, how, key)
 		if err != nil {
-			c.advise(a, err)
+			c.advise(a, try, err)
 			return err
 		}
 		metadata := a.tellRead(job)
@@ -91,8 +101,12 @@ func (c *importCmd) Run(a *app) (err error) {
 			a.say("--again imports it once more")
 		}
 		if err != nil {
-			c.advise(a, err)
+			c.advise(a, try, err)
 			return err
+		}
+		if job.Questions != nil && !a.json {
+			a.say("The codes were made without an answer to these questions:")
+			a.sayQuestions(*job.Questions, c.Answers, "scrip import undo "+done.ID, c.command())
 		}
 		return c.report(a, cl, done, metadata)
 	}
@@ -277,10 +291,12 @@ type importReport struct {
 	Rejects   string `json:"rejects,omitempty"`
 	// Metadata are the columns that were kept as metadata.
 	Metadata []string `json:"metadata_columns,omitempty"`
+	// Questions are those that nobody had answered.
+	Questions *[]wire.ImportQuestion `json:"questions,omitempty"`
 }
 
 func (c *importCmd) report(a *app, cl *client.Client, job *wire.AsyncAction, metadata []string) error {
-	r := importReport{Job: job.ID, Metadata: metadata}
+	r := importReport{Job: job.ID, Metadata: metadata, Questions: job.Questions}
 	if job.Result != nil {
 		r.Created, r.Rejected = job.Result.DoneCount, job.Result.FailedCount
 		r.Requested = job.Result.Requested.Or(r.Created + r.Rejected)

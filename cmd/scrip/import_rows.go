@@ -1,10 +1,8 @@
 package main
 
 import (
-	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"strings"
 
@@ -12,8 +10,15 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// importRows uploads a file whose rows are objects, and follows the job.
-func (c *connection) importRows(a *app, path string, send func(*client.Client, context.Context, io.Reader, ...client.Option) (*wire.Accepted, error)) (err error) {
+// listFlags are those of a file whose rows are objects.
+type listFlags struct {
+	connection
+	DryRun  bool   `help:"Show how the file is understood and what would come of it. Nothing is changed."`
+	Answers string `help:"Answers to the questions about the file, such as 4821b-0937a. A terminal asks for those that are missing."`
+}
+
+// run uploads a list of customers, products or SKUs and follows the job, or tries it. verb is the command without its file.
+func (c *listFlags) run(a *app, list, verb, path string) (err error) {
 	cl, err := c.client(a)
 	if err != nil {
 		return err
@@ -24,11 +29,32 @@ func (c *connection) importRows(a *app, path string, send func(*client.Client, c
 		return usage(err)
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
-	job, err := send(cl, a.ctx, file)
+	try := trial(func(answers string) (*wire.ImportReport, error) { return cl.TryList(a.ctx, list, file, answers) }).from(file)
+	command := verb + " " + quoted(path)
+	if c.DryRun {
+		return tryRows(a, try, c.Answers, command+" --dry-run")
+	}
+	if c.Answers, err = a.interview(try, c.Answers); err != nil {
+		return err
+	}
+	job, err := cl.ImportList(a.ctx, list, file, c.Answers)
+	if isRefusedFile(err) && !a.json {
+		if r, also := try(c.Answers); also == nil { // the refusal is told in any case
+			a.sayQuestions(r.Questions, answersIn(r), command)
+		}
+	}
 	if err != nil {
 		return err
 	}
-	a.tellRead(job)
+	if a.tellRead(job); job.Questions != nil && !a.json {
+		a.say("The rows are imported without an answer to these questions:")
+		a.sayQuestions(*job.Questions, c.Answers, command)
+	}
+	return followRows(a, cl, job, path)
+}
+
+// followRows waits for the job of such a file, and says what came of it.
+func followRows(a *app, cl *client.Client, job *wire.Accepted, path string) error {
 	done, err := follow(a, cl, job.AsyncActionID, "importing")
 	if err != nil {
 		return err
@@ -55,21 +81,12 @@ func (c *connection) importRows(a *app, path string, send func(*client.Client, c
 }
 
 // tryRows shows what the server would make of such a file.
-func (c *connection) tryRows(a *app, path string, send func(*client.Client, context.Context, io.Reader) (*wire.ImportReport, error)) (err error) {
-	cl, err := c.client(a)
+func tryRows(a *app, try trial, answers, command string) error {
+	r, err := try(answers)
 	if err != nil {
 		return err
 	}
-	defer cl.Close()
-	file, err := openRows(path)
-	if err != nil {
-		return usage(err)
-	}
-	defer func() { err = errors.Join(err, file.Close()) }()
-	r, err := send(cl, a.ctx, file)
-	if err != nil {
-		return err
-	}
+	defer a.sayQuestions(r.Questions, answersIn(r), command)
 	return showTried(a, r, func(t *table) {
 		t.field("Changes", r.Rows-r.Rejected)
 		t.field("Rejected", r.Rejected)

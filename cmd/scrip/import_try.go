@@ -15,25 +15,41 @@ import (
 )
 
 func (c *importCmd) hints() wire.ImportHints {
-	return wire.ImportHints{From: c.From, Amounts: c.Amounts, Dates: c.Dates, Drop: c.Drop, Skip: c.Skip}
+	return wire.ImportHints{From: c.From, Amounts: c.Amounts, Dates: c.Dates, Drop: c.Drop, Skip: c.Skip, Answers: c.Answers}
 }
 
-// try shows what the server would make of the file.
-func (c *importCmd) try(a *app, cl *client.Client, create *wire.CampaignCreate, file io.Reader, how wire.ImportHints) error {
-	ask := func() (*wire.ImportReport, error) { return cl.TryImport(a.ctx, c.Campaign, file, how) }
-	if create != nil {
+// trial asks what the server would make of the file.
+func (c *importCmd) trial(a *app, cl *client.Client, create *wire.CampaignCreate, file io.ReadSeeker) trial {
+	return trial(func(answers string) (*wire.ImportReport, error) {
+		how := c.hints()
+		if how.Answers = answers; create == nil {
+			return cl.TryImport(a.ctx, c.Campaign, file, how)
+		}
 		plain := *create
 		plain.VouchersCount = wire.Opt[int64]{}
-		ask = func() (*wire.ImportReport, error) { return cl.TryImportInto(a.ctx, &plain, file, how) }
-	}
-	r, err := ask()
+		return cl.TryImportInto(a.ctx, &plain, file, how)
+	}).from(file)
+}
+
+// try shows it.
+func (c *importCmd) try(a *app, try trial) error {
+	r, err := try(c.Answers)
 	if err != nil {
 		return err
 	}
-	if err = showTried(a, r, func(t *table) { showSums(t, r) }); errors.Is(err, errRefusedFile) {
-		c.printCommands(a, strings.Join(r.Refused, " "))
+	if err = showTried(a, r, func(t *table) { showSums(t, r) }); err == nil || errors.Is(err, errRefusedFile) {
+		c.saySettling(a, r)
 	}
 	return err
+}
+
+// saySettling prints the commands that settle what a report leaves open.
+func (c *importCmd) saySettling(a *app, r *wire.ImportReport) {
+	if refused := strings.Join(r.Refused, " "); asksOfColumns(r.Questions) || !choices.MatchString(refused) && len(r.Questions) > 0 {
+		a.sayQuestions(r.Questions, answersIn(r), c.command())
+	} else {
+		c.printCommands(a, refused)
+	}
 }
 
 // showTried shows what is the same for every file, and what sums says of one that would be imported.
@@ -45,6 +61,13 @@ func showTried(a *app, r *wire.ImportReport, sums func(*table)) error {
 		t.blank()
 		for _, note := range r.Notes {
 			t.row(note)
+		}
+		for _, q := range r.Answered {
+			for _, one := range q.Answers {
+				if q.Kind != wire.QuestionCommon && strings.Contains(q.Answer, one.ID) {
+					t.row("Answer "+q.ID+one.ID, q.Text+" "+one.Text)
+				}
+			}
 		}
 		t.field("Rows", r.Rows)
 		if len(r.Refused) == 0 {
@@ -73,6 +96,9 @@ func orNothing(field string) string {
 func showSums(t *table, r *wire.ImportReport) {
 	t.field("Codes", r.Codes)
 	t.field("Rejected", r.Rejected)
+	if r.Inactive > 0 {
+		t.field("Switched off", r.Inactive)
+	}
 	for _, m := range r.Money {
 		t.row(strings.ReplaceAll(m.Of, "_", " "), fmt.Sprintf("%d, from %s to %s", m.Count, m.Smallest, m.Largest), sumOf(m.Sum))
 	}
@@ -132,16 +158,16 @@ func termsOf(v *wire.VoucherImport) string {
 	return text
 }
 
-// advise prints the commands that settle what the server could not know.
-func (c *importCmd) advise(a *app, err error) {
-	var answer *wire.Error
-	var failed *client.JobFailedError
-	switch {
-	case a.json:
-	case errors.As(err, &answer):
-		c.printCommands(a, answer.Details)
-	case errors.As(err, &failed):
-		c.printCommands(a, failed.Error())
+// advise prints the commands that settle what the server could not know. A dry run has all of it, and a job only the
+// beginning of its reasons.
+func (c *importCmd) advise(a *app, try trial, refusal error) {
+	if a.json || !isRefusedFile(refusal) {
+		return
+	}
+	if r, err := try(c.Answers); err == nil {
+		c.saySettling(a, r)
+	} else { // the refusal is told in any case
+		c.printCommands(a, refusal.Error())
 	}
 }
 
@@ -184,7 +210,10 @@ func (c *importCmd) printCommands(a *app, text string) {
 		a.say("%sone of these:", intro)
 	}
 	for _, way := range ways {
-		a.say("  scrip import %s%s%s%s", quoted(c.File), c.said(), way, drop)
+		if c.Answers != "" {
+			way = " --answers " + quoted(c.Answers) + way
+		}
+		a.say("  %s%s%s", c.command(), way, drop)
 	}
 }
 
@@ -195,6 +224,9 @@ func unquoted(word string) string {
 	}
 	return strings.ReplaceAll(word[1:len(word)-1], `'\''`, "'")
 }
+
+// command is this one without its answers.
+func (c *importCmd) command() string { return "scrip import " + quoted(c.File) + c.said() }
 
 // said is what the command line had besides the file.
 func (c *importCmd) said() (text string) {

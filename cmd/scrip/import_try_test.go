@@ -16,7 +16,12 @@ func TestCommandsThatSettleAFile(t *testing.T) {
 		t.Helper()
 		e := wire.NewError(wire.KeyInvalidPayload, details)
 		refused := reply{e.Code, string(e.AppendJSON(nil))}
-		server := newFake(t, map[string]reply{"POST /v1/vouchers/importCSV": refused, "POST /v1/vouchers/importCSV?amounts=major&drop=a%60b%60": refused})
+		report, err := wire.Compact(&wire.ImportReport{Refused: []string{details}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		server := newFake(t, map[string]reply{"POST /v1/vouchers/importCSV?dry=true": done(report), "POST /v1/vouchers/importCSV?amounts=major&drop=a%60b%60&dry=true": done(report),
+			"POST /v1/vouchers/importCSV": refused, "POST /v1/vouchers/importCSV?amounts=major&drop=a%60b%60": refused})
 		r := callOn(false, t.Context(), server.connected(t, append([]string{"import", file}, args...)...)...)
 		var got []string
 		for line := range strings.Lines(r.err) {

@@ -1,0 +1,207 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// trial is a dry run of a file with answers.
+type trial func(answers string) (*wire.ImportReport, error)
+
+// from has a trial read its file from the start, and leave it there.
+func (try trial) from(file io.Seeker) trial {
+	return func(answers string) (*wire.ImportReport, error) {
+		if _, err := file.Seek(0, io.SeekStart); err != nil {
+			return nil, err
+		}
+		r, err := try(answers)
+		_, back := file.Seek(0, io.SeekStart)
+		return r, errors.Join(err, back)
+	}
+}
+
+var errUnanswered = errors.New("a question has no answer; nothing was imported")
+
+// interview asks whoever sits at the terminal until nothing is open. It returns all answers, also those that the project
+// remembers: so the same file is the same import when the command is run again.
+func (a *app) interview(try trial, answers string) (string, error) {
+	if a.answers == nil || a.json {
+		return answers, nil
+	}
+	for typed := partsOf(answers); ; typed = nil {
+		r, err := try(answers)
+		if err != nil {
+			return "", err
+		}
+		var known []string
+		for _, q := range r.Answered {
+			known = append(known, q.Answer)
+		}
+		if slices.ContainsFunc(typed, func(given string) bool {
+			return !slices.ContainsFunc(known, func(one string) bool { return len(given) > 4 && one[:4] == given[:4] })
+		}) {
+			return answers, nil // the import says what is wrong with them
+		}
+		if len(r.Questions) == 0 {
+			return settledAnswers(r), nil
+		}
+		a.say("%d rows. Before they are imported:", r.Rows)
+		for i := range r.Questions {
+			letters, err := a.ask(&r.Questions[i])
+			if err != nil {
+				return "", err
+			}
+			known = append(known, r.Questions[i].ID+letters)
+		}
+		answers = strings.Join(known, "-")
+	}
+}
+
+func partsOf(answers string) []string {
+	return strings.FieldsFunc(strings.ToLower(answers), func(c rune) bool { return c == '-' })
+}
+
+// settledAnswers are those of a report without open questions. What the common one said stands in those about its columns.
+func settledAnswers(r *wire.ImportReport) string {
+	var all []string
+	for _, q := range r.Answered {
+		if q.Kind != wire.QuestionCommon {
+			all = append(all, q.Answer)
+		}
+	}
+	slices.Sort(all)
+	return strings.Join(all, "-")
+}
+
+// ask puts one question until it has an answer, and returns its letters in their order.
+func (a *app) ask(q *wire.ImportQuestion) (string, error) {
+	a.sayQuestion(q)
+	prompt := fmt.Sprintf("Answer (%s to %s", q.Answers[0].ID, q.Answers[len(q.Answers)-1].ID)
+	if slices.ContainsFunc(q.Answers, func(one wire.ImportChoice) bool { return one.Several }) && len(q.Answers) > 3 {
+		prompt += ", or several of those with +"
+	}
+	for {
+		line, ok := a.prompt(prompt + "): ")
+		if !ok {
+			return "", errUnanswered
+		}
+		typed := strings.NewReplacer(" ", "", ",", "", "+", "").Replace(line)
+		letters, alone := "", false
+		for _, one := range q.Answers {
+			if strings.Contains(typed, one.ID) {
+				letters, alone = letters+one.ID, alone || !one.Several
+			}
+		}
+		if len(letters) == len(typed) && (len(letters) == 1 || len(letters) > 1 && !alone) {
+			return letters, nil
+		}
+	}
+}
+
+func (a *app) sayQuestion(q *wire.ImportQuestion) {
+	a.say("\n%s  %s", q.ID, oneLine(q.Text))
+	var samples []string
+	for _, v := range q.Values {
+		if v.Value != "" && !slices.Contains([]string{wire.QuestionState, wire.QuestionAmounts, wire.QuestionDates}, q.Kind) {
+			samples = append(samples, v.Value)
+		}
+	}
+	if samples != nil {
+		a.say("      such as %s", oneLine(strings.Join(samples, ", ")))
+	}
+	for _, one := range q.Answers {
+		mark, text := " ", one.Text
+		if one.Several && len(q.Answers) > 3 {
+			mark = "+"
+		}
+		if one.Samples != nil {
+			text += " (" + strings.Join(one.Samples, ", ") + ")"
+		}
+		a.say("    %s %s  %s", mark, one.ID, oneLine(text))
+	}
+}
+
+// sayQuestions prints what is open, and the commands that answer it. The last one gets the answers behind those that were given.
+func (a *app) sayQuestions(open []wire.ImportQuestion, given string, commands ...string) {
+	if len(open) == 0 || a.json {
+		return
+	}
+	answers := partsOf(given)
+	for i := range open {
+		q := &open[i]
+		a.sayQuestion(q)
+		answers = append(slices.DeleteFunc(answers, func(part string) bool { return strings.HasPrefix(part, q.ID) }), q.ID+likely(q))
+	}
+	a.say("\nTo answer, put the letters that you choose behind the numbers. Those below are only an example:")
+	for i, command := range commands {
+		if command += a.connectionFlags(); i == len(commands)-1 {
+			command += " --answers " + quoted(strings.Join(answers, "-"))
+		}
+		a.say("  %s", command)
+	}
+}
+
+// likely is the letter of an example. That a column is only a note is the answer that costs money if it is wrong.
+func likely(q *wire.ImportQuestion) string {
+	unmarked := slices.IndexFunc(q.Answers, func(one wire.ImportChoice) bool {
+		return one.Means == wire.MeansValues && one.Value == "" && one.Rows > 0
+	})
+	switch first := q.Answers[0]; {
+	case len(q.Answers) == 1 || q.Kind == wire.QuestionCommon:
+	case unmarked >= 0 && len(q.Answers) == 3:
+		return q.Answers[unmarked].ID
+	case first.Means == wire.MeansNote, first.Means == "code" && len(first.Samples) > 0 && len(first.Samples[0]) < 4: // 1, 2, 3
+		return q.Answers[1].ID
+	}
+	return q.Answers[0].ID
+}
+
+// connectionFlags are those of the command line that say which server is meant. A token is among them as a file alone.
+func (a *app) connectionFlags() (text string) {
+	if a.parsed == nil {
+		return ""
+	}
+	for _, flag := range a.parsed.Flags() {
+		if !slices.Contains([]string{"config", "data", "server", "app-id", "app-token"}, flag.Name) || !onCommandLine(a.parsed, flag.Name) {
+			continue
+		}
+		if value := flag.Target.String(); flag.Name != "app-token" || strings.HasPrefix(value, "@") {
+			text += " --" + flag.Name + "=" + quoted(value)
+		}
+	}
+	return text
+}
+
+// isRefusedFile reports an import that was refused for what its file says: at once, or by a job that made nothing.
+func isRefusedFile(err error) bool {
+	var answer *wire.Error
+	var failed *client.JobFailedError
+	if errors.As(err, &failed) {
+		return failed.Action.Result != nil && strings.HasPrefix(failed.Action.Result.Message, wire.KeyInvalidPayload)
+	}
+	return errors.As(err, &answer) && answer.Key == wire.KeyInvalidPayload
+}
+
+// asksOfColumns reports questions that --amounts and --dates do not answer.
+func asksOfColumns(open []wire.ImportQuestion) bool {
+	return slices.ContainsFunc(open, func(q wire.ImportQuestion) bool {
+		return q.Kind != wire.QuestionAmounts && q.Kind != wire.QuestionDates
+	})
+}
+
+// answersIn are those that a report has taken of its request.
+func answersIn(r *wire.ImportReport) string {
+	var all []string
+	for _, q := range r.Answered {
+		if !q.Remembered {
+			all = append(all, q.Answer)
+		}
+	}
+	return strings.Join(all, "-")
+}

@@ -1,0 +1,75 @@
+package main
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// asksOfSold is a server that asks about a column, and takes the answer b.
+func asksOfSold(t *testing.T) *fake {
+	q := wire.ImportQuestion{ID: "0042", Kind: wire.QuestionState, Column: "Sold", Text: "Sold\x1b[2J: yes 1, no 1. Which of these can be redeemed?",
+		Answers: []wire.ImportChoice{{ID: "a", Means: wire.MeansNote, Text: "all"}, {ID: "b", Text: "yes", Several: true}, {ID: "c", Text: "no", Several: true}}}
+	answered := q
+	answered.Answer = "0042b"
+	as := func(status int, v any) reply {
+		text, err := wire.Compact(v)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return reply{status, text}
+	}
+	open := []wire.ImportQuestion{q}
+	return newFake(t, map[string]reply{
+		"POST /v1/vouchers/importCSV?dry=true":               as(200, &wire.ImportReport{Questions: open}),
+		"POST /v1/vouchers/importCSV?answers=0042b&dry=true": as(200, &wire.ImportReport{Answered: []wire.ImportQuestion{answered}}),
+		"POST /v1/vouchers/importCSV?answers=0042b":          as(202, &wire.Accepted{AsyncActionID: "aa_1"}),
+		"POST /v1/vouchers/importCSV":                        as(202, &wire.Accepted{AsyncActionID: "aa_1", Questions: &open}),
+		"GET /v1/async-actions/aa_1":                         done(`{"id":"aa_1","status":"DONE","result":{"done_count":2}}`),
+	})
+}
+
+// Without this a slip of the fingers is an answer, or a list is imported though whoever was asked has left.
+func TestATerminalIsAskedBeforeAnythingIsImported(t *testing.T) {
+	const content = "Code,Sold\nA,yes\nB,no\n"
+	file := write(t, "cards.csv", content)
+	f := func(typed string, code int, last string) {
+		t.Helper()
+		server := asksOfSold(t)
+		var out, said bytes.Buffer
+		got := run(&app{ctx: t.Context(), out: &out, err: &said, answers: strings.NewReader(typed)}, server.connected(t, "import", file))
+		var sent request
+		for _, q := range server.requests {
+			if strings.HasPrefix(q.line, "POST") {
+				sent = q
+			}
+		}
+		if got != code || sent.line != "POST /v1/vouchers/importCSV?"+last || !strings.Contains(sent.body, content) || strings.Contains(said.String(), "\x1b") {
+			t.Errorf("%q: exit %d after %s\n%s", typed, got, sent.line, &said)
+		}
+	}
+	f("b\n", 0, "answers=0042b")
+	f("\nyes\nab\nbb\nz\n B\n", 0, "answers=0042b")
+	f("", 1, "dry=true")
+	f("x\n", 1, "dry=true")
+}
+
+// Without this the line that is printed goes to another server, or makes each code a second time.
+func TestThePrintedCommandCarriesTheAnswers(t *testing.T) {
+	server := asksOfSold(t)
+	r := callOn(false, t.Context(), server.connected(t, "import", write(t, "cards.csv", "Code,Sold\nA,yes\nB,no\n"))...)
+	var commands [][]string
+	for line := range strings.Lines(r.err) {
+		if command, ok := strings.CutPrefix(line, "  scrip "); ok {
+			commands = append(commands, strings.Fields(command))
+		}
+	}
+	if r.code != 0 || len(commands) != 2 || strings.Join(commands[0][:4], " ") != "import undo aa_1 --server="+server.url {
+		t.Fatal(r)
+	}
+	if pasted := call(t, commands[1]...); pasted.code != 0 || server.requests[len(server.requests)-2].line != "POST /v1/vouchers/importCSV?answers=0042b" {
+		t.Error(pasted)
+	}
+}
