@@ -20,6 +20,7 @@
 // Workbooks (XLSX):
 //
 //	workbook.go       which sheet; sheet.go its rows
+//	merged.go         cells that are merged over rows
 //	format.go         how a number is shown: dates, percentages, zeros in front
 //	workbook_text.go  the texts; xml.go the XML around them
 package table

@@ -22,6 +22,9 @@ const (
 	sheetsMax  = 1000
 	formatsMax = 64 << 10 // what Excel allows
 
+	// mergedMax bounds the cells of a sheet that are merged over rows, to some 15 MB.
+	mergedMax = 250_000
+
 	// depthMax bounds the elements around an element. Those of lists of sheets and formats have five.
 	depthMax = 100
 )

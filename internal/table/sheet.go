@@ -22,6 +22,11 @@ type sheet struct {
 	bytes int
 	hid   int    // rows with something in them that the sheet does not show
 	bad   string // what is wrong with this row; the first thing only
+
+	badColumns []int    // of all cells of this row that are wrong
+	header     int      // its line, until the merged cells below it are known; else 0
+	merged     []merged // that begin below this row, in their order
+	over       []merged // this row
 }
 
 func (w *workbook) rows(part *sheetPart) (*sheet, error) {
@@ -37,6 +42,12 @@ func (s *sheet) Key(column int) { s.key = column }
 
 // Read returns the next row that the sheet has, also an empty one.
 func (s *sheet) Read() ([]string, error) {
+	if header := s.header; header > 0 {
+		s.header = 0
+		if err := s.readMerged(header); err != nil {
+			return nil, err
+		}
+	}
 	for {
 		e, err := s.next()
 		switch {
@@ -67,7 +78,7 @@ func (s *sheet) row(start *node) ([]string, error) {
 		s.line = said
 	}
 	hidden, _ := strconv.ParseBool(start.attr("hidden"))
-	s.cells, s.bytes, s.bad = s.cells[:0], 0, ""
+	s.cells, s.bytes, s.bad, s.badColumns = s.cells[:0], 0, "", s.badColumns[:0]
 	for at := 0; ; at++ {
 		e, err := s.next()
 		if err != nil {
@@ -79,7 +90,7 @@ func (s *sheet) row(start *node) ([]string, error) {
 				return nil, damaged(err)
 			}
 		case nodeEnd: // of the row
-			if s.bad == "" {
+			if s.fillMerged(); s.bad == "" {
 				if len(s.cells) == 0 {
 					s.cells = append(s.cells, "")
 				} else if hidden {
@@ -127,6 +138,9 @@ func (s *sheet) cell(start *node, at int) (column int, err error) {
 			s.cells = append(s.cells, "")
 		}
 		s.cells[at] = text
+	}
+	if bad != "" && len(s.badColumns) < csvrows.ColumnsMax {
+		s.badColumns = append(s.badColumns, at)
 	}
 	if bad != "" && s.bad == "" {
 		s.bad = "the cell " + cellName(at, s.line) + " " + bad

@@ -234,6 +234,7 @@ func (w *workbook) openSheet(part *sheetPart, o *Options) (t *Table, sure bool, 
 	if sure && at+1 < len(rows) && inTwoRows(rows[at], rows[at+1]) {
 		return nil, false, twoRows(lines[at])
 	}
+	in.header = lines[at]
 	t = &Table{rows: in, header: rows[at], key: -1}
 	if at > 0 {
 		t.notes = append(t.notes, counted(at, "row", "rows")+" above the header left out")
