@@ -1,20 +1,21 @@
 import { queryOptions } from '@tanstack/react-query'
 import { change, type Key } from './change'
 import { api, ask } from './client'
+import type { components } from './schema'
 
 /** What somebody has said of a file beside its content. */
-export type Hints = { amounts?: 'major' | 'minor'; dates?: 'dmy' | 'mdy' | 'ymd'; drop: string[]; skip: string[] }
+export type Hints = { amounts?: 'major' | 'minor'; answers?: string[]; drop: string[]; skip: string[] }
 
 /** A file for a campaign, or for none. The id stands for it and what was said of it, and has a second press make no second import. */
 export type Import = { file: File; id: string; campaign: string; hints: Hints }
 
-const keys = { trial: (i: Import | undefined): Key => ['imports', i?.id, i?.campaign] }
+const keys = { trial: (i: Import | undefined): Key => ['imports', i?.id, i?.campaign], remembered: ['imports', 'answers'] as Key }
 
 /** Sends the file. The server tells a table from a workbook and a list in JSON by itself. */
 function send({ file, campaign: campaignId, hints }: Import, more: { dry: true; signal: AbortSignal } | { key: string }) {
   const form = new FormData()
   form.append('file', file)
-  const query = { ...(hints.amounts && { amounts: hints.amounts }), ...(hints.dates && { dates: hints.dates }), ...(hints.drop.length > 0 && { drop: hints.drop.join(',') }), ...(hints.skip.length > 0 && { skip: hints.skip.join(',') }), ...('dry' in more && { dry: true }) }
+  const query = { ...(hints.amounts && { amounts: hints.amounts }), ...(hints.answers?.length && { answers: hints.answers.join('-') }), ...(hints.drop.length > 0 && { drop: hints.drop.join(',') }), ...(hints.skip.length > 0 && { skip: hints.skip.join(',') }), ...('dry' in more && { dry: true }) }
   const header = 'key' in more ? { 'Idempotency-Key': more.key } : {}
   const body = form as unknown as { file: string } // what the description calls a binary text
   const signal = 'dry' in more ? more.signal : null
@@ -39,4 +40,20 @@ export const begin = change(async (i: Import) => {
   const job = await send(i, { key: `console-${i.id}-${i.campaign}` })
   if (!('async_action_id' in job)) throw new Error('an import has made no job')
   return job.async_action_id
-}, 'jobs')
+}, 'jobs', keys.remembered)
+
+/** What the project remembers of the answers about its lists. */
+export const remembered = queryOptions({
+  queryKey: keys.remembered,
+  queryFn: async ({ signal }) => {
+    const all = []
+    for (let cursor: string | undefined = ''; cursor !== undefined; ) {
+      const page: components['schemas']['ImportAnswerList'] = await ask(api.GET('/v1/import-answers', { signal, params: { query: { limit: 100, ...(cursor && { cursor }) } } }))
+      all.push(...page.data)
+      cursor = page.has_more ? page.next_cursor : undefined
+    }
+    return all
+  },
+})
+
+export const forget = change((answerId: string) => ask(api.DELETE('/v1/import-answers/{answerId}', { params: { path: { answerId } } })), keys.remembered)

@@ -1,4 +1,5 @@
 import { plural } from './plural'
+import * as questions from './questions'
 
 const n = (one: string, other: string) => plural('en', { one, other })
 const m = (one: string, other: string) => plural('de', { one, other })
@@ -33,6 +34,7 @@ export const en = {
     empty: 'There is no code in this file',
     emptyHelp: 'Nothing would be created. The reasons stand below.',
     questions: 'Questions',
+    q: questions.en,
     questionsAside: 'Asked once, for every row like it',
     mustChange: 'This has to be changed in the file, or its columns need other names:',
     howMoney: 'In which unit is the money?',
@@ -196,6 +198,7 @@ export const de: typeof en = {
     empty: 'In dieser Datei ist kein Code',
     emptyHelp: 'Es würde nichts angelegt. Die Gründe stehen unten.',
     questions: 'Fragen',
+    q: questions.de,
     questionsAside: 'Einmal gefragt, für jede solche Zeile',
     mustChange: 'Das muss in der Datei geändert werden, oder Spalten brauchen andere Namen:',
     howMoney: 'In welcher Einheit ist das Geld?',

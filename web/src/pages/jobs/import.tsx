@@ -8,6 +8,7 @@ import { useFormat } from '../../format'
 import { Failed, PageHead } from '../../parts'
 import { useText } from '../../text'
 import { CampaignPick } from '../service/parts'
+import { Remembered } from './asked'
 import { Understood } from './understood'
 import './jobs.css'
 
@@ -36,7 +37,7 @@ export function MoveIn() {
     begin.reset()
   }
   const report = tried.data
-  const ready = report && report.refused.length === 0 && report.codes_count > 0
+  const ready = report && report.refused.length === 0 && !report.questions && report.codes_count > 0
   const size = `${f.count(Math.ceil((dropped?.file.size ?? 0) / 1000))} kB`
   return (
     <>
@@ -47,7 +48,8 @@ export function MoveIn() {
       </PageHead>
       {begin.error && <Failed error={begin.error} />}
       {!dropped && <Drop onFile={choose} />}
-      <div className="into"><CampaignPick label={t.j.into} value={campaign} onPick={(id) => void navigate({ search: { campaign: id } })} /><p className="sub">{t.j.intoHelp}</p></div>
+      <div className="into"><CampaignPick label={t.j.into} value={campaign} onPick={(id) => { setHints({ ...hints, answers: [] }); void navigate({ search: { campaign: id } }) }} /><p className="sub">{t.j.intoHelp}</p></div>
+      {!dropped && <Remembered />}
       {tried.error && <Failed error={tried.error} again={() => void tried.refetch()} />}
       {dropped && tried.isFetching && <p className="reading" role="status"><Loader size="sm" /> {t.j.reading(dropped.file.name)}</p>}
       {dropped && report && !tried.isFetching && <Understood report={report} hints={hints} say={(more) => { setDropped({ ...dropped, id: drawn() }); setHints({ ...hints, ...more }); begin.reset() }} />}

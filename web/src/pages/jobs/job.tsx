@@ -11,6 +11,7 @@ import { useSaid } from '../../said'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
+import { Unanswered } from './asked'
 import './jobs.css'
 
 type Job = components['schemas']['AsyncAction']
@@ -69,6 +70,7 @@ export function OneJob() {
         <div><dt>{t.j.leftOut}</dt><dd>{f.count(r?.failed_count)}</dd></div>
       </dl>
       {j.status === 'DONE' && r?.failed_count === 0 && <p className="dim">{t.j.allDone}</p>}
+      {j.questions && <Unanswered questions={j.questions} />}
       {r && r.failed.length > 0 && (
         <Section title={t.j.notDone} aside={r.failed_truncated && t.j.notDoneFirst}>
           <table className="stack">

@@ -3,11 +3,11 @@ import type { components } from '../../api/schema'
 type Report = components['schemas']['ImportReport']
 
 export type Question =
-  | { about: 'amounts' | 'dates'; answers: { value: string; means: string }[]; details: string }
+  | { about: 'amounts'; answers: { value: 'major' | 'minor'; means: string }[]; details: string }
   | { about: 'drop'; column: string; code?: string; details: string }
   | { about: 'file'; details: string }
 
-const choice = /--(amounts|dates) ([a-z]+) for (.+?)(?=,? or --|$)/g
+const choice = /--amounts ([a-z]+) for (.+?)(?=,? or --|$)/g
 const loss = /--drop ('(?:[^']|'\\'')*'|"(?:[^"\\]|\\.)*"|\w+)/
 
 const bare = (word: string) => (/^['"]/.test(word) ? word.slice(1, -1).replaceAll(`'\\''`, "'").replace(/\\(.)/g, '$1') : word)
@@ -17,8 +17,7 @@ const before = (text: string, at: number) => text.slice(0, Math.max(text.lastInd
 
 export function questionOf(text: string): Question {
   const ways = [...text.matchAll(choice)]
-  const about = ways[0]?.[1]
-  if (about === 'amounts' || about === 'dates') return { about, answers: ways.map(([, , value = '', means = '']) => ({ value, means })), details: before(text, ways[0]?.index ?? 0) }
+  if (ways[0]) return { about: 'amounts', answers: ways.map(([, value, means = '']) => ({ value: value === 'major' ? 'major' : 'minor', means })), details: before(text, ways[0].index) }
   const lost = loss.exec(text)
   const code = /^.+? cannot be carried over \((.+?)(?: and \d+ more)?\):/.exec(text)?.[1]
   return lost ? { about: 'drop', column: bare(lost[1] ?? ''), ...(code && { code }), details: before(text, lost.index) } : { about: 'file', details: text }
@@ -38,4 +37,11 @@ export function questionsOf(report: Report, skip: string[]): Question[] {
     if (q.about === 'drop' && !skip.includes(q.column) && !all.some((o) => o.about === 'drop' && o.column === q.column)) all.push(q)
   }
   return all
+}
+
+/** The answers of a report, and one more. Other questions follow from the code and its worth, and go when those are changed. */
+export function answersWith(report: Report, q: components['schemas']['ImportQuestion'], letters: string) {
+  const given = (report.answered ?? []).filter((other) => !other.remembered)
+  const first = q.answer !== undefined && (q.kind === 'column' || q.kind === 'worth')
+  return [...given.filter((other) => other.id !== q.id && (!first || other.kind === 'column')).map((other) => other.answer ?? ''), q.id + letters]
 }

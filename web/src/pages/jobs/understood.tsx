@@ -3,24 +3,15 @@ import { IconX } from '@tabler/icons-react'
 import type { Hints } from '../../api/imports'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
-import { moneyFormat } from '../../formats'
 import { useGives } from '../../gives'
 import { Note, Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
-import { isAsked, questionOf, questionsOf, type Question } from './questions'
+import { Asks, useWritten } from './asked'
+import { answersWith, isAsked, questionOf, questionsOf, type Question } from './questions'
 
 type Report = components['schemas']['ImportReport']
 type Shown = { report: Report; hints: Hints; say: (more: Partial<Hints>) => void }
-
-/** Amounts of a report, which are written like 12.50 EUR, as the viewer reads money. */
-function useWritten() {
-  const { locale } = useText()
-  return (amount: string | undefined) => {
-    const [, digits, currency] = /^(-?\d+(?:\.\d+)?) ([A-Z]{3})$/.exec(amount ?? '') ?? []
-    return digits && currency ? moneyFormat(locale, currency).format(digits as Intl.StringNumericLiteral) : (amount ?? '')
-  }
-}
 
 /** What a dry run says of a file: the figures that would hurt first, then what is open, then how it was read. */
 export function Understood({ report: r, hints, say }: Shown) {
@@ -32,10 +23,11 @@ export function Understood({ report: r, hints, say }: Shown) {
   const cards = r.money.filter((m) => m.of === 'gift_cards')
   return (
     <>
-      {r.codes_count === 0 && r.refused.length === 0 && <Note tone="warn"><b>{t.j.empty}.</b> {t.j.emptyHelp}</Note>}
+      {r.codes_count === 0 && r.refused.length === 0 && !r.questions && <Note tone="warn"><b>{t.j.empty}.</b> {t.j.emptyHelp}</Note>}
       <dl className="figs">
         <div><dt>{t.j.codes}</dt><dd>{f.count(r.codes_count)}</dd></div>
-        {cards.map((m) => <div key={m.sum}><dt>{t.j.owe}</dt><dd>{written(m.sum)}</dd></div>)}
+        {cards.map((m) => <div key={m.sum}><dt>{t.j.owe}</dt><dd>{written(m.sum)}{m.inactive && <small>{t.j.q.ofThat(written(m.inactive))}</small>}</dd></div>)}
+        {r.inactive_count && <div><dt>{t.j.q.off}</dt><dd>{f.count(r.inactive_count)}</dd></div>}
         {r.points > 0 && <div><dt>{t.j.points}</dt><dd>{f.count(r.points)}</dd></div>}
         <div><dt>{t.j.leftOut}</dt><dd>{f.count(r.rejected_count)}<small>{t.j.rows(r.rejected_count).replace(/^\S+ /, '')}</small></dd></div>
       </dl>
@@ -75,7 +67,9 @@ function Questions({ report, hints, say }: Shown) {
   const { t } = useText()
   const said = useSaid()
   const gives = useGives()
-  const all = questionsOf(report, hints.skip)
+  // What refuses a file with open questions, their answers may settle.
+  const all = report.questions ? [] : questionsOf(report, hints.skip)
+  const asked = [...(report.questions ?? []), ...(report.answered ?? []).filter((q) => q.kind !== 'common')]
   const open = all.filter((q) => q.about !== 'file')
   const wrong = all.filter((q) => q.about === 'file')
   /** What a code gives that would lose something, if the report has it. */
@@ -83,16 +77,17 @@ function Questions({ report, hints, say }: Shown) {
     const code = q.about === 'drop' && report.first.find((v) => v.code === q.code)
     return code ? t.j.worthWithout(code.code ?? '', gives(code as Parameters<typeof gives>[0]), q.column) : undefined
   }
-  if (all.length + hints.drop.length + hints.skip.length === 0) return null
+  if (asked.length + all.length + hints.drop.length + hints.skip.length === 0) return null
   return (
-    <Section title={t.j.questions} aside={open.length > 0 && t.j.questionsAside}>
+    <Section title={t.j.questions} aside={open.length + asked.length > 0 && t.j.questionsAside}>
       {wrong.length > 0 && <Note tone="bad"><b>{t.j.mustChange}</b>{wrong.map((q) => <p key={q.details}>{said(q.details)}</p>)}</Note>}
       <ul className="asked">
+        {asked.map((q) => <Asks key={`${q.id} ${q.answer}`} q={q} answer={(letters) => say({ answers: answersWith(report, q, letters) })} />)}
         {open.map((q) => <Asked key={q.about === 'drop' ? `drop ${q.column}` : q.about} q={q} worth={worthOf(q)} hints={hints} say={say} />)}
         {(['drop', 'skip'] as const).flatMap((how) => hints[how].map((column) => (
           <li key={`${how} ${column}`}>
             <div>{column}<span className="sub">{t.j.answered[how]}</span></div>
-            <Button variant="subtle" leftSection={<IconX size={14} aria-hidden="true" />} aria-label={t.j.takeBack(column)} onClick={() => say({ [how]: hints[how].filter((c) => c !== column) })}>{t.cancel}</Button>
+            <Button variant="subtle" leftSection={<IconX size={14} aria-hidden="true" />} aria-label={t.j.takeBack(column)} onClick={() => say({ answers: [], [how]: hints[how].filter((c) => c !== column) })}>{t.cancel}</Button>
           </li>
         )))}
       </ul>
@@ -107,21 +102,14 @@ function Asked({ q, worth, hints, say }: { q: Question; worth: string | undefine
   if (q.about === 'file') return null
   return (
     <li>
-      <div><b>{q.about === 'drop' ? t.j.lose(q.column) : q.about === 'dates' ? t.j.howDates : t.j.howMoney}</b><span className="sub">{said(q.details)}</span>{worth && <span className="sub">{worth}</span>}</div>
+      <div><b>{q.about === 'drop' ? t.j.lose(q.column) : t.j.howMoney}</b><span className="sub">{said(q.details)}</span>{worth && <span className="sub">{worth}</span>}</div>
       <div className="acts">
         {q.about === 'drop'
-          ? <><Button variant="default" onClick={() => say({ drop: [...hints.drop, q.column] })}>{t.j.loseIt}</Button>{!hints.skip.includes(q.column) && <Button variant="default" onClick={() => say({ skip: [...hints.skip, q.column] })}>{t.j.skipThem}</Button>}</>
-          : q.answers.map((a) => <Button key={a.value} variant="default" onClick={() => say({ [q.about]: a.value })}>{q.about === 'dates' ? <Day date={a.means} /> : written(a.means)}</Button>)}
+          ? <><Button variant="default" onClick={() => say({ answers: [], drop: [...hints.drop, q.column] })}>{t.j.loseIt}</Button>{!hints.skip.includes(q.column) && <Button variant="default" onClick={() => say({ answers: [], skip: [...hints.skip, q.column] })}>{t.j.skipThem}</Button>}</>
+          : q.answers.map((a) => <Button key={a.value} variant="default" onClick={() => say({ amounts: a.value })}>{written(a.means)}</Button>)}
       </div>
     </li>
   )
-}
-
-/** A day in words, where its numbers are what is asked about. */
-function Day({ date }: { date: string }) {
-  const { locale } = useText()
-  const at = new Date(`${date}T12:00:00Z`)
-  return Number.isNaN(at.getTime()) ? date : new Intl.DateTimeFormat(locale, { timeZone: 'UTC', day: 'numeric', month: 'long', year: 'numeric' }).format(at)
 }
 
 function Columns({ report }: { report: Report }) {

@@ -22,6 +22,7 @@ const allowed: Allowed[] = ['redeem', 'reserve', 'publish', 'track', 'update_cus
 
 const formOf = (p: Project) => ({
   defaults: p.defaults, zone: p.time_zone || 'UTC', email: p.email_identity, twice: p.idempotency_source, cancels: p.cancel_rolls_back ? 'back' : 'not',
+  questions: p.questions_stop_imports ? 'stop' : 'go',
   window: p.rollback_window_seconds === null ? 'ever' : 'days', days: p.rollback_window_seconds === null ? '' : String(p.rollback_window_seconds / daySeconds), sessions: String(p.sessions_per_customer),
   goodwill: p.goodwill_a_day ? 'some' : 'none', aDay: p.goodwill_a_day ? decimal(p.goodwill_a_day, p.currency) : '',
   sales: p.card_sales_a_day ? 'some' : 'none', sold: p.card_sales_a_day ? decimal(p.card_sales_a_day, p.currency) : '',
@@ -40,6 +41,7 @@ function changesOf(was: Form, now: Form, amount: Amount): Update {
     ...(!same('zone') && { time_zone: now.zone }),
     ...(!same('email') && { email_identity: now.email }),
     ...(!same('twice') && { idempotency_source: now.twice }),
+    ...(!same('questions') && { questions_stop_imports: now.questions === 'stop' }),
     ...(!same('cancels') && { cancel_rolls_back: now.cancels === 'back' }),
     ...((!same('window') || !same('days')) && { rollback_window_seconds: now.window === 'ever' ? null : (readCount(now.days) ?? 1) * daySeconds }),
     ...(!same('sessions') && { sessions_per_customer: readCount(now.sessions) ?? null }),
@@ -111,6 +113,7 @@ function Edit({ project }: { project: Project }) {
           <TagsInput label={t.u.shipping} description={t.u.shippingHelp} disabled={fixed} value={form.shipping} onChange={(shipping) => set({ shipping })} acceptValueOnBlur />
           <TagsInput label={t.u.fees} description={t.u.feesHelp} disabled={fixed} value={form.fees} onChange={(fees) => set({ fees })} acceptValueOnBlur />
           <Choice label={t.u.cancels} value={form.cancels} onChange={(cancels) => set({ cancels })} options={[{ value: 'back', label: t.u.cancelsBack }, { value: 'not', label: t.u.cancelsNot }]} />
+          <Choice label={t.u.questions} value={form.questions} onChange={(questions) => set({ questions })} options={[{ value: 'go', label: t.u.questionsGo }, { value: 'stop', label: t.u.questionsStop }]} />
           <Choice label={t.u.window} value={form.window} onChange={(window) => set({ window })}
             options={[{ value: 'ever', label: t.u.windowEver }, { value: 'days', label: t.u.windowDays, more: <TextInput label={t.u.days} value={form.days} error={wrong.days} inputMode="numeric" onChange={(e) => set({ days: e.currentTarget.value })} /> }]} />
           <TextInput label={t.u.sessions} value={form.sessions} error={wrong.sessions} inputMode="numeric" onChange={(e) => set({ sessions: e.currentTarget.value })} />

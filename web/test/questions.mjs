@@ -1,0 +1,42 @@
+// A shop brings its stock of cards, of which some were never sold. It is asked once, and next month not at all.
+import { address, asks, examine, expect, owner, test } from './browser.mjs'
+
+const stock = (month) => ['Card number,Balance,Sold <b>,Occasion,Lage', `${month}-1,12.50,yes,Wedding,`, `${month}-2,50.00,no,Birthday,`, `${month}-3,20.00,yes,Wedding,`].join('\n')
+
+await test(async () => {
+  const olga = await owner()
+  const choose = async (content) => {
+    await olga.goto(`${address}/console/jobs/import`)
+    await olga.getByLabel('Drop a file here, or choose one').first().setInputFiles({ name: 'cards.csv', mimeType: 'text/csv', buffer: Buffer.from(content) })
+  }
+  await choose(stock('JAN'))
+  const sold = olga.getByRole('group', { name: '“Sold <b>”: which of these can be redeemed?' })
+  await sold.waitFor()
+  expect('cards can be created before the answers', (await olga.getByRole('button', { name: /^Create/ }).count()) === 0)
+  await examine(olga, 'questions about columns')
+
+  // The sums follow the answer, and an answer can be changed.
+  await sold.getByRole('button', { name: /^no: 1 code, .*50\.00$/ }).click()
+  await olga.getByText(/32\.50 of it switched off/).waitFor()
+  await sold.getByRole('button', { name: /^yes: 2 codes, .*32\.50$/ }).press('Enter')
+  await olga.getByText(/50\.00 of it switched off/).waitFor()
+  await olga.getByLabel('Occasion (Wedding, Birthday)').check()
+  await olga.getByRole('button', { name: 'Take the ticked ones' }).click()
+  await olga.getByRole('group', { name: /^“Occasion”/ }).getByRole('button', { name: 'All; it is only a note' }).click()
+  await olga.getByRole('button', { name: 'Create 3 codes' }).click()
+  await olga.getByText('All of it is done.').waitFor()
+  expect('an unsold card pays', !(await asks(olga, 'GET', '/v1/vouchers/JAN-2')).active && (await asks(olga, 'GET', '/v1/vouchers/JAN-1')).active)
+
+  await choose(stock('FEB'))
+  await olga.getByText('As answered for an earlier list').first().waitFor()
+  await olga.getByRole('button', { name: 'Create 3 codes' }).waitFor()
+
+  await olga.goto(`${address}/console/jobs/import`)
+  await olga.getByText('Codes work under: yes').waitFor()
+  await examine(olga, 'remembered answers')
+  await olga.getByRole('button', { name: 'Forget the answer about Sold <b>' }).click()
+  await olga.getByText('Codes work under: yes').waitFor({ state: 'detached' })
+  await choose(stock('FEB'))
+  await sold.waitFor()
+  expect('a forgotten answer still holds', (await olga.getByRole('button', { name: /^Create/ }).count()) === 0)
+})
