@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -185,6 +186,8 @@ func (s *source) studyTable(p *ImportParams, t *tally, add func(record) error) e
 	}
 }
 
+var stripeCode = regexp.MustCompile(`"id":\s*"promo_\w+",\s*"object":\s*"promotion_code"`)
+
 func (s *source) studyJSON(p *ImportParams, t *tally, add func(record) error) error {
 	err := s.open(func(in io.Reader) (err error) {
 		s.body, err = readBounded(in)
@@ -194,6 +197,9 @@ func (s *source) studyJSON(p *ImportParams, t *tally, add func(record) error) er
 		return err
 	}
 	t.begin()
+	if stripeCode.Match(s.body[:min(len(s.body), 4<<10)]) {
+		return failf(wire.KeyInvalidPayload, "this is a list of Stripe's API, which is read as a table: save it as CSV with its fields as columns, such as code, coupon and expires_at")
+	}
 	if bad := wire.CheckUnits(s.body); bad != nil {
 		t.report.Refused = append(t.report.Refused, bad.Error())
 	}

@@ -27,6 +27,9 @@ func (t *tally) note() {
 		r.Notes = append(r.Notes, "the file does not say whether a code works, until when, and how often it can be used and was: all codes are as new ones. If it is an export, "+
 			"from Scrip take the file of scrip export codes; elsewhere choose active, start_date, expiration_date, redemption_quantity, redemption_count, gift_balance and customer_source_id, too")
 	}
+	if r.From != "" && r.Codes == 0 && r.Rejected > 0 {
+		r.Notes = append(r.Notes, "no row can be read so. If another program has written the file, say --from none")
+	}
 	if t.ended > 0 {
 		r.Notes = append(r.Notes, fmt.Sprintf("codes that have ended already: %d. Nobody can use them", t.ended))
 	}

@@ -331,7 +331,15 @@ func (row *csvRow) flag(cell string, at func(*csvRow) *Opt[bool]) *FieldError {
 	return nil
 }
 
+// isZeroAsDash reports 0 as a spreadsheet shows it to accountants: a dash with room for the decimals behind it.
+func isZeroAsDash(cell string) bool {
+	return strings.TrimSpace(cell) == "-" && strings.HasSuffix(cell, " ")
+}
+
 func isUnlimited(cell string) bool {
+	if isZeroAsDash(cell) || strings.EqualFold(strings.TrimSpace(cell), "nan") { // which programs write for a cell that was empty
+		return false
+	}
 	return isPlaceholder(cell) && strings.Trim(cell, "? ") != "" || hasWord(" unlimited nolimit infinite ∞ unbegrenzt unbeschränkt illimité ilimitado illimitato sınırsız limitsiz korlátlan ", strings.ReplaceAll(strings.ToLower(strings.TrimSpace(cell)), " ", ""))
 }
 

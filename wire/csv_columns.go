@@ -241,7 +241,7 @@ func csvAmount(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError {
 func csvCount(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError {
 	count := csvAmount(at)
 	return func(row *csvRow, cell string) *FieldError {
-		if _, plain := plainDigits([]byte(cell)); !plain && row.how != nil && isUnlimited(cell) {
+		if _, plain := plainDigits([]byte(cell)); !plain && row.how != nil && (isUnlimited(cell) || isPlaceholder(cell) && !strings.Contains(cell, "?")) {
 			return nil
 		}
 		return count(row, cell)
@@ -332,6 +332,9 @@ func csvQuantity(row *csvRow, cell string) *FieldError {
 	case "null", "unlimited":
 		row.out.Redemption.Quantity = Cleared[int64]()
 		return nil
+	}
+	if row.how != nil && isZeroAsDash(cell) {
+		cell = "0"
 	}
 	_, plain := plainDigits([]byte(cell))
 	if row.how != nil && !plain && isUnlimited(cell) {

@@ -126,7 +126,7 @@ func newColumn(header string, early bool) (c csvColumn, bad string) {
 		}
 		return c, ""
 	}
-	if meant := misspeltColumn(header); meant != "" {
+	if meant := misspeltColumn(header); meant != "" && (early || !isName(vocabulary.CodeNames, foldName(header))) {
 		c.misspelt = true
 		return c, fmt.Sprintf("the column %s is not known; did you mean %s? To keep it as metadata, call it %s%s", shown(header), meant, metadataPrefix, shown(header))
 	}

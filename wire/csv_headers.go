@@ -20,6 +20,8 @@ func plainHeader(header string) (name, unit string) {
 		switch unit = unitOf(inside); {
 		case unit != "", hasWord(vocabulary.RemarkWords, foldName(inside)), strings.Trim(foldName(inside), "ymdtjag") == "":
 			name = name[:open]
+		case strings.HasSuffix(strings.TrimRight(name[:open], " "), "\n") && meaningOfColumn(name[:open], false).name == "code": // a remark in a line of its own
+			name = name[:open]
 		default: // Limit (per customer) is another thing
 			return header, ""
 		}

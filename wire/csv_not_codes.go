@@ -75,6 +75,8 @@ func spoiltCode(code string) string {
 		return ""
 	case datedCode.MatchString(code):
 		return "has " + code + " for a code, as a spreadsheet makes of MAR-12: format the column as text, and put the original in again. If it is the code, write it in capitals"
+	case dated.FindString(code) == code && FormOf(code).Day != 0:
+		return "has the day " + code + " for a code, as a spreadsheet makes of MAR-12: format the column as text, and put the original in again"
 	case thousandsCode.MatchString(code):
 		return "has " + code + " for a code, as a spreadsheet shows a number with thousands marks: write the code without them"
 	case countedCode.MatchString(code):

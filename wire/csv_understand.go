@@ -61,6 +61,9 @@ func (u *understanding) losses() (unclear []string) {
 			rows = fmt.Sprintf("%d rows, first", l.rows)
 		}
 		text := fmt.Sprintf("%s (%s in line %d)", l.why, rows, l.line)
+		if !l.needed && FormOf(l.cell).Day != 0 {
+			text = text + ". If it is their end, these codes will never end without it"
+		}
 		if !l.needed {
 			text += ". To import the codes without it, say --drop " + ShellWord(l.column)
 		}

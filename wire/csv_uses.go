@@ -24,7 +24,10 @@ func usesSetterOf(name string) func(*csvRow, string) *FieldError {
 			if row.how.Type == VoucherGift { // it may have been spent in part
 				return csvLeftOrUsed(true)(row, cell)
 			}
-			if isUnlimited(cell) {
+			if isZeroAsDash(cell) {
+				cell = "0"
+			}
+			if isUnlimited(cell) && strings.Trim(cell, "-–— ") != "" { // of what is left, a dash may be nothing
 				row.out.Redemption.Quantity = Cleared[int64]()
 				return nil
 			}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/csvrows"
@@ -227,7 +228,7 @@ func (v *VoucherCSV) Bare() bool { return v.bare }
 // that say something which is not carried out.
 func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, refused []string, filled int) {
 	for i, cell := range cells {
-		if cell == "" {
+		if cell == "" || v.how != nil && cell[0] == ' ' && strings.TrimLeft(cell, " ") == "" {
 			continue // an empty cell is absent, as null is in JSON
 		}
 		filled++

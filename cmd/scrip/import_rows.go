@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -124,10 +125,14 @@ func (a *app) tellRead(job *wire.Accepted) (metadata []string) {
 	return metadata
 }
 
-// openRows opens a file to upload. A folder opens, too, and fails only while it is sent.
+// openRows opens a file to upload. A folder, or a file that is too large, would fail only while it is sent.
 func openRows(path string) (*os.File, error) {
-	if about, err := os.Stat(path); err == nil && about.IsDir() {
+	switch about, err := os.Stat(path); {
+	case err != nil: // Open says it
+	case about.IsDir():
 		return nil, fmt.Errorf("%s is a folder: name one file", path)
+	case about.Size() > coupon.UploadBytesMax:
+		return nil, fmt.Errorf("%s has %d MiB, and a file may have %d: split it, with the header in each part", path, (about.Size()+1<<20-1)>>20, coupon.UploadBytesMax>>20)
 	}
 	return os.Open(path)
 }

@@ -4,6 +4,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"github.com/scrip-engine/scrip/coupon"
 )
 
 // Without this a shop learns that rows of its customers failed, and not why.
@@ -40,5 +42,16 @@ func TestAListOfCustomersIsTried(t *testing.T) {
 func TestAFolderIsNoFileOfRows(t *testing.T) {
 	if _, err := openRows(t.TempDir()); err == nil || !strings.Contains(err.Error(), "is a folder: name one file") {
 		t.Error(err)
+	}
+}
+
+// Without this a GiB is sent before the server says that the file is too large.
+func TestAFileThatIsTooLargeIsNotSent(t *testing.T) {
+	file := write(t, "codes.csv", "Code\n")
+	if err := os.Truncate(file, coupon.UploadBytesMax+1); err != nil { // it has a hole, and takes no room
+		t.Fatal(err)
+	}
+	if r := call(t, newFake(t, nil).connected(t, "import", file)...); r.code == 0 || !strings.Contains(r.err, "split it") {
+		t.Error(r)
 	}
 }

@@ -69,6 +69,12 @@ func (t *Table) Of(header []string) []Column {
 	has := func(member string) bool {
 		return slices.ContainsFunc(all, func(c Column) bool { return c.Member == member })
 	}
+	if born := slices.Index(names, "birthday"); t.persons && born >= 0 && has("birthdate") { // an export has it as a program had sent it
+		all[born].As = Text
+	}
+	if id := slices.Index(names, "id"); id >= 0 && t.prices && t.others != nil && !has("source_id") && isWooCommerce(names) {
+		all[id] = t.called("source_id")
+	}
 	whole, others := has("name"), t.otherNames()
 	for i, name := range names {
 		if all[i].Member != "" || name == "" {
@@ -90,6 +96,11 @@ func (t *Table) Of(header []string) []Column {
 	return all
 }
 
+// isWooCommerce reports its list of products. Its coupons name them by their numbers, and not by their SKUs.
+func isWooCommerce(names []string) bool {
+	return slices.Contains(names, "regularprice") && slices.Contains(names, "published") && slices.Contains(names, "type")
+}
+
 // called is the column of a member.
 func (t *Table) called(member string) Column {
 	for _, own := range t.Own { // order: a member has one column
@@ -105,6 +116,18 @@ func (t *Table) called(member string) Column {
 func Cell(cell string) string {
 	if cell = wire.FromSheet(cell); len(cell) > 1 && cell[0] == '\'' && strings.Trim(cell[1:], "0123456789") == "" {
 		return cell[1:]
+	}
+	return cell
+}
+
+// Plain is a cell of a member without what programs put before it: the apostrophe before a postal code, mailto: before an address.
+func Plain(member, cell string) string {
+	const link = "mailto:"
+	switch {
+	case member == "address.postal_code":
+		return strings.TrimPrefix(cell, "'")
+	case member == "email" && len(cell) > len(link) && strings.EqualFold(cell[:len(link)], link):
+		return cell[len(link):]
 	}
 	return cell
 }
@@ -139,7 +162,7 @@ func NoName(member, cell string) string {
 var (
 	customerColumns = map[string]Column{
 		"id": {Member: "id"}, "sourceid": {Member: "source_id"}, "name": {Member: "name"}, "description": {Member: "description"},
-		"metadata": {Member: "metadata", As: Metadata}, "email": {Member: "email"}, "phone": {Member: "phone"}, "birthdate": {Member: "birthdate", As: Day}, "birthday": {Member: "birthday"},
+		"metadata": {Member: "metadata", As: Metadata}, "email": {Member: "email"}, "phone": {Member: "phone"}, "birthdate": {Member: "birthdate", As: Day}, "birthday": {Member: "birthday", As: Day},
 		"addressline1": {Member: "address.line_1"}, "addressline2": {Member: "address.line_2"}, "addresscity": {Member: "address.city"},
 		"addresspostalcode": {Member: "address.postal_code"}, "addressstate": {Member: "address.state"}, "addresscountry": {Member: "address.country"},
 	}

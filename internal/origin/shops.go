@@ -24,6 +24,7 @@ func finishOdoo(r *row) (refused string) {
 	program := strings.ToLower(r.theirs("program_id/program_type"))
 	if program == "" { // those that Odoo came with have a name that says it
 		program, _ = strings.CutPrefix(strings.ToLower(r.theirs("program_id/id")), "loyalty.")
+		program = strings.ReplaceAll(program, " ", "_") // Gift Cards, in a file that is not "import-compatible"
 	}
 	has, bad := decimal(first(r.theirs("points"), "0"))
 	switch {

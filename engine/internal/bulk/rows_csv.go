@@ -75,7 +75,7 @@ func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 			return nil, core.Fail(c, wire.KeyInvalidPayload, "The row has more cells than the header")
 		}
 		column := columns[i]
-		column.Member = column.MemberOf(cell)
+		column.Member, cell = column.MemberOf(cell), heading.Plain(column.Member, cell)
 		if wrong := heading.NoName(column.Member, cell); wrong != "" {
 			return nil, core.Field(c, wire.KeyInvalidPayload, column.Member, "is "+strconv.Quote(cell)+", which "+wrong)
 		}
