@@ -187,6 +187,9 @@ func (row *csvRow) finishMetadata() *FieldError {
 	w := writer{buf: row.text}
 	w.open()
 	for _, m := range row.metadata {
+		if row.how != nil && m.isIn(row.out.Metadata) {
+			continue
+		}
 		w.comma()
 		w.buf = append(appendString(w.buf, m.key), ':')
 		w.buf = appendString(w.buf, m.value)

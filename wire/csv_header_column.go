@@ -39,10 +39,15 @@ func (v *VoucherCSV) readHeader(header []string) (first string) {
 			continue
 		}
 		c, bad := newColumn(strings.TrimSpace(name), v.how == nil)
-		if m := v.how.meaningOf(c.header); m != nil {
+		folded := foldName(name)
+		if known, ok := pathColumn(name, header); ok && v.how != nil {
+			c, bad, folded, v.paths = known, "", name, true // it may stand beside its other name
+		}
+		if m := v.how.meaningOf(c.header); m != nil && (m.Means == MeansUnlimited || m.Means == MeansOnce) {
+			v.unlimited = m.Means == MeansUnlimited
+		} else if m != nil {
 			c, bad = meantColumn(c.header, m), ""
 		}
-		folded := foldName(name)
 		if c.header != "" && (c.set != nil && seen[folded] || slices.ContainsFunc(v.columns, func(o csvColumn) bool { return o.key == c.key })) {
 			bad = "the column " + c.header + " occurs twice"
 		}
@@ -65,6 +70,7 @@ func (v *VoucherCSV) readHeader(header []string) (first string) {
 		v.forgetBegan()
 	}
 	v.export = seen["redeemedquantity"] && seen["giftbalance"] && seen["createdat"]
+	v.unlimited = v.unlimited || v.export
 	v.guarded = v.export && seen["holderonly"] && seen["additionalinfo"]
 	v.cards = v.has(" gift_balance gift_amount loyalty_balance loyalty_points ") && !v.has(" value discount discount_type ")
 	return first

@@ -14,6 +14,8 @@ type HeaderSense struct {
 	Fields []string
 	Cards  bool // the codes are gift cards or loyalty cards
 	Export bool // Scrip has written the file
+	// Unlimited says that an empty cell is known to be no limit of uses.
+	Unlimited bool
 
 	v *VoucherCSV
 }
@@ -26,8 +28,8 @@ func SenseOf(header []string, how ImportReading) (*HeaderSense, error) {
 	}
 	v := &VoucherCSV{code: -1, zone: u.zone, how: u}
 	v.readHeader(header) // what is wrong with it is told where the rows are read
-	off := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.isDiscount() })
-	s := &HeaderSense{v: v, Export: v.export, Cards: u.Type == VoucherGift || u.Type == VoucherLoyalty ||
+	off := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.isDiscount() || foldName(c.plain) == "discount" })
+	s := &HeaderSense{v: v, Export: v.export, Unlimited: v.unlimited, Cards: u.Type == VoucherGift || u.Type == VoucherLoyalty ||
 		u.Type == "" && !off && (u.ofCards || v.has(cardColumns+"loyalty_balance loyalty_points "))}
 	for i := range v.columns {
 		c := &v.columns[i]

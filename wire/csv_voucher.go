@@ -28,21 +28,23 @@ type Rows interface {
 // metadata key where its name begins with metadata., or where it is text and no word of its name
 // says that it restricts a code.
 type VoucherCSV struct {
-	rows     Rows
-	columns  []csvColumn
-	code     int // the column of codes
-	spare    []VoucherImport
-	gifts    []Gift
-	codeText string // what stands there in the row that was read last
-	export   bool   // the file is an export of ours, where no limit is an empty cell
-	guarded  bool   // and text that a spreadsheet would change may have an apostrophe before it
-	alone    bool   // the file has codes and nothing else
-	line     int    // of the header
-	zone     *time.Location
-	how      *understanding // nil where every cell means what it says alone, as in jobs that an earlier version began
-	above    rowsAbove
-	cards    bool // the file has columns for what cards have left, and none for discounts
-	unseen   bool // nobody looks at the metadata of the rows
+	rows      Rows
+	columns   []csvColumn
+	code      int // the column of codes
+	spare     []VoucherImport
+	gifts     []Gift
+	codeText  string // what stands there in the row that was read last
+	export    bool   // the file is an export of ours
+	guarded   bool   // and text that a spreadsheet would change may have an apostrophe before it
+	paths     bool   // it has a column that only an export with chosen columns has
+	unlimited bool   // an empty cell is no limit of uses
+	alone     bool   // the file has codes and nothing else
+	line      int    // of the header
+	zone      *time.Location
+	how       *understanding // nil where every cell means what it says alone, as in jobs that an earlier version began
+	above     rowsAbove
+	cards     bool // the file has columns for what cards have left, and none for discounts
+	unseen    bool // nobody looks at the metadata of the rows
 	// unseenNames is the length of the names of what is left out then, and cellBytes that of the cells of the row.
 	unseenNames, cellBytes int
 	row                    csvRow        // the one that was read last
@@ -203,7 +205,10 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	if no = v.settleCode(out); no != "" {
 		return says, no
 	}
-	if v.export && !out.Redemption.Quantity.Set {
+	if v.paths {
+		row.asExported()
+	}
+	if v.unlimited && !out.Redemption.Quantity.Set {
 		out.Redemption.Quantity = Cleared[int64]()
 	}
 	if bad := row.finish(); bad != nil {
@@ -234,6 +239,9 @@ func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, refused [
 		filled++
 		column := &v.columns[i]
 		if column.set == nil {
+			if v.how != nil && column.key != column.header { // as an export names metadata
+				cell = FromSheet(cell)
+			}
 			if !column.somebody {
 				row.metadata = append(row.metadata, csvMember{column.key, cell})
 			}

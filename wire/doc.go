@@ -166,6 +166,7 @@
 //	csv_uses.go           how often it can be used, or was
 //	csv_states.go         whether it is active, and until when
 //	csv_kinds.go          which kind of code and discount
+//	csv_export_paths.go   the columns of an export that somebody has chosen
 //	csv_code.go           the code itself
 //
 // How a cell is read:

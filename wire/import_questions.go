@@ -10,6 +10,7 @@ const (
 	QuestionPerson  = "person"  // somebody beside a code
 	QuestionDay     = "day"     // days that may be its end
 	QuestionNumber  = "number"  // numbers that may be a limit or money
+	QuestionLimit   = "limit"   // whether an empty cell is one use, or no limit
 	QuestionCommon  = "common"  // whether one of the remaining columns matters
 	QuestionAmounts = "amounts" // the unit of money
 	QuestionDates   = "dates"   // which number is the month
@@ -17,14 +18,16 @@ const (
 
 // Values of ColumnMeaning.Means and ImportChoice.Means, beside the names that columns have in the docs.
 const (
-	MeansNote    = "note"        // it is metadata
-	MeansNothing = "nothing"     // it is left out
-	MeansValues  = "values"      // codes work under some of its values, and are switched off under others
-	MeansFilled  = "filled"      // codes work where something stands in it
-	MeansEmpty   = "empty"       // and where nothing does
-	MeansPercent = "percent_off" // it is the discount, in per cent
-	MeansAmount  = "amount_off"  // or in money
-	MeansAsk     = "ask"         // of the common question: the column gets a question of its own
+	MeansNote      = "note"        // it is metadata
+	MeansNothing   = "nothing"     // it is left out
+	MeansValues    = "values"      // codes work under some of its values, and are switched off under others
+	MeansFilled    = "filled"      // codes work where something stands in it
+	MeansEmpty     = "empty"       // and where nothing does
+	MeansPercent   = "percent_off" // it is the discount, in per cent
+	MeansAmount    = "amount_off"  // or in money
+	MeansUnlimited = "unlimited"   // of the limit of uses: an empty cell is none
+	MeansOnce      = "once"        // or one use
+	MeansAsk       = "ask"         // of the common question: the column gets a question of its own
 )
 
 // ImportQuestion asks what a list does not tell, and what could change what its codes are worth.

@@ -99,6 +99,14 @@ func whichWorth(among []*column, cards bool) *question {
 	return q
 }
 
+// whichLimit asks what an empty cell is in the column of the limit of uses.
+func whichLimit(c *column) *question {
+	q := &question{kind: wire.QuestionLimit, of: c, field: c.field}
+	q.add(wire.MeansOnce).Column = c.header
+	q.add(wire.MeansUnlimited).Column = c.header
+	return q
+}
+
 // about is the question about a column, by its form, whether or not it is put. before is what was answered with an earlier list.
 func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *question {
 	q := &question{of: c}

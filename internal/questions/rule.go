@@ -41,6 +41,9 @@ type Codes struct {
 // doubted are the fields of columns that the reader knows, and whose cells may leave something open.
 const doubted = " code reported status spent valid usable uses_left "
 
+// exportedLimit is a column in which an export leaves a cell empty for no limit, and a program for one use.
+const exportedLimit = "redemption_quantity"
+
 // OfCodes begins the survey of a list with this header. how is what is known before it is read.
 func OfCodes(header []string, how wire.ImportReading, now wire.Time) (*Codes, error) {
 	sense, err := wire.SenseOf(header, how)
@@ -53,7 +56,7 @@ func OfCodes(header []string, how wire.ImportReading, now wire.Time) (*Codes, er
 		return l, nil
 	}
 	for at, field := range sense.Fields {
-		if field == "" || vocabulary.Has(doubted, field) {
+		if field == "" || vocabulary.Has(doubted, field) || strings.Replace(header[at], ".", "_", 1) == exportedLimit && !sense.Unlimited && !sense.Cards && how.Type == "" {
 			l.watch(at, header[at], field)
 		}
 	}
@@ -73,7 +76,10 @@ func (l *Codes) has(fields string) bool {
 // Ask puts the questions about the list, once all rows are added.
 func (l *Codes) Ask(t *Talk) {
 	t.survey = &l.Survey
-	rest := slices.DeleteFunc(slices.Clone(l.columns), func(c *column) bool { return c.filled.rows == 0 })
+	rest := slices.DeleteFunc(slices.Clone(l.columns), func(c *column) bool { return c.filled.rows == 0 || c.field == exportedLimit })
+	if at := slices.IndexFunc(l.columns, func(c *column) bool { return c.field == exportedLimit && c.empty.rows > 0 }); at >= 0 {
+		t.putChoice(whichLimit(l.columns[at]))
+	}
 	for _, c := range rest {
 		if c.field == "" && c.says(vocabulary.Secret) {
 			t.secrets = append(t.secrets, c.header)

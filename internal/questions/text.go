@@ -22,7 +22,8 @@ var fields = map[string]string{
 	"single_use": "yes means that a code can be used once", "once_per_customer": "yes means once for each customer", "first_order": "yes means for a customer's first order",
 	"minimum_order_amount": "the least that an order must cost", "maximum_order_amount": "the most that an order may cost", "discount_amount_limit": "the most that a code takes off",
 	"applicable_to": "the products that a code is for, by the ids that orders have",
-	"holder_email":  holder, "holder_phone": holder, "holder_source_id": holder,
+	wire.MeansOnce:  "once", wire.MeansUnlimited: "without a limit, as an export means it",
+	"holder_email": holder, "holder_phone": holder, "holder_source_id": holder,
 }
 
 const holder = "all, and a code with a name only by who is named"
@@ -105,6 +106,8 @@ func (q *question) text() string {
 			}
 		}
 		return fmt.Sprintf("%s: %s. %s", c.header, strings.Join(counts, ", "), redeemed)
+	case wire.QuestionLimit:
+		return fmt.Sprintf("%s: empty in %s. How often can these codes be used?", c.header, counted(c.empty.rows, "row"))
 	case wire.QuestionDay:
 		return fmt.Sprintf("%s: a day in %s. What is it?", c.header, c.rowsInWords())
 	case wire.QuestionNumber:

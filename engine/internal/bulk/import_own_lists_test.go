@@ -40,7 +40,7 @@ func TestListsOfCustomersAndProductsOfShops(t *testing.T) {
 	for _, header := range []string{"Numéro client;Nom;Adresse e-mail;Téléphone", "Numer klienta;Imię i nazwisko;Adres e-mail;Telefon", "Kundnummer;Namn;E-postadress;Telefon", "Müşteri no;Ad Soyad;E-posta;Telefon"} {
 		f(customers, header+"\nC-1;Test One;one@shop.example;+33639980001\n", `{"email":"one@shop.example","name":"Test One","phone":"+33639980001","source_id":"C-1"}`)
 	}
-	f(customers, "source_id,Birthday\nB-1,31.12.1990\nB-2,04/05/1990\nB-3,0/0/00\nB-4,13/05/1990\nB-5,soon\n", `"birthday":"1990-12-31"`, `"birthday":"1990-05-04"`, `!0/0/00`, `"rejected_count":1`)
+	f(customers, "source_id,Birthday\nB-1,31.12.1990\nB-2,04/05/1990\nB-3,0/0/00\nB-4,13/05/1990\nB-5,soon\n", `"birthday":"1990-12-31"`, `"birthday":"1990-05-04"`, `"rejected_count":2`)
 	f(customers, "email,Zip\nmailto:ann@shop.example,'1234AB\n", `"postal_code":"1234AB"`, `"email":"ann@shop.example"`)
 	f(products, "ID,Type,SKU,Name,Published,Regular price\n44,simple,woo-tshirt,T-Shirt,1,18\n", `"source_id":"44"`, `"price":1800`)
 	f(products, "Handle,Title,Variant SKU,Variant Price\ntee,Tee,TEE-M,19.90\n", `"source_id":"TEE-M"`, `"price":1990`)

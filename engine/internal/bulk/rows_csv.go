@@ -83,6 +83,10 @@ func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 		case cell == "" || column.As == heading.Nothing || column.As == heading.Home:
 		case isAddress:
 			address[part] = cell
+		case k.persons && header[i] == "address" && strings.HasPrefix(cell, "{"): // as an export has it
+			if json.Unmarshal([]byte(cell), &address) != nil {
+				return nil, core.Field(c, wire.KeyInvalidPayload, "address", "must be a JSON object")
+			}
 		case column.As == heading.Metadata:
 			if json.Unmarshal([]byte(cell), &metadata) != nil {
 				return nil, core.Field(c, wire.KeyInvalidPayload, "metadata", "must be a JSON object")

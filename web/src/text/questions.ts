@@ -11,6 +11,7 @@ export const en = {
   secret: (column: string) => `“${column}”: is this a PIN, which whoever types the code must type, too?`,
   redeemed: (column: string) => `“${column}”: which of these can be redeemed?`,
   what: (column: string) => `“${column}”: what is it?`,
+  limit: (column: string) => `“${column}”: how often can a code be used where it is empty?`,
   empty: 'empty',
   fresh: 'new',
   cards: n('# code', '# codes'),
@@ -37,6 +38,7 @@ export const en = {
     single_use: 'Yes means one use', once_per_customer: 'Yes means once for each customer', first_order: 'Yes means for a first order',
     minimum_order_amount: 'The least that an order must cost', maximum_order_amount: 'The most that an order may cost', discount_amount_limit: 'The most that a code takes off',
     applicable_to: 'The products that a code is for, by their ids', holder: 'All, and a code with a name only by who is named',
+    once: 'Once', unlimited: 'Without a limit, as an export means it',
     major: 'Money as people write it', minor: 'Money in the smallest unit', dmy: 'Day, month, year', mdy: 'Month, day, year', ymd: 'Year, month, day',
   } as Record<string, string>,
 }
@@ -48,6 +50,7 @@ export const de: typeof en = {
   secret: (column) => `„${column}“: Ist das eine PIN, die man zum Code eintippen muss?`,
   redeemed: (column) => `„${column}“: Welche davon lassen sich einlösen?`,
   what: (column) => `„${column}“: Was ist das?`,
+  limit: (column) => `„${column}“: Wie oft gilt ein Code, bei dem dort nichts steht?`,
   empty: 'leer',
   fresh: 'neu',
   cards: m('# Code', '# Codes'),
@@ -74,6 +77,7 @@ export const de: typeof en = {
     single_use: 'Ja heißt: einmal', once_per_customer: 'Ja heißt: einmal je Kunde', first_order: 'Ja heißt: für die erste Bestellung',
     minimum_order_amount: 'Was eine Bestellung mindestens kosten muss', maximum_order_amount: 'Was eine Bestellung höchstens kosten darf', discount_amount_limit: 'Was ein Code höchstens abzieht',
     applicable_to: 'Die Produkte, für die ein Code gilt, nach ihren Kennungen', holder: 'Alle, und ein Code mit Namen nur von der genannten Person',
+    once: 'Einmal', unlimited: 'Unbegrenzt, wie ein Export es meint',
     major: 'Geld, wie man es schreibt', minor: 'Geld in der kleinsten Einheit', dmy: 'Tag, Monat, Jahr', mdy: 'Monat, Tag, Jahr', ymd: 'Jahr, Monat, Tag',
   },
 }

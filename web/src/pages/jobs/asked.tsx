@@ -38,7 +38,7 @@ function useWorded() {
     const which = q.answers[0]?.means ?? ''
     return {
       column: which === 'code' ? w.code : `${field(which)}?`, worth: w.worth, common: w.common, amounts: t.j.howMoney, dates: t.j.howDates, secret: w.secret(column),
-      state: w.redeemed(column), filled: w.redeemed(column), person: w.redeemed(column), day: w.what(column), number: w.what(column),
+      state: w.redeemed(column), filled: w.redeemed(column), person: w.redeemed(column), day: w.what(column), number: w.what(column), limit: w.limit(column),
     }[q.kind]
   }
   const note = (q: Question) => {
@@ -54,7 +54,7 @@ function useWorded() {
     if (q.kind === 'dates') return dayInWords(locale, a.value ?? '')
     if (a.means === 'note') return note(q)
     if (a.means === 'nothing') return field(q.kind === 'secret' ? 'secret' : 'nothing')
-    if (a.column) return `${a.column}${a.samples ? ` (${a.samples.join(', ')})` : ''}${q.kind === 'worth' ? `: ${field(a.means)}` : ''}`
+    if (a.column && !q.column) return `${a.column}${a.samples ? ` (${a.samples.join(', ')})` : ''}${q.kind === 'worth' ? `: ${field(a.means)}` : ''}`
     if (!['values', 'filled', 'empty'].includes(a.means)) return field(a.means)
     if (!a.rows) return field('none')
     return `${a.means === 'values' ? a.value || w.empty : field(a.means)}: ${w.cards(a.rows)}${a.money ? `, ${written(a.money)}` : ''}`

@@ -94,6 +94,7 @@ export const files: Record<string, string> = {
   '{}. If it is their end, these codes will never end without it': '{1}. Ist es ihr Ende, enden diese Codes ohne das nie',
   'no row can be read so. If another program has written the file, say --from none': 'So lässt sich keine Zeile lesen. Stammt die Datei von einem anderen Programm, hilft scrip import mit --from none',
   'this is a list of Stripe\'s API, which is read as a table: save it as CSV with its fields as columns, such as code, coupon and expires_at': 'Das ist eine Liste aus der API von Stripe. Sie wird als Tabelle gelesen: als CSV speichern, mit den Feldern als Spalten, etwa code, coupon und expires_at',
+  'must be as an export has it': 'muss so sein wie in einem Export',
   'read by the answers about earlier lists: {}': 'gelesen nach den Antworten zu früheren Listen: {1}',
   'these answers are for other questions, or no answers at all: {}. A dry run shows those of this file': 'diese Antworten gehören zu anderen Fragen oder sind keine: {1}. Ein Probelauf zeigt die Fragen zu dieser Datei',
   'open questions stop an import in this project: send the file again with answers to {}': 'offene Fragen halten in diesem Projekt einen Import an: die Datei noch einmal schicken, mit Antworten auf {1}',

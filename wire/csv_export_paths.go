@@ -1,0 +1,107 @@
+package wire
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+)
+
+// Who chooses the columns of an export may name any field of a code by its path. These names are known as they are written
+// there: people do not write them, and mean other things by Gift or Redemption.
+
+// pathColumns are the columns of the docs that paths are.
+var pathColumns = map[string]string{
+	"gift.amount": "gift_amount", "gift.balance": "gift_balance", "gift.currency": "currency", "discount.currency": "currency",
+	"loyalty_card.points": "loyalty_points", "loyalty_card.balance": "loyalty_balance",
+	"discount.type": "discount_type", "discount.amount_limit": "discount_amount_limit", "discount.effect": "discount_unit_effect",
+	"discount.percent_off": "value", "discount.amount_off": "value", "discount.fixed_amount": "value", "discount.unit_off": "value",
+	"redemption.quantity": "redemption_quantity", "redemption.per_customer": "redemption_per_customer", "redemption.redeemed_quantity": "redeemed_quantity",
+	"redemption.redeemed_amount": "redeemed_amount", "redemption.redeemed_points": "redeemed_points",
+}
+
+var pathDiscounts = map[string]string{"discount.percent_off": DiscountPercent, "discount.amount_off": DiscountAmount, "discount.fixed_amount": DiscountFixed, "discount.unit_off": DiscountUnit}
+
+// pathColumn is newColumn for a name of such an export; ok is false for any other.
+func pathColumn(name string, header []string) (c csvColumn, ok bool) {
+	c = csvColumn{header: name, key: name, plain: name, name: pathColumns[name], first: true, twin: -1}
+	typed := slices.Contains(header, "code") && (slices.Contains(header, "type") || slices.Contains(header, "voucher_type"))
+	switch kind := pathDiscounts[name]; {
+	case kind != "":
+		c.set = func(row *csvRow, cell string) *FieldError {
+			row.discountType = kind
+			return csvValue(row, cell)
+		}
+	case c.name != "":
+		c.set = setterOf(c.name)
+	case typed && (name == "gift" || name == "loyalty_card" || name == "redemption" || name == "object"):
+		c.name, c.set = name, csvObject
+	}
+	return c, c.name != ""
+}
+
+// csvObject is for a whole object of a code, in JSON. Its money is in minor units. Other words under gift are a note.
+func csvObject(row *csvRow, cell string) *FieldError {
+	switch {
+	case row.column.name == "object" && cell == "voucher":
+		return nil
+	case strings.HasPrefix(cell, "{") && row.column.name != "object":
+	case row.column.name == "redemption" || row.column.name != "object" && isFigure(cell):
+		return csvUnknown(false)(row, cell)
+	default:
+		row.metadata = append(row.metadata, csvMember{row.column.key, cell})
+		return nil
+	}
+	var o struct {
+		Amount, Balance, Points, Quantity Opt[int64]
+		Currency, Origin                  string
+		PerCustomer                       Opt[int64] `json:"per_customer"`
+		RedeemedQuantity                  Opt[int64] `json:"redeemed_quantity"`
+		RedeemedAmount                    Opt[int64] `json:"redeemed_amount"`
+		RedeemedPoints                    Opt[int64] `json:"redeemed_points"`
+	}
+	if json.Unmarshal([]byte(cell), &o) != nil || min(o.Amount.Value, o.Balance.Value, o.Points.Value, o.Quantity.Value, o.PerCustomer.Value, o.RedeemedQuantity.Value, o.RedeemedAmount.Value, o.RedeemedPoints.Value) < 0 {
+		return fieldErr(KeyInvalidPayload, "", "must be as an export has it")
+	}
+	switch r := &row.out.Redemption; row.column.name {
+	case "gift":
+		row.gift.Amount, row.gift.Balance, row.gift.Currency = o.Amount, o.Balance, o.Currency
+		if o.Origin != "" {
+			return csvOrigin(row, o.Origin)
+		}
+	case "loyalty_card":
+		row.card.Points, row.card.Balance = o.Points, o.Balance
+	default:
+		r.PerCustomer, r.RedeemedQuantity, r.RedeemedAmount, r.RedeemedPoints = o.PerCustomer, o.RedeemedQuantity, o.RedeemedAmount, o.RedeemedPoints
+		if r.Quantity = o.Quantity; !o.Quantity.Set {
+			r.Quantity = Cleared[int64]()
+		}
+	}
+	return nil
+}
+
+// asExported reads the column value of a card as an export means it: what is left.
+func (row *csvRow) asExported() {
+	left := &row.gift.Balance
+	switch {
+	case row.value == "" || row.out.Type != VoucherGift && row.out.Type != VoucherLoyalty:
+		return
+	case row.out.Type == VoucherLoyalty:
+		left = &row.card.Balance
+	}
+	if left.Or(row.settled) == row.settled { // else no export has written it
+		*left, row.value = Some(row.settled), ""
+	}
+}
+
+// isIn reports a member that the whole metadata has with the same value, as in an export with a column for each.
+func (m csvMember) isIn(whole Raw) (same bool) {
+	if len(whole) == 0 {
+		return false
+	}
+	eachField(whole, func(name string, value []byte) bool {
+		var text string
+		same = name == m.key && (string(value) == m.value || json.Unmarshal(value, &text) == nil && text == m.value)
+		return !same
+	})
+	return same
+}
