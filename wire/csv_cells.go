@@ -331,18 +331,6 @@ func (row *csvRow) flag(cell string, at func(*csvRow) *Opt[bool]) *FieldError {
 	return nil
 }
 
-// isZeroAsDash reports 0 as a spreadsheet shows it to accountants: a dash with room for the decimals behind it.
-func isZeroAsDash(cell string) bool {
-	return strings.TrimSpace(cell) == "-" && strings.HasSuffix(cell, " ")
-}
-
-func isUnlimited(cell string) bool {
-	if isZeroAsDash(cell) || strings.EqualFold(strings.TrimSpace(cell), "nan") { // which programs write for a cell that was empty
-		return false
-	}
-	return isPlaceholder(cell) && strings.Trim(cell, "? ") != "" || hasWord(" unlimited nolimit infinite ∞ unbegrenzt unbeschränkt illimité ilimitado illimitato sınırsız limitsiz korlátlan ", strings.ReplaceAll(strings.ToLower(strings.TrimSpace(cell)), " ", ""))
-}
-
 // ended are states of codes that work no more, or not yet.
 const ended = " inactive disabled deactivated draft pending private paused suspended blocked locked cancelled canceled void voided revoked archived expired deleted trash " +
 	"annulée expirée désactivée bloquée suspendue anulada cancelada caducada annullata scaduta anulowana bloccata entwurf deaktiviert brouillon borrador bozza concept szkic inaktiv gesperrt storniert abgelaufen inactif annulé expiré inactivo cancelado caducado nieaktywny pasif iptal inativo inaktív letiltva letiltott zárolva zárolt törölve törölt lejárt érvénytelen off false no closed "

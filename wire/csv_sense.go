@@ -30,7 +30,7 @@ func SenseOf(header []string, how ImportReading) (*HeaderSense, error) {
 	v.readHeader(header) // what is wrong with it is told where the rows are read
 	off := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.isDiscount() || foldName(c.plain) == "discount" })
 	s := &HeaderSense{v: v, Export: v.export, Unlimited: v.unlimited, Cards: u.Type == VoucherGift || u.Type == VoucherLoyalty ||
-		u.Type == "" && !off && (u.ofCards || v.has(cardColumns+"loyalty_balance loyalty_points "))}
+		u.Type == "" && !off && (u.ofCards || v.has(cardColumns) || v.has(" loyalty_balance loyalty_points "))}
 	for i := range v.columns {
 		c := &v.columns[i]
 		field := c.name

@@ -247,3 +247,15 @@ func (row *csvRow) settleUsable() *FieldError {
 	}
 	return under(row.usable.column.header, csvLeftOrUsed(true)(nil, row.usable.cell))
 }
+
+// isZeroAsDash reports 0 as a spreadsheet shows it to accountants: a dash with room for the decimals behind it.
+func isZeroAsDash(cell string) bool {
+	return strings.TrimSpace(cell) == "-" && strings.HasSuffix(cell, " ")
+}
+
+func isUnlimited(cell string) bool {
+	if isZeroAsDash(cell) || strings.EqualFold(strings.TrimSpace(cell), "nan") { // which programs write for a cell that was empty
+		return false
+	}
+	return isPlaceholder(cell) && strings.Trim(cell, "? ") != "" || hasWord(" unlimited nolimit infinite ∞ unbegrenzt unbeschränkt illimité ilimitado illimitato sınırsız limitsiz korlátlan ", strings.ReplaceAll(strings.ToLower(strings.TrimSpace(cell)), " ", ""))
+}

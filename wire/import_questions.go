@@ -34,7 +34,7 @@ const (
 type ImportQuestion struct {
 	// ID has four digits. They follow from the column and the answers, and stay when the counts change.
 	ID     string `json:"id"`
-	Kind   string `json:"kind"`
+	Kind   string `json:"kind" enum:"column,worth,secret,state,filled,person,day,number,limit,common,amounts,dates"`
 	Column string `json:"column,omitempty"`
 	Text   string `json:"text"`
 	// Values are all that the column has, or some samples. Those of a secret are never told.

@@ -118,6 +118,11 @@ func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 	if email, _ := object["email"].(string); email != "" && object["id"] == nil && coupon.EmailName(email, false) == "" { // with an id another server had it
 		return nil, core.Field(c, wire.KeyInvalidPayload, "email", "is "+strconv.Quote(email)+", which is no e-mail address: write one like ann@shop.example, or nothing")
 	}
+	return joinObject(object, metadata, address)
+}
+
+// joinObject puts together what several columns have said.
+func joinObject(object map[string]any, metadata map[string]json.RawMessage, address map[string]string) ([]byte, error) {
 	heading.WholeName(object)
 	if len(metadata) > 0 {
 		object["metadata"] = metadata
