@@ -141,6 +141,8 @@ type Campaign struct {
 	// PublicCodes says that its codes are no secret: whoever tries one is told why it is
 	// refused.
 	PublicCodes bool `json:"public_codes,omitempty"`
+	// AskPIN says when its cards with a PIN need that, in the API's words; empty was not said.
+	AskPIN string `json:"ask_pin,omitempty"`
 	Publishing
 	// VouchersCount is what was asked for at creation. How many codes there are
 	// is counted in the shards.

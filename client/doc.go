@@ -54,6 +54,7 @@
 //	import_answers.go    lists with answers to their questions, and what a project remembers of these
 //	automations.go       what happens by itself: birthdays, reminders, budgets
 //	sold_cards.go        gift cards that orders and tills sell
+//	pins.go              the wait of a card after wrong PINs, and the PINs that a job has drawn
 //	catalog.go           products, collections, segments, categories, schemas
 //	loyalty_tiers.go     the tiers of loyalty programs
 //	loyalties.go         loyalty programs; earning_rules.go for what there are points, rewards.go what there is for

@@ -60,6 +60,7 @@
 //	unicode.go, nfc.go   letters beyond ASCII in codes; typed.go signs that no keyboard has
 //	pattern.go, draw.go  length and characters of generated codes, and chance; pattern_check.go check characters
 //	hash.go, secret.go   in which slot something lives, by keyed hashes
+//	pin.go               what a PIN looks like, what is kept of it, and how one is drawn
 //	id.go                ids like v_… that outsiders cannot guess
 //	contact.go           when two e-mail addresses or phone numbers are the same
 //	money.go, number.go  exact amounts, percentages and how they are rounded

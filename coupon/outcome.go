@@ -42,6 +42,9 @@ const (
 	LastKey             Outcome = 27 // without the key nobody would have the rights that it has
 	ReferrerRedeems     Outcome = 28 // a referral code is for everybody but the customer who has it
 	NoEffect            Outcome = 29 // it takes nothing off the order, and is not to be used up for that
+	PINRequired         Outcome = 30 // the card has a PIN, and the request has none
+	PINWait             Outcome = 31 // after wrong PINs the card takes none for a while
+	WrongPIN            Outcome = 32 // it is not the PIN of the card
 
 	// The answers below never leave the engine: it acts on them and asks again.
 
@@ -85,6 +88,9 @@ var refusals = [...]outcomeRow{
 	{CodeBlocked, "code_blocked", "code_blocked", 409, "The code was deleted and cannot be used again yet."},
 	{ResourceNotFound, "resource_not_found", "resource_not_found", 404, "Something that the request refers to does not exist."},
 	{LastKey, "last_admin_key", "last_admin_key", 409, "Without this key nobody could administer the project."},
+	{PINRequired, "pin_required", "pin_required", 400, "The card needs its PIN."},
+	{PINWait, "pin_attempts_exceeded", "pin_attempts_exceeded", 400, "The PIN was wrong too often. The card takes none for a while."},
+	{WrongPIN, "wrong_pin", "wrong_pin", 400, "The PIN is wrong."},
 	{VoucherDisabled, "voucher_disabled", "voucher_disabled", 400, "The voucher or its campaign is disabled."},
 	{VoucherNotActive, "voucher_not_active", "voucher_not_active", 400, "The voucher is not active yet."},
 	{VoucherExpired, "voucher_expired", "voucher_expired", 400, "The voucher has expired."},
@@ -193,6 +199,9 @@ func (o Outcome) Message() string {
 // Internal reports whether the engine acts on o and asks again, so that no
 // caller ever sees it.
 func (o Outcome) Internal() bool { return o >= TooLate }
+
+// OfPIN reports a refusal of somebody who has not shown that the card is theirs.
+func (o Outcome) OfPIN() bool { return o == PINRequired || o == PINWait || o == WrongPIN }
 
 // Final reports whether o is an answer for the caller: a success or a refusal.
 func (o Outcome) Final() bool { return o == OK || o.Refused() }

@@ -21,6 +21,7 @@ type Secret struct {
 	idOrder     sipKey // the permutation that hides an id's sequence
 	idCheck     sipKey // the check that makes an id unforgeable
 	images      sipKey // addresses of images, which open without a key
+	pins        sipKey // PINs of cards
 }
 
 // The labels are part of every stored hash and every id: never change one.
@@ -30,6 +31,7 @@ const (
 	labelIDOrder     = "scrip/1/id-order"
 	labelIDCheck     = "scrip/1/id-check"
 	labelImages      = "scrip/1/image"
+	labelPINs        = "scrip/1/pin"
 )
 
 // NewSecret prepares the keys of a cluster's secret.
@@ -42,6 +44,7 @@ func NewSecret(b [SecretBytes]byte) *Secret {
 		idOrder:     rest.derive(labelIDOrder),
 		idCheck:     rest.derive(labelIDCheck),
 		images:      rest.derive(labelImages),
+		pins:        rest.derive(labelPINs),
 	}
 }
 

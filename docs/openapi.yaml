@@ -278,6 +278,21 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/vouchers/{code}/pin-wait:
+    delete:
+      operationId: endPINWait
+      tags: [vouchers]
+      summary: Let a card take its PIN again
+      description: 'An addition to the Voucherify API. Ends the wait after wrong PINs, and forgets them. A card that does not wait stays as it is.'
+      parameters:
+        - $ref: '#/components/parameters/Code'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Voucher'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/{code}/balance:
     post:
       operationId: changeBalance
@@ -3002,6 +3017,22 @@ paths:
       tags: [jobs]
       summary: All rows that a job did not carry out, as a stream
       description: 'An addition to the Voucherify API. The columns are row, code, reason (an error key) and details. Row 0 says why the whole job failed.'
+      parameters:
+        - $ref: '#/components/parameters/AsyncActionId'
+        - $ref: '#/components/parameters/ForSpreadsheet'
+      responses:
+        '200':
+          description: Done.
+          content:
+            text/csv:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/async-actions/{asyncActionId}/pins.csv:
+    get:
+      operationId: exportPINs
+      tags: [jobs]
+      summary: The PINs that a job has drawn, as a stream
+      description: 'An addition to the Voucherify API. The columns are Code and PIN. It is there for a day after the end of a job that has generated codes with draw_pin.'
       parameters:
         - $ref: '#/components/parameters/AsyncActionId'
         - $ref: '#/components/parameters/ForSpreadsheet'
@@ -6816,6 +6847,8 @@ components:
         id: {type: string, minLength: 1, maxLength: 1024}
         gift: {$ref: '#/components/schemas/GiftUse'}
         reward: {$ref: '#/components/schemas/RewardUse'}
+        pin: {type: string, description: 'An addition to the Voucherify API. The PIN of a card that has one.'}
+        scanned: {type: boolean, description: 'An addition to the Voucherify API. The card was read and not typed, so it needs no PIN unless its campaign always asks. Public keys cannot say so.'}
     ShownKey:
       description: 'An addition to the Voucherify API. The key of the request, in the answer to the POST that carried it: the header Idempotency-Key, or idempotency_key of the item of a batch. Absent everywhere else, also where the key was taken from a field of the body: the server keeps a hash of it.'
       type: string
@@ -6935,6 +6968,8 @@ components:
         options: {$ref: '#/components/schemas/Options'}
         gift: {$ref: '#/components/schemas/GiftUse', description: 'Belongs to the older bodies, whose voucher stands in the path.'}
         reward: {$ref: '#/components/schemas/RewardUse', description: 'As gift.'}
+        pin: {type: string, description: 'As gift.'}
+        scanned: {type: boolean, description: 'As gift.'}
         idempotency_key: {type: string, description: 'Read in the items of a batch. Elsewhere the header carries it, and this field is ignored.'}
         session: {$ref: '#/components/schemas/Session'}
         identifiers: {$ref: '#/components/schemas/Identifiers'}
@@ -7797,6 +7832,9 @@ components:
         holder: {$ref: '#/components/schemas/Person', description: 'An addition to the Voucherify API. The holder by a name that other servers know, too. It is there where codes are what was asked for.'}
         referrer_id: {type: string, description: 'Who has a referral code.'}
         holder_only: {type: boolean, description: 'An addition to the Voucherify API. Only the holder may redeem, and without one nobody.'}
+        has_pin: {type: boolean, description: 'An addition to the Voucherify API. The code has a PIN.'}
+        pin: {type: string, description: 'An addition to the Voucherify API. In the answer that draws the PIN, and in no other.'}
+        pin_wait_until: {type: string, format: date-time, description: 'An addition to the Voucherify API. After wrong PINs the card takes none until then. There where a voucher is what was asked for.'}
         deleted: {type: boolean, description: 'An addition to the Voucherify API. The code is gone and its redemptions remain.'}
         assets: {$ref: '#/components/schemas/VoucherAssets'}
         publish: {$ref: '#/components/schemas/PublishSummary'}
@@ -7894,6 +7932,9 @@ components:
         holder_id: {type: string, maxLength: 255, description: 'An addition to the Voucherify API. Only this customer, an id or a source id, may redeem.'}
         holder: {$ref: '#/components/schemas/Person', description: 'An addition to the Voucherify API. The holder by a name that other servers know, too. It counts where holder_id is absent or another server''s.'}
         holder_only: {type: boolean, description: 'An addition to the Voucherify API. Without a holder nobody may redeem.'}
+        pin: {type: string, description: 'An addition to the Voucherify API. 3 to 16 digits or letters from A to Z. Whoever types the code has to give it, too.'}
+        draw_pin: {type: boolean, description: 'An addition to the Voucherify API. The server draws a PIN of six digits, and the answer has it. Not in imports.'}
+        has_pin: {type: boolean, description: 'What an answer says of a code. Refused without pin or draw_pin: the copy would pay without a PIN.'}
         validation_rules: {type: array, items: {type: string, maxLength: 255}, description: 'The id of a validation rule that redemptions of this code must meet, beside those of its campaign.'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
         validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
@@ -7934,6 +7975,8 @@ components:
         holder_id: {type: [string, 'null'], maxLength: 255}
         holder: {$ref: '#/components/schemas/Person', description: 'An addition to the Voucherify API. The holder by a name that other servers know, too. It counts where holder_id is absent or another server''s.'}
         holder_only: {type: [boolean, 'null']}
+        pin: {type: [string, 'null'], description: 'An addition to the Voucherify API. A new PIN. null takes it away.'}
+        draw_pin: {type: boolean, description: 'An addition to the Voucherify API. The server draws a new PIN, and the answer has it.'}
         validation_rules: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The id of the validation rule of the code''s own; none takes it away.'}
         validity_timeframe: {oneOf: [{$ref: '#/components/schemas/ValidityTimeframe'}, {type: 'null'}]}
         validity_day_of_week: {type: [array, 'null'], items: {type: integer}}
@@ -8026,6 +8069,7 @@ components:
         session_ttl_max: {type: integer, minimum: 1, maximum: 86400, description: 'An addition to the Voucherify API. How many seconds a session lasts at most, and without a ttl of its own; absent means a quarter of an hour.'}
         public_codes: {type: boolean, description: 'An addition to the Voucherify API. The codes are no secret: public keys learn why one is refused.'}
         claimable: {type: boolean, description: 'An addition to the Voucherify API. Customers can claim a code on their own page, one each.'}
+        ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'An addition to the Voucherify API. When cards that have a PIN need it. Absent at first means TYPED: unless a server or a till says scanned.'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
         validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
@@ -8097,6 +8141,7 @@ components:
         session_ttl_max: {type: integer, minimum: 1, maximum: 86400, description: 'An addition to the Voucherify API. How many seconds a session lasts at most, and without a ttl of its own; absent means a quarter of an hour.'}
         public_codes: {type: boolean, description: 'An addition to the Voucherify API. The codes are no secret: public keys learn why one is refused.'}
         claimable: {type: boolean, description: 'An addition to the Voucherify API. Customers can claim a code on their own page, one each.'}
+        ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'An addition to the Voucherify API. When cards that have a PIN need it. Absent at first means TYPED: unless a server or a till says scanned.'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
         validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
@@ -8122,6 +8167,7 @@ components:
         session_ttl_max: {type: [integer, 'null'], minimum: 1, maximum: 86400}
         public_codes: {type: [boolean, 'null']}
         claimable: {type: [boolean, 'null']}
+        ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER]}
         validity_timeframe: {oneOf: [{$ref: '#/components/schemas/ValidityTimeframe'}, {type: 'null'}]}
         validity_day_of_week: {type: [array, 'null'], items: {type: integer}}
         validity_hours: {oneOf: [{$ref: '#/components/schemas/ValidityHours'}, {type: 'null'}]}
@@ -9072,6 +9118,7 @@ components:
         points_redeemed: {type: integer}
         points_rolledback: {type: integer}
         as_of: {type: string, format: date-time}
+        draw_pin: {type: boolean, description: 'An addition to the Voucherify API. Each code gets a PIN. Those of a job are in GET /v1/async-actions/{id}/pins.csv.'}
     CampaignSummary:
       description: 'CampaignSummary is the answer of GET /v1/campaigns/{id}/summary, from maintained counters.'
       type: object
@@ -9610,6 +9657,7 @@ components:
         waits_for: {type: string, description: 'Ours: what keeps a job from going on, such as a full disk.'}
         questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'Ours: what nobody had answered about the file of an import. Samples of cells are left out.'}
         can_undo: {type: boolean, description: 'Ours: POST /v1/async-actions/{id}/undo takes back what the job has done.'}
+        pins_until: {type: string, format: date-time, description: 'Ours: until then GET /v1/async-actions/{id}/pins.csv has the PINs that the job has drawn.'}
         campaign: {type: string, description: 'Ours: the name of the campaign that the job is about. It has none if there are several.'}
         cancelled_at: {type: string, format: date-time, description: 'Ours: when somebody cancelled the job. It is FAILED a moment later, unless nothing was left to do.'}
         result: {$ref: '#/components/schemas/AsyncResult'}

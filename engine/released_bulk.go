@@ -150,6 +150,17 @@ func (e *Engine) RejectsCSV(ctx context.Context, c Call, id string, w io.Writer)
 	return e.bulk.RejectsCSV(ctx, c, id, w)
 }
 
+// PINsCSV streams the codes that a job has generated, each with the PIN that it has drawn. Cards that were deleted or have
+// got another PIN since are left out.
+func (e *Engine) PINsCSV(ctx context.Context, c Call, id string, w io.Writer) error {
+	return e.bulk.PINsCSV(ctx, c, id, w)
+}
+
+// MayReadPINs says why PINsCSV would refuse, for who cannot tell that once a download has begun.
+func (e *Engine) MayReadPINs(ctx context.Context, c Call, id string) error {
+	return e.bulk.MayReadPINs(ctx, c, id)
+}
+
 // TryRows says what would come of a file for ImportRows, and changes nothing. Each row is checked as its change
 // would be.
 func (e *Engine) TryRows(ctx context.Context, c Call, kind string, format ImportFormat, body io.Reader) (*wire.ImportReport, error) {

@@ -324,3 +324,8 @@ func (e *Engine) Vouchers(ctx context.Context, c Call, q VoucherQuery) (*wire.Li
 func (e *Engine) CampaignTotals(ctx context.Context, c Call, ref string) (*wire.CampaignTotals, error) {
 	return e.offers.CampaignTotals(ctx, c, ref)
 }
+
+// EndPINWait lets a card take its PIN again at once, and forgets the wrong ones.
+func (e *Engine) EndPINWait(ctx context.Context, c Call, ref string) (*wire.Voucher, error) {
+	return e.offers.EndPINWait(ctx, c, ref)
+}

@@ -36,6 +36,7 @@ type Engine interface {
 	sinkKeeper
 	sourceKeeper
 	dueKeeper
+	pinKeeper
 	staffKeeper
 	portalKeeper
 	shopperServer

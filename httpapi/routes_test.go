@@ -21,6 +21,8 @@ var calls = map[string]struct {
 	"orders.gift_cards":     {"/v1/orders/o-1/gift-cards", "", "SoldCards o-1", 200},
 	"orders.send_gift_card": {"/v1/orders/o-1/gift-cards/2/send", "", "SendCard o-1 2", 200},
 	"vouchers.activate":     {"/v1/vouchers/CARD/activation", `{"amount":2500,"source_id":"17"}`, "ActivateCard CARD 2500", 200},
+	"vouchers.end_pin_wait": {"/v1/vouchers/CARD/pin-wait", "", "EndPINWait CARD", 200},
+	"async_actions.pins":    {"/v1/async-actions/job_1/pins.csv", "", "AsyncAction job_1; MayReadPINs job_1; PINsCSV job_1", 200},
 	"gift_cards.page":       {"/gift-cards/a_1_b", "", "CardPage a_1_b", 200},
 	"import_answers.list":   {"/v1/import-answers", "", "ImportAnswers", 200},
 	"import_answers.delete": {"/v1/import-answers/ians_1", "", "DeleteImportAnswer ians_1", 204},

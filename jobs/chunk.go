@@ -139,6 +139,9 @@ func placedBytes(p *placed) int {
 		return n
 	}
 	n += len(v.Metadata) + len(v.AdditionalInfo) + len(v.Category)
+	if v.PIN != "" {
+		n += 8 + 4 // hash and salt
+	}
 	if v.Discount != nil {
 		n += discountBytes(v.Discount)
 	}

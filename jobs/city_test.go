@@ -266,6 +266,8 @@ func (c *city) Finish(ctx context.Context, f *catalog.JobFinish) error {
 	return c.pass(ctx, "finished")
 }
 
+func (c *city) DrawPIN(job *catalog.Job) coupon.PIN { return coupon.PIN{Hash: 1, Salt: job.Ordinal} }
+
 func (c *city) Holder(ctx context.Context, _ uint32, row *wire.VoucherImport) (coupon.ID, error) {
 	source := row.HolderID
 	if err := c.pass(ctx, "holder"); err != nil {

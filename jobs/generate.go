@@ -16,7 +16,8 @@ type generator struct {
 	pattern    *coupon.CodePattern
 	random     *bufio.Reader // a system call for each code would cost as much as the rest
 	spec       shard.Spec    // of every code
-	perCode    int           // bytes of one in a chunk
+	drawsPINs  bool
+	perCode    int // bytes of one in a chunk
 	scratch    []byte
 	drawnCodes []drawnCodes    // by shard: drawn and not sent
 	spare      chan drawnCodes // room of what was issued
@@ -69,7 +70,7 @@ func (w *work) newGenerator(ctx context.Context, p *GenerateParams) (*generator,
 		return nil, failf(wire.KeyInvalidCodeConfig, "%v", err)
 	}
 	g := &generator{
-		w: w, pattern: pattern, random: bufio.NewReaderSize(w.r.random, randomBytes),
+		w: w, pattern: pattern, drawsPINs: p.Voucher.DrawPIN, random: bufio.NewReaderSize(w.r.random, randomBytes),
 		drawnCodes: make([]drawnCodes, len(w.r.turns)), spare: make(chan drawnCodes, len(w.r.turns)), chunk: make([]uint32, len(w.r.turns)),
 	}
 	for s := range g.chunk {
@@ -89,9 +90,18 @@ func (w *work) newGenerator(ctx context.Context, p *GenerateParams) (*generator,
 	}
 	empty := w.head(1)
 	full := w.head(1)
-	full.Codes = []shard.NewCode{{Issued: []byte(one.Issued), Spec: g.spec}}
+	full.Codes = []shard.NewCode{{Issued: []byte(one.Issued), Spec: g.nextSpec()}}
 	g.perCode = len(shard.AppendImport(nil, full)) - len(shard.AppendImport(nil, empty))
 	return g, nil
+}
+
+// nextSpec is what the next code says of itself.
+func (g *generator) nextSpec() shard.Spec {
+	spec := g.spec
+	if g.drawsPINs {
+		spec.PIN = g.w.r.cfg.Host.DrawPIN(g.w.job)
+	}
+	return spec
 }
 
 // round draws count codes and has them issued.
@@ -119,7 +129,7 @@ func (g *generator) fill(ctx context.Context, to *lanes[drawnCodes], count int64
 		t := &g.drawnCodes[s]
 		at := len(t.text)
 		t.text = append(t.text, code.Issued...)
-		t.codes = append(t.codes, shard.NewCode{Hash: hash, Issued: t.text[at:len(t.text):len(t.text)], Spec: g.spec})
+		t.codes = append(t.codes, shard.NewCode{Hash: hash, Issued: t.text[at:len(t.text):len(t.text)], Spec: g.nextSpec()})
 		if len(t.codes) == most {
 			if err := g.send(to, s); err != nil {
 				return err

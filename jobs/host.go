@@ -73,4 +73,6 @@ type Host interface {
 	// Spec checks what a row says besides its code and its holder, and compiles
 	// it. What the shard does not keep of it is written then, before the code is there. campaign is nil for a standalone code. Errors are as Holder's.
 	Spec(ctx context.Context, project uint32, campaign *catalog.Campaign, row *wire.VoucherImport) (shard.Spec, error)
+	// DrawPIN draws the PIN of one code that a job generates.
+	DrawPIN(job *catalog.Job) coupon.PIN
 }

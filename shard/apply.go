@@ -86,6 +86,8 @@ func (s *Shard) decide(h *Header, body []byte, r *Reply) error {
 		return s.applyWithdraw(h, body, r)
 	case KindTransfer:
 		return s.applyTransfer(h, body, r)
+	case KindTryPIN:
+		return s.applyTryPIN(h, body, r)
 	case KindMessage:
 		return s.applyMessage(h, body, r)
 	}

@@ -109,10 +109,11 @@ func (s *Shard) applyUpdate(h *Header, body []byte, r *Reply) error {
 	// ---- nothing refuses below this line ----
 	var sp Spec
 	s.ownExtra(h.Slot, q.Ordinal, row).spec(&sp)
-	if (q.Set.Mask|q.Clear)&Terms != 0 {
+	if (q.Set.Mask|q.Clear)&Terms != 0 || !q.Set.PIN.IsZero() { // what was evaluated without the new PIN is outdated
 		s.changeTerms(&s.codeView, &sp, &q)
 	}
 	sp.patch(&q.Set, q.Clear)
+	sp.patchPIN(&q)
 	s.replaceExtra(h.Slot, q.Ordinal, row, &sp)
 	if q.Terms {
 		s.extraOf(h.Slot, row).put(extraUpdated, lasting(s.now, updated))

@@ -14,6 +14,8 @@ type Facts struct {
 	// Evaluated is the refusal of the evaluation, coupon.OK for none: a missing
 	// order or amount, or a rule. It is told in its place among the checks.
 	Evaluated coupon.Outcome
+	// PIN is what stands against the request for the PIN of the code, coupon.OK for nothing: see apply_pin.go.
+	PIN       coupon.Outcome
 	Currency  uint16 // of the order; 0 when it has none
 	GiftMax   int64  // the two of Redeem
 	GiftAsked int64
@@ -64,6 +66,7 @@ func Examine(v *CodeView, f *Facts, trace func(Check)) Check {
 	// The order of refusals is that of coupon.Precedence: the first case that ends it.
 	switch {
 	case x.ends(checkFound(v, f)),
+		f.PIN != coupon.OK && x.ends(checkPIN(v, f)),
 		x.ends(checkEnabled(v, f)),
 		x.ends(checkStarted(v, f)),
 		x.ends(checkNotExpired(v, f)),
@@ -117,6 +120,11 @@ func (x *examination) note(c Check) bool {
 
 func checkFound(v *CodeView, f *Facts) Check {
 	return Check{Outcome: coupon.NotFound, Refuses: !v.Found || v.Deleted || v.Project != f.Project}
+}
+
+// checkPIN comes before all that would tell a stranger something about the card.
+func checkPIN(v *CodeView, f *Facts) Check {
+	return Check{Outcome: f.PIN, Scope: ScopeCode, Refuses: true, Actual: f.Now, Wanted: v.PINWait}
 }
 
 func checkEnabled(v *CodeView, f *Facts) Check {

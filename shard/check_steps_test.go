@@ -21,6 +21,9 @@ func TestEveryRefusalHasACheck(t *testing.T) {
 		{Found: true, Limit: Unlimited, Referral: true, Holder: coupon.ID{Slot: 1, Seq: 1}}} {
 		Examine(&v, &facts, func(c Check) { checked = append(checked, c.Outcome) })
 	}
+	for _, facts.PIN = range []coupon.Outcome{coupon.PINRequired, coupon.PINWait, coupon.WrongPIN} {
+		checked = append(checked, Examine(&CodeView{Found: true, Disabled: true}, &facts, nil).Outcome)
+	}
 	for _, o := range coupon.Precedence() {
 		if slices.Contains(checked, o) == slices.Contains(elsewhere, o) {
 			t.Errorf("%v: give it a check at its place in Examine (check.go), or say here that it needs none", o)

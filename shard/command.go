@@ -43,6 +43,7 @@ const (
 	KindPast          Kind = 28 // a redemption from before the shop moved here; its record is a KindRedeem
 	KindMessage       Kind = 29 // a command that came from a queue, with what it is known by
 	KindTransfer      Kind = 30 // points move between two cards of one customer; its records are two KindBalance
+	KindTryPIN        Kind = 31 // somebody gives the PIN of a card
 )
 
 // String is the kind's name in logs and events; unique and never changed.
@@ -63,6 +64,7 @@ var kindNames = [...]string{
 	KindPublish: "publish",
 	KindSale:    "sale", KindHappening: "happening", KindExpire: "expire", KindPending: "pending",
 	KindWithdraw: "withdraw", KindReplace: "replace", KindPast: "past", KindMessage: "message", KindTransfer: "transfer",
+	KindTryPIN: "try_pin",
 }
 
 // Command flags.

@@ -35,6 +35,8 @@ type Update struct {
 	// change at Seen, 0 for none. It is answered LookAgain where there was another one since.
 	Terms bool
 	Seen  int64
+	// DropsPIN takes the PIN away, and EndsPINWait what was tried. A new one is in Set.
+	DropsPIN, EndsPINWait bool
 }
 
 // updateMerged and updateTerms stand beside Clear. Where an update is Merged, Was follows the
@@ -61,6 +63,10 @@ func (r *Update) fields(c *coder) *coder {
 	}
 	if r.Terms {
 		c.varint(&r.Seen)
+	}
+	if c.more(r.DropsPIN || r.EndsPINWait) {
+		c.bits(&r.DropsPIN, &r.EndsPINWait)
+		c.check(r.DropsPIN || r.EndsPINWait, "change of a PIN")
 	}
 	changed := r.Clear | r.Set.Mask
 	c.check(changed&^Updatable == 0 && (changed&Terms == 0 || r.Terms) && r.Clear&r.Set.Mask == 0, "fields of an update")

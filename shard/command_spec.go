@@ -47,18 +47,28 @@ type Spec struct {
 	Metadata    []byte // canonical JSON
 	Info        []byte
 	Category    []byte
+	PIN         coupon.PIN // it has no bit in Mask
 
 	past    past     // of a stored code; in no command
 	lots    lots     // the same
 	pending pendings // the same
+	tries   pinTries // the same
 	Opening *Opening // only in commands
 }
 
 func (s *Spec) has(m SpecMask) bool { return s.Mask&m != 0 }
 
 func (s *Spec) fields(c *coder) *coder {
-	c.u16((*uint16)(&s.Mask))
-	c.check(s.Mask&^SpecMask(specMaskAll) == 0, "spec mask")
+	mask := s.Mask
+	if !s.PIN.IsZero() {
+		mask |= specPIN
+	}
+	if c.u16((*uint16)(&mask)); !c.writes {
+		s.Mask = mask &^ specPIN
+	}
+	if mask&specPIN != 0 {
+		c.pin(&s.PIN)
+	}
 	if s.has(SpecLimit) {
 		c.varint(&s.Limit)
 	}

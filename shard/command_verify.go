@@ -80,6 +80,8 @@ func verifyBody(kind Kind, body []byte) error {
 		return new(Withdraw).fields(reading(body)).end()
 	case KindTransfer:
 		return new(Transfer).fields(reading(body)).end()
+	case KindTryPIN:
+		return new(TryPIN).fields(reading(body)).end()
 	case KindMessage:
 		return verifyMessage(body)
 	case KindCampaign:

@@ -16,7 +16,7 @@
 //
 //	apply_redeem.go           uses or reserves the codes of an order, all or none; the order of all that is asked
 //	apply_redeem_examine.go   runs the checks on every code
-//	check.go                  the checks of a code, in their order: enabled, dates, customer, holder, uses, balance
+//	check.go                  the checks of a code, in their order: PIN, enabled, dates, customer, holder, uses, balance
 //	check_limit.go            the limits and budgets of a campaign
 //	apply_redeem_use.go       what a redemption changes and leaves behind
 //	apply_redeem_once.go      an order that is sent again without a key redeems once
@@ -39,6 +39,7 @@
 //	apply_publish.go          which customer gets a code
 //	apply_change.go           changes of a code: enable, update, delete, balance
 //	apply_withdraw.go         takes codes out of use that are to be deleted
+//	apply_pin.go              whether a PIN is right; how long a card waits after wrong ones
 //	apply_campaign.go         what a shard knows of a campaign, and its counters; fences
 //	apply_pending.go          points that come later
 //	apply_transfer.go         moves points between two cards of one customer
@@ -88,6 +89,7 @@
 //	table_layout.go           the row of a code, and its locks; stripes.go locks several
 //	table_extra.go            what a code has beyond its row: balance, limit, dates, holder
 //	table_terms.go            the discounts and limits that a code had before they were changed
+//	table_pin.go              the PIN of a card, and what was tried
 //	table_lots.go             points that end (expire), in lots (buckets): which are spent first, how many ends a card has
 //	table_pending.go          points that are not there yet
 //	table_meter.go            what limits have counted, and when that is forgotten
@@ -129,7 +131,7 @@
 //	S2  Time goes back only by an entry that says so: else now = max(last, stamp) (P9).
 //	S3  No change before the last check; a refusal leaves nothing behind, not
 //	    even a journal record. All that it does is let time pass, and with it
-//	    what is over: receipts, reservations, the counts of past periods.
+//	    what is over: receipts, reservations, the counts of past periods. A wrong PIN is counted (S16).
 //	S4  Refusals follow the order of coupon.Precedence (P6).
 //	S5  0 ≤ uses ≤ limit when a use is granted, balance ≥ 0, for every code and
 //	    every customer of it (P2).
@@ -155,6 +157,8 @@
 //	S14 No answer, id, snapshot or digest depends on how many shards the memory has.
 //	S15 A message of a queue that has changed something is known from that change on: here while its record is in
 //	    memory, and then in the history.
+//	S16 A PIN is compared here and nowhere else, one after the other. So three different wrong ones in a row make the card
+//	    wait, however many come at once. What was evaluated before a card got its PIN is evaluated again.
 //
 // # Memory
 //

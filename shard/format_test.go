@@ -78,7 +78,10 @@ func formatCommands() []*command {
 		&command{formatHeader(KindPast), &Order{Project: 2, Currency: 978, Amount: 1000, Anchor: 1, Parts: []Part{
 			{Slot: 0x123, Ordinal: 1, Gift: 500, GiftMax: 500, Details: AppendPast(details, 1_700_000_000_000)}}, Details: details}},
 		&command{formatHeader(KindMessage), &Message{Project: 2, Answer: details}},
-		&command{formatHeader(KindTransfer), &Transfer{1, 2, 0x124, 3, 250}})
+		&command{formatHeader(KindTransfer), &Transfer{1, 2, 0x124, 3, 250}},
+		&command{formatHeader(KindTryPIN), &TryPIN{1, 2, coupon.PIN{Hash: 3, Salt: 4}}},
+		&command{formatHeader(KindUpdate), &Update{Ordinal: 1, Project: 2, Set: Spec{PIN: coupon.PIN{Hash: 3, Salt: 4}}, Details: details}},
+		&command{formatHeader(KindUpdate), &Update{Ordinal: 1, Project: 2, Details: details, DropsPIN: true, EndsPINWait: true}})
 }
 
 func formatOrder(customer coupon.ID, creation *Customer, details []byte) *command {
@@ -358,6 +361,8 @@ func decodeBody(kind Kind, b []byte, into any) error {
 	case *Happening:
 		return q.fields(reading(b)).end()
 	case *Expire:
+		return q.fields(reading(b)).end()
+	case *TryPIN:
 		return q.fields(reading(b)).end()
 	case *ChangePending:
 		return q.fields(reading(b)).end()

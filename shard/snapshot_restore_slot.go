@@ -99,8 +99,8 @@ func (s *Shard) readCode(r *snapshotReader, slot uint16) {
 
 func (s *Shard) readExtra(r *snapshotReader, slot uint16) uint32 {
 	marked := r.u32()
-	size := marked &^ (hasLots | hasPending)
-	if size < extraFixedBytes || size > extraFixedBytes+discountBytesMax+2*coupon.MetadataBytesMax+coupon.NameBytesMax+pastBytesMax+pendingsBytesMax+lotsBytesMax {
+	size := marked &^ extraMarks
+	if size < extraFixedBytes || size > extraFixedBytes+discountBytesMax+2*coupon.MetadataBytesMax+coupon.NameBytesMax+pastBytesMax+pinRowBytes+pendingsBytesMax+lotsBytesMax {
 		r.fail("extra")
 		return 0
 	}
@@ -122,12 +122,15 @@ const worthMax = 1 << 62
 // sound reports whether an extra block from a snapshot can be read and counted with.
 func (b extraBlock) sound() bool {
 	past, lots, pending := b.past(), b.lots(), b.pendings()
-	size := extraFixedBytes + len(past) + pending.size() + lots.size()
+	size := extraFixedBytes + len(past) + len(b.pin()) + pending.size() + lots.size()
 	for i := range 4 {
 		size += int(binary.LittleEndian.Uint16(b[extraLengths+2*i:]))
 	}
 	balance, issued := b.i64(extraBalance), b.i64(extraIssued)
 	if binary.LittleEndian.Uint32(b)&hasLots != 0 && !lots.sound(balance) || binary.LittleEndian.Uint32(b)&hasPending != 0 && !pending.sound() {
+		return false
+	}
+	if binary.LittleEndian.Uint32(b)&hasPIN != 0 && !b.pin().sound() {
 		return false
 	}
 	return size == b.size() && b.mask()&^(specMaskAll|specPast) == 0 && (b.mask()&specPast == 0 || past.sound()) && boundedLimits(b.i64(extraLimit), b.i64(extraPerCustomer), min(issued, coupon.AmountMax)) &&

@@ -14,16 +14,20 @@ import (
 //	24 per customer i64              32 balance i64   40 issued i64
 //	48 from i64       56 until i64   64 holder u64    72 updated i64
 //	80 four blob lengths u16: discount, metadata, info, category; then the blobs,
-//	   and the past where the terms have changed: see table_terms.go; and the lots, see table_lots.go
+//	   and the past where the terms have changed: see table_terms.go; the PIN, see table_pin.go; and the lots, see table_lots.go
 //
 // The mask says which fields the code has of its own; for the others its
 // campaign speaks. The fixed part is changed in place; another length of a blob
 // takes a new block.
 type extraBlock []byte
 
-const extraFixedBytes = 88
+const (
+	extraFixedBytes = 88
+	// extraMarks are the bits of the size that say what else a block has.
+	extraMarks = hasLots | hasPending | hasPIN
+)
 
-func (b extraBlock) size() int            { return int(binary.LittleEndian.Uint32(b) &^ (hasLots | hasPending)) }
+func (b extraBlock) size() int            { return int(binary.LittleEndian.Uint32(b) &^ extraMarks) }
 func (b extraBlock) mask() SpecMask       { return SpecMask(binary.LittleEndian.Uint16(b[4:])) }
 func (b extraBlock) setMask(m SpecMask)   { binary.LittleEndian.PutUint16(b[4:], uint16(m)) }
 func (b extraBlock) currency() uint16     { return binary.LittleEndian.Uint16(b[6:]) }
@@ -62,7 +66,7 @@ func (b extraBlock) past() past {
 	for i := range 4 {
 		off += int(binary.LittleEndian.Uint16(b[extraLengths+2*i:]))
 	}
-	end := len(b) - b.lots().size() - b.pendings().size()
+	end := len(b) - b.lots().size() - b.pendings().size() - len(b.pin())
 	return past(b[min(off, end):end:end])
 }
 
@@ -72,6 +76,9 @@ func (b extraBlock) spec(sp *Spec) {
 		Mask: b.mask(), Limit: b.i64(extraLimit), PerCustomer: b.i64(extraPerCustomer),
 		Gift: b.i64(extraIssued), Currency: b.currency(), From: b.i64(extraFrom), Until: b.i64(extraUntil),
 		Holder: unpackID(uint64(b.i64(extraHolder))), past: b.past(), lots: b.lots(), pending: b.pendings(),
+	}
+	if pin := b.pin(); pin != nil {
+		sp.PIN, sp.tries = pin.read()
 	}
 	for i, f := range sp.blobs() {
 		if sp.has(f.bit) {
@@ -86,12 +93,12 @@ func (sp *Spec) needsExtra(used int64) bool {
 	if !sp.has(SpecGift) {
 		mask &^= originBits
 	}
-	return mask != 0 || used > 1
+	return mask != 0 || used > 1 || !sp.PIN.IsZero()
 }
 
 // extraBytes is how long the block will be.
 func (sp *Spec) extraBytes() int {
-	size := extraFixedBytes + len(sp.past) + sp.pending.size() + sp.lots.size()
+	size := extraFixedBytes + len(sp.past) + sp.pinBytes() + sp.pending.size() + sp.lots.size()
 	for _, f := range sp.blobs() {
 		if sp.has(f.bit) {
 			size += len(*f.b)
@@ -109,6 +116,9 @@ func (s *Shard) newExtra(slot uint16, sp *Spec, used, balance, updated int64) ar
 	}
 	if len(sp.lots) > 0 {
 		marked |= hasLots
+	}
+	if !sp.PIN.IsZero() {
+		marked |= hasPIN
 	}
 	ref := s.allocBlob(slot, size)
 	s.grow(size)
@@ -134,6 +144,10 @@ func (s *Shard) newExtra(slot uint16, sp *Spec, used, balance, updated int64) ar
 		}
 	}
 	off += copy(b[off:], sp.past)
+	if !sp.PIN.IsZero() {
+		pinRow(b[off:]).write(sp.PIN, sp.tries)
+		off += pinRowBytes
+	}
 	if len(sp.pending) > 0 {
 		off += copy(b[off:], sp.pending)
 		binary.LittleEndian.PutUint16(b[off:], uint16(len(sp.pending)))
@@ -152,7 +166,7 @@ func (s *Shard) extraOf(slot uint16, row codeRow) extraBlock {
 		return nil
 	}
 	ref := row.extra()
-	n := binary.LittleEndian.Uint32(s.memoryOf(slot).At(ref, 4)) &^ (hasLots | hasPending)
+	n := binary.LittleEndian.Uint32(s.memoryOf(slot).At(ref, 4)) &^ extraMarks
 	return extraBlock(s.memoryOf(slot).At(ref, int(n)))
 }
 
@@ -255,6 +269,9 @@ type CodeView struct {
 	// Terms is the version of the discount and the limits of the code's own, 0 while they are
 	// those that it was issued with.
 	Terms uint32
+	// PIN is zero for a code without one. Before PINWait, in replicated time, it takes none.
+	PIN     coupon.PIN
+	PINWait int64
 
 	// Ended is what of the balance and of Issued has ended and is in neither; its record follows.
 	Ended int64
@@ -322,6 +339,6 @@ func (v *CodeView) applyExtra(extra extraBlock) {
 	if sp.has(SpecUntil) {
 		v.Until = sp.Until
 	}
-	v.lots, v.pending = sp.lots, sp.pending
+	v.lots, v.pending, v.PIN, v.PINWait = sp.lots, sp.pending, sp.PIN, sp.tries.until
 	v.Holder, v.Discount, v.Metadata, v.Info, v.Category = sp.Holder, sp.Discount, sp.Metadata, sp.Info, sp.Category
 }

@@ -63,6 +63,7 @@ func TestGoClient(t *testing.T) {
 		{"loyalty", tellLoyalty},
 		{"orders", tellOrders},
 		{"gift cards that are sold", tellSoldCards},
+		{"cards with a PIN", tellPINs},
 		{"automations", tellAutomations},
 		{"keys", tellKeys},
 		{"public keys", tellPublicKeys},

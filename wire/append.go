@@ -45,6 +45,12 @@ func (w *writer) optStr(name, v string) {
 	}
 }
 
+func (w *writer) optStrAt(name string, v *string) {
+	if v != nil {
+		w.str(name, *v)
+	}
+}
+
 // nullStr writes null for "": strict clients require the field (W6).
 func (w *writer) nullStr(name string, v Nullable) {
 	if v == "" {

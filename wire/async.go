@@ -87,6 +87,8 @@ type AsyncAction struct {
 	CanUndo bool `json:"can_undo,omitempty"`
 	// Questions are ours: what nobody had answered about the file of an import. A pointer, since programs compare values of this type.
 	Questions *[]ImportQuestion `json:"questions,omitempty"`
+	// PINsUntil is ours: until then GET /v1/async-actions/{id}/pins.csv has the PINs that the job has drawn.
+	PINsUntil Time `json:"pins_until,omitzero"`
 	// Campaign is ours: the name of the campaign that the job is about. It has none if there are several.
 	Campaign  string       `json:"campaign,omitempty"`
 	Result    *AsyncResult `json:"result,omitempty"`

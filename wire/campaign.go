@@ -129,7 +129,16 @@ type CampaignTerms struct {
 	PublicCodes Opt[bool] `json:"public_codes,omitzero"`
 	// Claimable says that customers may take a code for themselves, on their own page: one each.
 	Claimable Opt[bool] `json:"claimable,omitzero"`
+	// AskPIN says when cards that have a PIN need it; absent means AskPINTyped.
+	AskPIN string `json:"ask_pin,omitempty" enum:"TYPED,ALWAYS,NEVER"`
 }
+
+// When a card needs its PIN.
+const (
+	AskPINTyped  = "TYPED" // unless a server or a till says that it was scanned
+	AskPINAlways = "ALWAYS"
+	AskPINNever  = "NEVER"
+)
 
 // CampaignUpdate is the body of PUT /v1/campaigns/{id}. null clears a field.
 type CampaignUpdate struct {
@@ -152,6 +161,7 @@ type CampaignUpdate struct {
 	AutoJoin          Opt[bool]              `json:"auto_join,omitzero"`
 	TiersExpiration   Opt[TiersExpiration]   `json:"loyalty_tiers_expiration,omitzero" null:"keep"`
 	Claimable         Opt[bool]              `json:"claimable,omitzero" null:"keep"`
+	AskPIN            string                 `json:"ask_pin,omitempty" enum:"TYPED,ALWAYS,NEVER"`
 
 	ActivityDurationAfterPublishing Opt[string] `json:"activity_duration_after_publishing,omitzero" null:"keep" max:"64"`
 	// ValidationRules has the ids of the validation rules that the campaign follows from now on.
@@ -192,6 +202,8 @@ type GenerateRequest struct {
 	Metadata       Raw             `json:"metadata,omitempty"`
 	HolderID       string          `json:"holder_id,omitempty"`
 	HolderOnly     Opt[bool]       `json:"holder_only,omitzero"`
+	// DrawPIN is ours: each code gets a PIN. Those of a job are in GET /v1/async-actions/{id}/pins.csv.
+	DrawPIN bool `json:"draw_pin,omitempty"`
 }
 
 // CampaignSummary is the answer of GET /v1/campaigns/{id}/summary, from

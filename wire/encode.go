@@ -381,17 +381,20 @@ func (v *Voucher) append(w *writer) {
 	w.optTime("start_date", v.StartDate)
 	w.optTime("expiration_date", v.ExpirationDate)
 	w.bool("active", v.Active)
+	w.bool("is_referral_code", v.IsReferralCode)
+	w.ifTrue("holder_only", v.HolderOnly)
+	w.ifTrue("has_pin", v.HasPIN)
+	w.ifTrue("deleted", v.Deleted)
 	w.optStr("additional_info", v.AdditionalInfo)
 	w.raw("metadata", v.Metadata)
-	w.bool("is_referral_code", v.IsReferralCode)
 	w.optStr("holder_id", v.HolderID)
 	if v.Holder != nil {
 		w.name("holder")
 		v.Holder.append(w)
 	}
 	w.optStr("referrer_id", v.ReferrerID)
-	w.ifTrue("holder_only", v.HolderOnly)
-	w.ifTrue("deleted", v.Deleted)
+	w.optStrAt("pin", v.PIN)
+	w.optTime("pin_wait_until", v.PINWaitUntil)
 	if v.Assets != nil {
 		w.name("assets")
 		v.Assets.append(w)
@@ -549,6 +552,8 @@ func (v *RedeemRequest) append(w *writer) {
 		w.name("reward")
 		v.Reward.append(w)
 	}
+	w.optStr("pin", v.PIN)
+	w.ifTrue("scanned", v.Scanned)
 	w.optStr("idempotency_key", v.IdempotencyKey)
 	if v.Session != nil {
 		w.name("session")
@@ -985,6 +990,8 @@ func (v *Redeemable) append(w *writer) {
 		w.name("reward")
 		v.Reward.append(w)
 	}
+	w.optStr("pin", v.PIN)
+	w.ifTrue("scanned", v.Scanned)
 	w.close()
 }
 

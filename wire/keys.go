@@ -7,6 +7,9 @@ const (
 	// Refusals of a redemption or validation, in the order in which the first
 	// that applies is answered (P6).
 	KeyNotFound                     = "not_found"
+	KeyPINRequired                  = "pin_required"
+	KeyPINAttemptsExceeded          = "pin_attempts_exceeded"
+	KeyWrongPIN                     = "wrong_pin"
 	KeyVoucherDisabled              = "voucher_disabled"
 	KeyVoucherNotActive             = "voucher_not_active"
 	KeyVoucherExpired               = "voucher_expired"

@@ -1,5 +1,7 @@
 package wire
 
+import "cmp"
+
 // RedeemRequest is the body of POST /v1/redemptions, of POST /v1/validations
 // and of the older POST /v1/vouchers/{code}/redemption and …/validate, whose
 // code stands in the path. One value can be decoded into again and again and
@@ -12,9 +14,11 @@ type RedeemRequest struct {
 	TrackingID  string       `json:"tracking_id,omitempty"`
 	Metadata    Raw          `json:"metadata,omitempty"`
 	Options     Options      `json:"options,omitzero"`
-	// Gift and Reward belong to the older bodies; DecodeFor puts them into Redeemables.
-	Gift   GiftUse   `json:"gift,omitzero"`
-	Reward RewardUse `json:"reward,omitzero"`
+	// Gift, Reward, PIN and Scanned belong to the older bodies; DecodeFor puts them into Redeemables.
+	Gift    GiftUse   `json:"gift,omitzero"`
+	Reward  RewardUse `json:"reward,omitzero"`
+	PIN     string    `json:"pin,omitempty"`
+	Scanned bool      `json:"scanned,omitempty"`
 	// IdempotencyKey is read in the items of a batch. Elsewhere the header
 	// carries it, and this field is ignored.
 	IdempotencyKey string `json:"idempotency_key,omitempty"`
@@ -49,7 +53,7 @@ type (
 )
 
 var requestFields = fieldNames{"redeemables", "order", "customer", "tracking_id", "metadata", "options",
-	"gift", "idempotency_key", "session", "identifiers", "dry", "now", "reward", "customer_id", "past", "created_at"}
+	"gift", "idempotency_key", "session", "identifiers", "dry", "now", "reward", "customer_id", "past", "created_at", "pin", "scanned"}
 
 // Reset empties r and keeps its memory. The next Decode overwrites
 // everything that was decoded before.
@@ -76,6 +80,27 @@ func (r *RedeemRequest) Decode(body []byte) error {
 	if err := r.placeUse(); err != nil {
 		return err
 	}
+	if err := r.placePIN(); err != nil {
+		return err
+	}
+	return nil
+}
+
+// placePIN gives what the body says of a PIN to the one voucher that it names.
+func (r *RedeemRequest) placePIN() *FieldError {
+	if r.PIN == "" && !r.Scanned {
+		return nil
+	}
+	if len(r.Redeemables) > 1 {
+		field := "pin"
+		if r.PIN == "" {
+			field = "scanned"
+		}
+		return fieldErr(KeyInvalidPayload, field, "does not say which voucher it is for: it belongs into one of the redeemables")
+	}
+	one := &r.Redeemables[0]
+	one.PIN, one.Scanned = cmp.Or(one.PIN, r.PIN), one.Scanned || r.Scanned
+	r.PIN, r.Scanned = "", false
 	return nil
 }
 
@@ -117,8 +142,8 @@ func (r *RedeemRequest) DecodeForA(object, id string, body []byte) error {
 	if len(r.Redeemables) > 0 {
 		return fieldErr(KeyInvalidPayload, "redeemables", "must be absent: the path names what is redeemed")
 	}
-	r.Redeemables = append(r.Redeemables, Redeemable{Object: object, ID: id, Gift: r.Gift, Reward: r.Reward})
-	r.Gift, r.Reward = GiftUse{}, RewardUse{}
+	r.Redeemables = append(r.Redeemables, Redeemable{Object: object, ID: id, Gift: r.Gift, Reward: r.Reward, PIN: r.PIN, Scanned: r.Scanned})
+	r.Gift, r.Reward, r.PIN, r.Scanned = GiftUse{}, RewardUse{}, "", false
 	return nil
 }
 
@@ -188,6 +213,10 @@ func (r *RedeemRequest) decode(in *reader) *FieldError {
 		case 15:
 			dated = true
 			f.done(in.ownTime(&placed))
+		case 16:
+			f.done(in.text(&r.PIN, TextBytesMax))
+		case 17:
+			f.done(in.bool(&r.Scanned))
 		}
 	}
 	if r.CreatedAt = placed.Value; r.Past && dated && !placed.Set && f.err == nil {
@@ -214,6 +243,10 @@ type Redeemable struct {
 	ID     string    `json:"id"`
 	Gift   GiftUse   `json:"gift,omitzero"`
 	Reward RewardUse `json:"reward,omitzero"`
+	// PIN is ours: that of a card which has one. Scanned says that the card was read and not typed, so that it needs none.
+	// Neither is part of what makes a request the same.
+	PIN     string `json:"pin,omitempty"`
+	Scanned bool   `json:"scanned,omitempty"`
 }
 
 // GiftUse asks for a part of a gift card's balance. Without Credits the order's
@@ -225,7 +258,7 @@ type GiftUse struct {
 }
 
 var (
-	redeemableFields = fieldNames{"object", "id", "gift", "reward"}
+	redeemableFields = fieldNames{"object", "id", "gift", "reward", "pin", "scanned"}
 	giftUseFields    = fieldNames{"credits", "currency"}
 )
 
@@ -242,6 +275,10 @@ func (v *Redeemable) decode(r *reader) *FieldError {
 			f.done(v.Gift.decode(r))
 		case 3:
 			f.done(v.Reward.decode(r))
+		case 4:
+			f.done(r.text(&v.PIN, TextBytesMax))
+		case 5:
+			f.done(r.bool(&v.Scanned))
 		}
 	}
 	switch {

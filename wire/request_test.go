@@ -186,8 +186,8 @@ func TestRequestsSurviveTheWire(t *testing.T) {
 	for range rounds {
 		in := randomValue[RedeemRequest](rng)
 		in.Redeemables = []Redeemable{{Object: ObjectVoucher, ID: randomString(rng),
-			Gift: *randomValue[GiftUse](rng), Reward: *randomValue[RewardUse](rng)}}
-		in.Gift, in.Reward = GiftUse{}, RewardUse{} // which a body without redeemables has
+			Gift: *randomValue[GiftUse](rng), Reward: *randomValue[RewardUse](rng), PIN: in.PIN, Scanned: in.Scanned}}
+		in.Gift, in.Reward, in.PIN, in.Scanned = GiftUse{}, RewardUse{}, "", false // which a body without redeemables has
 		in.Options.Expand = expandOptions[:1+rng.IntN(len(expandOptions))]
 		if in.Session != nil {
 			in.Session.TTLUnit = unitHours // a ttl has one, and a session asks for something

@@ -172,7 +172,7 @@ func judgeOf(typeName string, known fieldNames) func(string, []byte) *FieldError
 // switched off or was spent, by the names that columns have, too. of is the type that has the field.
 func restriction(of, name string, value []byte) *FieldError {
 	switch name {
-	case "object", "id", "publish", "assets", "categories", "created_at", "updated_at", "holder":
+	case "object", "id", "publish", "assets", "categories", "created_at", "updated_at", "holder", "has_pin", "pin_wait_until":
 		return nil // of what lists show, these restrict nothing
 	case "validation_rules_assignments", "validation_rule_assignments": // of campaigns and codes, and of tiers
 		return assignedRules(value)

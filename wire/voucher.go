@@ -21,20 +21,26 @@ type Voucher struct {
 	LoyaltyCard *LoyaltyCard `json:"loyalty_card,omitempty"`
 	StartDate   Time         `json:"start_date,omitzero"`
 	// ExpirationDate is the first instant at which the code is expired.
-	ExpirationDate Time   `json:"expiration_date,omitzero"`
-	Active         bool   `json:"active"`
+	ExpirationDate Time `json:"expiration_date,omitzero"`
+	// The flags stand together, and PIN is a pointer, since each redemption allocates a Voucher.
+	Active         bool `json:"active"`
+	IsReferralCode bool `json:"is_referral_code"`
+	// HolderOnly is ours: only the holder may redeem, and without one nobody.
+	HolderOnly bool `json:"holder_only,omitempty"`
+	HasPIN     bool `json:"has_pin,omitempty"` // ours
+	// Deleted is ours: the code is gone and its redemptions remain.
+	Deleted        bool   `json:"deleted,omitempty"`
 	AdditionalInfo string `json:"additional_info,omitempty"`
 	Metadata       Raw    `json:"metadata"`
-	IsReferralCode bool   `json:"is_referral_code"`
 	HolderID       string `json:"holder_id,omitempty"`
 	// Holder is ours: the holder by a name that other servers know, too. It is there where codes
 	// are what was asked for.
 	Holder     *Person `json:"holder,omitempty"`
 	ReferrerID string  `json:"referrer_id,omitempty"` // who has a referral code
-	// HolderOnly is ours: only the holder may redeem, and without one nobody.
-	HolderOnly bool `json:"holder_only,omitempty"`
-	// Deleted is ours: the code is gone and its redemptions remain.
-	Deleted bool `json:"deleted,omitempty"`
+	// PIN is ours: it is there in the answer that draws it, and in no other. PINWaitUntil is there where a voucher is what
+	// was asked for: after wrong PINs it takes none until then.
+	PIN          *string `json:"pin,omitempty"`
+	PINWaitUntil Time    `json:"pin_wait_until,omitzero"`
 	// Assets are there where a voucher is what was asked for.
 	Assets               *VoucherAssets     `json:"assets,omitempty"`
 	Publish              *PublishSummary    `json:"publish,omitempty"`
@@ -114,6 +120,11 @@ type VoucherCreate struct {
 	Holder *Person `json:"holder,omitempty"`
 	// HolderOnly is ours: without a holder nobody may redeem.
 	HolderOnly Opt[bool] `json:"holder_only,omitzero"`
+	// PIN is ours: whoever types the code has to give this, too. With DrawPIN the server draws one, and the answer has it.
+	PIN     string `json:"pin,omitempty"`
+	DrawPIN bool   `json:"draw_pin,omitempty"`
+	// HasPIN is what an answer says of a code. Without one of the two above it is refused: the copy would pay without a PIN.
+	HasPIN bool `json:"has_pin,omitempty"`
 	// ValidationRules has the id of a validation rule that redemptions of this code must meet.
 	ValidationRules []string `json:"validation_rules,omitempty" max:"255"`
 	// Conditions are those of a row of a file, of which the import makes such a rule.
@@ -188,6 +199,9 @@ type VoucherUpdate struct {
 	// Holder is what it is in a VoucherCreate.
 	Holder     *Person   `json:"holder,omitempty"`
 	HolderOnly Opt[bool] `json:"holder_only,omitzero" null:"keep"`
+	// PIN and DrawPIN are what they are in a VoucherCreate. null takes the PIN away.
+	PIN     Opt[string] `json:"pin,omitzero" null:"keep"`
+	DrawPIN bool        `json:"draw_pin,omitempty"`
 	// ValidationRules has the id of the one validation rule of the code's own.
 	ValidationRules Opt[[]string] `json:"validation_rules,omitzero" null:"keep" max:"255"`
 	ScheduleUpdate

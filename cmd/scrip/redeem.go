@@ -19,6 +19,8 @@ type cart struct {
 	OrderID  string      `help:"The order's id in your system." placeholder:"ID"`
 	Credits  *int64      `help:"Take only this much of a gift card, in minor units." placeholder:"N"`
 	Points   *int64      `help:"Spend this many points of a loyalty card." placeholder:"N"`
+	PIN      string      `name:"pin" help:"The PIN of a card that has one." placeholder:"PIN"`
+	Scanned  bool        `help:"The card was read and not typed, so it needs no PIN."`
 
 	Item             []string          `help:"A line of the order: a product with a quantity and a price, as shoe:2:4999. Repeat it for more." placeholder:"PRODUCT:N:PRICE" sep:"none"`
 	Metadata         map[string]string `help:"Metadata of the redemption, as till=7." placeholder:"KEY=VALUE"`
@@ -87,6 +89,7 @@ func (c *cart) request(code string) (*wire.RedeemRequest, error) {
 		req.Redeemables[0].Object = wire.ObjectPromotionStack
 	}
 	req.Metadata = metadataOf(c.Metadata)
+	req.Redeemables[0].PIN, req.Redeemables[0].Scanned = c.PIN, c.Scanned
 	if c.Email != "" || len(c.CustomerMetadata) > 0 {
 		if req.Customer == nil {
 			req.Customer = new(wire.Customer)

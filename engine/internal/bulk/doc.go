@@ -22,6 +22,7 @@
 //	import_room.go       how much memory a file will take
 //	room.go              whether the memory has room for many codes, and what waits if not
 //	rejects.go           the list of rows that failed
+//	pins.go              the PINs that a job has drawn, for who prints the cards
 //
 // Other files, one request a row:
 //

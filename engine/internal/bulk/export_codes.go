@@ -36,7 +36,7 @@ func (e *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io
 	if err != nil {
 		return err
 	}
-	q, of := views.CodeQuery{Project: p.Ordinal, Limit: offers.ExportPage}, p.ID
+	q, of := views.CodeQuery{Project: p.Ordinal}, p.ID
 	if campaign != "" {
 		found, ok := v.CampaignByRef(p.Ordinal, campaign)
 		if !ok {
@@ -52,29 +52,38 @@ func (e *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io
 	if err := out.Write(exportHeader); err != nil {
 		return core.AsWire(&c, err)
 	}
-	var l shard.Look
 	told := make(map[uint32]bool) // campaigns whose terms are in the file
-	for {
+	return e.writeCodes(ctx, &c, p, q, out, func(code *shard.CodeView) []string {
+		row := e.exportRow(v, code)
+		if of := code.Campaign; of != 0 && !told[of] {
+			told[of], row[len(row)-1] = true, e.campaignCell(v, v.Campaign(of))
+		}
+		return row
+	})
+}
+
+// writeCodes writes the cells of each code that the query finds, page by page. A code without cells is left out.
+func (e *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project, q views.CodeQuery, out *csv.Writer, cells func(*shard.CodeView) []string) error {
+	var l shard.Look
+	for q.Limit = offers.ExportPage; ; {
 		if err := ctx.Err(); err != nil {
-			return core.Fail(&c, wire.KeyUnavailable, err.Error())
+			return core.Fail(c, wire.KeyUnavailable, err.Error())
 		}
 		page, err := e.offers.Views.Codes(q)
 		if err != nil {
-			return offers.ViewError(&c, err)
+			return offers.ViewError(c, err)
 		}
 		for _, ref := range page.Codes {
 			e.offers.LookAt(p, ref, &l)
-			row := e.exportRow(v, &l.View)
-			if of := l.View.Campaign; of != 0 && !told[of] {
-				told[of], row[len(row)-1] = true, e.campaignCell(v, v.Campaign(of))
-			}
-			if err := out.Write(row); err != nil {
-				return core.AsWire(&c, err)
+			if row := cells(&l.View); row != nil {
+				if err := out.Write(row); err != nil {
+					return core.AsWire(c, err)
+				}
 			}
 		}
 		out.Flush()
 		if err := out.Error(); err != nil {
-			return core.AsWire(&c, err)
+			return core.AsWire(c, err)
 		}
 		if !page.More {
 			return nil

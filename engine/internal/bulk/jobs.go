@@ -154,6 +154,9 @@ func (j *jobRunner) Spec(ctx context.Context, project uint32, campaign *catalog.
 	if err != nil {
 		return spec, err
 	}
+	if err := j.e.checkRowPIN(ctx, &c, row); err != nil {
+		return spec, err
+	}
 	if err := j.e.offers.CompileOpening(ctx, &c, p, campaign, row, &spec); err != nil {
 		return spec, err
 	}
@@ -213,6 +216,9 @@ func (e *Bulk) Generate(ctx context.Context, c core.Call, campaign string, count
 	}
 	if count < 1 || count > coupon.GenerateCountMax {
 		return nil, core.Field(&c, wire.KeyInvalidQueryParams, "vouchers_count", fmt.Sprintf("must be from 1 to %d", coupon.GenerateCountMax))
+	}
+	if err := e.offers.MayWritePIN(ctx, &c, req.DrawPIN); err != nil {
+		return nil, err
 	}
 	e.offers.SettleDaysOf(offers.ProjectOf(&c, e.core.Catalog.View()), found, &req.StartDate, &req.ExpirationDate)
 	said := struct {

@@ -70,6 +70,9 @@ func (e *Bulk) renderJob(j *catalog.Job) *wire.AsyncAction {
 	if open := jobs.QuestionsOf(j); len(open) > 0 {
 		out.Questions = &open
 	}
+	if until := pinsUntil(j); until > e.core.Clock.UnixMilli() {
+		out.PINsUntil = wire.Time(until)
+	}
 	switch out.Status {
 	case wire.AsyncDone:
 		out.OperationStatus = wire.OperationSuccess

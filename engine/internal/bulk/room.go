@@ -149,6 +149,9 @@ func (e *Bulk) roomToGenerate(c *core.Call, p *catalog.Project, campaign *catalo
 	if row.HasHolder() {
 		spec.Mask |= shard.SpecHolder
 	}
+	if params.Voucher.DrawPIN {
+		spec.PIN = e.core.Secret.DrawPIN(coupon.Hash{})
+	}
 	one := shard.CodeNeed(&shard.NewCode{Issued: text, Spec: spec}, hasCards(campaign))
 	if why := e.roomFor(one*params.Count, params.Count, one*params.Count, 1); why != "" {
 		return core.Fail(c, wire.KeyCapacity, why)

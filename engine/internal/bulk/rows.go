@@ -196,6 +196,9 @@ func (e *Bulk) voucherRow(c *core.Call, row []byte) (r readRow, err error) {
 	if req.Code == "" {
 		return r, core.Field(c, wire.KeyInvalidPayload, "code", "is required")
 	}
+	if req.DrawPIN {
+		return readRow{object: req.Code}, drawsNoPIN(c)
+	}
 	c.Key = ""
 	return readRow{req.Code, named(), func(ctx context.Context, c core.Call) error {
 		_, err := e.offers.UpdateVoucher(ctx, c, req.Code, req)
@@ -259,7 +262,7 @@ func (e *Bulk) mayChangeCards(ctx context.Context, c *core.Call, put *catalog.Pu
 		if r.Look(&l); !l.View.Found {
 			return nil
 		}
-		if req.HolderID.Value != "" || req.Holder != nil {
+		if req.HolderID.Value != "" || req.Holder != nil || req.PIN.Set && !l.View.PIN.IsZero() {
 			return offers.MayGiveCards(c, l.View.IsGift && l.View.Balance > 0)
 		}
 		return offers.MayChangeCard(c, &l.View, wire.CodeFields{Active: req.Active, StartDate: req.StartDate, ExpirationDate: req.ExpirationDate})

@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -131,11 +132,17 @@ func (e *Events) DeadLetters(ctx context.Context, c core.Call, source string) (*
 		}
 		body, _ := l.body(letterBeginning) // what cannot be unpacked is left out
 		out.Data = append(out.Data, wire.DeadLetter{ID: one.ID, SourceID: d.ID, MessageID: l.MessageID, Type: l.Type, Reason: l.Reason,
-			Body: strings.ToValidUTF8(string(body), "\uFFFD"), Truncated: l.Truncated, CreatedAt: wire.Time(one.Created), Object: "dead_letter"})
+			Body: strings.ToValidUTF8(withoutPINs(string(body)), "\uFFFD"), Truncated: l.Truncated, CreatedAt: wire.Time(one.Created), Object: "dead_letter"})
 	})
 	out.Total = int64(len(out.Data))
 	return out, nil
 }
+
+// pinField is the field pin with its value, also in a text that is cut off or no JSON.
+var pinField = regexp.MustCompile(`(?i)("pin"\s*:\s*)(?:"(?:[^"\\]|\\.)*"?|[\w.]+)`)
+
+// withoutPINs is what is shown of a message. The letter keeps its PINs, to be tried again.
+func withoutPINs(body string) string { return pinField.ReplaceAllString(body, `$1"…"`) }
 
 // findLetter finds a dead letter of a source.
 func (e *Events) findLetter(ctx context.Context, c *core.Call, source, id string) (of, letter *catalog.Document, err error) {

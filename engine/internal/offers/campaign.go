@@ -100,9 +100,7 @@ func (e *Offers) updateOf(c *core.Call, campaign *catalog.Campaign, req *wire.Ca
 	if err != nil {
 		return body, err
 	}
-	if req.Type != "" {
-		body.Type = catalog.Set(req.Type)
-	}
+	body.Type, body.AskPIN = patchUnlessEmpty(req.Type), patchUnlessEmpty(req.AskPIN)
 	if err := e.patchCampaignMetadata(c, campaign, req, body); err != nil {
 		return body, err
 	}
@@ -188,6 +186,10 @@ func PatchOf[T any](w wire.Opt[T]) catalog.Patch[T] {
 		return catalog.Set(w.Value)
 	}
 	return catalog.Patch[T]{}
+}
+
+func patchUnlessEmpty(said string) catalog.Patch[string] {
+	return PatchOf(wire.Opt[string]{Value: said, Set: said != ""})
 }
 
 func patchTimeOf(w wire.Opt[wire.Time]) catalog.Patch[int64] {

@@ -140,7 +140,7 @@ func (e *Offers) CompileCampaign(c *core.Call, p *catalog.Project, req *wire.Cam
 		Category: category, Start: int64(req.StartDate), End: int64(req.ExpirationDate),
 		Inactive: !req.Active.Or(true), Draft: req.Draft.Or(false), Metadata: json.RawMessage(req.Metadata), Voucher: *voucher,
 		VouchersCount: req.VouchersCount.Or(0), TimeZone: req.TimeZone, SessionSeconds: req.SessionTTLMax.Or(0),
-		PublicCodes: req.PublicCodes.Or(false),
+		PublicCodes: req.PublicCodes.Or(false), AskPIN: req.AskPIN,
 	}
 	if body.Limits, err = e.compileTerms(c, voucher.Type, &req.CampaignTerms); err != nil {
 		return nil, err

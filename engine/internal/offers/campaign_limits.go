@@ -92,7 +92,7 @@ func renderTerms(m *catalog.Campaign) (out wire.CampaignTerms) {
 	for i := range m.Limits {
 		out.Limits = append(out.Limits, renderLimit(&m.Limits[i]))
 	}
-	out.TimeZone = m.TimeZone
+	out.TimeZone, out.AskPIN = m.TimeZone, m.AskPIN
 	if m.SessionSeconds != 0 {
 		out.SessionTTLMax = wire.Some(m.SessionSeconds)
 	}

@@ -101,9 +101,9 @@ func (e *Offers) campaignShown(m *catalog.Campaign) any {
 	return struct {
 		Voucher, Limits, Schedule, Publishing any
 		Start, End, Session                   int64
-		Zone                                  string
+		Zone, AskPIN                          string
 		Public                                bool
-	}{e.RenderCampaignVoucher(m), m.Limits, m.Schedule, m.Publishing, m.Start, m.End, m.SessionSeconds, m.TimeZone, m.PublicCodes}
+	}{e.RenderCampaignVoucher(m), m.Limits, m.Schedule, m.Publishing, m.Start, m.End, m.SessionSeconds, m.TimeZone, m.AskPIN, m.PublicCodes}
 }
 
 // editOf begins an update of a campaign.

@@ -37,6 +37,7 @@
 //
 // What refuses a code, beside the checks of the shard (shard/check.go):
 //
+//	pin.go                    when a card needs its PIN, and what becomes of a wrong one
 //	limits.go                 limits and budgets of a campaign: how often, up to which sum, in which period
 //	identifier.go             limits once per phone, e-mail address or another text of the request
 //	order_budget.go           a budget over the value of orders counts each order once
@@ -96,6 +97,7 @@
 //	voucher_past.go           codes that were used before, here or in another system; whose a new code is
 //	voucher_change.go         what can be changed of a code; enables, disables and deletes it
 //	voucher_terms.go          discount and limits of a code after a change, and an older copy that would undo one
+//	pin_change.go             gives a card a PIN, draws one or takes it away; ends the wait after wrong ones
 //	closed.go                 warnings that a code which was made or enabled cannot be redeemed yet, or not any more
 //	code_terms.go             rules, schedule and limits that a code has for itself
 //	code_config.go            length, characters and pattern of codes

@@ -125,6 +125,9 @@ func (r *Redemption) apply(p *part) {
 		if r.refersItself(p) {
 			p.breaks(coupon.ReferrerRedeems)
 		}
+		if f.PIN != coupon.OK {
+			r.spareReserved(p)
+		}
 	}
 	r.countOrder(p)
 	p.choosePeriods()

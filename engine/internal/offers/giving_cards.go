@@ -34,6 +34,9 @@ func cardGives(v *shard.CodeView, q *shard.Update) *giving {
 	if q.Set.Mask&shard.SpecHolder != 0 && q.Set.Holder != v.Holder {
 		g.terms = "another holder"
 	}
+	if !v.PIN.IsZero() && changesPIN(q) {
+		g.terms += "another PIN"
+	}
 	return g
 }
 

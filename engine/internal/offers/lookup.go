@@ -99,16 +99,11 @@ func (r *Redemption) LookUp(ctx context.Context) (Verdict, error) {
 	if err := r.checkCount(); err != nil {
 		return 0, err
 	}
-	r.leaveReplaced()
-	if err := r.lendPoints(ctx); err != nil {
-		return 0, err
+	if asked, err := r.checkPINs(ctx); asked || err != nil {
+		return MustLookAgain, err
 	}
-	r.evaluate()
-	switch own, err := r.leaveOwn(ctx); {
-	case err != nil:
+	if err := r.evaluateAll(ctx); err != nil {
 		return 0, err
-	case own:
-		r.evaluate()
 	}
 	if !r.pastStands() {
 		return MustLookAgain, nil
@@ -118,6 +113,20 @@ func (r *Redemption) LookUp(ctx context.Context) (Verdict, error) {
 		return r.stored(ctx)
 	}
 	return r.judge(ctx, steady)
+}
+
+// evaluateAll evaluates the codes without what their order has taken itself.
+func (r *Redemption) evaluateAll(ctx context.Context) error {
+	r.leaveReplaced()
+	if err := r.lendPoints(ctx); err != nil {
+		return err
+	}
+	r.evaluate()
+	own, err := r.leaveOwn(ctx)
+	if own && err == nil {
+		r.evaluate()
+	}
+	return err
 }
 
 // readKnown reads what is known of the customer and the order.

@@ -134,6 +134,7 @@ func (r *Redemption) BeginOffers(ctx context.Context) error {
 // order stands in r until the next one.
 func (r *Redemption) Try(ctx context.Context, o *Offer) (bool, error) {
 	var err error
+	r.offering = true
 	if o.stack != nil {
 		r.req.Redeemables = o.asked[:]
 		err = r.findCodes()

@@ -15,6 +15,7 @@ import (
 //   - If it could not take more today, since it is over, switched off, deleted or its budget is spent, it takes at most
 //     what it takes now. So an exchange at the same price costs nothing, and nobody gets more at a price that has ended.
 //   - A gift card pays at most what it pays now, unless the request names it: then it pays what it can.
+//     Without its PIN that is no more than now.
 
 // leaveReplaced finds the codes that stay, and takes what the order has taken out of what was read.
 func (r *Redemption) leaveReplaced() {
@@ -208,7 +209,8 @@ func (r *Redemption) keepOrTakeMore(p *part, steps int) {
 		p.check, p.take = shard.ExaminePart(&p.Look.View, &p.facts, &p.use, found, nil)
 	}
 	p.take = p.placeOf(takes, p.take)
-	if !p.check.Refuses || p.check.Outcome == coupon.GiftAmountExceeded && p.asked.Gift.Credits.Set {
+	asksMore := p.asked.Gift.Credits.Set
+	if !p.check.Refuses || p.check.Outcome == coupon.GiftAmountExceeded && asksMore || p.check.Outcome.OfPIN() && (asksMore || p.asked.PIN != "") {
 		return
 	}
 	p.facts.Evaluated = coupon.OK

@@ -36,6 +36,7 @@ type part struct {
 	was       *usedCode   // what the order has taken of it; nil where it did not have the code
 	had       ownUse      // what the order of a validation has of it
 	lent      *lentPoints // what a loyalty card needs of other cards; nil for nothing
+	pin       triedPIN    // what the shard has said of the PIN that the request gives
 	lacks     string      // the identifier that a limit wants and that the request does not have
 	converted bool        // its discount has several currencies, and is used in one of them
 

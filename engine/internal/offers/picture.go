@@ -30,6 +30,9 @@ func (e *Offers) showVoucher(v catalog.View, code *shard.CodeView) *wire.Voucher
 		return out
 	}
 	e.ShowPast(out, code, usersShownMax)
+	if e.pinWaits(code) {
+		out.PINWaitUntil = wire.Time(code.PINWait)
+	}
 	name := strings.TrimPrefix(out.ID, coupon.PrefixVoucher) + "_" + e.pictureSignature(out.ID)
 	out.Assets = &wire.VoucherAssets{QR: e.asset(pictureQR + name)}
 	if codeimage.HasBarcode(out.Code) {

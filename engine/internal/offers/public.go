@@ -118,12 +118,15 @@ func (r *Redemption) mayTell(p *part) bool {
 }
 
 // told is a refusal as the caller gets it. What is kept from public keys counts as a wrong
-// guess.
+// guess, and so does a wrong PIN.
 func (r *Redemption) told(p *part, why *wire.Error) *wire.Error {
-	if r.mayTell(p) {
+	tells := r.mayTell(p)
+	if !tells || why.Key == wire.KeyWrongPIN && core.AsShopper(r.C) != nil {
+		r.E.Above.WrongGuess(r.C, r.guess(p))
+	}
+	if tells {
 		return why
 	}
-	r.E.Above.WrongGuess(r.C, p.Ref.Query.Hash.Lo)
 	details := ""
 	if r.E.typos.of(r.View, r.project, p.asked.ID) {
 		details = typingError

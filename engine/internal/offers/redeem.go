@@ -18,6 +18,7 @@ import (
 //	 3 who is the customer                     IdentifyCustomer   customer_of_request.go
 //	 4 under which key, and where it is kept   identifyRedemption core/key.go, receipt.go
 //	 5 read catalog, codes, receipts, limits   LookUp             lookup.go
+//	   ask the shard about each PIN            checkPINs          pin.go
 //	 6 sort and filter by the stacking rules   sort, newFilter    stacking_apply.go
 //	   evaluate one code after the other       evaluate           evaluate.go
 //	 7 would the shard refuse?                 ExaminePart        shard/check.go, shard/check_limit.go
@@ -53,6 +54,7 @@ type Redemption struct {
 	Reads     bool // it stops before the log: nothing is used nor reserved
 	validates bool // it asks for an offer: a refusal is its answer, no error
 	isPast    bool // it has happened before the shop moved here: redeem_past.go
+	offering  bool // the server picks the codes, to show what somebody could use: offered.go
 	// What rules ask of the order, or of the customer, is left out: qualify.go.
 	AnyOrder, anyCustomer bool
 	// tried stands for the campaign of its ordinal: engine/internal/offers/preflight.go.

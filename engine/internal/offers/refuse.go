@@ -38,6 +38,8 @@ func (r *Redemption) refusalOfCode(p *part, c *shard.Check) *wire.Error {
 				details = "The promotion tier and its campaign are disabled"
 			}
 		}
+	case coupon.PINRequired, coupon.PINWait, coupon.WrongPIN:
+		details = r.pinDetails(p, c.Outcome)
 	case coupon.MissingAmount:
 		field, details = r.lacksAmount()
 	case coupon.NotTheHolder:

@@ -65,7 +65,7 @@ func (e *Offers) RenderVoucher(v catalog.View, code *shard.CodeView) *wire.Vouch
 		ID: id, Code: string(code.Code),
 		Category: string(code.Category), Type: wire.VoucherDiscount, Active: !code.Disabled,
 		AdditionalInfo: string(code.Info), IsReferralCode: code.Referral, Metadata: MetadataOr(append([]byte(nil), code.Metadata...)),
-		Deleted: code.Deleted, CreatedAt: wire.Time(code.Created), UpdatedAt: wire.Time(code.Updated),
+		HasPIN: !code.PIN.IsZero(), Deleted: code.Deleted, CreatedAt: wire.Time(code.Created), UpdatedAt: wire.Time(code.Updated),
 		ValidationAssignment: wire.NoAssignments(), Object: "voucher",
 		Publish: &wire.PublishSummary{Object: "list", URL: "/v1/vouchers/" + id + "/publications?page=1&limit=10"},
 	}

@@ -58,7 +58,7 @@ func (e *Offers) ValidateVoucher(ctx context.Context, c core.Call, code string, 
 	if out.Error != nil {
 		out.Reason = out.Error.Message
 	}
-	if v := &r.Parts[0].Look.View; v.Found && !v.Deleted {
+	if v := &r.Parts[0].Look.View; v.Found && !v.Deleted && !r.Parts[0].check.Outcome.OfPIN() {
 		voucher := e.RenderVoucher(r.View, v)
 		out.Code, out.Campaign, out.CampaignID = voucher.Code, voucher.Campaign, voucher.CampaignID
 		out.Discount, out.Gift, out.LoyaltyCard, out.Metadata = voucher.Discount, voucher.Gift, voucher.LoyaltyCard, voucher.Metadata

@@ -16,8 +16,12 @@ func (e *Offers) UpdateVoucher(ctx context.Context, c core.Call, ref string, req
 	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
 	}
+	drawnBy := e.core.Identify(&c, core.OpUpdate, 0).Key
 	for range core.EditAttemptsMax {
-		out, err := e.updateVoucher(ctx, c, ref, req)
+		out, err := e.updateVoucher(ctx, c, ref, req, drawnBy)
+		if err == nil && req.DrawPIN {
+			e.showDrawn(&c, out, drawnBy)
+		}
 		if !core.IsReevaluate(err) {
 			return out, err
 		}
@@ -26,7 +30,7 @@ func (e *Offers) UpdateVoucher(ctx context.Context, c core.Call, ref string, req
 }
 
 // updateVoucher tries once.
-func (e *Offers) updateVoucher(ctx context.Context, c core.Call, ref string, req *wire.VoucherUpdate) (*wire.Voucher, error) {
+func (e *Offers) updateVoucher(ctx context.Context, c core.Call, ref string, req *wire.VoucherUpdate, drawnBy coupon.Hash) (*wire.Voucher, error) {
 	r, l, err := e.FindToChange(ctx, &c, ref, shard.KindUpdate, e.callersKey(&c, core.OpUpdate))
 	if err != nil {
 		return nil, err
@@ -55,6 +59,9 @@ func (e *Offers) updateVoucher(ctx context.Context, c core.Call, ref string, req
 		return e.unlessChanged(ctx, &c, &r, err, id)
 	}
 	holder, err := e.compileUpdate(&c, withoutInherited(&edited, now, &l.View), &q)
+	if err == nil {
+		err = e.compilePINUpdate(&c, &l.View, req, drawnBy, &q)
+	}
 	if err != nil {
 		return e.unlessChanged(ctx, &c, &r, err, id)
 	}
@@ -65,7 +72,7 @@ func (e *Offers) updateVoucher(ctx context.Context, c core.Call, ref string, req
 	if err != nil {
 		return e.unlessChanged(ctx, &c, &r, err, id)
 	}
-	if err := mayLeave(&c, &l.View, &q); err != nil {
+	if err := e.mayLeave(ctx, &c, &l.View, &q); err != nil {
 		return nil, err
 	}
 	// Nothing that the request says is refused after this: with it a holder may come into being.
@@ -86,10 +93,7 @@ func (e *Offers) updateVoucher(ctx context.Context, c core.Call, ref string, req
 	}
 	out, err := e.changeCode(ctx, &c, &r, l, shard.KindUpdate, id, func(cmd []byte) []byte { return shard.AppendUpdate(cmd, &q) })
 	if err == nil {
-		e.noteVoucher(ctx, &c, "voucher.updated", now, out)
-		if out.Notices = noticesOf(q.Set.Mask, out); (q.Set.Mask|q.Clear)&opening != 0 {
-			out.Notices = append(out.Notices, e.closedNotices(out, e.core.Catalog.View().Campaign(l.View.Campaign), q.Clear&shard.SpecDisabled != 0)...)
-		}
+		e.tellUpdate(ctx, &c, l.View.Campaign, &q, now, out)
 	}
 	if err == nil && q.Terms { // else others may have changed the code meanwhile
 		e.RecentEdits.Note(&c, saved, out.UpdatedAt)
@@ -97,12 +101,24 @@ func (e *Offers) updateVoucher(ctx context.Context, c core.Call, ref string, req
 	return out, err
 }
 
+// tellUpdate writes down what an update has made of a code, and adds the notices of the answer.
+func (e *Offers) tellUpdate(ctx context.Context, c *core.Call, campaign uint32, q *shard.Update, was, out *wire.Voucher) {
+	e.noteVoucher(ctx, c, "voucher.updated", was, out)
+	e.notePIN(ctx, c, out.ID, q)
+	if out.Notices = noticesOf(q.Set.Mask, out); (q.Set.Mask|q.Clear)&opening != 0 {
+		out.Notices = append(out.Notices, e.closedNotices(out, e.core.Catalog.View().Campaign(campaign), q.Clear&shard.SpecDisabled != 0)...)
+	}
+}
+
 // mayLeave refuses what a change would make of a code.
-func mayLeave(c *core.Call, v *shard.CodeView, q *shard.Update) error {
+func (e *Offers) mayLeave(ctx context.Context, c *core.Call, v *shard.CodeView, q *shard.Update) error {
 	if !datesInOrder(v, q) {
 		return core.Field(c, wire.KeyInvalidVoucher, "expiration_date", "must be after start_date")
 	}
-	return mayGive(c, cardGives(v, &shard.Update{}), cardGives(v, q))
+	if err := mayGive(c, cardGives(v, &shard.Update{}), cardGives(v, q)); err != nil {
+		return err
+	}
+	return e.MayWritePIN(ctx, c, changesPIN(q))
 }
 
 // datesInOrder reports that a change leaves a code with an end after its start, or leaves both.

@@ -70,6 +70,9 @@ func (e *Offers) issue(ctx context.Context, c *core.Call, ref, code string, req 
 	} else {
 		out, err = n.named(ctx, code)
 	}
+	if err == nil && req.DrawPIN {
+		e.showDrawn(c, out, n.id.Key)
+	}
 	if err == nil {
 		campaign, _ := e.core.Catalog.View().CampaignByRef(n.p.Ordinal, out.CampaignID)
 		out.Notices = append(e.closedNotices(out, campaign, false), usesAtFirst(out, copied)...)
@@ -157,6 +160,12 @@ func (n *creation) prepare(ctx context.Context) (err error) {
 	}
 	if n.campaign == nil && DefaultsOf(n.p).liftsLimit(&n.req.Redemption) {
 		n.spec.Mask, n.spec.Limit = n.spec.Mask|shard.SpecLimit, shard.Unlimited
+	}
+	if n.req.DrawPIN {
+		n.spec.PIN = n.e.core.Secret.DrawPIN(n.id.Key)
+	}
+	if err = n.e.MayWritePIN(ctx, n.c, !n.spec.PIN.IsZero()); err != nil {
+		return err
 	}
 	if err = n.e.CompileOpening(ctx, n.c, n.p, n.campaign, n.req, &n.spec); err != nil {
 		return err

@@ -44,6 +44,9 @@ func (e *Offers) CompileSpec(c *core.Call, p *catalog.Project, campaign *catalog
 		return sp, err
 	}
 	setBytes(&sp, w, category)
+	if sp.PIN, err = e.compilePIN(c, w); err != nil {
+		return sp, err
+	}
 	if err := e.compileValue(c, p, campaign, w, &sp); err != nil {
 		return sp, err
 	}

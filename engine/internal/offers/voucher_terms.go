@@ -153,7 +153,7 @@ func (e *Offers) guardVoucher(c *core.Call, now *wire.Voucher, code *shard.CodeV
 // changesNothing reports an update that says what is so. It gives the code no new updated_at, by
 // which the caller's own copy would be outdated.
 func changesNothing(now *wire.Voucher, code *shard.CodeView, req *wire.VoucherUpdate, q *shard.Update) bool {
-	return changesOf(q, code) == 0 && !req.ValidationRules.Set && reflect.DeepEqual(*PatchedSchedule(now.Schedule, &req.ScheduleUpdate), now.Schedule)
+	return changesOf(q, code) == 0 && !changesPIN(q) && !req.ValidationRules.Set && reflect.DeepEqual(*PatchedSchedule(now.Schedule, &req.ScheduleUpdate), now.Schedule)
 }
 
 // outdated refuses a copy that is older than the object.

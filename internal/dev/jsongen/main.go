@@ -127,6 +127,7 @@ func (g *generator) fields(s *ast.StructType) error {
 // one that may be left out.
 var verbs = map[string][2]string{
 	"string":       {"str", "optStr"},
+	"*string":      {"", "optStrAt"},
 	"Nullable":     {"nullStr"},
 	"int64":        {"int", "nonZero"},
 	"bool":         {"bool", "ifTrue"},

@@ -33,6 +33,9 @@ export const statement = (code: string, cursor: string) => queryOptions({
 /** What a code would do for an order, and why. */
 export const explain = question((body: Schemas['RedeemRequest']) => ask(api.POST('/v1/explain', { body })))
 export const turn = (code: string, on: boolean) => change(() => ask(api.POST(on ? '/v1/vouchers/{code}/enable' : '/v1/vouchers/{code}/disable', at(code))), 'codes')
+export const drawPIN = (code: string) => change(() => ask(api.PUT('/v1/vouchers/{code}', { ...at(code), body: { draw_pin: true } })), 'codes')
+export const removePIN = (code: string) => change(() => ask(api.PUT('/v1/vouchers/{code}', { ...at(code), body: { pin: null } })), 'codes')
+export const endPINWait = (code: string) => change(() => ask(api.DELETE('/v1/vouchers/{code}/pin-wait', at(code))), 'codes')
 /** Puts money on a gift card. The key is that of all attempts: the money is given once. */
 export const give = (code: string) => change(({ key, ...body }: { key: string; amount: number; reason: string }) => ask(api.POST('/v1/vouchers/{code}/balance', { ...at(code), headers: { 'Idempotency-Key': key }, body })), 'codes', 'gift-cards', 'session')
 
@@ -40,7 +43,7 @@ export const give = (code: string) => change(({ key, ...body }: { key: string; a
 export const countMatching = question((body: Schemas['MatchingChange']) => ask(api.POST('/v1/vouchers/bulk/preview', { body })))
 export const changeMatching = change(({ key, ...body }: Schemas['MatchingChange'] & { key: string }) => ask(api.POST('/v1/vouchers/bulk/matching', { headers: { 'Idempotency-Key': key }, body: body as Schemas['MatchingChange'] })), 'jobs')
 
-type More = { key: string; codes: string[] } | { key: string; count: number }
+type More = { key: string; codes: string[] } | { key: string; count: number; pins: boolean }
 const rows = (codes: string[]) => codes.map((code) => ({ code }))
 
 /** What would come of a list of codes for a campaign. */
@@ -54,5 +57,5 @@ export const add = (campaignId: string) => change(async (more: More) => {
   const path = { campaignId }
   const header = { 'Idempotency-Key': more.key }
   return 'codes' in more ? ask(api.POST('/v1/campaigns/{campaignId}/import', { params: { path, header }, body: rows(more.codes) }))
-    : ask(api.POST('/v1/campaigns/{campaignId}/vouchers', { params: { path, query: { vouchers_count: more.count }, header }, body: {} }))
+    : ask(api.POST('/v1/campaigns/{campaignId}/vouchers', { params: { path, query: { vouchers_count: more.count }, header }, body: more.pins ? { draw_pin: true } : {} }))
 }, 'codes', 'campaigns', 'jobs')

@@ -25,4 +25,5 @@ export const cancel = (id: string) => replace(keys.one(id), () => ask(api.POST('
 /** Answers with the job that undoes it. */
 export const undo = (id: string) => change(() => ask(api.POST('/v1/async-actions/{asyncActionId}/undo', at(id))), 'jobs')
 /** The file of what a job has left out. */
+export const pins = (id: string) => question(() => ask(api.GET('/v1/async-actions/{asyncActionId}/pins.csv', { params: { path: { asyncActionId: id }, query: { for: 'spreadsheet' } }, parseAs: 'blob' })))
 export const rejects = (id: string) => question(() => ask(api.GET('/v1/async-actions/{asyncActionId}/rejects.csv', { params: { path: { asyncActionId: id }, query: { for: 'spreadsheet' } }, parseAs: 'blob' })))

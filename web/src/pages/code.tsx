@@ -14,6 +14,7 @@ import { endOf } from '../zone'
 import { useWhen } from './offers/sentence'
 import { Goodwill } from './service/goodwill'
 import { Life } from './service/life'
+import { PIN } from './service/pin'
 import { RollBack } from './service/redemption'
 import { Statement } from './service/statement'
 
@@ -66,7 +67,9 @@ export function Code() {
             <div><dt>{t.used}</dt><dd>{f.count(v.redemption?.redeemed_quantity)} / {v.redemption?.quantity == null ? t.unlimited : f.count(v.redemption.quantity)}</dd></div>
             <div><dt>{t.starts}</dt><dd>{f.time(v.start_date) || '–'}</dd></div>
             <div><dt>{t.ends}</dt><dd>{v.expiration_date ? when(endOf(v.expiration_date, f.zone)) : t.noEnd}</dd></div>
+            {v.has_pin && <div><dt>{t.pin.name}</dt><dd>{t.pin.has}</dd></div>}
           </dl>
+          <PIN key={v.id} card={v} />
           {v.assets?.qr?.url && <img className="qr" src={new URL(v.assets.qr.url.replace(/^\//, ''), root).href} alt={t.showQR} width={160} height={160} />}
         </Section>
       </div>

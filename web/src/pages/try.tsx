@@ -15,6 +15,7 @@ export function Try() {
   const f = useFormat()
   const [code, setCode] = useState('')
   const [customer, setCustomer] = useState('')
+  const [pin, setPIN] = useState('')
   const [typed, setTyped] = useState('')
   const [named, setNamed] = useState('')
   const currency = /^[A-Z]{3}$/.test(named) ? named : f.currency
@@ -31,7 +32,7 @@ export function Try() {
   }
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    if (!bad) tried.mutate({ redeemables: [{ object: 'voucher', id: code }], ...(customer && { customer: { source_id: customer } }), ...(amount !== undefined && { order: { amount, currency } }) })
+    if (!bad) tried.mutate({ redeemables: [{ object: 'voucher', id: code, ...(pin ? { pin } : { scanned: true }) }], ...(customer && { customer: { source_id: customer } }), ...(amount !== undefined && { order: { amount, currency } }) })
   }
   const x = tried.data
   const failedAt = x?.valid ? -1 : (x?.checks.findIndex((c) => !c.passed) ?? -1)
@@ -41,6 +42,7 @@ export function Try() {
       <div className="try">
         <form onSubmit={submit}>
           <TextInput label={t.code} value={code} onChange={set(setCode)} classNames={{ input: 'mono' }} autoComplete="off" spellCheck={false} required autoFocus />
+          <TextInput label={t.pin.name} description={t.pin.tryHelp} value={pin} onChange={set(setPIN)} classNames={{ input: 'mono' }} autoComplete="off" spellCheck={false} />
           <TextInput label={t.customer} description={t.customerHelp} value={customer} onChange={set(setCustomer)} autoComplete="off" />
           <TextInput label={t.currency} value={named} placeholder={f.currency} onChange={set((v) => setNamed(v.toUpperCase()))} maxLength={3} autoComplete="off" />
           <TextInput label={t.orderAmount} value={typed} onChange={set(setTyped)} inputMode="decimal" autoComplete="off" error={bad && f.notMoney(typed, t.badAmount, t.otherMoney, currency)} />

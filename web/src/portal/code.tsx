@@ -30,6 +30,7 @@ export function CodePage({ code, format }: { code: Code; format: Format }) {
       <button type="button" className="big plain" onClick={copy}>{copied ? t.copied : t.copy}</button>
       <ul className="terms">
         <li>{v.start_date && Date.parse(v.start_date) > Date.now() ? `${t.from(format.day(v.start_date))}. ` : ''}{v.expiration_date ? t.until(format.lastDay(v.expiration_date)) : t.noEnd}</li>
+        {v.has_pin && <li>{t.hasPIN}</li>}
         {limit != null && !v.gift && <li>{t.usesLeft(Math.max(0, limit - (v.redemption?.redeemed_quantity ?? 0)))}</li>}
       </ul>
       {(v.gift || v.loyalty_card) && <Statement code={code} format={format} />}

@@ -10,6 +10,7 @@ import { de as running } from './running'
 import { de as webhooks } from './webhooks'
 import { de as sinks } from './sinks'
 import { de as due } from './due'
+import { de as pins } from './pins'
 import { plural } from './plural'
 import { de as service } from './service'
 import { de as live } from './live'
@@ -28,6 +29,7 @@ export const de: Text = {
   ...products,
   ...promotions,
   ...due,
+  ...pins,
   o: offersText,
   toPage: 'Zur Seite',
   pages: 'Seiten',
@@ -206,6 +208,9 @@ export const de: Text = {
   },
   reasons: {
     not_found: 'Den Code gibt es',
+    pin_required: 'Die PIN ist angegeben',
+    pin_attempts_exceeded: 'Die Karte nimmt jetzt eine PIN an',
+    wrong_pin: 'Die PIN stimmt',
     voucher_disabled: 'Der Code ist eingeschaltet',
     voucher_not_active: 'Er hat begonnen',
     voucher_expired: 'Er ist nicht zu Ende',
@@ -227,6 +232,9 @@ export const de: Text = {
   },
   refusals: {
     not_found: 'Diesen Code gibt es nicht',
+    pin_required: 'Die PIN fehlt',
+    pin_attempts_exceeded: 'Die PIN war zu oft falsch, die Karte nimmt eine Weile keine an',
+    wrong_pin: 'Die PIN ist falsch',
     voucher_disabled: 'Er ist ausgeschaltet',
     voucher_not_active: 'Er hat noch nicht begonnen',
     voucher_expired: 'Er ist zu Ende',

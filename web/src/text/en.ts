@@ -10,6 +10,7 @@ import { en as running } from './running'
 import { en as webhooks } from './webhooks'
 import { en as sinks } from './sinks'
 import { en as due } from './due'
+import { en as pins } from './pins'
 import { plural } from './plural'
 import { en as live } from './live'
 
@@ -27,6 +28,7 @@ export const en = {
   ...products,
   ...promotions,
   ...due,
+  ...pins,
   o: offersText,
   toPage: 'To the page',
   pages: 'Pages',
@@ -207,6 +209,9 @@ export const en = {
   /** What a check of a code is about, by its name; and why a code was refused, by the key of the error. */
   reasons: {
     not_found: 'The code exists',
+    pin_required: 'Its PIN is given',
+    pin_attempts_exceeded: 'It takes its PIN now',
+    wrong_pin: 'The PIN is right',
     voucher_disabled: 'The code is switched on',
     voucher_not_active: 'It has begun',
     voucher_expired: 'It has not ended',
@@ -228,6 +233,9 @@ export const en = {
   } as Record<string, string>,
   refusals: {
     not_found: 'There is no such code',
+    pin_required: 'It needs its PIN',
+    pin_attempts_exceeded: 'Its PIN was wrong too often, and it takes none for a while',
+    wrong_pin: 'The PIN is wrong',
     voucher_disabled: 'It is switched off',
     voucher_not_active: 'It has not begun',
     voucher_expired: 'It has ended',

@@ -61,7 +61,7 @@ export const en = {
   } as Record<string, string>,
   auditAreas: {
     campaign: 'Campaigns', voucher: 'Codes and balances', vouchers: 'Many codes at once', validation_rule: 'Rules', promotion_tier: 'Promotions', product: 'Products', segment: 'Segments',
-    customer: 'Customers', project: 'Settings', key: 'Keys', staff_member: 'Team', staff_session: 'Sign-ins', mail_text: 'Texts of mails', automations: 'Automations', job: 'Jobs', code_list: 'Lists of codes',
+    customer: 'Customers', project: 'Settings', key: 'Keys', staff_member: 'Team', staff_session: 'Sign-ins', mail_text: 'Texts of mails', automations: 'Automations', job: 'Jobs', code_list: 'Lists of codes', pin_list: 'Lists of PINs',
   } as Record<string, string>,
   /** An event of the API, as campaign.updated. */
   auditHappened: (event: string) => {
@@ -184,11 +184,11 @@ export const de: typeof en = {
   },
   auditAreas: {
     campaign: 'Kampagnen', voucher: 'Codes und Guthaben', vouchers: 'Viele Codes auf einmal', validation_rule: 'Regeln', promotion_tier: 'Aktionen', product: 'Produkte', segment: 'Segmente',
-    customer: 'Kunden', project: 'Einstellungen', key: 'Schlüssel', staff_member: 'Team', staff_session: 'Anmeldungen', mail_text: 'Texte der Mails', automations: 'Automatik', job: 'Aufträge', code_list: 'Listen von Codes',
+    customer: 'Kunden', project: 'Einstellungen', key: 'Schlüssel', staff_member: 'Team', staff_session: 'Anmeldungen', mail_text: 'Texte der Mails', automations: 'Automatik', job: 'Aufträge', code_list: 'Listen von Codes', pin_list: 'Listen von PINs',
   },
   auditHappened: (event) => {
     const [object = '', what = ''] = event.split('.')
-    const done: Record<string, string> = { created: 'angelegt', updated: 'geändert', deleted: 'gelöscht', enabled: 'eingeschaltet', disabled: 'ausgeschaltet', finished: 'beendet', revoked: 'widerrufen', rotated: 'erneuert', balance_changed: 'geändert', balances_ended: 'Guthaben verfallen', put: 'geändert', published: 'ausgegeben', exported: 'mitgenommen', page_link_created: 'Link zur eigenen Seite', token_created: 'Schlüssel zur eigenen Seite' }
+    const done: Record<string, string> = { created: 'angelegt', updated: 'geändert', deleted: 'gelöscht', enabled: 'eingeschaltet', disabled: 'ausgeschaltet', finished: 'beendet', revoked: 'widerrufen', rotated: 'erneuert', balance_changed: 'geändert', balances_ended: 'Guthaben verfallen', put: 'geändert', published: 'ausgegeben', exported: 'mitgenommen', page_link_created: 'Link zur eigenen Seite', token_created: 'Schlüssel zur eigenen Seite', pin_set: 'neue PIN', pin_removed: 'PIN entfernt', pin_wait_ended: 'Wartezeit nach falschen PINs beendet' }
     return `${de.auditAreas[object] ?? object.replaceAll('_', ' ')}, ${done[what] ?? what.replaceAll('_', ' ')}:`
   },
   keys: 'Schlüssel',

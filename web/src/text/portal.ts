@@ -35,6 +35,7 @@ export const en = {
   left: (what: string) => `${what} left`,
 
   showIt: 'Show this at the till',
+  hasPIN: 'Where you type this code, you may be asked for its PIN',
   copy: 'Copy the code',
   copied: 'Copied',
   statement: 'Statement',
@@ -139,6 +140,7 @@ export const de: typeof en = {
   left: (what) => `noch ${what}`,
 
   showIt: 'Zeigen Sie das an der Kasse',
+  hasPIN: 'Wo Sie diesen Code eintippen, werden Sie vielleicht nach seiner PIN gefragt',
   copy: 'Code kopieren',
   copied: 'Kopiert',
   statement: 'Umsätze',

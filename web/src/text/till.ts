@@ -38,6 +38,13 @@ export const en = {
     forbidden: 'You may not sell so much today',
   } as Record<string, string>,
 
+  pin: 'PIN',
+  pinNeeded: 'The card has a PIN',
+  pinNeededWhy: 'Type the PIN that stands on it.',
+  pinWrong: 'Wrong PIN',
+  pinWrongWhy: 'After three wrong ones the card takes none for a while.',
+  pinGive: 'Check the PIN',
+
   valid: 'Valid',
   partly: 'Partly',
   notYet: 'Not used yet.',
@@ -114,6 +121,9 @@ export const en = {
   /** Why a code is refused, by the key of the error. */
   reasons: {
     not_found: 'There is no such code',
+    pin_required: 'It needs its PIN',
+    pin_attempts_exceeded: 'Its PIN was wrong too often, and it takes none for a while',
+    wrong_pin: 'The PIN is wrong',
     voucher_disabled: 'It is switched off',
     campaign_disabled: 'It is paused',
     voucher_not_active: 'It has not begun',
@@ -178,6 +188,13 @@ export const de: typeof en = {
     invalid_voucher: 'Diese Karte ist nicht zu verkaufen',
     forbidden: 'So viel dürfen Sie heute nicht verkaufen',
   },
+
+  pin: 'PIN',
+  pinNeeded: 'Die Karte hat eine PIN',
+  pinNeededWhy: 'Tippen Sie die PIN, die auf ihr steht.',
+  pinWrong: 'Falsche PIN',
+  pinWrongWhy: 'Nach drei falschen nimmt die Karte eine Weile keine an.',
+  pinGive: 'PIN prüfen',
 
   valid: 'Gültig',
   partly: 'Zum Teil',
@@ -254,6 +271,9 @@ export const de: typeof en = {
   errors: errors.de,
   reasons: {
     not_found: 'Diesen Code gibt es nicht',
+    pin_required: 'Die PIN fehlt',
+    pin_attempts_exceeded: 'Die PIN war zu oft falsch, die Karte nimmt eine Weile keine an',
+    wrong_pin: 'Die PIN ist falsch',
     voucher_disabled: 'Er ist abgeschaltet',
     campaign_disabled: 'Er ist angehalten',
     voucher_not_active: 'Er hat noch nicht begonnen',

@@ -1,6 +1,6 @@
 import { api, ask, Refused, type ApiError } from '../api/client'
 import type { components } from '../api/schema'
-import type { Reward } from './look'
+import type { Given, Reward } from './look'
 import { isFinal } from './trouble'
 
 /** The project that something is sold for, and its money. */
@@ -20,6 +20,7 @@ export type Act = {
   body?: components['schemas']['RedeemRequest']
   /** Points of a card are spent for this. */
   reward?: (Reward & { card: string }) | undefined
+  given?: Given
   redemption?: string
   /** An attempt was sent, and nobody knows what became of it. */
   sent?: boolean | undefined
@@ -65,8 +66,9 @@ export const openActs = () => allActs().filter((a) => !a.unsettled)
 /** What only a person can settle. */
 export const unsettledActs = () => allActs().filter((a) => a.unsettled)
 
+/** No PIN is written down. After the page was closed, an attempt without it still learns what was done. */
 function write(all: Act[]) {
-  localStorage.setItem(stored, JSON.stringify(all))
+  localStorage.setItem(stored, JSON.stringify(all, (name, value: unknown) => (name === 'pin' ? undefined : value)))
   changes.dispatchEvent(new Event('change'))
 }
 
@@ -95,8 +97,8 @@ function unsettle(act: Act): Outcome {
 
 const inProject = (id: string) => ({ onRequest: ({ request }: { request: Request }) => request.headers.set('X-Scrip-Project', id) })
 
-// These say nothing about an earlier attempt: whoever asks now may not redeem, or the key stands for something that was done.
-const saysNothing = ['forbidden', 'idempotency_key_conflict']
+// These say nothing about an earlier attempt: whoever asks now may not redeem or has no PIN, or the key stands for something that was done.
+const saysNothing = ['forbidden', 'pin_required', 'idempotency_key_conflict']
 
 /** One attempt. It is refused only when the server has said that nothing was done. */
 export async function attempt(act: Act): Promise<Outcome> {
@@ -119,7 +121,7 @@ export async function attempt(act: Act): Promise<Outcome> {
     }
     if (act.reward) {
       const { card: memberId, id } = act.reward
-      const redemption = await ask(api.POST('/v1/loyalties/members/{memberId}/redemption', { params: { path: { memberId }, header: headers }, body: { reward: { id } }, headers, signal, middleware }))
+      const redemption = await ask(api.POST('/v1/loyalties/members/{memberId}/redemption', { params: { path: { memberId }, header: headers }, body: { reward: { id }, ...act.given }, headers, signal, middleware }))
       forget(act)
       return { is: 'done', redemption }
     }

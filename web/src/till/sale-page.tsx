@@ -5,6 +5,7 @@ import type { Place } from './acts'
 import { Blank } from './blank'
 import { Camera } from './camera'
 import type { Answer } from './look'
+import { PIN } from './pin'
 import { Result } from './result'
 import { codeOf, undoFor, useSale, type Asked, type Last } from './sale'
 import { listenToScanner } from './scanner'
@@ -24,16 +25,16 @@ export function Sale({ place, format, onSignedOut }: { place: Place; format: For
   const field = useRef<HTMLInputElement>(null)
   const scan = useRef(sale.scan)
   scan.current = sale.scan
-  const take = (text: string) => {
+  const take = (text: string, scanned = true) => {
     if (field.current) field.current.value = ''
     field.current?.blur() // the next key is for what is shown
     setCamera(false)
-    scan.current(text)
+    scan.current(text, scanned)
   }
   useEffect(() => listenToScanner((text) => take(text), () => field.current), [])
   const typed = (e: FormEvent) => {
     e.preventDefault()
-    take(field.current?.value ?? '')
+    take(field.current?.value ?? '', false)
   }
   if (camera) return <Camera onScan={take} onClose={() => setCamera(false)} />
   return (
@@ -119,7 +120,7 @@ function Shown({ sale, asked, format }: { sale: Selling; asked: Asked; format: F
       <>
         <Result tone="plain" sign="wait" title={title} code={code}>{why}</Result>
         {asked.sum && field}
-        <div className="thumb"><button type="button" className="big" onClick={() => sale.scan(code)}>{t.askNow}</button></div>
+        <div className="thumb"><button type="button" className="big" onClick={() => sale.again()}>{t.askNow}</button></div>
       </>
     )
   }
@@ -136,6 +137,7 @@ function Shown({ sale, asked, format }: { sale: Selling; asked: Asked; format: F
     )
   }
   if (answer.is === 'blank') return <Blank key={code} card={answer.voucher} format={format} next={sale.next} />
+  if (answer.is === 'pin') return <PIN code={code} wrong={answer.wrong} give={sale.again} leave={leave} />
   if (answer.is === 'points') return <Points sale={sale} answer={answer} leave={leave} format={format} />
   if (answer.is === 'needs') {
     return (

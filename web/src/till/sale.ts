@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { Refused } from '../api/client'
 import { attempt, forget, givingBack, keep, newKey, openActs, settle, tookOff, undoing, type Act, type Place } from './acts'
-import { look, type Answer, type Reward } from './look'
+import { look, type Answer, type Given, type Reward } from './look'
 import { play } from './sound'
 import { canAsk, type Sum } from './sum'
 import type { Trouble } from './trouble'
@@ -31,6 +31,7 @@ export function useSale(place: Place, onSignedOut: () => void) {
   const [last, setLast] = useState<Last | undefined>(() => JSON.parse(localStorage.getItem(storedLast) ?? 'null') ?? undefined)
   const [left, setLeft] = useState(leftActs)
   const turn = useRef(0) // an answer to an earlier question is not shown
+  const given = useRef<Given>({}) // of the code that is shown
 
   const show = useCallback(async (code: string, sum: Sum | undefined, customer: string | undefined, typing = false) => {
     const mine = ++turn.current
@@ -38,10 +39,10 @@ export function useSale(place: Place, onSignedOut: () => void) {
     setStep((now) => (now.at === 'answer' && (typing || !ready) ? { ...now, sum, fresh: false } : { at: 'looking', code }))
     if (!ready) return
     try {
-      const answer = await look(code, sum?.is === 'clear' ? sum.amount : undefined, customer)
+      const answer = await look(code, sum?.is === 'clear' ? sum.amount : undefined, customer, given.current)
       if (mine !== turn.current) return
       setStep({ at: 'answer', answer, sum, fresh: true })
-      if (!typing) play(answer.is === 'refused' ? 'refused' : 'valid')
+      if (!typing) play(answer.is === 'refused' || (answer.is === 'pin' && answer.wrong) ? 'refused' : 'valid')
     } catch (e) {
       if (mine !== turn.current) return
       if (e instanceof Refused && e.status === 401) return onSignedOut()
@@ -111,6 +112,7 @@ export function useSale(place: Place, onSignedOut: () => void) {
   /** Begins with the next customer. */
   const next = () => {
     turn.current++
+    given.current = {}
     setCustomer(undefined)
     setStep({ at: 'ready' })
   }
@@ -120,7 +122,7 @@ export function useSale(place: Place, onSignedOut: () => void) {
     /** Whether it was sold for the project that this till sells for now. */
     isHere: (one: Last) => one.place?.project === place.project,
     next,
-    scan: (text: string) => {
+    scan: (text: string, scanned = false) => {
       const code = text.trim()
       if (busy || code === '') return
       const open = step.at === 'answer' ? step : undefined
@@ -129,7 +131,14 @@ export function useSale(place: Place, onSignedOut: () => void) {
         if (open?.answer.is === 'needs') void show(open.answer.code, open.sum, code)
         return
       }
+      given.current = scanned ? { scanned } : {}
       void show(code, open && codeOf(open.answer) === code ? open.sum : undefined, customer)
+    },
+    /** Asks about the code that is shown once more, now perhaps with its PIN. */
+    again: (pin?: string) => {
+      if (step.at !== 'answer') return
+      if (pin) given.current = { ...given.current, pin }
+      void show(codeOf(step.answer), step.sum, customer)
     },
     changeSum: (sum: Sum) => {
       if (step.at === 'answer') void show(codeOf(step.answer), sum, customer, true)
@@ -139,7 +148,7 @@ export function useSale(place: Place, onSignedOut: () => void) {
       const { answer } = step
       if (answer.is === 'points' && answer.chosen) {
         const { code, voucher, chosen } = answer
-        return void run({ kind: 'redeem', place, key: newKey(), code, off: 0, reward: { ...chosen, card: voucher.id }, at: Date.now() })
+        return void run({ kind: 'redeem', place, key: newKey(), code, off: 0, reward: { ...chosen, card: voucher.id }, ...(voucher.has_pin && { given: given.current }), at: Date.now() })
       }
       if (answer.is !== 'worth') return
       const { worth } = answer

@@ -47,6 +47,11 @@ func New(t testing.TB, shards int, change ...func(*base.Config)) *World {
 	return w
 }
 
+// Older makes the node one of a release that supports no newer version of the logs.
+func Older(version uint32) func(*base.Config) {
+	return func(c *base.Config) { c.Supports = version }
+}
+
 // Open opens the directory again after Close. The test makes its part anew.
 func (w *World) Open() {
 	w.Helper()

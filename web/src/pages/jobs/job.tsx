@@ -47,6 +47,7 @@ export function OneJob() {
     ...jobs.rejects(id),
     onSuccess: (file) => saveFile(`${id}.rejects.csv`, file as unknown as Blob),
   })
+  const pins = useMutation({ ...jobs.pins(id), onSuccess: (file) => saveFile(`${id}.pins.csv`, file as unknown as Blob) })
   const j = job.data
   if (job.error) return <Failed error={job.error} again={() => void job.refetch()} />
   if (!j) return null
@@ -71,6 +72,13 @@ export function OneJob() {
       </dl>
       {j.status === 'DONE' && r?.failed_count === 0 && <p className="dim">{t.j.allDone}</p>}
       {j.questions && <Unanswered questions={j.questions} />}
+      {j.pins_until && may('exports') && (
+        <>
+          <Note>{t.pin.listUntil(f.time(j.pins_until))}</Note>
+          <Button loading={pins.isPending} onClick={() => pins.mutate()}>{t.pin.list}</Button>
+          {pins.error && <Failed error={pins.error} />}
+        </>
+      )}
       {r && r.failed.length > 0 && (
         <Section title={t.j.notDone} aside={r.failed_truncated && t.j.notDoneFirst}>
           <table className="stack">

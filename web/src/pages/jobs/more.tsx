@@ -1,4 +1,4 @@
-import { Button, Modal, Textarea, TextInput } from '@mantine/core'
+import { Button, Checkbox, Modal, Textarea, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { Link, useNavigate } from '@tanstack/react-router'
 import { useRef, useState, type FormEvent } from 'react'
@@ -26,10 +26,12 @@ export default function More({ campaign: c, onClose }: { campaign: Campaign; onC
   const [way, setWay] = useState<'drawn' | 'listed'>('drawn')
   const [count, setCount] = useState('')
   const [list, setList] = useState('')
+  const [pins, setPINs] = useState(false)
   const [wrong, setWrong] = useState('')
   const key = useRef(crypto.randomUUID()) // a second press makes no second lot
   const listed = [...new Set(list.split(/[\r\n\t,;]+/).map((code) => code.trim()).filter(Boolean))]
   const many = readCount(count)
+  const mayHavePINs = c.voucher?.type !== 'DISCOUNT_VOUCHER' && (many ?? 0) > 1 // a single card gets one on its page
   const tried = useMutation(codes.tryList(c.id))
   const make = useMutation({
     ...codes.add(c.id),
@@ -43,7 +45,7 @@ export default function More({ campaign: c, onClose }: { campaign: Campaign; onC
   }
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    if (way === 'drawn') return many ? make.mutate({ key: key.current, count: many }) : setWrong(t.j.more.countMissing)
+    if (way === 'drawn') return many ? make.mutate({ key: key.current, count: many, pins: pins && mayHavePINs }) : setWrong(t.j.more.countMissing)
     return listed.length > 0 ? tried.mutate(listed) : setWrong(t.j.more.listMissing)
   }
   const report = tried.data
@@ -66,6 +68,7 @@ export default function More({ campaign: c, onClose }: { campaign: Campaign; onC
             { value: 'drawn', label: t.j.more.drawn, help: t.j.more.drawnHelp(looks(c)), more: <TextInput label={t.j.more.count} value={count} error={wrong} inputMode="numeric" autoComplete="off" onChange={(e) => { setCount(e.currentTarget.value); anew() }} /> },
             { value: 'listed', label: t.j.more.listed, help: t.j.more.listedHelp, more: <Textarea label={t.j.more.list} value={list} error={wrong} rows={8} spellCheck={false} classNames={{ input: 'mono' }} onChange={(e) => { setList(e.currentTarget.value); anew() }} /> },
           ]} />
+          {way === 'drawn' && mayHavePINs && <Checkbox label={t.pin.drawEach} checked={pins} onChange={(e) => { setPINs(e.currentTarget.checked); anew() }} />}
           <Link to="/jobs/import" search={{ campaign: c.id }}>{t.j.more.file}</Link>
           {way === 'drawn' && <p className="dim">{t.j.more.made}</p>}
           {tried.error && <Failed error={tried.error} />}

@@ -1,0 +1,109 @@
+package bulk
+
+import (
+	"context"
+	"encoding/csv"
+	"encoding/json"
+	"io"
+	"time"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// The PINs that a job has drawn go to a printer. No file has them meanwhile: each is computed again from the job and the
+// salt of its card (coupon.Secret.DrawnPIN). So every node can tell them, and a download that broke off can be repeated.
+
+// pinsKept is for how long after the end of a job its PINs are told: as long as a retry gets its first answer.
+const pinsKept = coupon.KeyMemoryMillis * time.Millisecond
+
+// DrawPIN satisfies jobs.Host.
+func (j *jobRunner) DrawPIN(job *catalog.Job) coupon.PIN {
+	return j.e.core.Secret.DrawPIN(j.e.drawnBy(job))
+}
+
+func (e *Bulk) drawnBy(job *catalog.Job) coupon.Hash {
+	return e.core.KeyHash(job.Project, core.OpJob, job.ID)
+}
+
+// pinsUntil is up to when the PINs of a job are told; 0 for one that has drawn none, or has not ended.
+func pinsUntil(job *catalog.Job) int64 {
+	var p jobs.GenerateParams
+	if job.Kind != wire.AsyncGenerate || job.FinishedAt == 0 || json.Unmarshal(job.Params, &p) != nil || !p.Voucher.DrawPIN {
+		return 0
+	}
+	return job.FinishedAt + pinsKept.Milliseconds()
+}
+
+// drawsNoPIN refuses to draw the PIN of a row: no answer would have it.
+func drawsNoPIN(c *core.Call) error {
+	return core.Field(c, wire.KeyNotSupported, "draw_pin", "is for codes that are generated, and for one code at a time. A list brings each PIN along, as pin")
+}
+
+// checkRowPIN returns when the PIN of a row can be written.
+func (e *Bulk) checkRowPIN(ctx context.Context, c *core.Call, row *wire.VoucherImport) error {
+	if row.DrawPIN {
+		return drawsNoPIN(c)
+	}
+	return e.offers.MayWritePIN(ctx, c, row.PIN != "")
+}
+
+// PINsCSV streams the codes that a job has generated, each with the PIN that it has drawn. Cards that were deleted or have
+// got another PIN since are left out.
+func (e *Bulk) PINsCSV(ctx context.Context, c core.Call, id string, w io.Writer) error {
+	p, job, err := e.jobWithPINs(ctx, &c, id)
+	if err != nil {
+		return err
+	}
+	e.offers.Note(ctx, &c, "pin_list.exported", job.ID)
+	if err := e.offers.AwaitViews(ctx); err != nil {
+		return offers.ViewError(&c, err)
+	}
+	out, by := csv.NewWriter(e.offers.WhileOpen(&c, w)), e.drawnBy(job)
+	if err := out.Write([]string{"Code", "PIN"}); err != nil {
+		return core.AsWire(&c, err)
+	}
+	return e.writeCodes(ctx, &c, p, views.CodeQuery{Project: p.Ordinal, Campaign: job.Campaign}, out, func(code *shard.CodeView) []string {
+		if pin, ok := e.core.Secret.DrawnPIN(by, code.PIN); ok && !code.Deleted {
+			return []string{string(code.Code), pin}
+		}
+		return nil
+	})
+}
+
+// MayReadPINs says why PINsCSV would refuse, for who cannot tell that once a download has begun.
+func (e *Bulk) MayReadPINs(ctx context.Context, c core.Call, id string) error {
+	_, _, err := e.jobWithPINs(ctx, &c, id)
+	return err
+}
+
+func (e *Bulk) jobWithPINs(ctx context.Context, c *core.Call, id string) (*catalog.Project, *catalog.Job, error) {
+	if err := e.core.Admit(ctx, c, core.RoleUser); err != nil {
+		return nil, nil, err
+	}
+	v, p, err := e.offers.BeginList(ctx, c)
+	if err != nil {
+		return nil, nil, err
+	}
+	job, ok := v.JobByID(p.Ordinal, id)
+	if !ok {
+		return nil, nil, core.Missing(c, "async_action", id)
+	}
+	switch until := pinsUntil(job); {
+	case !offers.GivesFreely(c):
+		err = core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" makes no cards with money or points, and reads no PINs")
+	case job.FinishedAt == 0:
+		err = core.Fail(c, wire.KeyNotFound, "The job has not ended. Its PINs are there when it has")
+	case until == 0:
+		err = core.Fail(c, wire.KeyNotFound, "The job has drawn no PINs: generate codes with draw_pin")
+	case e.core.Clock.UnixMilli() >= until:
+		err = core.Fail(c, wire.KeyNotFound, "The PINs were told until "+coupon.FormatInstant(until)+". Undo the job, and generate other codes")
+	}
+	return p, job, err
+}

@@ -1,0 +1,124 @@
+package offers
+
+import (
+	"context"
+	"strings"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Who names a card that has a PIN gives that, too. Validations, dry runs and explanations are no exception: each of them
+// would tell a guesser as much as a redemption. The shard compares and counts (S16), before anything is evaluated.
+
+// triedPIN is what the shard has said of the PIN of a request.
+type triedPIN struct {
+	typed   coupon.PIN // zero: it was not asked
+	outcome coupon.Outcome
+}
+
+// checkPINs finds out what stands against each code for its PIN. asked: the shard was asked about one, and all is to be read
+// again.
+func (r *Redemption) checkPINs(ctx context.Context) (asked bool, err error) {
+	for i := range r.Parts {
+		p := &r.Parts[i]
+		if p.Look.View.PIN.IsZero() || !p.there || !r.needsPIN(p) {
+			continue
+		}
+		outcome, known := r.pinKnown(p)
+		if p.facts.PIN = outcome; known {
+			continue
+		}
+		if err := r.tryPIN(ctx, p); err != nil {
+			return false, err
+		}
+		asked = true
+	}
+	return asked, nil
+}
+
+// needsPIN says whether this request has to give the PIN of a card.
+func (r *Redemption) needsPIN(p *part) bool {
+	ask := wire.AskPINTyped
+	if p.campaign != nil && p.campaign.AskPIN != "" {
+		ask = p.campaign.AskPIN
+	}
+	switch {
+	case r.offering || r.listed() != nil: // nobody has typed the code
+		return false
+	case ask == wire.AskPINTyped:
+		return !p.asked.Scanned || core.AsShopper(r.C) != nil // a page could only claim it
+	}
+	return ask == wire.AskPINAlways
+}
+
+// pinKnown is what can be said of the PIN without the log.
+func (r *Redemption) pinKnown(p *part) (outcome coupon.Outcome, known bool) {
+	v := &p.Look.View
+	switch {
+	case strings.TrimSpace(p.asked.PIN) == "":
+		return coupon.PINRequired, true
+	case !p.pin.typed.IsZero() && p.pin.typed.Salt == v.PIN.Salt: // else the card has got another one since
+		return p.pin.outcome, true
+	case r.E.pinWaits(v):
+		return coupon.PINWait, true
+	}
+	return coupon.OK, false
+}
+
+// pinWaits reports a card that takes no PIN now.
+func (e *Offers) pinWaits(v *shard.CodeView) bool {
+	return v.PINWait != 0 && v.PINWait > max(e.core.Clock.UnixMilli(), e.core.ShardOf(v.Slot).State.Now())
+}
+
+// tryPIN asks the shard.
+func (r *Redemption) tryPIN(ctx context.Context, p *part) error {
+	v := &p.Look.View
+	q := shard.TryPIN{Ordinal: v.Ordinal, Project: v.Project, Typed: r.E.core.Secret.TypedPIN(p.asked.PIN, v.PIN.Salt)}
+	reply, err := r.E.ProposeChange(ctx, r.C, r.group, nil, func(index uint64) []byte {
+		return shard.AppendTryPIN(r.E.core.Command(r.C, shard.KindTryPIN, v.Slot, core.Identity{}, index), &q)
+	})
+	switch {
+	case core.IsKey(err, wire.KeyOutcomeUnknown): // at most the try was counted, which counts once
+		return core.Fail(r.C, wire.KeyUnavailable, "The PIN could not be checked; try again")
+	case err != nil:
+		return err
+	case reply.Outcome == coupon.LookAgain:
+	case reply.Outcome == coupon.OK || reply.Outcome.OfPIN():
+		p.pin = triedPIN{q.Typed, reply.Outcome}
+	default:
+		return core.Fail(r.C, wire.KeyUnavailable, "The PIN could not be checked; try again")
+	}
+	return nil
+}
+
+// spareReserved lets a server redeem what its session has reserved of a card, and no more, without the PIN. It was given
+// then, and a shop should not have to keep it.
+func (r *Redemption) spareReserved(p *part) {
+	v := &p.Look.View
+	if !r.validates && core.AsShopper(r.C) == nil && v.OwnReserved > 0 && max(p.use.GiftMax, p.use.Gift) <= v.OwnReservedBalance {
+		p.facts.PIN = coupon.OK
+	}
+}
+
+// guess tells one guess from another. Each PIN makes it a new one, be there such a code or not: else the moment at which a
+// guesser is stopped would tell which cards exist.
+func (r *Redemption) guess(p *part) uint64 {
+	if p.asked.PIN == "" {
+		return p.Ref.Query.Hash.Lo
+	}
+	return p.Ref.Query.Hash.Lo ^ r.E.core.Secret.TypedPIN(p.asked.PIN, 0).Hash
+}
+
+// pinDetails says what to do about a refusal for the PIN.
+func (r *Redemption) pinDetails(p *part, refusal coupon.Outcome) string {
+	switch v := &p.Look.View; {
+	case refusal == coupon.PINRequired:
+		return "Give it as pin, beside the code"
+	case r.E.pinWaits(v):
+		return "The card takes no PIN until " + coupon.FormatInstant(v.PINWait)
+	}
+	return ""
+}

@@ -1,0 +1,100 @@
+package offers
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// compilePIN is what the shard keeps of the PIN that a new code comes with. One that is drawn is up to who makes the code.
+func (e *Offers) compilePIN(c *core.Call, w *wire.VoucherCreate) (coupon.PIN, error) {
+	switch {
+	case w.PIN != "":
+		return e.givenPIN(c, w.PIN, w.DrawPIN)
+	case w.HasPIN && !w.DrawPIN:
+		return coupon.PIN{}, core.Field(c, wire.KeyInvalidVoucher, "pin",
+			"is missing, and has_pin says that the card has one. No answer and no export has it: add it, or leave has_pin out to make the card without")
+	}
+	return coupon.PIN{}, nil
+}
+
+func (e *Offers) givenPIN(c *core.Call, text string, draws bool) (coupon.PIN, error) {
+	if draws {
+		return coupon.PIN{}, core.Field(c, wire.KeyInvalidVoucher, "draw_pin", "cannot stand beside pin: give a PIN, or have one drawn")
+	}
+	if err := coupon.CheckPIN(text); err != nil {
+		return coupon.PIN{}, core.Field(c, wire.KeyInvalidVoucher, "pin", err.Error())
+	}
+	return e.core.Secret.NewPIN(text), nil
+}
+
+// compilePINUpdate reads what an update says of the PIN. by names the request, for a PIN that it draws.
+func (e *Offers) compilePINUpdate(c *core.Call, v *shard.CodeView, w *wire.VoucherUpdate, by coupon.Hash, q *shard.Update) (err error) {
+	switch {
+	case w.PIN.Set && (!w.PIN.Null || w.DrawPIN):
+		q.Set.PIN, err = e.givenPIN(c, w.PIN.Value, w.DrawPIN)
+	case w.DrawPIN:
+		q.Set.PIN = e.core.Secret.DrawPIN(by)
+	case w.PIN.Null:
+		q.DropsPIN = !v.PIN.IsZero()
+	}
+	return err
+}
+
+func changesPIN(q *shard.Update) bool { return !q.Set.PIN.IsZero() || q.DropsPIN }
+
+// MayWritePIN returns when all nodes can read a command with a PIN.
+func (e *Offers) MayWritePIN(ctx context.Context, c *core.Call, has bool) error {
+	if !has || core.Proof(&c.Caller).Tries {
+		return nil
+	}
+	if err := e.core.VersionFor(ctx, shard.PINVersion); err != nil {
+		return core.Replication(c, err)
+	}
+	return nil
+}
+
+// showDrawn puts into an answer the PIN that its request has drawn, unless the card has got another one since.
+func (e *Offers) showDrawn(c *core.Call, out *wire.Voucher, by coupon.Hash) {
+	var l shard.Look
+	r := e.ResolveText(ProjectOf(c, e.core.Catalog.View()), out.ID, nil)
+	r.Look(&l)
+	if pin, drawn := e.core.Secret.DrawnPIN(by, l.View.PIN); drawn {
+		out.PIN = &pin
+	}
+}
+
+// EndPINWait lets a card take its PIN again at once, and forgets the wrong ones.
+func (e *Offers) EndPINWait(ctx context.Context, c core.Call, ref string) (*wire.Voucher, error) {
+	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
+		return nil, err
+	}
+	r, l, err := e.FindCode(ctx, &c, ref)
+	if err != nil {
+		return nil, err
+	}
+	if !e.pinWaits(&l.View) {
+		return e.voucherAt(&c, r.Group, l.View.Slot, l.View.Ordinal)
+	}
+	q := shard.Update{Ordinal: l.View.Ordinal, Project: l.View.Project, EndsPINWait: true}
+	id := core.Identity{Key: core.Mint(), Flags: shard.FlagMinted}
+	out, err := e.changeCode(ctx, &c, &r, l, shard.KindUpdate, id, func(cmd []byte) []byte { return shard.AppendUpdate(cmd, &q) })
+	if err == nil {
+		e.Note(ctx, &c, "voucher.pin_wait_ended", out.ID)
+	}
+	return out, err
+}
+
+// notePIN writes down who has given a card another PIN, or taken it away.
+func (e *Offers) notePIN(ctx context.Context, c *core.Call, id string, q *shard.Update) {
+	switch {
+	case c.Caller.Staff == 0: // as noteVoucher
+	case q.DropsPIN:
+		e.Note(ctx, c, "voucher.pin_removed", id)
+	case changesPIN(q):
+		e.Note(ctx, c, "voucher.pin_set", id)
+	}
+}
