@@ -61,6 +61,7 @@
 //	                     them
 //	referrals.go         who has brought whom
 //	jobs.go              files of codes, and jobs; rows.go files of other objects
+//	history.go           files of orders and redemptions from before the shop moved here
 //	exports.go           exports
 //	events.go            lists and follows events
 //	refusals.go          refused requests

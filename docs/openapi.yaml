@@ -5338,6 +5338,33 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/history/importCSV:
+    post:
+      operationId: importHistoryCSV
+      tags: [orders]
+      summary: Import the orders or redemptions of another system
+      description: 'An addition to the Voucherify API. They are written down as past; moving-in.md has the files. The job is an ORDERS.IMPORT, and each order is one of its rows. It needs the scopes redemptions and balances.'
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/ImportDry'
+        - {name: dates, in: query, schema: {type: string, enum: [dmy, mdy]}, description: 'Which number of a date is the month, if the file does not tell.'}
+      requestBody:
+        required: true
+        content:
+          multipart/form-data:
+            schema: {$ref: '#/components/schemas/CSVUpload'}
+      responses:
+        '200':
+          description: With dry=true. Nothing was changed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImportReport'}
+        '202':
+          description: A job was made; the file is on disk.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Accepted'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/bulk/async:
     post:
       operationId: updateVouchers

@@ -199,3 +199,14 @@ func (e *Engine) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) 
 func (e *Engine) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool) (there bool, err error) {
 	return e.bulk.ReconcileCredits(ctx, k, apply)
 }
+
+// ImportHistory takes a file of orders or redemptions that another system has exported, and a job writes them down as past.
+// dates is wire.DatesDMY or wire.DatesMDY where the file does not tell, else "".
+func (e *Engine) ImportHistory(ctx context.Context, c Call, dates string, body io.Reader) (*wire.Accepted, error) {
+	return e.bulk.ImportHistory(ctx, c, dates, body)
+}
+
+// TryHistory says what would come of such a file, and changes nothing.
+func (e *Engine) TryHistory(ctx context.Context, c Call, dates string, body io.Reader) (*wire.ImportReport, error) {
+	return e.bulk.TryHistory(ctx, c, dates, body)
+}

@@ -71,6 +71,7 @@
 //	loyalty_tiers.go     the tiers of programs
 //	referrals.go         who has brought whom
 //	upload.go            files of codes; rows.go files of other objects
+//	history.go           files of orders and redemptions from before the shop moved here
 //	jobs.go              jobs
 //	exports.go           exports; download.go how many downloads work at a time
 //	events.go            events, and their stream

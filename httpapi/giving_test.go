@@ -62,6 +62,7 @@ var givingCases = []givingCase{
 	{"campaigns.add_vouchers", post, "/v1/campaigns/{GIFTS}/vouchers?vouchers_count=3", `{}`},
 	{"campaigns.add_voucher", post, "/v1/campaigns/{GIFTS}/vouchers/CARD-ADDED", `{}`},
 	{"campaigns.import", post, "/v1/campaigns/{GIFTS}/import", `[{"code":"CARD-INTO"}]`},
+	{"history.import_csv", post, "/v1/history/importCSV", "order_number,order_date,status,order_total,billing_email\n1,2025-03-01 09:00:00,completed,5.00,a@x.example\n"},
 	{"campaigns.import_csv", post, "/v1/campaigns/{GIFTS}/importCSV", "Code\nCARD-INTO-CSV\n"},
 	{"validation_rules.update", put, "/v1/validation-rules/{RULE}", `{"rules":{"1":{"name":"order.amount","conditions":{"$more_than":[1]}},"logic":"1"}}`},
 	{"validation_rules.unassign", del, "/v1/validation-rules/{RULE}/assignments/{ASSIGNED}", ``},

@@ -199,6 +199,7 @@ func keyRoutes() []route {
 		{method: post, path: "/v1/products/bulk/async", name: "products.bulk", access: accessChange, area: staff.Offers, body: bodyUploadArray, handle: updateProducts},
 		{method: post, path: "/v1/orders/export", name: "orders.export", access: accessChange, area: staff.Exports, body: bodyJSON, handle: exportOrders},
 		{method: post, path: "/v1/orders/import", name: "orders.import", access: accessChange, area: staff.Redemptions, body: bodyUploadArray, handle: importOrders},
+		{method: post, path: "/v1/history/importCSV", name: "history.import_csv", access: accessChange, area: staff.Redemptions, body: bodyUploadCSV, handle: importHistoryCSV},
 		{method: post, path: "/v1/vouchers/bulk/async", name: "vouchers.bulk", access: accessChange, area: staff.Codes, body: bodyUploadArray, handle: updateVouchers},
 		{method: post, path: "/v1/vouchers/bulk/preview", name: "vouchers.preview", access: accessRead, area: staff.Codes, body: bodyJSON, handle: previewMatching},
 		{method: post, path: "/v1/vouchers/bulk/matching", name: "vouchers.matching", access: accessChange, area: staff.Codes, body: bodyJSON, handle: changeMatching},

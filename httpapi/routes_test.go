@@ -346,6 +346,7 @@ var elsewhereTested = map[string]string{
 	"customers.import_csv":   "TestGoClient",
 	"products.import_csv":    "TestGoClient",
 	"skus.import_csv":        "TestGoClient",
+	"history.import_csv":     "TestGoClient",
 	"campaigns.import_csv":   "TestUploads",
 	"events.stream":          "TestEventsResume",
 	"client.validate":        "TestPublicKeys",

@@ -37,7 +37,7 @@ func byRows(kind string) bool {
 	case wire.AsyncCustomersImport, wire.AsyncCustomersUpdate, wire.AsyncCustomersMetadata,
 		wire.AsyncProductsImport, wire.AsyncProductsUpdate, wire.AsyncProductsMetadata, wire.AsyncSKUsImport,
 		wire.AsyncOrdersImport, wire.AsyncVouchersUpdate, wire.AsyncVouchersMetadata, wire.AsyncVouchersUndo,
-		wire.AsyncVouchersMatching, wire.AsyncVouchersMatchingDelete:
+		wire.AsyncVouchersMatching, wire.AsyncVouchersMatchingDelete, wire.AsyncHistoryImport:
 		return true
 	}
 	return false
@@ -234,6 +234,9 @@ func (r *Runner) EachRow(ctx context.Context, job *catalog.Job, see func(*Row) e
 
 // rows hands out the rows of a file, or what is wrong with one.
 func (s *source) rows(yield func(*Row, *csvrows.Error) error) (notes []string, err error) {
+	if s.format == FormatLines {
+		return nil, s.open(func(f io.Reader) error { return eachLine(f, yield) })
+	}
 	if s.format == FormatJSON {
 		return nil, s.open(func(f io.Reader) error { return eachObject(f, yield) })
 	}

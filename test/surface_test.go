@@ -64,6 +64,7 @@ func TestGoClient(t *testing.T) {
 		{"orders", tellOrders},
 		{"gift cards that are sold", tellSoldCards},
 		{"cards with a PIN", tellPINs},
+		{"history of another system", tellHistory},
 		{"automations", tellAutomations},
 		{"keys", tellKeys},
 		{"public keys", tellPublicKeys},

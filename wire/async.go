@@ -42,6 +42,9 @@ const (
 	// AsyncVouchersUpdate and AsyncVouchersDelete.
 	AsyncVouchersMatching       = "VOUCHERS.MATCHING"
 	AsyncVouchersMatchingDelete = "VOUCHERS.MATCHING_DELETE"
+
+	// AsyncHistoryImport brings along the orders and redemptions of another system. Answers have AsyncOrdersImport.
+	AsyncHistoryImport = "HISTORY.IMPORT"
 )
 
 // Accepted is the 202 answer of a request that became a job.

@@ -841,17 +841,6 @@ func (v *Qualified) append(w *writer) {
 	w.close()
 }
 
-func (v *Category) append(w *writer) {
-	w.open()
-	w.str("id", v.ID)
-	w.str("name", v.Name)
-	w.int("hierarchy", v.Hierarchy)
-	w.time("created_at", v.CreatedAt)
-	w.optTime("updated_at", v.UpdatedAt)
-	w.str("object", v.Object)
-	w.close()
-}
-
 func (v *Person) append(w *writer) {
 	w.open()
 	w.optStr("id", v.ID)

@@ -46,6 +46,7 @@ type grammar struct {
 	Export    exportCmd    `cmd:"" help:"Write vouchers, redemptions, customers or ledgers to a file."`
 	Customers customersCmd `cmd:"" help:"Import and export customers."`
 	Products  productsCmd  `cmd:"" help:"Import products and SKUs."`
+	History   historyCmd   `cmd:"" help:"Import the orders and redemptions of another system."`
 	Redeem    redeemCmd    `cmd:"" help:"Redeem a code."`
 	Campaign  campaignCmds `cmd:"" help:"Show a campaign, or change it."`
 	Voucher   voucherCmds  `cmd:"" help:"Show a voucher, or change it."`

@@ -19,7 +19,7 @@ var layers = [][]string{
 	{"wire", "internal/table"},
 	{"internal/heading", "internal/eventtypes"},
 	{"internal/questions"},
-	{"shard", "catalog", "promo", "bloom", "staff"},
+	{"shard", "catalog", "promo", "bloom", "staff", "internal/pastorders"},
 	{"raftstore", "history"},
 	{"views", "jobs", "refusals", "backups", "mails", "webhooks", "sinks"},
 	{"engine/internal/core"},

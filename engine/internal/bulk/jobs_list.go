@@ -63,6 +63,8 @@ func (e *Bulk) renderJob(j *catalog.Job) *wire.AsyncAction {
 	switch j.Kind {
 	case wire.AsyncCampaignDelete, wire.AsyncVouchersUndo, wire.AsyncVouchersMatchingDelete:
 		out.Type = wire.AsyncVouchersDelete
+	case wire.AsyncHistoryImport:
+		out.Type = wire.AsyncOrdersImport
 	case wire.AsyncVouchersMatching:
 		out.Type = wire.AsyncVouchersUpdate
 	}

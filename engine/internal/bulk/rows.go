@@ -45,6 +45,8 @@ func rowKindOf(kind string) rowKind {
 		return rowKind{read: (*Bulk).skuRow, list: "skus", columns: heading.SKUs, needs: []string{"product_id", "source_id"}, schema: offers.SchemaSKU}
 	case wire.AsyncOrdersImport:
 		return rowKind{read: (*Bulk).orderRow}
+	case wire.AsyncHistoryImport:
+		return rowKind{read: (*Bulk).historyRow}
 	case wire.AsyncVouchersUpdate, wire.AsyncVouchersMetadata:
 		return rowKind{read: (*Bulk).voucherRow}
 	case wire.AsyncVouchersMatching:

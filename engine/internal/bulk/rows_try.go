@@ -40,11 +40,16 @@ func (e *Bulk) tryRows(ctx context.Context, c core.Call, req *ImportRequest, bod
 	if err != nil {
 		return nil, err
 	}
-	k, report := rowKindOf(kind), file.report
-	if len(report.Refused) > 0 {
-		return report, nil
+	if len(file.report.Refused) > 0 {
+		return file.report, nil
 	}
-	err = e.Jobs.Runner.TryRows(ctx, name, kind, &file.params, report, func(row *jobs.Row) (string, *wire.Error) {
+	return e.tryEach(ctx, c, name, kind, &file.params, file.report)
+}
+
+// tryEach adds to a report what would come of each row of a spooled file.
+func (e *Bulk) tryEach(ctx context.Context, c core.Call, name, kind string, how *jobs.ImportParams, report *wire.ImportReport) (*wire.ImportReport, error) {
+	k := rowKindOf(kind)
+	err := e.Jobs.Runner.TryRows(ctx, name, kind, how, report, func(row *jobs.Row) (string, *wire.Error) {
 		object, text, err := e.tryRow(ctx, c, &k, row)
 		if err != nil {
 			return object, core.AsWire(&c, err)

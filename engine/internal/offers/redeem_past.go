@@ -79,7 +79,10 @@ func (r *Redemption) discountPast(p *part) error {
 	if off > r.stack.Result().Amount {
 		return core.Field(r.C, wire.KeyInvalidPayload, "order.discount_amount", "is more than the order cost")
 	}
-	p.own = promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: off}
+	var goods promo.Goods
+	r.stack.Goods(&goods, nil)
+	ofGoods := EvaluationOf(r.project) == wire.EvaluationOfGoods && off <= goods.Left // else it was off the shipping, too
+	p.own = promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: off, OfGoods: ofGoods}
 	if off == 0 {
 		r.stack.Nothing(&p.own)
 		return nil

@@ -1,0 +1,124 @@
+package bulk
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/internal/pastorders"
+	"github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// ImportHistory takes a file of orders or redemptions that another system has exported, and a job writes them down as past.
+// dates is wire.DatesDMY or wire.DatesMDY where the file does not tell, else "".
+func (e *Bulk) ImportHistory(ctx context.Context, c core.Call, dates string, body io.Reader) (*wire.Accepted, error) {
+	if err := e.mayImportHistory(ctx, &c); err != nil {
+		return nil, err
+	}
+	if err := e.core.VersionFor(ctx, catalog.OrdersVersion); err != nil {
+		return nil, core.Replication(&c, err)
+	}
+	put, read, err := e.spoolHistory(ctx, &c, dates, body)
+	if err != nil {
+		return nil, err
+	}
+	reply, err := e.putJob(ctx, &c, nil, importSaid{Format: jobs.FormatLines, Digest: put.Digest}, nil, put)
+	if failed := (*wire.Error)(nil); (err != nil || reply.Replayed) && !(errors.As(err, &failed) && failed.Outcome == wire.Unknown) {
+		e.Jobs.Runner.Discard(put.Spool) // of an unknown outcome the next start knows more
+	}
+	if err != nil {
+		return nil, err
+	}
+	e.Jobs.wake()
+	return &wire.Accepted{AsyncActionID: reply.ID, Replayed: reply.Replayed, Notes: &read.Notes}, nil
+}
+
+// TryHistory says what would come of such a file, and changes nothing.
+func (e *Bulk) TryHistory(ctx context.Context, c core.Call, dates string, body io.Reader) (*wire.ImportReport, error) {
+	if err := e.mayImportHistory(ctx, &c); err != nil {
+		return nil, err
+	}
+	put, report, err := e.spoolHistory(ctx, &c, dates, body)
+	var refused *wire.Error
+	switch {
+	case errors.As(err, &refused) && refused.Key == wire.KeyInvalidPayload:
+		report.Refused = append(report.Refused, jobs.Sentence(refused))
+		return report, nil
+	case err != nil:
+		return nil, err
+	}
+	defer e.Jobs.Runner.Discard(put.Spool)
+	return e.tryEach(ctx, c, put.Spool, put.Kind, &jobs.ImportParams{Format: jobs.FormatLines}, report)
+}
+
+// mayImportHistory asks for the rights of the job, which works in its own name. Any file may say that a card has paid, and a
+// rollback puts that on the card.
+func (e *Bulk) mayImportHistory(ctx context.Context, c *core.Call) error {
+	if err := e.offers.MayEdit(ctx, c); err != nil {
+		return err
+	}
+	if !offers.GivesFreely(c) || !c.Caller.May(staff.Redemptions, staff.Change) {
+		return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" imports no history: that needs the scopes "+staff.Redemptions.String()+" and "+staff.Balances.String())
+	}
+	return e.core.MayChange(c)
+}
+
+// spoolHistory reads an upload, and spools its orders for a job. The report says how it was read, also with an error.
+func (e *Bulk) spoolHistory(ctx context.Context, c *core.Call, dates string, body io.Reader) (*catalog.PutJob, *wire.ImportReport, error) {
+	r, report, p := e.Jobs.Runner, jobs.NewReport(), offers.ProjectOf(c, e.core.Catalog.View())
+	report.Format = FormatCSV
+	upload, _, _, err := r.Spool(ctx, body, coupon.UploadBytesMax)
+	if err != nil {
+		return nil, report, spoolError(c, err, FormatCSV, coupon.UploadBytesMax)
+	}
+	defer r.Discard(upload)
+	put := &catalog.PutJob{Project: p.Ordinal, NewJob: catalog.NewJob{Kind: wire.AsyncHistoryImport}}
+	err = r.ReadTable(ctx, upload, table.Options{IsHeader: pastorders.IsHeader}, func(open func() (*table.Table, error)) error {
+		file, err := pastorders.Open(open, pastorders.Options{Currency: p.Currency, Zone: e.offers.ZoneOf(p, new(catalog.Campaign)), Dates: dates})
+		if err == nil {
+			err = e.spoolOrders(ctx, file, &put.NewJob)
+			report.Columns, report.Notes = file.Columns(), append(report.Notes, file.Notes()...)
+		}
+		return err
+	})
+	if err == nil {
+		put.Params, err = (&jobs.ImportParams{Format: jobs.FormatLines, Rows: put.Total}).Encode()
+	}
+	if err == nil {
+		return put, report, nil
+	}
+	r.Discard(put.Spool)
+	if bad := (*table.FileError)(nil); errors.As(err, &bad) {
+		return nil, report, core.Fail(c, wire.KeyInvalidPayload, bad.Message)
+	}
+	return nil, report, spoolError(c, err, FormatCSV, coupon.UploadBytesMax)
+}
+
+// spoolOrders writes the file of the job, one order a line.
+func (e *Bulk) spoolOrders(ctx context.Context, file *pastorders.File, job *catalog.NewJob) (err error) {
+	in, out := io.Pipe()
+	written := make(chan int64)
+	go func() {
+		orders, buffer := int64(0), bufio.NewWriter(out)
+		lines := json.NewEncoder(buffer)
+		err := file.Each(func(o *pastorders.Order) error { orders++; return lines.Encode(o) })
+		if err == nil && orders == 0 {
+			err = &table.FileError{Message: "The file has no orders"}
+		}
+		out.CloseWithError(errors.Join(err, buffer.Flush()))
+		written <- orders
+	}()
+	job.Spool, job.Digest, _, err = e.Jobs.Runner.Spool(ctx, in, coupon.UploadBytesMax)
+	in.CloseWithError(err) // where it was not read to its end
+	job.Total = <-written
+	return err
+}

@@ -1,0 +1,134 @@
+package bulk
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/internal/pastorders"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// An order of a file is written as a shop would write it: first the order, then a redemption for each code, all of them past.
+// Each step can be repeated. So a job goes on after a crash, and a file that is sent again adds what was missing.
+
+func (e *Bulk) historyRow(c *core.Call, row []byte) (r readRow, err error) {
+	o := new(pastorders.Order)
+	if err := json.Unmarshal(row, o); err != nil {
+		return r, core.Fail(c, wire.KeyInvalidPayload, "The order cannot be read: "+err.Error())
+	}
+	if r.object = o.Number; o.Bad != "" {
+		return r, core.Fail(c, wire.KeyInvalidPayload, o.Bad)
+	}
+	c.Key, r.names = "", named(o.Number)
+	if who := customerOf(o); who != nil {
+		for _, name := range e.offers.SaidNames(nil, offers.ProjectOf(c, e.core.Catalog.View()), who) {
+			r.names = append(r.names, name.Hash)
+		}
+	}
+	r.do = func(ctx context.Context, c core.Call) error {
+		cancelled, err := e.writePastOrder(ctx, c, o)
+		if cancelled || err != nil {
+			return err
+		}
+		return e.writePastCodes(ctx, c, o)
+	}
+	return r, nil
+}
+
+func customerOf(o *pastorders.Order) *wire.Customer {
+	if o.Customer == (wire.Person{}) {
+		return nil
+	}
+	return o.Customer.Customer()
+}
+
+// writePastOrder writes an order that is not there yet. One that is there may have been changed here: the file only says that
+// it was paid or cancelled since.
+func (e *Bulk) writePastOrder(ctx context.Context, c core.Call, o *pastorders.Order) (cancelled bool, err error) {
+	was, err := e.offers.FindOrder(ctx, &c, offers.ProjectOf(&c, e.core.Catalog.View()), o.Number)
+	if err != nil {
+		return false, err
+	}
+	req := &wire.OrderPut{Order: wire.Order{SourceID: o.Number, Status: o.Status}, Past: wire.Some(true)}
+	switch sale := was.Sale; {
+	case sale == nil || !was.IsPast(): // the second is refused
+		req.Currency, req.Amount, req.DiscountAmount, req.Items = o.Currency, wire.Some(o.Amount), wire.Some(o.Discount), o.Items
+		req.Customer, req.CreatedAt = customerOf(o), wire.Some(o.Placed)
+	case sale.IsCancelled():
+		return true, nil
+	case o.Status == wire.OrderCreated, o.Status != wire.OrderCanceled && sale.Counted().Orders > 0:
+		return false, nil
+	}
+	if _, err = e.offers.PutOrder(ctx, c, req); errors.Is(err, core.ErrTried) {
+		err = nil
+	}
+	return o.Status == wire.OrderCanceled, err
+}
+
+// writePastCodes writes a redemption for each code that is known here, and names the others.
+func (e *Bulk) writePastCodes(ctx context.Context, c core.Call, o *pastorders.Order) error {
+	var known []pastCode
+	var unknown []string
+	var l shard.Look
+	for _, code := range o.Codes {
+		ref := e.offers.Resolve(offers.ProjectOf(&c, e.core.Catalog.View()), code.Code, nil)
+		switch ref.Look(&l); {
+		case !l.View.Found:
+			unknown = append(unknown, fmt.Sprintf("%q", code.Code))
+		case !l.View.IsGift:
+			known = append(known, pastCode{use: wire.Redeemable{Object: wire.ObjectVoucher, ID: code.Code}, off: code.Took})
+		case o.Refunded > 0 || o.Unclear && code.Points == 0: // nobody knows what the card has got back already
+		case l.View.InPoints() && code.Points > 0:
+			known = append(known, pastCode{use: wire.Redeemable{Object: wire.ObjectVoucher, ID: code.Code, Reward: wire.RewardUse{Points: wire.Some(code.Points)}}})
+		case !l.View.InPoints() && code.Took > 0:
+			known = append(known, pastCode{use: wire.Redeemable{Object: wire.ObjectVoucher, ID: code.Code, Gift: wire.GiftUse{Credits: wire.Some(code.Took)}}})
+		}
+	}
+	order := redeemedOrder(o, known)
+	for i := 0; i < len(known) && !core.Proof(&c.Caller).Tries; i++ {
+		order.DiscountAmount = wire.Some(min(known[i].off, order.Amount.Value))
+		req := &wire.RedeemRequest{Redeemables: []wire.Redeemable{known[i].use}, Order: &order, Customer: customerOf(o), Past: true, CreatedAt: o.Placed}
+		if err := e.offers.Redeem(ctx, c, req, new(wire.RedeemResponse)); err != nil {
+			return err
+		}
+	}
+	if len(unknown) == 0 {
+		return nil
+	}
+	return core.Fail(&c, wire.KeyNotFound, "The order counts, but not for the code "+strings.Join(unknown, ", ")+
+		", which is not known here. If it still matters, import it, and send the file again")
+}
+
+// pastCode is a code of an order that gets a redemption.
+type pastCode struct {
+	use wire.Redeemable
+	off int64 // of a discount
+}
+
+// redeemedOrder is the order as its redemptions have it, by which a return is computed. It never has more left to refund than
+// the customer has paid and not got back: what other discounts and cards took, and what was refunded, is off its amount.
+func redeemedOrder(o *pastorders.Order, known []pastCode) wire.Order {
+	order := wire.Order{SourceID: o.Number, Currency: o.Currency, Amount: wire.Some[int64](0)}
+	if o.Unclear {
+		return order
+	}
+	amount := o.Amount - o.Discount - o.Refunded
+	for _, code := range o.Codes {
+		if code.Card {
+			amount -= code.Took
+		}
+	}
+	for _, code := range known {
+		amount += code.off + code.use.Gift.Credits.Value
+	}
+	if order.Amount = wire.Some(amount); o.Refunded == 0 { // else nobody knows which of them she still has
+		order.Items = o.Items
+	}
+	return order
+}

@@ -1,0 +1,19 @@
+package httpapi
+
+import (
+	"context"
+	"io"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+var _ historyKeeper = (*fake)(nil)
+
+func (f *fake) ImportHistory(ctx context.Context, c engine.Call, dates string, body io.Reader) (*wire.Accepted, error) {
+	return f.ImportRows(ctx, c, wire.AsyncHistoryImport, dates, body)
+}
+
+func (f *fake) TryHistory(ctx context.Context, c engine.Call, dates string, body io.Reader) (*wire.ImportReport, error) {
+	return f.TryRows(ctx, c, wire.AsyncHistoryImport, dates, body)
+}

@@ -1,0 +1,128 @@
+package pastorders
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Order is one order of a file. Money is in the smallest unit of Currency. Jobs keep it as JSON: fields are only added.
+type Order struct {
+	Line     int         `json:"line"` // of the file, on which it begins
+	Number   string      `json:"source_id"`
+	Placed   wire.Time   `json:"created_at,omitzero"`
+	Status   string      `json:"status,omitempty"`
+	Customer wire.Person `json:"customer,omitzero"`
+	Currency string      `json:"currency,omitempty"`
+	// Amount is what it cost before Discount, and before the Codes that are cards.
+	Amount   int64 `json:"amount"`
+	Discount int64 `json:"discount_amount,omitempty"`
+	// Refunded is the money that the customer has got back. The files do not say for which goods.
+	Refunded int64 `json:"refunded_amount,omitempty"`
+	// Unclear: the file does not say what is left to refund.
+	Unclear bool             `json:"unclear,omitempty"`
+	Items   []wire.OrderItem `json:"items,omitempty"`
+	Codes   []Code           `json:"vouchers,omitempty"`
+	// Bad says why the order cannot be read.
+	Bad string `json:"bad,omitempty"`
+
+	tooLong bool // it has more lines than are kept
+}
+
+// Code is what was redeemed on an order.
+type Code struct {
+	Code string `json:"code"`
+	Took int64  `json:"amount,omitempty"`
+	// Card: Took was paid, and is no part of the order's Discount.
+	Card   bool  `json:"card,omitempty"`
+	Points int64 `json:"points,omitempty"`
+}
+
+// fail keeps the first reason.
+func (o *Order) fail(line int, why string) {
+	if o.Bad == "" {
+		o.Bad = fmt.Sprintf("line %d: %s", line, why)
+	}
+}
+
+// wrong refuses an order for a cell.
+func (r *row) wrong(o *Order, what field, cell, why string) {
+	name := string(what)
+	if r.has(what) {
+		name = r.header[r.places[what][0]]
+	}
+	if cell == "" {
+		o.fail(r.line, name+" is empty"+why)
+		return
+	}
+	o.fail(r.line, fmt.Sprintf("%s is %q%s", name, cell, why))
+}
+
+// begin reads the first row of an order. False: it never was one.
+func (r *row) begin(o *Order) bool {
+	is, known := r.format.stateOf(r.get(status))
+	switch {
+	case r.get(status) == "":
+		r.wrong(o, status, "", ". If the row is another line of an order, the rows of that have to stand together")
+		return true
+	case !known:
+		r.wrong(o, status, r.get(status), ", which is no status that is known: write paid, pending or cancelled in its place")
+		return true
+	case is.status == "" || r.has(object) && (r.get(code) == "" || r.rollbacks.undoes(r)):
+		return false
+	case wire.Unnamed(o.Number):
+		r.wrong(o, number, o.Number, ", and an order is known by its number")
+	}
+	if o.Status = is.status; r.get(cancelled) != "" {
+		o.Status = wire.OrderCanceled
+	}
+	o.Placed, o.Customer = r.date(o), r.customer()
+	o.Currency = cmp.Or(wire.CurrencyOf(r.get(currency)), r.options.Currency)
+	if _, err := coupon.ParseCurrency(o.Currency); err != nil {
+		r.wrong(o, currency, r.get(currency), ", which is no currency of ISO 4217")
+		return true
+	}
+	r.readMoney(o, is)
+	return true
+}
+
+// customer is the strongest name that the row has (H3).
+func (r *row) customer() wire.Person {
+	switch {
+	case !wire.Unnamed(r.get(sourceID)):
+		return wire.Person{SourceID: r.get(sourceID)}
+	case coupon.EmailName(r.get(email), false) != "":
+		return wire.Person{Email: r.get(email)}
+	case coupon.PhoneName(r.get(phone)) != "":
+		return wire.Person{Phone: r.get(phone)}
+	}
+	return wire.Person{}
+}
+
+// readMoney reads what the order cost, what its codes took, and what has gone back.
+func (r *row) readMoney(o *Order, is state) {
+	o.Discount = r.money(o, discount, r.get(discount))
+	r.readCodes(o)
+	r.readLists(o)
+	var discounts, cards int64
+	for _, c := range o.Codes {
+		if c.Card {
+			cards += c.Took
+		} else {
+			discounts += c.Took
+		}
+	}
+	o.Discount = max(o.Discount, discounts) // each was rounded by itself
+	if !r.has(total) {
+		o.Amount = max(r.money(o, gross, r.get(gross)), o.Discount+cards)
+	} else if o.Amount = r.money(o, total, r.get(total)) + o.Discount + cards; r.get(total) == "" {
+		r.wrong(o, total, "", "")
+	}
+	paid := o.Amount - o.Discount - cards
+	if o.Refunded = min(o.Refunded+r.money(o, refunded, r.get(refunded)), paid); is.refunded {
+		o.Refunded = paid
+	}
+	o.Unclear = o.Unclear || o.Refunded == 0 && (is.partly || is.refunded)
+}

@@ -1,0 +1,247 @@
+package pastorders
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/scrip-engine/scrip/internal/heading"
+	"github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Options say what a file does not.
+type Options struct {
+	Currency string         // of amounts without one
+	Zone     *time.Location // of times without one
+	Dates    string         // wire.DatesDMY or wire.DatesMDY; "" where the file tells
+}
+
+// File is an export whose format is known.
+type File struct {
+	open    func() (*table.Table, error)
+	options Options
+	format  *format
+	header  []string
+	places  map[field][]int
+	// witness is a date that tells which number is the month; "" for none.
+	witness   string
+	rollbacks rollbacks
+	notes     []string
+}
+
+// IsHeader reports the header of a file that Open reads.
+func IsHeader(cells []string) bool { return formatOf(cells) != nil }
+
+func refuse(format string, args ...any) error {
+	return &table.FileError{Message: fmt.Sprintf(format, args...)}
+}
+
+// Open finds out who wrote a file, and reads it once for what no row tells alone. open begins the file anew each time. A file
+// that cannot be read is a *table.FileError.
+func Open(open func() (*table.Table, error), o Options) (*File, error) {
+	t, err := open()
+	if err != nil {
+		return nil, err
+	}
+	f := &File{open: open, options: o, header: slices.Clone(t.Header()), places: map[field][]int{}}
+	if f.format = formatOf(f.header); f.format == nil {
+		var known []string
+		for i := range formats {
+			known = append(known, fmt.Sprintf("%s (%s)", formats[i].title, strings.Join(formats[i].proof, ", ")))
+		}
+		return nil, refuse("The header is of no export that is known. Known, by these columns, are %s", strings.Join(known, "; "))
+	}
+	if f.format.utc {
+		f.options.Zone = time.UTC
+	}
+	for _, columns := range [...]map[field][]string{added, f.format.columns} {
+		for what, names := range columns {
+			for _, name := range names {
+				f.places[what] = append(f.places[what], find(f.header, name)...)
+			}
+		}
+	}
+	if err := f.checkHeader(); err != nil {
+		return nil, err
+	}
+	return f, f.study()
+}
+
+func (f *File) has(some ...field) bool {
+	return slices.ContainsFunc(some, func(what field) bool { return len(f.places[what]) > 0 })
+}
+
+// checkHeader refuses a file without which no order would count for anybody, or each would be of today.
+func (f *File) checkHeader() error {
+	for _, what := range [...]field{number, placed, status, object} {
+		if names := f.format.columns[what]; len(names) > 0 && !f.has(what) {
+			return refuse("The file has %s, but no column %s: export that, too", f.format.title, names[0])
+		}
+	}
+	if f.has(sourceID, email, phone) {
+		return nil
+	}
+	if names := f.format.columns[email]; len(names) > 0 {
+		return refuse("The file has %s, but names no customers: export %s, too, or add a column customer_source_id", f.format.title, names[0])
+	}
+	return refuse("The file has %s, but no column customer_source_id, and nobody here knows the ids that Voucherify has for customers. "+
+		"Of redemptions export it, too. To orders `scrip history import --customers` adds it", f.format.title)
+}
+
+// row is the cells of one line.
+type row struct {
+	*File
+	cells []string
+	line  int
+}
+
+// get returns the first cell of a field that has something in it.
+func (r *row) get(what field) string {
+	for _, at := range r.places[what] {
+		if cell := r.cell(at); cell != "" {
+			return cell
+		}
+	}
+	return ""
+}
+
+func (r *row) cell(at int) string {
+	if at >= len(r.cells) {
+		return ""
+	}
+	cell := strings.Clone(strings.TrimSpace(heading.Cell(r.cells[at]))) // the cells are lent
+	if cell == "NULL" || cell == `\N` {                                 // as databases write nothing
+		return ""
+	}
+	return cell
+}
+
+// eachRow hands out the rows, or what is wrong with one. It returns how the file was read.
+func (f *File) eachRow(yield func(*row, *table.RowError) error) (notes []string, err error) {
+	t, err := f.open()
+	if err != nil {
+		return nil, err
+	}
+	t.Key(f.places[number][0])
+	for {
+		cells, err := t.Read()
+		var bad *table.RowError
+		switch {
+		case errors.Is(err, io.EOF):
+			return t.Notes(), nil
+		case err != nil && !errors.As(err, &bad):
+			return nil, err
+		case len(cells) > len(f.header):
+			bad = &table.RowError{Line: t.Line(), Code: (&row{File: f, cells: cells}).get(number), Message: "has more cells than the header"}
+		}
+		if err := yield(&row{f, cells, t.Line()}, bad); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// study finds out which number of a date is the month, and what was rolled back.
+func (f *File) study() error {
+	f.witness = witnesses[f.options.Dates]
+	unclear := ""
+	_, err := f.eachRow(func(r *row, bad *table.RowError) error {
+		if bad != nil {
+			return nil
+		}
+		switch cell := r.get(placed); {
+		case f.witness != "":
+		case isWitness(cell):
+			f.witness = cell
+		case unclear == "":
+			_, unclear = wire.ParseDates([]string{cell}, time.UTC)
+		}
+		return f.rollbacks.note(r)
+	})
+	if err == nil && f.witness == "" && unclear != "" {
+		return refuse("%s, and no other date of the file tells which number is the month: say dates=dmy or dates=mdy", unclear)
+	}
+	return err
+}
+
+// Each hands out the orders of the file, once. One is the receiver's.
+func (f *File) Each(yield func(*Order) error) error {
+	var o *Order // its rows stand together
+	var left, nobodys int
+	flush := func() error {
+		if o == nil {
+			return nil
+		}
+		if o.Bad == "" && o.Customer == (wire.Person{}) {
+			nobodys++
+		}
+		whole := o
+		o = nil
+		return yield(whole)
+	}
+	notes, err := f.eachRow(func(r *row, bad *table.RowError) error {
+		name := r.get(number)
+		if bad != nil {
+			name = bad.Code
+		}
+		first := o == nil || name == "" || name != o.Number
+		if first {
+			if err := flush(); err != nil {
+				return err
+			}
+			o = &Order{Number: name, Line: r.line}
+		}
+		switch {
+		case bad != nil:
+			o.fail(bad.Line, bad.Message)
+		case first && !r.begin(o):
+			o, left = nil, left+1
+		default:
+			r.addLine(o)
+		}
+		return nil
+	})
+	if err == nil {
+		err = flush()
+	}
+	f.notes = append(notes, f.counted(left, nobodys)...)
+	return err
+}
+
+func (f *File) counted(left, nobodys int) []string {
+	notes := []string{"read as " + f.format.title}
+	if f.format.lacks != "" {
+		notes = append(notes, f.format.lacks)
+	}
+	if !f.has(code, couponList) {
+		notes = append(notes, "the file names no codes: its orders count for their customers, and for no code")
+	}
+	if left > 0 {
+		notes = append(notes, fmt.Sprintf("rows left out, since they failed, were drafts, were rolled back or are of no code: %d", left))
+	}
+	if nobodys > 0 {
+		notes = append(notes, fmt.Sprintf("orders that name no customer, and count for nobody: %d", nobodys))
+	}
+	return notes
+}
+
+// Notes say how the file was read, after Each.
+func (f *File) Notes() []string { return f.notes }
+
+// Columns says what each column that is read means, in the order of the file.
+func (f *File) Columns() (out []wire.ImportColumn) {
+	fields := map[int]field{}
+	for what, places := range f.places {
+		for _, at := range places {
+			fields[at] = what
+		}
+	}
+	for _, at := range slices.Sorted(maps.Keys(fields)) {
+		out = append(out, wire.ImportColumn{Name: f.header[at], Field: string(fields[at])})
+	}
+	return out
+}

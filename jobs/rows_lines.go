@@ -1,0 +1,46 @@
+package jobs
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/scrip-engine/scrip/internal/csvrows"
+	"github.com/scrip-engine/scrip/internal/table"
+)
+
+// FormatLines is a file with one JSON object a line. The engine writes it of an upload whose rows are not one object each,
+// so a job goes on as it began, however a later version would read the upload.
+const FormatLines = "lines"
+
+func eachLine(in io.Reader, yield func(*Row, *csvrows.Error) error) error {
+	lines := bufio.NewReader(in)
+	for {
+		line, err := lines.ReadBytes('\n')
+		switch {
+		case errors.Is(err, io.EOF) && len(line) == 0:
+			return nil
+		case err != nil:
+			return fmt.Errorf("read the spooled file: %w", err)
+		}
+		if err := yield(&Row{Object: line}, nil); err != nil {
+			return err
+		}
+	}
+}
+
+// ReadTable lends a spooled file to read. Each call of open begins it anew.
+func (r *Runner) ReadTable(ctx context.Context, name string, o table.Options, read func(open func() (*table.Table, error)) error) (err error) {
+	f, err := r.cfg.FS.Open(r.path(name))
+	if err != nil {
+		return fmt.Errorf("open the spooled file: %w", err)
+	}
+	defer func() { err = errors.Join(err, f.Close()) }()
+	info, err := f.Stat()
+	if err != nil {
+		return err
+	}
+	return read(func() (*table.Table, error) { return table.Open(&atUntilDone{ctx, f}, info.Size(), o) })
+}
