@@ -74,19 +74,21 @@ export function Asks({ q, answer }: { q: Question; answer: (letters: string) => 
   const ticks = several.length > 2 || q.kind === 'common' ? several : []
   const [ticked, setTicked] = useState(ticks.map((a) => a.id).filter((id) => given.includes(id)))
   return (
-    <li className="asks" role="group" aria-label={title(q)}>
-      <div>
-        <b>{title(q)}</b>
-        <span className="sub">{seen(q)}</span>
-        {q.answers.some((a) => a.rows) && <span className="sub">{t.j.q.others}</span>}
-        {q.remembered && <span className="sub">{t.j.q.before}</span>}
-      </div>
-      {ticks.length > 0 && <Checkbox.Group value={ticked} onChange={setTicked} aria-label={title(q)}>{ticks.map((a) => <Checkbox key={a.id} my={8} value={a.id} label={label(q, a)} />)}</Checkbox.Group>}
-      <div className="acts">
-        {ticks.length > 0 && <Button variant="default" disabled={ticked.length === 0} onClick={() => answer(ticked.toSorted().join(''))}>{t.j.q.ticked}</Button>}
-        {q.answers.filter((a) => !ticks.includes(a)).map((a) => (
-          <Button key={a.id} variant={given.includes(a.id) ? 'filled' : 'default'} aria-pressed={given.includes(a.id)} onClick={() => answer(a.id)}>{label(q, a)}</Button>
-        ))}
+    <li className="asks">
+      <div role="group" aria-label={title(q)}>
+        <div>
+          <b>{title(q)}</b>
+          <span className="sub">{seen(q)}</span>
+          {q.answers.some((a) => a.rows) && <span className="sub">{t.j.q.others}</span>}
+          {q.remembered && <span className="sub">{t.j.q.before}</span>}
+        </div>
+        {ticks.length > 0 && <Checkbox.Group value={ticked} onChange={setTicked} aria-label={title(q)}>{ticks.map((a) => <Checkbox key={a.id} my={8} value={a.id} label={label(q, a)} />)}</Checkbox.Group>}
+        <div className="acts">
+          {ticks.length > 0 && <Button variant="default" disabled={ticked.length === 0} onClick={() => answer(ticked.toSorted().join(''))}>{t.j.q.ticked}</Button>}
+          {q.answers.filter((a) => !ticks.includes(a)).map((a) => (
+            <Button key={a.id} variant={given.includes(a.id) ? 'filled' : 'default'} aria-pressed={given.includes(a.id)} onClick={() => answer(a.id)}>{label(q, a)}</Button>
+          ))}
+        </div>
       </div>
     </li>
   )
