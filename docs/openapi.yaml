@@ -1115,6 +1115,7 @@ paths:
         - $ref: '#/components/parameters/NotDry'
         - $ref: '#/components/parameters/RedemptionId'
         - $ref: '#/components/parameters/Reason'
+        - $ref: '#/components/parameters/NoAmount'
         - $ref: '#/components/parameters/TrackingId'
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -1138,6 +1139,7 @@ paths:
         - $ref: '#/components/parameters/NotDry'
         - $ref: '#/components/parameters/RedemptionId'
         - $ref: '#/components/parameters/Reason'
+        - $ref: '#/components/parameters/NoAmount'
         - $ref: '#/components/parameters/TrackingId'
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -6827,6 +6829,7 @@ components:
     VouchersCount: {name: vouchers_count, in: query, schema: {type: integer, minimum: 1, default: 1}}
     Force: {name: force, in: query, schema: {type: boolean}, description: Accepted for the SDKs; deletion is always for good.}
     Reason: {name: reason, in: query, schema: {type: string}}
+    NoAmount: {name: amount, in: query, schema: {type: integer}, description: 'Refused, since all would be given back: the amount belongs into the body.'}
     TrackingId: {name: tracking_id, in: query, schema: {type: string}}
     Dry: {name: dry, in: query, schema: {type: boolean}, description: 'An addition to the Voucherify API. As in the body: the answer is what would happen, and nothing does.'}
     ImportDry: {name: dry, in: query, schema: {type: boolean}, description: 'An addition to the Voucherify API. The answer is how the file is understood and what would come of it; nothing is created.'}

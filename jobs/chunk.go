@@ -30,9 +30,11 @@ type cut struct {
 // which stands who may use them, under a name that nobody knows; since 9, columns are known by more names, and with a unit.
 const cutVersion = 9
 
-// cutVersionFirst is that of the first release. Its jobs go on where every row of the file
-// can be read, and no column has another meaning now: then the cut is the same.
-const cutVersionFirst = 2
+// The versions of v1.0.0 and v1.1.0. Their jobs go on where every row of the file can be read, and no column has
+// another meaning now than in the first release: then the cut is the same.
+const cutVersionFirst, cutVersionSecond = 2, 8
+
+func (c *cut) isReleased() bool { return c.Version == cutVersionFirst || c.Version == cutVersionSecond }
 
 // placed is a row whose code could be read: it belongs to a chunk, whether it
 // turns out to be valid or not.

@@ -44,7 +44,7 @@ func (w *work) importFile(ctx context.Context) error {
 	if err := w.openRejects(ctx); err != nil {
 		return err
 	}
-	if w.rejects.cut.Version == cutVersionFirst && !src.readAsFirst(w.rules) {
+	if w.rejects.cut.isReleased() && !src.readAsFirst(w.rules) {
 		return failf(wire.KeyInternalError, "the release that began the job read some of the file's rows in another way: "+
 			"import what is missing as a file of its own")
 	}
@@ -85,7 +85,7 @@ func (w *work) openRejects(ctx context.Context) error {
 		return err
 	}
 	c := w.rejects.cut
-	if c.Version != cutVersion && c.Version != cutVersionFirst || c.Shards != fresh.Shards {
+	if c.Version != cutVersion && !c.isReleased() || c.Shards != fresh.Shards {
 		return failf(wire.KeyInternalError, "the job was begun by another version: import the file again")
 	}
 	return nil
