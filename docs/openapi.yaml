@@ -9126,6 +9126,7 @@ components:
         metadata: {type: object}
         holder_id: {type: string}
         holder_only: {type: boolean}
+        draw_pin: {type: boolean, description: 'An addition to the Voucherify API. Each code gets a PIN. Those of a job are in GET /v1/async-actions/{id}/pins.csv.'}
     CampaignTotals:
       description: 'CampaignTotals is the summary of a campaign with the defaults of Voucherify. Amounts are not lowered by what was rolled back. Refused requests are not counted.'
       type: object
@@ -9148,7 +9149,6 @@ components:
         points_redeemed: {type: integer}
         points_rolledback: {type: integer}
         as_of: {type: string, format: date-time}
-        draw_pin: {type: boolean, description: 'An addition to the Voucherify API. Each code gets a PIN. Those of a job are in GET /v1/async-actions/{id}/pins.csv.'}
     CampaignSummary:
       description: 'CampaignSummary is the answer of GET /v1/campaigns/{id}/summary, from maintained counters.'
       type: object
@@ -9570,7 +9570,7 @@ components:
       properties:
         id: {type: string, description: 'A letter.'}
         text: {type: string}
-        means: {type: string, description: 'note, nothing, values, filled, empty, percent_off, amount_off, once, unlimited, ask, a unit of money, an order of dates, or the name of a column in the docs.'}
+        means: {type: string, description: 'note, nothing, pin, values, filled, empty, percent_off, amount_off, once, unlimited, ask, a unit of money, an order of dates, or the name of a column in the docs.'}
         column: {type: string, description: 'The column that it chooses.'}
         value: {type: string, description: 'The value that it chooses, or what the sample is by it.'}
         samples: {type: array, items: {type: string}}

@@ -76,7 +76,9 @@ func (t *tally) add(rec record) error {
 	t.weigh(&rec)
 	t.campaigns.add(rec.item)
 	if len(t.report.First) < firstRows {
-		t.report.First = append(t.report.First, *keep(rec.item))
+		first := *keep(rec.item)
+		first.PIN, first.HasPIN = "", first.PIN != "" // a report is shown to whoever stands by
+		t.report.First = append(t.report.First, first)
 	}
 	if says := rec.item.Gift != nil || rec.item.Discount != nil; t.sums == nil || !says || t.sums(rec.item) == nil {
 		t.sumUp(rec.item)

@@ -20,6 +20,7 @@ const (
 const (
 	MeansNote      = "note"        // it is metadata
 	MeansNothing   = "nothing"     // it is left out
+	MeansPIN       = "pin"         // whoever types the code types it, too
 	MeansValues    = "values"      // codes work under some of its values, and are switched off under others
 	MeansFilled    = "filled"      // codes work where something stands in it
 	MeansEmpty     = "empty"       // and where nothing does

@@ -122,6 +122,7 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 			q.add(wire.MeansNote)
 		}
 		q.add(wire.MeansNothing)
+		q.add(wire.MeansPIN)
 	case c.most(isDay):
 		q.kind = wire.QuestionDay
 		q.add(wire.MeansNote)

@@ -23,6 +23,7 @@ var fields = map[string]string{
 	"minimum_order_amount": "the least that an order must cost", "maximum_order_amount": "the most that an order may cost", "discount_amount_limit": "the most that a code takes off",
 	"applicable_to": "the products that a code is for, by the ids that orders have",
 	wire.MeansOnce:  "once", wire.MeansUnlimited: "without a limit, as an export means it",
+	wire.MeansPIN:  "yes: the card asks for it",
 	"holder_email": holder, "holder_phone": holder, "holder_source_id": holder,
 }
 

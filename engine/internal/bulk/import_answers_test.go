@@ -191,6 +191,22 @@ func TestAPINIsNoMetadata(t *testing.T) {
 	}
 }
 
+// Without this a card whose list has a PIN pays with its number alone, whatever somebody has answered.
+func TestAPINOfAListIsAskedFor(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "Card No,PIN,Balance\n88001,0778,30.50\n88002,,10.00\n"
+	answers := w.answersTo("", file, "yes: the card asks for it")
+	w.hasAll(w.dry("", file, answers), `"has_pin":true`, "!0778")
+	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true, ImportHints: wire.ImportHints{Answers: answers}}, file)
+	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, strings.ReplaceAll(file, "8800", "9900")) // next month
+	for code, asks := range map[string]bool{"88001": true, "99001": true, "88002": false} {
+		w.hasAll(w.Voucher(code), "!0778")
+		if _, err := w.Try(code, code, `,"order":{"amount":100}`); core.IsKey(err, wire.KeyPINRequired) != asks {
+			t.Errorf("%s: %v", code, err)
+		}
+	}
+}
+
 // Without this an older node takes over a job whose parameters it cannot read, and fails it.
 func TestQuestionsWaitForOlderNodes(t *testing.T) {
 	w := newWorld(t, 1, func(c *base.Config) { c.Config.Supports = 2 })

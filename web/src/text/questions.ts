@@ -29,7 +29,7 @@ export const en = {
   works: (values: string) => `Codes work under: ${values}`,
   notes: { common: 'No, keep them as notes', status: 'All of these', all: 'All; it is only a note', end: 'Only a note: the codes do not end by it', everything: 'All, and for everything; it is only a note' },
   means: {
-    note: 'Only a note', nothing: 'None of them', secret: 'Leave it out: the code alone pays', none: 'None: switch the codes off', filled: 'Only those where it is filled work', empty: 'Only those where it is empty work',
+    note: 'Only a note', nothing: 'None of them', secret: 'Leave it out: the code alone pays', pin: 'Yes: the card asks for it', none: 'None: switch the codes off', filled: 'Only those where it is filled work', empty: 'Only those where it is empty work',
     code: 'The code', source_id: 'What each row is known by', product_id: 'The product of a SKU', name: 'The name', email: 'The e-mail address', phone: 'The phone', price: 'The price',
     expiration_date: 'The last day on which a code works', start_date: 'The first day on which a code works',
     gift_balance: 'The money that a card has left', gift_amount: 'The money that a card had at first', redeemed_amount: 'The money that was spent', loyalty_balance: 'The points that a card has left',
@@ -68,7 +68,7 @@ export const de: typeof en = {
   works: (values) => `Codes gelten bei: ${values}`,
   notes: { common: 'Nein, das sind Notizen', status: 'Alle davon', all: 'Alle; es ist nur eine Notiz', end: 'Nur eine Notiz: Die Codes enden dadurch nicht', everything: 'Alle, und für alles; es ist nur eine Notiz' },
   means: {
-    note: 'Nur eine Notiz', nothing: 'Keine davon', secret: 'Weglassen: Der Code allein zahlt', none: 'Keine: die Codes ausschalten', filled: 'Nur die gelten, bei denen etwas steht', empty: 'Nur die gelten, bei denen nichts steht',
+    note: 'Nur eine Notiz', nothing: 'Keine davon', secret: 'Weglassen: Der Code allein zahlt', pin: 'Ja: Die Karte fragt danach', none: 'Keine: die Codes ausschalten', filled: 'Nur die gelten, bei denen etwas steht', empty: 'Nur die gelten, bei denen nichts steht',
     code: 'Der Code', source_id: 'Woran jede Zeile erkannt wird', product_id: 'Das Produkt einer Variante', name: 'Der Name', email: 'Die E-Mail-Adresse', phone: 'Das Telefon', price: 'Der Preis',
     expiration_date: 'Der letzte Tag, an dem ein Code gilt', start_date: 'Der erste Tag, an dem ein Code gilt',
     gift_balance: 'Das Geld, das eine Karte noch hat', gift_amount: 'Das Geld, das eine Karte am Anfang hatte', redeemed_amount: 'Das Geld, das ausgegeben ist', loyalty_balance: 'Die Punkte, die eine Karte noch hat',
