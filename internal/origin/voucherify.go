@@ -10,7 +10,8 @@ var voucherify = system{
 		"`redemption_quantity`, `redemption_count`, `active`, `start_date`, `expiration_date` and `customer_source_id`." +
 		" In a currency without cents, such as yen, look at an amount in the dry run: Scrip takes 500 for ¥500.",
 	unit:  Unsaid,
-	never: "holderonly redemptionpercustomer redeemedby moneyorigin holdersourceid giftamount loyaltypoints discount",
+	never: "holderonly redemptionpercustomer redeemedby moneyorigin holdersourceid giftamount loyaltypoints discount object redemption gift loyaltycard " +
+		"discountpercentoff discountamountoff discountfixedamount loyaltycardbalance loyaltycardpoints redemptionredeemedquantity redemptionredeemedamount giftcurrency",
 	columns: []column{
 		{name: "code", to: code, how: text, says: "the code"},
 		{name: "voucher_type", mark: 1, to: kind, says: "discount, gift card or loyalty card"},

@@ -94,6 +94,9 @@ func TestChosenColumnsOfCodesAreReadBack(t *testing.T) {
 		for _, at := range r.Perm(len(others) - 1)[:r.IntN(8)] {
 			columns = append(columns, others[at])
 		}
+		if slices.Contains(columns, "value") && slices.Contains(columns, "redemption_count") { // else a card that was used is refused
+			columns = append(columns, "gift_balance")
+		}
 		r.Shuffle(len(columns), func(a, b int) { columns[a], columns[b] = columns[b], columns[a] })
 		w.back("voucher", "", columns, []string{wire.AmountsMinor, wire.AmountsMajor}[r.IntN(2)], r.IntN(2) == 0)
 	}

@@ -177,7 +177,13 @@ func TestWhoMayKnowACodeLearnsWhyItIsRefused(t *testing.T) {
 		w.Wants(err, wire.KeyUnauthorized)
 	}
 	refuse("sct_x")
-	refuse(ann.who.Token[:len(ann.who.Token)-2] + "AA")
+	forged := []byte(ann.who.Token)
+	if at := len(forged) - 4; forged[at] == 'A' { // the last one has bits that mean nothing
+		forged[at] = 'B'
+	} else {
+		forged[at] = 'A'
+	}
+	refuse(string(forged))
 	w.Advance(customerTokenSeconds * 1000 * time.Millisecond)
 	refuse(ann.who.Token)
 }
