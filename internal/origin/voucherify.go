@@ -9,7 +9,7 @@ var voucherify = system{
 	about: "Vouchers → Export, or `POST /v1/exports`. Choose at least `code`, `voucher_type`, `value`, `discount_type`, `gift_balance`, " +
 		"`redemption_quantity`, `redemption_count`, `active`, `start_date`, `expiration_date` and `customer_source_id`." +
 		" In a currency without cents, such as yen, look at an amount in the dry run: Scrip takes 500 for ¥500.",
-	unit:  Unsaid,
+	unit: Unsaid,
 	never: "holderonly redemptionpercustomer redeemedby moneyorigin holdersourceid giftamount loyaltypoints discount object redemption gift loyaltycard " +
 		"discountpercentoff discountamountoff discountfixedamount loyaltycardbalance loyaltycardpoints redemptionredeemedquantity redemptionredeemedamount giftcurrency",
 	columns: []column{
