@@ -81,6 +81,7 @@ func TestOneQuoteTakesOneRow(t *testing.T) {
 	is("QA-1,\"he said \"hi\"\nand left\"\nQA-2,b\n", "QA-1", "and left")
 	is("QA-1,a\"b,\"c\nsome words\nQA-2,b\n", "QA-1", "some words")
 	is("\"QA-1,a\nQA-2,b\nQA-3,c\n", "QA-1,a")
+	is("\"QA-1,a\",\"b\nQA-2,c\nQA-3,d\"\n", "QA-1,a", "QA-3")
 }
 
 // A file as programs write it comes back as it was, whatever is in its cells, and a stray quote

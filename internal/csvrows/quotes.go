@@ -146,6 +146,7 @@ func (r *Reader) swallowed(cells []string) bool {
 	if strings.Contains(strings.TrimSpace(r.lines(own)), "\n") {
 		return true // no key has two lines
 	}
+	own, _, _ = strings.Cut(own, string(rune(r.comma))) // a stray quote before the key makes the next cell a part of it
 	ragged := len(cells) != width
 	for i, cell := range cells {
 		alike, whole := false, true
