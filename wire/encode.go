@@ -381,18 +381,18 @@ func (v *Voucher) append(w *writer) {
 	w.optTime("start_date", v.StartDate)
 	w.optTime("expiration_date", v.ExpirationDate)
 	w.bool("active", v.Active)
-	w.bool("is_referral_code", v.IsReferralCode)
-	w.ifTrue("holder_only", v.HolderOnly)
-	w.ifTrue("has_pin", v.HasPIN)
-	w.ifTrue("deleted", v.Deleted)
 	w.optStr("additional_info", v.AdditionalInfo)
 	w.raw("metadata", v.Metadata)
+	w.bool("is_referral_code", v.IsReferralCode)
 	w.optStr("holder_id", v.HolderID)
 	if v.Holder != nil {
 		w.name("holder")
 		v.Holder.append(w)
 	}
 	w.optStr("referrer_id", v.ReferrerID)
+	w.ifTrue("holder_only", v.HolderOnly)
+	w.ifTrue("deleted", v.Deleted)
+	w.ifTrue("has_pin", v.HasPIN)
 	w.optStrAt("pin", v.PIN)
 	w.optTime("pin_wait_until", v.PINWaitUntil)
 	if v.Assets != nil {

@@ -21,22 +21,21 @@ type Voucher struct {
 	LoyaltyCard *LoyaltyCard `json:"loyalty_card,omitempty"`
 	StartDate   Time         `json:"start_date,omitzero"`
 	// ExpirationDate is the first instant at which the code is expired.
-	ExpirationDate Time `json:"expiration_date,omitzero"`
-	// The flags stand together, and PIN is a pointer, since each redemption allocates a Voucher.
-	Active         bool `json:"active"`
-	IsReferralCode bool `json:"is_referral_code"`
-	// HolderOnly is ours: only the holder may redeem, and without one nobody.
-	HolderOnly bool `json:"holder_only,omitempty"`
-	HasPIN     bool `json:"has_pin,omitempty"` // ours
-	// Deleted is ours: the code is gone and its redemptions remain.
-	Deleted        bool   `json:"deleted,omitempty"`
+	ExpirationDate Time   `json:"expiration_date,omitzero"`
+	Active         bool   `json:"active"`
 	AdditionalInfo string `json:"additional_info,omitempty"`
 	Metadata       Raw    `json:"metadata"`
+	IsReferralCode bool   `json:"is_referral_code"`
 	HolderID       string `json:"holder_id,omitempty"`
 	// Holder is ours: the holder by a name that other servers know, too. It is there where codes
 	// are what was asked for.
 	Holder     *Person `json:"holder,omitempty"`
 	ReferrerID string  `json:"referrer_id,omitempty"` // who has a referral code
+	// HolderOnly is ours: only the holder may redeem, and without one nobody.
+	HolderOnly bool `json:"holder_only,omitempty"`
+	// Deleted is ours: the code is gone and its redemptions remain.
+	Deleted bool `json:"deleted,omitempty"`
+	HasPIN  bool `json:"has_pin,omitempty"` // ours
 	// PIN is ours: it is there in the answer that draws it, and in no other. PINWaitUntil is there where a voucher is what
 	// was asked for: after wrong PINs it takes none until then.
 	PIN          *string `json:"pin,omitempty"`
