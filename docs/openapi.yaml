@@ -2927,6 +2927,8 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/StartDate'
+        - $ref: '#/components/parameters/EndDate'
       responses:
         '200':
           description: Done.
