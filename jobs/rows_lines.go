@@ -32,15 +32,6 @@ func eachLine(in io.Reader, yield func(*Row, *csvrows.Error) error) error {
 }
 
 // ReadTable lends a spooled file to read. Each call of open begins it anew.
-func (r *Runner) ReadTable(ctx context.Context, name string, o table.Options, read func(open func() (*table.Table, error)) error) (err error) {
-	f, err := r.cfg.FS.Open(r.path(name))
-	if err != nil {
-		return fmt.Errorf("open the spooled file: %w", err)
-	}
-	defer func() { err = errors.Join(err, f.Close()) }()
-	info, err := f.Stat()
-	if err != nil {
-		return err
-	}
-	return read(func() (*table.Table, error) { return table.Open(&atUntilDone{ctx, f}, info.Size(), o) })
+func (r *Runner) ReadTable(ctx context.Context, name string, o table.Options, read func(open func() (*table.Table, error)) error) error {
+	return (&source{ctx: ctx, fs: r.cfg.FS, path: r.path(name)}).lendTable(o, read)
 }

@@ -207,8 +207,8 @@ func (s *source) studyJSON(p *ImportParams, t *tally, add func(record) error) er
 	return s.each(add)
 }
 
-// openTable opens the file as rows of cells.
-func (s *source) openTable(read func(*table.Table) error) (err error) {
+// lendTable lends the file as rows of cells. Each call of open begins it anew.
+func (s *source) lendTable(o table.Options, read func(open func() (*table.Table, error)) error) (err error) {
 	f, err := s.fs.Open(s.path, vfs.SequentialReadsOption)
 	if err != nil {
 		return fmt.Errorf("open the spooled file: %w", err)
@@ -218,11 +218,18 @@ func (s *source) openTable(read func(*table.Table) error) (err error) {
 	if err != nil {
 		return err
 	}
-	rows, err := table.Open(&atUntilDone{s.ctx, f}, info.Size(), table.Options{IsHeader: namesCodes})
-	if err != nil {
-		return err
-	}
-	return read(rows)
+	return read(func() (*table.Table, error) { return table.Open(&atUntilDone{s.ctx, f}, info.Size(), o) })
+}
+
+// openTable opens a file of codes as rows of cells.
+func (s *source) openTable(read func(*table.Table) error) error {
+	return s.lendTable(table.Options{IsHeader: namesCodes}, func(open func() (*table.Table, error)) error {
+		rows, err := open()
+		if err != nil {
+			return err
+		}
+		return read(rows)
+	})
 }
 
 // table opens the file as rows of codes.

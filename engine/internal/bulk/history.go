@@ -32,9 +32,7 @@ func (e *Bulk) ImportHistory(ctx context.Context, c core.Call, dates string, bod
 		return nil, err
 	}
 	reply, err := e.putJob(ctx, &c, nil, importSaid{Format: jobs.FormatLines, Digest: put.Digest}, nil, put)
-	if failed := (*wire.Error)(nil); (err != nil || reply.Replayed) && !(errors.As(err, &failed) && failed.Outcome == wire.Unknown) {
-		e.Jobs.Runner.Discard(put.Spool) // of an unknown outcome the next start knows more
-	}
+	e.discardUnused(put.Spool, &reply, err)
 	if err != nil {
 		return nil, err
 	}

@@ -183,10 +183,7 @@ func (e *Bulk) importStudied(ctx context.Context, c *core.Call, i *fileImport) (
 			break // else somebody has just made one of the campaigns
 		}
 	}
-	var failed *wire.Error
-	if unknown := errors.As(err, &failed) && failed.Outcome == wire.Unknown; !unknown && (err != nil || reply.Replayed) {
-		e.Jobs.Runner.Discard(put.Spool) // of an unknown outcome the next start knows more
-	}
+	e.discardUnused(put.Spool, &reply, err)
 	if err != nil {
 		return nil, err
 	}

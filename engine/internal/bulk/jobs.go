@@ -291,3 +291,12 @@ func (e *Bulk) putJob(ctx context.Context, c *core.Call, refusal error, req any,
 	}
 	return reply, err
 }
+
+// discardUnused removes the spooled file after putJob, unless a new job has it or may have it: of an unknown outcome the next
+// start knows more.
+func (e *Bulk) discardUnused(spool string, reply *catalog.Reply, err error) {
+	var failed *wire.Error
+	if unknown := errors.As(err, &failed) && failed.Outcome == wire.Unknown; !unknown && (err != nil || reply.Replayed) {
+		e.Jobs.Runner.Discard(spool)
+	}
+}

@@ -131,10 +131,7 @@ func (e *Bulk) putRows(ctx context.Context, c *core.Call, kind string, said any,
 		return nil, core.AsWire(c, err)
 	}
 	reply, err := e.putJob(ctx, c, refusal, said, nil, put)
-	var failed *wire.Error
-	if unknown := errors.As(err, &failed) && failed.Outcome == wire.Unknown; !unknown && (err != nil || reply.Replayed || refusal != nil) {
-		e.Jobs.Runner.Discard(name) // of an unknown outcome the next start knows more
-	}
+	e.discardUnused(name, &reply, err)
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}

@@ -41,10 +41,7 @@ func (e *Bulk) importRows(ctx context.Context, c core.Call, req *ImportRequest, 
 	}
 	said := importSaid{Format: req.Format, Digest: digest, Size: size, Read: wire.ImportHints{Answers: req.Answers}}
 	reply, err := e.putJob(ctx, &c, refusal, said, nil, put)
-	var failed *wire.Error
-	if unknown := errors.As(err, &failed) && failed.Outcome == wire.Unknown; !unknown && (err != nil || reply.Replayed) {
-		e.Jobs.Runner.Discard(name) // of an unknown outcome the next start knows more
-	}
+	e.discardUnused(name, &reply, err)
 	if err != nil {
 		return nil, err
 	}

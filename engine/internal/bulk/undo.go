@@ -72,10 +72,7 @@ func (e *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accep
 		return nil, core.AsWire(&c, err)
 	}
 	reply, err := e.putJob(ctx, &c, nil, struct{ Undo string }{id}, nil, put)
-	var failed *wire.Error
-	if unknown := errors.As(err, &failed) && failed.Outcome == wire.Unknown; !unknown && (err != nil || reply.Replayed) {
-		e.Jobs.Runner.Discard(name) // of an unknown outcome the next start knows more
-	}
+	e.discardUnused(name, &reply, err)
 	if err != nil {
 		return nil, err
 	}

@@ -64,10 +64,7 @@ func (e *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program s
 	}
 	out := make([]wire.EarningRule, 0, len(req))
 	for i, body := range bodies {
-		one := c
-		if c.Key != "" {
-			one.Key = c.Key + "\x00" + strconv.Itoa(i)
-		}
+		one := callOfItem(c, i)
 		said := struct {
 			Program string
 			wire.EarningRuleCreate
@@ -86,6 +83,14 @@ func (e *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program s
 		out = append(out, *e.offers.RenderEarningRule(e.core.Catalog.View(), d))
 	}
 	return out, nil
+}
+
+// callOfItem is the call for one item of a request that is a list: each has a key of its own, so that a retry finds each again.
+func callOfItem(c core.Call, i int) core.Call {
+	if c.Key != "" {
+		c.Key += "\x00" + strconv.Itoa(i)
+	}
+	return c
 }
 
 func (e *Loyalty) countEarningRules(program uint32) (n int) {

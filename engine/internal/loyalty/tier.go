@@ -43,10 +43,7 @@ func (e *Loyalty) CreateLoyaltyTiers(ctx context.Context, c core.Call, program s
 	clash := e.tiersClash(&c, found, contents)
 	out := make([]wire.LoyaltyTier, 0, len(req))
 	for i, content := range contents {
-		one := c
-		if c.Key != "" {
-			one.Key = c.Key + "\x00" + strconv.Itoa(i)
-		}
+		one := callOfItem(c, i)
 		said := struct {
 			Program string
 			Tiers   []wire.LoyaltyTierCreate
