@@ -11,7 +11,7 @@ import (
 
 const (
 	// PINVersion is the active version of the log since which cards have PINs.
-	PINVersion = newestVersion
+	PINVersion = 3
 	// After each pinTriesMax wrong ones in a row the card waits: first pinWaitMillis, then twice as long each time. It is never
 	// locked for good, or strangers could lock cards. At the longest wait four digits last for years.
 	pinTriesMax      = 3

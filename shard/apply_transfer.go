@@ -7,7 +7,7 @@ import (
 )
 
 // TransferVersion is the active version of the log since which points can move between cards.
-const TransferVersion = newestVersion
+const TransferVersion = 3
 
 // Transfer moves points to the loyalty card at (Header.Slot, Ordinal) from another card of the same program and customer.
 // It says how many the card is to have, and not how many move. So it needs no key: sent twice, it moves nothing twice.

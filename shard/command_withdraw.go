@@ -3,7 +3,7 @@ package shard
 import "github.com/scrip-engine/scrip/coupon"
 
 // WithdrawVersion is the active version of the log since which codes can be withdrawn.
-const WithdrawVersion = newestVersion
+const WithdrawVersion = 3
 
 // Withdraw takes codes out of use that are to be deleted one by one, or gives them back.
 type Withdraw struct {

@@ -11,6 +11,9 @@ import (
 
 // Rewards that let points pay. What a redemption does with one says offers/points_pay.go.
 
+// coinSince is the version of the log whose nodes know points that pay.
+const coinSince = 3
+
 // ratioMax bounds both sides of what points are worth, so that no product of them wraps.
 const ratioMax = 1_000_000_000
 
@@ -27,7 +30,7 @@ func (e *Loyalty) mayPayWithPoints(ctx context.Context, c *core.Call, req *wire.
 	if err := e.offers.MayEdit(ctx, c); err != nil {
 		return err
 	}
-	if err := e.core.VersionFor(ctx, catalog.NewestVersion); err != nil {
+	if err := e.core.VersionFor(ctx, coinSince); err != nil {
 		return core.Replication(c, err)
 	}
 	return nil

@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/promo"
@@ -13,6 +12,9 @@ import (
 )
 
 // The applicable_to of a validation rule. It is kept among the rules, see promo.ScopeKey, and shown beside them.
+
+// scopeSince is the version of the log whose nodes read a scope.
+const scopeSince = 3
 
 // splitRules takes what is kept apart. Rules without a scope stay as they are.
 func splitRules(kept wire.Raw) (rules wire.Raw, scope *wire.RuleTargetsAsked) {
@@ -30,7 +32,7 @@ func (e *Offers) joinRules(ctx context.Context, c *core.Call, rules wire.Raw, sc
 	if scope == nil || len(wire.Elements(scope.Included))+len(wire.Elements(scope.Excluded)) == 0 {
 		return rules, nil
 	}
-	if err := e.core.VersionFor(ctx, catalog.NewestVersion); err != nil {
+	if err := e.core.VersionFor(ctx, scopeSince); err != nil {
 		return nil, core.Replication(c, err)
 	}
 	members := map[string]json.RawMessage{}

@@ -14,6 +14,9 @@ import (
 // A key may ask about its own bearer tokens, and end one before its time. Those that were ended stand beside the links of
 // customers that were used, until they would have ended anyway: portal_ends.go.
 
+// revokeSince is the version of the log whose nodes refuse a token that was ended.
+const revokeSince = 3
+
 // IntrospectToken says whether a bearer token of the caller's key opens anything. That of another key is not active.
 func (e *People) IntrospectToken(ctx context.Context, c core.Call, token string) (*wire.OAuthTokenState, error) {
 	b, err := e.ownBearer(ctx, &c, token)
@@ -37,7 +40,7 @@ func (e *People) RevokeToken(ctx context.Context, c core.Call, token string) err
 		}
 		return nil
 	}
-	if err := e.core.VersionFor(ctx, catalog.NewestVersion); err != nil { // older nodes would go on taking it
+	if err := e.core.VersionFor(ctx, revokeSince); err != nil { // older nodes would go on taking it
 		return core.Replication(&c, err)
 	}
 	mark := markOfBearer(b)
