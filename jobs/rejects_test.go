@@ -194,6 +194,44 @@ func TestImportThatCannotGoOn(t *testing.T) {
 	fails("other shards", "another version", header(cut{Version: cutVersion, Codes: 5, Bytes: 1000, Shards: 3}))
 }
 
+// Without this an upgrade in the middle of an import ends it, or lets it go on where its rows are cut in another way.
+func TestAnImportOfAReleaseGoesOn(t *testing.T) {
+	for release, version := range map[string]int{"v1.0.0": 2, "v1.1.0": 8} {
+		asReleased := func(r *Runner) { smallChunks(r); r.cut.Version = version }
+		var rows []string
+		for i := range 50 {
+			rows = append(rows, fmt.Sprintf("C-%d,", i))
+		}
+		c, fs := newCity(t, 2), vfs.NewMem()
+		r := c.runner(fs, asReleased)
+		c.importJob(r, FormatCSV, csvOf(rows...))
+		k := newCrash(vfs.NewCrashableMem(), 8, 0, newRand(1))
+		c.gate = k.host
+		r.Wake()
+		<-k.gone
+		r.Close()
+		if made := c.issued(); made == 0 || made == 50 {
+			t.Fatalf("%s: it has stopped with %d codes, and not in the middle", release, made)
+		}
+		c.gate = nil
+		r = c.runner(fs, nil)
+		r.Wake()
+		if f := c.finish(); f.Status != catalog.JobDone || f.Created != 50 || c.issued() != 50 {
+			t.Errorf("%s: %d codes are there: %+v", release, c.issued(), f)
+		}
+		r.Close()
+
+		c = newCity(t, 2)
+		r = c.runner(vfs.NewMem(), asReleased)
+		c.importJob(r, FormatCSV, csvOf(append(rows, `LAST,"never closed`)...))
+		r.Wake()
+		if f := c.finish(); f.Status != catalog.JobFailed || f.Created != 0 || !strings.Contains(f.Error, "in another way") {
+			t.Errorf("%s, with a row that cannot be read: %+v", release, f)
+		}
+		r.Close()
+	}
+}
+
 // Without it the list of an import names a customer for years after she was erased.
 func TestOldRejectsAreGivenUp(t *testing.T) {
 	c := newCity(t, 1)
