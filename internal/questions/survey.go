@@ -33,7 +33,6 @@ type column struct {
 
 	values  []*value // in the order of the list
 	byKey   map[string]*value
-	many    bool  // it has others, too
 	repeats int64 // rows with a value that was kept before
 	empty   value
 	filled  value // all rows with something
@@ -82,7 +81,6 @@ func (s *Survey) Add(cells []string, line int) {
 		case v != nil:
 			c.repeats++
 		case len(c.values) == valuesMax:
-			c.many = true
 			continue
 		default:
 			v = &value{key: strings.Clone(key), text: strings.Clone(cut(strings.TrimSpace(wire.FromSheet(cells[c.at])), valueBytesMax))}
