@@ -2,6 +2,9 @@ module github.com/scrip-engine/scrip
 
 go 1.26.0
 
+// Not written in Go, though some of the npm packages there have Go files.
+ignore ./connectors
+
 require (
 	code.dny.dev/ssrf v0.3.0
 	github.com/HdrHistogram/hdrhistogram-go v1.4.0

@@ -51,7 +51,7 @@ need_packages() {
 }
 
 need_compiler
-# Every package.json outside the console, whose built files are committed.
+# Every package.json outside the console, whose built files are committed, and outside the connectors, which have targets of their own.
 while read -r manifest; do
 	need_packages "$manifest"
-done < <(find . -name package.json -not -path '*/node_modules/*' -not -path './web/*' -not -path './bin/*' | sort)
+done < <(find . -name package.json -not -path '*/node_modules/*' -not -path './web/*' -not -path './connectors/*' -not -path './bin/*' | sort)

@@ -80,7 +80,7 @@ func checkPages(tr *tree, exists func(name string) bool) (found []finding) {
 func identifiersOf(tr *tree) map[string]bool {
 	words := map[string]bool{}
 	for name, text := range tr.texts {
-		if ext := path.Ext(name); ext == ".go" || ext == ".yaml" {
+		if ext := path.Ext(name); ext == ".go" || ext == ".yaml" || isConnector(name) {
 			for _, word := range regexp.MustCompile(`[A-Za-z0-9]+`).FindAllString(string(text), -1) {
 				words[word] = true
 			}
@@ -89,10 +89,15 @@ func identifiersOf(tr *tree) map[string]bool {
 	return words
 }
 
+// isConnector reports whether a file is code of a connector for shops.
+func isConnector(name string) bool {
+	return strings.HasPrefix(name, "connectors/") && slices.Contains([]string{".ts", ".tsx", ".js", ".mjs", ".php", ".json"}, path.Ext(name))
+}
+
 // prints reports whether a text stands in the code.
 func prints(tr *tree, text string) bool {
 	for name, content := range tr.texts {
-		if path.Ext(name) == ".go" && strings.Contains(string(content), text) {
+		if (path.Ext(name) == ".go" || isConnector(name)) && strings.Contains(string(content), text) {
 			return true
 		}
 	}

@@ -82,7 +82,7 @@ const (
 )
 
 // foreign are folders whose content is built, fetched or recorded, not written.
-var foreign = []string{".git", "node_modules", "bin", "data", "tmp", ".cache", "dist", "testdata"}
+var foreign = []string{".git", "node_modules", "bin", "data", "tmp", ".cache", "dist", "testdata", ".medusa"}
 
 // repository reads the tree that this test is part of.
 func repository(t *testing.T) *tree {
