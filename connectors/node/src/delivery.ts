@@ -1,0 +1,161 @@
+// One order is brought up to date in Scrip. The process may be killed between any two lines:
+//
+//  D1  A request is stored before it is sent, and is sent again as it is until it has an answer. Only then is the next one computed.
+//  D2  Each write of the row names the version before it. Of two processes one goes on.
+
+import { newNote, type Note, noted, type Step } from './note'
+import type { Scrip } from './scrip'
+import { nameOf, nextStep, type Policy } from './settle'
+import type { Order } from './shapes'
+import type { Row, Store } from './store'
+import { type Answer, explain, messageOf, refused, succeeded } from './wire'
+
+/** `away`: Scrip gave no answer, so other orders need not try now. `taken`: another process has the row. */
+export type Outcome = 'settled' | 'refused' | 'waiting' | 'away' | 'taken'
+
+export interface Settings extends Policy {
+  retryMs: number
+  leaseMs: number
+}
+
+// No order needs so many: thirty codes and cards are given back in some sixty.
+const stepsMax = 200
+// Scrip remembers an idempotency key for 24 hours at least.
+const keyMillisMax = 23 * 3600_000
+const requestMillisMax = 10_000
+// With the usual first wait of a second, an order follows a minute after Scrip is back.
+const backOffMax = 60
+
+class RowTaken extends Error {}
+
+export class Delivery {
+  private note: Note = newNote()
+
+  constructor(private readonly scrip: Scrip, private readonly store: Store, private row: Row, private readonly settings: Settings) {}
+
+  /** Rejects only if the store does. */
+  async run(readOrder: (ref: string) => Promise<Order | undefined>): Promise<Outcome> {
+    try {
+      if (this.row.note) this.note = JSON.parse(this.row.note) as Note
+      return await this.deliver(readOrder)
+    } catch (error) {
+      if (error instanceof RowTaken) return 'taken'
+      const problem = `The order could not be sent: ${messageOf(error)}.`
+      this.scrip.log('error', `Scrip: order ${this.row.ref}: ${problem}`)
+      // The note as it was stored last: D1 holds for it, wherever the error came from.
+      return await this.store.save({ ...this.row, ...this.later(problem) }) ? 'waiting' : 'taken'
+    }
+  }
+
+  private async deliver(readOrder: (ref: string) => Promise<Order | undefined>): Promise<Outcome> {
+    // The row is taken before the order is read. Otherwise a slow process could send an older state after a newer one.
+    await this.save({})
+    const resumed = this.note.pending && await this.resume(this.note.pending)
+    if (resumed) return resumed
+    const order = await readOrder(this.row.ref)
+    if (order) this.note = { ...this.note, orderId: order.id, placed: this.note.placed || order.status !== 'open' }
+    for (let steps = 0; steps < stepsMax; steps++) {
+      const { step, problems } = nextStep(order, this.note, this.settings)
+      if (!step) {
+        const problem = [...problems, ...this.note.beyond].join('\n') || null
+        await this.save({ done: this.row.marks, attempts: 0, notBefore: 0, problem })
+        return problem ? 'refused' : 'settled'
+      }
+      const stopped = await this.begin(step)
+      if (stopped) return stopped
+    }
+    throw new Error(`it is not settled after ${stepsMax} requests`)
+  }
+
+  private async begin(step: Step): Promise<Outcome | undefined> {
+    let before: string | undefined
+    if (countsTwice(step)) {
+      const order = await this.look()
+      if (!succeeded(order) && !refused(order)) return this.wait(order)
+      before = sumsOf(order)
+    }
+    this.note = { ...this.note, pending: { ...step, since: this.scrip.now(), before } }
+    await this.save({})
+    return this.send(step, true)
+  }
+
+  private async resume(pending: NonNullable<Note['pending']>): Promise<Outcome | undefined> {
+    if (countsTwice(pending) && this.scrip.now() - pending.since > keyMillisMax) {
+      // Scrip may have forgotten the key. The sums of the order tell whether the request came through.
+      const order = await this.look()
+      if (!succeeded(order) && !refused(order)) return this.wait(order)
+      if (sumsOf(order) !== pending.before) {
+        this.note = noted(this.note, pending.effect, {})
+        return undefined
+      }
+    }
+    return this.send(pending, false)
+  }
+
+  /** Undefined: the step has its answer, and the next one may follow. */
+  private async send({ request, effect }: Step, first: boolean): Promise<Outcome | undefined> {
+    const answer = await this.scrip.send(request, this.timeout())
+    // A cancellation in Scrip, or its staff, may have given it back before.
+    const givenBack = answer.body.key === 'already_rolled_back' && ['roll back', 'refund', 'return'].includes(effect.kind)
+    if (succeeded(answer) || givenBack) {
+      this.note = noted(this.note, effect, answer.body)
+      return undefined
+    }
+    if (refused(answer)) {
+      const problem = `Scrip refused to ${verbs[effect.kind]}: ${explain(answer)}`
+      this.scrip.log('error', `Scrip: order ${this.note.orderId}: ${problem}`)
+      this.note = { ...this.note, pending: undefined, refusals: { ...this.note.refusals, [nameOf(request)]: problem } }
+      return undefined
+    }
+    // What is known not to be done need not be insisted on: the order may be cancelled by the next attempt.
+    // A 423 is a decision, so no earlier attempt has come through either.
+    if (answer.status === 423 || (first && answer.body.outcome === 'not_done')) this.note = { ...this.note, pending: undefined }
+    return this.wait(answer)
+  }
+
+  private look(): Promise<Answer> {
+    return this.scrip.send({ method: 'GET', path: `/v1/orders/${encodeURIComponent(this.note.orderId ?? '')}` }, this.timeout())
+  }
+
+  private async wait(answer: Answer): Promise<Outcome> {
+    const problem = `Will be sent again. ${explain(answer)}`
+    if (this.row.attempts === 0) this.scrip.log('warn', `Scrip: order ${this.note.orderId}: ${problem}`)
+    await this.save(this.later(problem))
+    return answer.status === 423 || answer.status === 403 ? 'waiting' : 'away'
+  }
+
+  private later(problem: string): Partial<Row> {
+    const { attempts } = this.row
+    return { problem, attempts: attempts + 1, notBefore: this.scrip.now() + this.settings.retryMs * Math.min(2 ** attempts, backOffMax) }
+  }
+
+  private timeout(): number {
+    return Math.min(requestMillisMax, this.settings.leaseMs)
+  }
+
+  private async save(fields: Partial<Row>): Promise<void> {
+    const row = { ...this.row, notBefore: this.scrip.now() + this.settings.leaseMs, note: JSON.stringify(this.note), ...fields }
+    if (!await this.store.save(row)) throw new RowTaken()
+    this.row = { ...row, version: row.version + 1 }
+  }
+}
+
+const verbs = {
+  'redeem': 'redeem',
+  'change': 'change the order',
+  'refund': 'refund a gift card',
+  'roll back': 'give a code or a card back',
+  'return': 'take goods back',
+  'write': 'write the order down',
+  'cancel': 'cancel the order',
+  'release': 'end a reservation',
+}
+
+/** Only their keys keep these from being done twice. The others say what is to be true. */
+function countsTwice({ effect }: Step): boolean {
+  return effect.kind === 'refund' || effect.kind === 'return'
+}
+
+function sumsOf({ body }: Answer): string {
+  return `${Number(body.total_discount_amount ?? 0)}/${Number(body.returned_amount ?? 0)}`
+}

@@ -1,0 +1,171 @@
+// Brings along what the shop had before Scrip. Sending a page twice does no harm, so the work may stop anywhere.
+
+import type { Scrip } from './scrip'
+import { plainOrder } from './settle'
+import type { Customer, Order, Product } from './shapes'
+import { historyBefore, type Page, type Store } from './store'
+import { type Body, customerOf, explain, messageOf, refused, type Request, succeeded } from './wire'
+
+/** Pages of some hundred, in the order of their ids. */
+export interface History {
+  customers?(cursor: string | undefined): Promise<Page<Customer>>
+  products?(cursor: string | undefined): Promise<Page<Product>>
+  /** Those that were placed in this time, with `placedAt` and without discounts. */
+  orders?(cursor: string | undefined, placed: { from: Date; before: Date }): Promise<Page<Order>>
+}
+
+export interface Count {
+  sent: number
+  /** Of those that were sent. */
+  failed: number
+  done: boolean
+}
+
+export interface Progress {
+  done: boolean
+  /** Why the work has stopped, or else the last thing that Scrip refused. */
+  problem?: string
+  customers: Count
+  products: Count
+  orders: Count
+}
+
+// Customers come before their orders, so that these find them.
+const parts = ['customers', 'products', 'orders'] as const
+type Part = typeof parts[number]
+
+interface State extends Record<Part, Count> {
+  cursor?: string
+  /** The job of the page before the cursor. The next page waits for it, so that Scrip's queue of jobs stays short. */
+  job?: string
+  /** The cursor is behind the last page. */
+  last?: boolean
+  refusal?: string
+  stopped?: string
+}
+
+const historyMillis = 2 * 366 * 24 * 3600_000
+const requestMillisMax = 10_000
+const jobPollMillis = 100
+
+/** Works for about `forMs`, or to the end. The next call goes on from there, and one with `again` from the beginning. Never rejects. */
+export async function bringAlong(scrip: Scrip, store: Store, history: History, options: { forMs?: number; again?: boolean } = {}): Promise<Progress> {
+  const until = performance.now() + (options.forMs ?? 20_000)
+  let state = newState()
+  let read = false
+  try {
+    if (!options.again) state = await stateOf(store)
+    read = true
+    const before = await historyBefore(store, scrip.now())
+    for (const part of parts) {
+      while (!state[part].done) {
+        state = { ...await advance(scrip, history, part, state, before), stopped: undefined }
+        await store.writeValue('bring-along', JSON.stringify(state))
+        if (performance.now() >= until) return progressOf(state)
+      }
+    }
+  } catch (error) {
+    state = { ...state, stopped: messageOf(error) }
+    scrip.log('error', `Scrip: bringing along has stopped: ${state.stopped}`)
+    if (read) await store.writeValue('bring-along', JSON.stringify(state)).catch((e: unknown) => scrip.log('error', `Scrip: ${messageOf(e)}`))
+  }
+  return progressOf(state)
+}
+
+export async function broughtAlong(store: Store): Promise<Progress> {
+  return progressOf(await stateOf(store))
+}
+
+async function advance(scrip: Scrip, history: History, part: Part, state: State, before: number): Promise<State> {
+  const count = (sent: number, failed: number) => ({ sent: state[part].sent + sent, failed: state[part].failed + failed, done: false })
+  if (state.job) {
+    const job = await demand(scrip, { method: 'GET', path: `/v1/async-actions/${state.job}` })
+    if (job.status !== 'DONE' && job.status !== 'FAILED') return new Promise((resolve) => setTimeout(resolve, jobPollMillis, state))
+    const result = job.result as { failed_count?: number; failed?: { code?: string; reason?: string }[] } | undefined
+    const failed = result?.failed_count ?? 0
+    const [first] = result?.failed ?? []
+    const such = first ? `, such as ${first.code ?? 'one'} (${first.reason})` : ''
+    const why = failed > 0 || job.status === 'FAILED' ? `Job ${state.job} has left ${part} out${such}. The console has it under "Jobs and files".` : state.refusal
+    return { ...state, job: undefined, refusal: why, [part]: count(0, failed) }
+  }
+  if (state.last) return { ...state, cursor: undefined, last: false, [part]: { ...state[part], done: true } }
+
+  const placed = { from: new Date(before - historyMillis), before: new Date(before) }
+  const sent = part === 'customers' ? await sendCustomers(scrip, await history.customers?.(state.cursor))
+    : part === 'products' ? await sendProducts(scrip, await history.products?.(state.cursor))
+      : await sendOrders(scrip, await history.orders?.(state.cursor, placed))
+  if (sent.next !== undefined && sent.next === state.cursor) throw new Error(`the cursor of the shop's ${part} does not move`)
+  const refusal = sent.refusals[sent.refusals.length - 1] ?? state.refusal
+  return { ...state, cursor: sent.next, last: sent.next === undefined, job: sent.job, refusal, [part]: count(sent.count, sent.refusals.length) }
+}
+
+interface Sent {
+  count: number
+  refusals: string[]
+  next?: string
+  job?: string
+}
+
+async function sendCustomers(scrip: Scrip, page: Page<Customer> = { items: [] }): Promise<Sent> {
+  const customers = page.items.flatMap((customer) => customerOf(customer) ?? [])
+  return { count: customers.length, refusals: [], next: page.next, job: await startJob(scrip, '/v1/customers/bulk/async', customers) }
+}
+
+/** One by one, since SKUs have no bulk in JSON. */
+async function sendProducts(scrip: Scrip, page: Page<Product> = { items: [] }): Promise<Sent> {
+  const refusals: string[] = []
+  for (const { id, name, metadata, skus = [] } of page.items) {
+    const requests = [
+      { path: '/v1/products', body: { source_id: id, name, metadata } },
+      ...skus.map((sku) => ({ path: `/v1/products/${encodeURIComponent(id)}/skus`, body: { source_id: sku.id, sku: sku.name, price: sku.price } })),
+    ]
+    for (const request of requests) {
+      const answer = await scrip.send({ method: 'POST', ...request }, requestMillisMax)
+      if (succeeded(answer)) continue
+      if (!refused(answer)) throw new Error(explain(answer))
+      refusals.push(`Product ${id}: ${explain(answer)}`)
+      break
+    }
+  }
+  return { count: page.items.length, refusals, next: page.next }
+}
+
+async function sendOrders(scrip: Scrip, page: Page<Order> = { items: [] }): Promise<Sent> {
+  const refusals: string[] = []
+  const orders = page.items.filter((order) => order.status !== 'open' && order.status !== 'cancelled').flatMap((order) => {
+    try {
+      return [plainOrder(order, true)]
+    } catch (error) {
+      refusals.push(`Order ${order.id}: ${messageOf(error)}.`)
+      return []
+    }
+  })
+  return { count: orders.length + refusals.length, refusals, next: page.next, job: await startJob(scrip, '/v1/orders/import', orders) }
+}
+
+async function startJob(scrip: Scrip, path: string, list: readonly object[]): Promise<string | undefined> {
+  if (list.length === 0) return undefined
+  const { async_action_id: id } = await demand(scrip, { method: 'POST', path, body: list })
+  if (typeof id !== 'string') throw new Error(`the answer to ${path} names no job`)
+  return id
+}
+
+async function demand(scrip: Scrip, request: Request): Promise<Body> {
+  const answer = await scrip.send(request, requestMillisMax)
+  if (!succeeded(answer)) throw new Error(explain(answer))
+  return answer.body
+}
+
+function newState(): State {
+  const none = () => ({ sent: 0, failed: 0, done: false })
+  return { customers: none(), products: none(), orders: none() }
+}
+
+async function stateOf(store: Store): Promise<State> {
+  const stored = await store.readValue('bring-along')
+  return stored ? JSON.parse(stored) as State : newState()
+}
+
+function progressOf({ customers, products, orders, stopped, refusal }: State): Progress {
+  return { done: customers.done && products.done && orders.done, problem: stopped ?? refusal, customers, products, orders }
+}

@@ -1,0 +1,147 @@
+// Orders go to Scrip from here, and from nowhere else. An event of the shop only marks an order; what is sent follows from its state.
+
+import { Delivery, type Outcome } from './delivery'
+import type { Note } from './note'
+import type { Scrip } from './scrip'
+import type { Order } from './shapes'
+import { historyBefore, overlapMillis, type Page, type Store } from './store'
+import { messageOf } from './wire'
+
+/** Each method may throw, and is then called again later. */
+export interface Shop {
+  /** The order as it is committed now. Undefined if there is none: if it was never placed, its cards get their money back. */
+  readOrder(ref: string): Promise<Order | undefined>
+  /** The orders that have changed since then: placed and cancelled ones, and open ones with cards. */
+  changedSince(since: Date, cursor: string | undefined): Promise<Page<string>>
+}
+
+export interface OutboxOptions {
+  /** A cancellation gives back what cards paid, and leaves codes used. */
+  keepCodesOfCancelled?: boolean
+  /** The wait after the first failure: 1,000. It doubles, up to sixty times that. */
+  retryMs?: number
+  /** How long the row of a process that was killed rests: 30,000. */
+  leaseMs?: number
+}
+
+export interface Drained {
+  settled: number
+  waiting: number
+  refused: number
+}
+
+const batchRows = 50
+// One call ends at some time, also while orders keep coming.
+const batchesMax = 200
+const reconcileMillis = 60_000
+
+/** Several processes may run one at the same time. No method rejects. */
+export class Outbox {
+  private timers: NodeJS.Timeout[] = []
+  private draining: Promise<unknown> = Promise.resolve()
+  private queued?: Promise<Drained>
+  private reconciling?: Promise<number>
+  private stopped = false
+
+  constructor(private readonly scrip: Scrip, private readonly store: Store, private readonly shop: Shop, private readonly options: OutboxOptions = {}) {}
+
+  /** Drains and reconciles by timers of its own. A shop with a scheduler may call the two from there. */
+  start(everyMs = 5000): void {
+    this.timers.forEach(clearInterval)
+    this.stopped = false
+    const look = () => void this.reconcile().then(() => this.wake())
+    this.timers = [setInterval(() => this.wake(), everyMs).unref(), setInterval(look, reconcileMillis).unref()]
+    look()
+  }
+
+  /** Returns when the order that is being sent is through. */
+  async stop(): Promise<void> {
+    this.timers.forEach(clearInterval)
+    this.stopped = true
+    await Promise.all([this.draining, this.reconciling])
+  }
+
+  /** Drains soon. Call it after the commit of a mark. */
+  wake(): void {
+    void this.drain()
+  }
+
+  /** Sends what is due, with all that was marked before the call. */
+  drain(): Promise<Drained> {
+    if (!this.queued) {
+      this.queued = this.draining.then(() => {
+        this.queued = undefined
+        return this.drainNow()
+      })
+      this.draining = this.queued
+    }
+    return this.queued
+  }
+
+  /** Marks the orders that have changed since the last look, for events that were lost. Says how many. */
+  reconcile(): Promise<number> {
+    this.reconciling ??= this.reconcileNow().finally(() => { this.reconciling = undefined })
+    return this.reconciling
+  }
+
+  /** For a button of the staff: sends again what Scrip refused, and takes what was sold beyond a limit as seen. */
+  async retry(ref: string): Promise<void> {
+    try {
+      const row = await this.store.get(ref)
+      if (row) {
+        const note = row.note && JSON.stringify({ ...JSON.parse(row.note) as Note, refusals: {}, beyond: [] })
+        // If this fails, a process is sending the order just now.
+        await this.store.save({ ...row, note, notBefore: 0, attempts: 0 })
+      }
+      await this.store.mark(ref)
+    } catch (error) {
+      this.scrip.log('error', `Scrip: order ${ref} could not be marked: ${messageOf(error)}.`)
+    }
+    await this.drain()
+  }
+
+  private async drainNow(): Promise<Drained> {
+    const outcomes: Outcome[] = []
+    const goOn = () => !this.stopped && outcomes[outcomes.length - 1] !== 'away'
+    try {
+      const began = this.scrip.now()
+      for (let batch = 0; batch < batchesMax && goOn(); batch++) {
+        const rows = await this.store.due(began, batchRows)
+        if (rows.length === 0) break
+        const { keepCodesOfCancelled, retryMs = 1000, leaseMs = 30_000 } = this.options
+        const settings = { keepCodesOfCancelled, retryMs: Math.max(retryMs, 1), leaseMs, historyBefore: await historyBefore(this.store, began) }
+        for (const row of rows) {
+          if (goOn()) outcomes.push(await new Delivery(this.scrip, this.store, row, settings).run((ref) => this.shop.readOrder(ref)))
+        }
+      }
+    } catch (error) {
+      this.scrip.log('error', `Scrip: the outbox cannot use its table: ${messageOf(error)}.`)
+    }
+    const count = (...kinds: Outcome[]) => outcomes.filter((outcome) => kinds.includes(outcome)).length
+    return { settled: count('settled'), waiting: count('waiting', 'away'), refused: count('refused') }
+  }
+
+  private async reconcileNow(): Promise<number> {
+    let marked = 0
+    try {
+      const began = this.scrip.now()
+      const first = await historyBefore(this.store, began)
+      const last = await this.store.readValue('reconciled')
+      const since = new Date(last ? Number(last) - overlapMillis : first)
+      let cursor: string | undefined
+      do {
+        if (this.stopped) return marked
+        const page: Page<string> = await this.shop.changedSince(since, cursor)
+        for (const ref of page.items) await this.store.mark(ref)
+        marked += page.items.length
+        if (page.next !== undefined && page.next === cursor) throw new Error('the cursor of the shop does not move')
+        cursor = page.next
+      } while (cursor !== undefined)
+      // Only now: a look that broke off is repeated as a whole.
+      await this.store.writeValue('reconciled', String(began))
+    } catch (error) {
+      this.scrip.log('error', `Scrip: changed orders could not be looked through: ${messageOf(error)}.`)
+    }
+    return marked
+  }
+}

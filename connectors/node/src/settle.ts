@@ -1,0 +1,234 @@
+// From an order as it is now, and the note of what Scrip knows, follows the next request. Nothing here waits, sends or stores.
+
+import { sum } from './money'
+import type { Basket, Note, Said, Step, Taken } from './note'
+import { keptOf, type Sale, saleOf, soldOf } from './sale'
+import type { Order } from './shapes'
+import { customerOf, digest, endSession, type Request, sameCode, session, voucher } from './wire'
+
+export interface Policy {
+  /** A cancellation gives back what cards paid, and leaves codes used. */
+  keepCodesOfCancelled?: boolean
+  /** Orders that were placed before it, in milliseconds since 1970, are history. */
+  historyBefore?: number
+}
+
+interface CardDue extends Said {
+  session?: string
+}
+
+const statuses = { open: undefined, placed: 'CREATED', paid: 'PAID', fulfilled: 'FULFILLED', cancelled: 'CANCELED' }
+
+/**
+ * The first step that Scrip has not refused before. Without a step the order is settled, as far as `problems` let it.
+ * `order` is undefined if the shop has deleted it.
+ */
+export function nextStep(order: Order | undefined, note: Note, policy: Policy = {}): { step?: Step; problems: string[] } {
+  const problems: string[] = []
+  for (const step of stepsOf(order, note, policy)) {
+    const refusal = note.refusals[nameOf(step.request)]
+    if (refusal === undefined) return { step, problems }
+    problems.push(refusal)
+  }
+  return { problems }
+}
+
+/** Without the key, which changes with each step that was done in between. */
+export function nameOf({ path, body }: Request): string {
+  return digest(path + JSON.stringify(body ?? null))
+}
+
+/** An order without codes, or one of the past, as `POST /v1/orders` takes it. */
+export function plainOrder(order: Order, past: boolean): Record<string, unknown> {
+  const sale = saleOf(order)
+  return {
+    ...orderBody(order, sale),
+    status: statuses[order.status],
+    discount_amount: sum(sale.given.map((given) => given.amount)),
+    customer: customerOf(order.customer),
+    ...past ? { past: true, created_at: order.placedAt } : {},
+  }
+}
+
+function* stepsOf(order: Order | undefined, note: Note, policy: Policy): Generator<Step> {
+  if (!order) {
+    if (!note.placed) yield* live(note.cards).map((card) => rollBack(card, note))
+    return
+  }
+  if (order.status === 'cancelled') {
+    yield* cancellation(order, note, policy)
+    return
+  }
+  const cards = cardsOf(order)
+  const placed = order.status !== 'open' || note.placed === true
+  // Money goes back first: what a card no longer pays must not be in the way of what takes its place.
+  yield* refunds(cards, note)
+  if (placed && order.discounts.length === 0 && live(note.cards).length === 0) yield* live(note.codes).map((code) => rollBack(code, note))
+  // A redemption does not change the lines of an order that is paid.
+  if (note.written !== undefined && !hasRedemptions(note)) yield* write(order, note, policy)
+  yield* redemptions(order, placed, cards, note)
+  if (order.status !== 'open' && (note.written === undefined || hasRedemptions(note))) yield* write(order, note, policy)
+  yield* returns(order, note)
+  yield* releases((order.cards ?? []).map((card) => card.session), note)
+}
+
+function* cancellation(order: Order, note: Note, policy: Policy): Generator<Step> {
+  // First, so that Scrip refuses a redemption that is still on its way.
+  if (!note.cancelled) {
+    const past = isPast(order, note, policy) ? { past: true, created_at: order.placedAt } : {}
+    yield { request: post('/v1/orders', { source_id: order.id, status: 'CANCELED', ...past }), effect: { kind: 'cancel' } }
+  }
+  // Whether or not the project rolls cancelled orders back by itself: Scrip gives nothing back twice.
+  yield* live([...note.cards, ...policy.keepCodesOfCancelled ? [] : note.codes]).map((taken) => rollBack(taken, note))
+  yield* releases([order.discounts.length > 0 ? order.cartId : undefined, ...(order.cards ?? []).map((card) => card.session)], note)
+}
+
+function* refunds(cards: readonly CardDue[], note: Note): Generator<Step> {
+  for (const card of live(note.cards)) {
+    const left = cards.find((due) => sameCode(due.code, card.code))?.amount ?? 0
+    if (left === 0) {
+      yield rollBack(card, note)
+    } else if (left < card.amount) {
+      const request = post(`/v1/redemptions/${card.redemption}/rollback`, { amount: card.amount - left, reason: 'Refunded in the shop' }, note)
+      yield { request, effect: { kind: 'refund', code: card.code, left } }
+    }
+  }
+}
+
+function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], note: Note): Generator<Step> {
+  const sale = saleOf(order)
+  const sold = soldOf(order)
+  const basket = basketOf(order, sale, sold)
+  const codes = placed ? sale.given : []
+  const given = codes.length > 0 ? digest(JSON.stringify(sold.given)) : ''
+  const takenBy = (card: Said) => note.cards.find((taken) => sameCode(taken.code, card.code))
+  const more = cards.filter((card) => card.amount > (takenBy(card)?.said ?? 0))
+  const codesDiffer = given !== (note.given ?? '')
+  const effect = { basket, named: customerOf(order.customer) !== undefined }
+  const said = (list: readonly Said[]) => list.map(({ code, amount }) => ({ code, amount }))
+  const body = (redeemables: object[], key: string | undefined, paidByCards: number) => ({
+    sold: true,
+    redeemables,
+    session: session(key),
+    // Goods may come back before the card has its refund. Until then the order is worth what the card paid.
+    order: { ...orderBody(order, sale), amount: Math.max(sale.amount, sum(sale.given.map((g) => g.amount)) + paidByCards) },
+  })
+  const discounts = codes.map(({ code, amount, items }) => voucher(code, { given: { amount, items } }))
+  const payment = (card: Said) => voucher(card.code, { gift: { credits: card.amount } })
+  const allCards = sum(cards.map((card) => card.amount))
+
+  const topUp = more.find((card) => takenBy(card)?.redemption)
+  if (hasRedemptions(note) && (needsChange(basket, note) || topUp || (codesDiffer && live(note.codes).length > 0))) {
+    if (sale.items.length === 0) return
+    const paying = live(note.cards).map((card) => (topUp && sameCode(topUp.code, card.code) ? topUp : card))
+    // Codes that are new to the order come by a request of their own, with their reservation.
+    const withCodes = live(note.codes).length > 0
+    const redeemables = [...withCodes ? discounts : [], ...paying.map(payment)]
+    const request = post(`/v1/orders/${encodeURIComponent(order.id)}/changes`, body(redeemables, topUp?.session, allCards), note)
+    yield { request, effect: { kind: 'change', ...effect, ...withCodes ? { given } : {}, codes: withCodes ? said(codes) : [], cards: said(paying), session: topUp?.session } }
+    return
+  }
+  const redemption = (redeemables: object[], key: string | undefined) => (
+    post('/v1/redemptions', { ...body(redeemables, key, allCards), customer: customerOf(order.customer), created_at: order.placedAt }))
+  // A code that went beyond its limit stays so for this order, whatever becomes of its lines.
+  if (codesDiffer && codes.some(({ code }) => !note.codes.some((taken) => sameCode(taken.code, code)))) {
+    const fresh = codes.map(({ code }) => !note.codes.some((taken) => sameCode(taken.code, code)))
+    const request = redemption(discounts.filter((_, at) => fresh[at]), order.cartId)
+    yield { request, effect: { kind: 'redeem', ...effect, given, codes: said(codes.filter((_, at) => fresh[at])), cards: [], session: order.cartId } }
+  }
+  for (const card of more) {
+    yield { request: redemption([payment(card)], card.session), effect: { kind: 'redeem', ...effect, codes: [], cards: said([card]), session: card.session } }
+  }
+}
+
+/**
+ * A return would credit a gift card by Scrip's own split, and the shop has its own. So where a card has paid, goods that came back
+ * leave the order by a change.
+ */
+function needsChange(basket: Basket, note: Note): boolean {
+  const known = note.basket
+  if (known?.digest !== basket.digest) return true
+  const ids = [...Object.keys(basket.returned), ...Object.keys(known.returned)]
+  const grown = ids.map((id) => (basket.returned[id] ?? 0) - (known.returned[id] ?? 0)).concat(Number(basket.restReturned) - Number(known.restReturned))
+  return grown.some((by) => by < 0 || (by > 0 && live(note.cards).length > 0))
+}
+
+function* returns(order: Order, note: Note): Generator<Step> {
+  const basket = basketOf(order, saleOf(order), soldOf(order))
+  const [code] = live(note.codes)
+  const known = note.basket
+  if (!code || !known || needsChange(basket, note)) return
+  const items = known.lineIds
+    .map((id, line) => ({ line, quantity: (basket.returned[id] ?? 0) - (known.returned[id] ?? 0) }))
+    .filter(({ quantity }) => quantity > 0)
+  const rest = basket.restReturned && !known.restReturned
+  if (rest && known.places > known.lineIds.length) items.push({ line: known.lineIds.length, quantity: 1 })
+  if (items.length === 0 && !rest) return
+  const request = post(`/v1/redemptions/${code.redemption}/returns`, { items, rest, policy: 'KEEP' }, note)
+  yield { request, effect: { kind: 'return', returned: basket.returned, restReturned: basket.restReturned } }
+}
+
+function* write(order: Order, note: Note, policy: Policy): Generator<Step> {
+  const { customer, ...all } = plainOrder(order, isPast(order, note, policy))
+  // Lines and amounts of an order with redemptions are those that the redemptions have said.
+  const body = hasRedemptions(note) ? { source_id: order.id, status: all.status } : all
+  const written = digest(JSON.stringify(body))
+  if (written === note.written) return
+  const request = post('/v1/orders', { ...body, customer: note.named ? undefined : customer })
+  yield { request, effect: { kind: 'write', digest: written, named: customer !== undefined } }
+}
+
+function* releases(keys: readonly (string | undefined)[], note: Note): Generator<Step> {
+  for (const key of keys) {
+    if (key && !note.sessions.includes(key)) yield { request: endSession(key), effect: { kind: 'release', session: key } }
+  }
+}
+
+function rollBack(taken: Taken & { redemption: string }, note: Note): Step {
+  const request = post(`/v1/redemptions/${taken.redemption}/rollback`, { reason: 'Given back by the shop' }, note)
+  return { request, effect: { kind: 'roll back', redemption: taken.redemption } }
+}
+
+/** What each card is to have paid by now. Scrip takes two payments of one card for the same, so they are added up. */
+function cardsOf(order: Order): CardDue[] {
+  const cards: CardDue[] = []
+  for (const payment of order.cards ?? []) {
+    const amount = payment.amount - (payment.refunded ?? 0)
+    const same = cards.find((card) => sameCode(card.code, payment.code))
+    if (amount > 0 && same) Object.assign(same, { amount: same.amount + amount, session: payment.session })
+    else if (amount > 0) cards.push({ code: payment.code, amount, session: payment.session })
+  }
+  return cards
+}
+
+function basketOf(order: Order, sale: Sale, sold: Sale): Basket {
+  const lines = sold.items.map((item, at) => [sold.lineIds[at], item.product_id, item.sku_id, item.quantity, item.amount])
+  return {
+    digest: digest(JSON.stringify([lines, sold.amount])),
+    lineIds: sale.lineIds,
+    places: sale.items.length,
+    returned: Object.fromEntries(order.lines.filter((line) => line.returned).map((line) => [line.id, line.quantity - keptOf(line)])),
+    restReturned: order.restReturned === true,
+  }
+}
+
+function orderBody(order: Order, sale: Sale): object {
+  return { source_id: order.id, currency: order.currency.toUpperCase(), amount: sale.amount, items: sale.items, metadata: order.metadata }
+}
+
+function isPast(order: Order, note: Note, { historyBefore = -Infinity }: Policy): boolean {
+  return Date.parse(order.placedAt ?? '') < historyBefore && !note.basket && order.discounts.length === 0 && !order.cards?.length
+}
+
+function hasRedemptions(note: Note): boolean {
+  return live([...note.codes, ...note.cards]).length > 0
+}
+
+function live(list: readonly Taken[]): (Taken & { redemption: string })[] {
+  return list.filter((taken): taken is Taken & { redemption: string } => taken.redemption !== undefined)
+}
+
+/** With a note the request gets a key. Sales and orders need none: the order's number is their key, for good. */
+function post(path: string, body: object, note?: Note): Request {
+  return { method: 'POST', path, body, key: note && `shop-${digest(note.orderId ?? '')}-${note.steps}` }
+}

@@ -1,0 +1,149 @@
+// What goes to Scrip and what comes back, as far as the library reads it. docs/openapi.yaml has all of it.
+
+import { createHash } from 'node:crypto'
+import { whole } from './money'
+import type { Customer, Line, Minor } from './shapes'
+
+export interface Request {
+  method: 'GET' | 'POST' | 'DELETE'
+  path: string
+  body?: unknown
+  /** The idempotency key. */
+  key?: string
+  language?: string
+}
+
+/** Status 0: there was no answer, and `body.message` says why. */
+export interface Answer {
+  status: number
+  body: Body
+  /** The server's clock, in milliseconds since 1970. */
+  date?: number
+}
+
+export interface Fault {
+  key?: string
+  message?: string
+  shopper_message?: string
+  details?: string
+  field?: string
+  resource_id?: string
+  outcome?: 'not_done' | 'unknown'
+}
+
+export interface Body extends Fault {
+  redeemables?: Verdict[]
+  inapplicable_redeemables?: Verdict[]
+  skipped_redeemables?: Verdict[]
+  redemptions?: Redemption[]
+  beyond_limit?: (Fault & { code: string; amount: Minor })[]
+  [field: string]: unknown
+}
+
+export interface Terms {
+  type?: string
+  unit_type?: string
+  units?: { unit_type?: string }[]
+}
+
+export interface Verdict {
+  id: string
+  status: string
+  order?: { items?: Item[] }
+  result?: { discount?: Terms; gift?: { credits: Minor; balance: Minor }; error?: Fault; details?: Fault }
+}
+
+export interface Redemption {
+  id: string
+  order?: { items?: Item[] }
+  gift?: { amount: Minor }
+  voucher?: { code: string; discount?: Terms }
+}
+
+export interface Item {
+  source_id?: string
+  product_id?: string
+  sku_id?: string
+  product?: { source_id?: string; name?: string }
+  sku?: { source_id?: string }
+  quantity?: number
+  amount?: Minor
+  metadata?: Record<string, unknown>
+  discount_quantity?: number
+  total_applied_discount_amount?: Minor
+}
+
+/** The product that every project knows as shipping. */
+export const shippingProduct = 'prod_5h1pp1ng'
+
+/** The line's own id stays here: as a `source_id` Scrip would take it for a product's. */
+export function itemOf(line: Line): Item {
+  return {
+    product_id: line.productId,
+    sku_id: line.skuId || undefined,
+    product: line.name ? { name: line.name } : undefined,
+    quantity: whole(line.quantity, `the quantity of line ${line.id}`),
+    amount: whole(line.amount, `the amount of line ${line.id}`),
+    metadata: line.metadata,
+  }
+}
+
+export function shippingItem(amount: Minor): Item {
+  return { product_id: shippingProduct, quantity: 1, amount: whole(amount, 'shipping') }
+}
+
+/** A name alone says nothing about who it is. */
+export function customerOf(customer: Customer | undefined): object | undefined {
+  if (!customer || !(customer.id || customer.email || customer.phone)) return undefined
+  return {
+    source_id: customer.id || undefined,
+    email: customer.email || undefined,
+    phone: customer.phone || undefined,
+    name: customer.name || undefined,
+    metadata: customer.metadata,
+  }
+}
+
+export function voucher(code: string, more?: object): object {
+  return { object: 'voucher', id: code, ...more }
+}
+
+export function session(key: string | undefined, paying?: boolean): object | undefined {
+  return key ? { type: 'LOCK', key, paying: paying || undefined } : undefined
+}
+
+export function endSession(key: string): Request {
+  return { method: 'DELETE', path: `/v1/sessions/${encodeURIComponent(key)}` }
+}
+
+/** Scrip answers with its own spelling of a code. Shoppers type capitals, and blanks around it, as they like. */
+export function sameCode(a: string, b: string): boolean {
+  return folded(a) === folded(b)
+}
+
+export function folded(code: string): string {
+  return code.trim().toLowerCase().toUpperCase().normalize('NFC')
+}
+
+export function digest(text: string): string {
+  return createHash('sha256').update(text).digest('hex').slice(0, 24)
+}
+
+export function succeeded(answer: Answer): boolean {
+  return answer.status >= 200 && answer.status < 300
+}
+
+/** Scrip has understood the request and decided against it. A wrong key, or the page of a proxy, is no decision. */
+export function refused(answer: Answer): boolean {
+  return [400, 404, 409, 413].includes(answer.status) && typeof answer.body.key === 'string'
+}
+
+/** For staff and logs. */
+export function explain({ status, body }: Answer): string {
+  const text = [body.message, body.details].filter(Boolean).join(' ')
+  return status === 0 ? text : `${text || 'The answer is not one of Scrip.'} (${body.key ?? `HTTP ${status}`})`
+}
+
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error)
+}
