@@ -139,26 +139,6 @@ func (e *Engine) Segments(ctx context.Context, c Call, p Page) (*wire.List[wire.
 	return e.offers.Segments(ctx, c, p)
 }
 
-var ()
-
-const ()
-
-var ()
-
-const ()
-
-var ()
-
-type ()
-
-const ()
-
-var ()
-
-const ()
-
-var ()
-
 // UpdateProductCollection gives a collection another name, or another filter. When it returns, redemptions follow.
 func (e *Engine) UpdateProductCollection(ctx context.Context, c Call, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
 	return e.offers.UpdateProductCollection(ctx, c, ref, req)
