@@ -71,5 +71,6 @@
 //
 //	state.go            the tables; tree.go how one is stored
 //	view.go             readers; list.go pages of lists
+//	one_log.go          the state of a directory whose logs a restore joins
 //	snapshot.go         writes the state and restores it
 package catalog

@@ -33,6 +33,8 @@ type Cluster struct {
 	// has signed are accepted, as it did before there was a key for them.
 	SigningKey       Secret `json:"signing_key,omitzero"`
 	SecretSignsUntil int64  `json:"secret_signs_until,omitempty"`
+	// FormerShards is how many logs the directory had before a restore made one of them; 0 if none did.
+	FormerShards uint32 `json:"former_shards,omitempty"`
 
 	derived *coupon.Secret
 }

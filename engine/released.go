@@ -8,6 +8,8 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/base"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/due"
+	"github.com/scrip-engine/scrip/engine/internal/loyalty"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -138,13 +140,13 @@ func BackupSpans(ctx context.Context, cfg RestoreConfig) ([]BackupSpan, error) {
 // on the backup's list, or on one of those given (files, or directories they lie
 // in), is forgotten again before the directory answers anything.
 func Restore(fsys vfs.FS, backup string, dir string, erasures ...string) (BackupInfo, error) {
-	return node.Restore(fsys, backup, dir, erasures...)
+	return RestoreTo(context.Background(), RestoreConfig{FS: fsys, From: backup, Dir: dir, Erasures: erasures})
 }
 
-// RestoreTo makes a data directory as Restore does, from any kind of backup and at a moment of one
-// that is kept all the time.
+// RestoreTo makes a data directory from any kind of backup, and at a moment of one that is kept all the time. It verifies every
+// file, and leaves nothing if one is damaged.
 func RestoreTo(ctx context.Context, cfg RestoreConfig) (info BackupInfo, err error) {
-	return node.RestoreTo(ctx, cfg)
+	return node.RestoreTo(ctx, cfg, base.OneLog(loyalty.Renumber, due.Renumber))
 }
 
 // VerifyBackup reads a backup as a restore would, in little memory, and changes nothing. Of cfg it needs From. An

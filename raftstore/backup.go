@@ -1,6 +1,7 @@
 package raftstore
 
 import (
+	"bufio"
 	"context"
 	"encoding/json"
 	"errors"
@@ -135,12 +136,12 @@ func copySnapshot(src io.Reader, dst vfs.FS, path string) (h snapshotHeader, n i
 	if err != nil {
 		return h, 0, err
 	}
-	n, err = writeSnapshot(dst, path, &h, body)
+	n, err = writeSnapshot(dst, path, &h, bufio.NewReader(body))
 	return h, n, err
 }
 
 // writeSnapshot writes a snapshot from its header and its data.
-func writeSnapshot(dst vfs.FS, path string, h *snapshotHeader, body io.Reader) (n int64, err error) {
+func writeSnapshot(dst vfs.FS, path string, h *snapshotHeader, body io.WriterTo) (n int64, err error) {
 	f, err := dst.Create(path, vfs.WriteCategoryUnspecified)
 	if err != nil {
 		return 0, err
@@ -150,7 +151,7 @@ func writeSnapshot(dst vfs.FS, path string, h *snapshotHeader, body io.Reader) (
 	if err != nil {
 		return 0, err
 	}
-	if _, err := io.Copy(w, body); err != nil {
+	if _, err := body.WriteTo(w); err != nil {
 		return 0, err
 	}
 	if err := errors.Join(w.finish(), f.Sync()); err != nil {

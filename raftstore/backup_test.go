@@ -48,7 +48,7 @@ func TestBackupUnderLoadAndRestore(t *testing.T) {
 	}
 
 	fs := vfs.NewCrashableMem()
-	got, err := Restore(backups, "backup", fs, "data")
+	got, err := Restore(backups, "backup", fs, "data", nil)
 	if err != nil || got.ID != info.ID || len(got.Groups) != 1 {
 		t.Fatalf("%+v, %v", got, err)
 	}
@@ -81,7 +81,7 @@ func TestSpoiledBackupIsRefused(t *testing.T) {
 			t.Fatal(err)
 		}
 		spoil(t, backups, "backup/"+file, 70)
-		if _, err := Restore(backups, "backup", vfs.NewMem(), "data"); !errors.Is(err, ErrCorrupt) {
+		if _, err := Restore(backups, "backup", vfs.NewMem(), "data", nil); !errors.Is(err, ErrCorrupt) {
 			t.Errorf("%s: %v", file, err)
 		}
 	}
@@ -92,14 +92,14 @@ func TestSpoiledBackupIsRefused(t *testing.T) {
 func TestUnfinishedRestoreIsRefused(t *testing.T) {
 	fs := vfs.NewMem()
 	n := start(t, testConfig(t, fs, nil))
-	if _, err := Restore(fs, "nothing", fs, "elsewhere"); err == nil {
+	if _, err := Restore(fs, "nothing", fs, "elsewhere", nil); err == nil {
 		t.Error("restored from nothing")
 	}
 	backups := vfs.NewMem()
 	if _, err := n.host.Backup(context.Background(), backups, "backup", nil); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Restore(backups, "backup", fs, "data"); err == nil {
+	if _, err := Restore(backups, "backup", fs, "data", nil); err == nil {
 		t.Error("restored over a data directory")
 	}
 	mustClose(t, n)

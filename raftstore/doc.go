@@ -64,6 +64,7 @@
 //	snapshotsink.go     writes one
 //	backup.go           a backup of one moment; restore.go makes a directory of it
 //	backuplog.go        the log for a backup that goes on; restorelog.go brings it back
+//	restorestate.go     reads the groups of a directory that is being restored, and gives them other states
 //
 // Other nodes, by which package network carries frames:
 //

@@ -1,6 +1,7 @@
 package raftstore
 
 import (
+	"bufio"
 	"errors"
 	"fmt"
 	"io"
@@ -25,7 +26,8 @@ const restoringFile = "RESTORING"
 //
 // Changes that were acknowledged after the backup are gone. Every group stands at the stamp
 // that the returned manifest names.
-func Restore(src vfs.FS, srcDir string, dst vfs.FS, dir string) (BackupInfo, error) {
+// last, unless it is nil, has the directory before it is finished.
+func Restore(src vfs.FS, srcDir string, dst vfs.FS, dir string, last func(*Restoring) error) (BackupInfo, error) {
 	info, err := ReadBackup(src, srcDir)
 	if err != nil {
 		return info, fmt.Errorf("restore: %w", err)
@@ -39,8 +41,11 @@ func Restore(src vfs.FS, srcDir string, dst vfs.FS, dir string) (BackupInfo, err
 			err = r.addFile(src, src.PathJoin(srcDir, g.File))
 		}
 	}
+	if err == nil && last != nil {
+		err = last(r)
+	}
 	if err == nil {
-		_, err = r.Finish(Cut{})
+		err = r.Finish()
 	}
 	if err != nil {
 		return info, errors.Join(fmt.Errorf("restore: %w", err), r.Close())
@@ -106,7 +111,6 @@ func (r *Restoring) addFile(src vfs.FS, path string) error {
 
 // AddSnapshot begins a group with a snapshot of it, with this node as its only voter.
 func (r *Restoring) AddSnapshot(src io.Reader) error {
-	fs := r.host.cfg.FS
 	header, body, err := openSnapshot(src)
 	if err != nil {
 		return err
@@ -114,45 +118,58 @@ func (r *Restoring) AddSnapshot(src io.Reader) error {
 	if r.groups[header.Group] != nil {
 		return fmt.Errorf("%w: two snapshots of group %d", ErrCorrupt, header.Group)
 	}
-	dir := fs.PathJoin(r.host.cfg.Dir, snapshotsDir, fmt.Sprintf("%08x", header.Group))
+	header.Config = raft.EncodeConfiguration(lone(r.host.identity.NodeID))
+	r.groups[header.Group] = &restoredGroup{header: header, place: place{header.Index, header.Term, header.Stamp}, first: header.Index + 1}
+	r.order = append(r.order, header.Group)
+	return r.keepSnapshot(&header, bufio.NewReader(body))
+}
+
+func (r *Restoring) snapshotsOf(group uint32) string {
+	return r.host.cfg.FS.PathJoin(r.host.cfg.Dir, snapshotsDir, fmt.Sprintf("%08x", group))
+}
+
+func (r *Restoring) keepSnapshot(h *snapshotHeader, body io.WriterTo) error {
+	fs, dir := r.host.cfg.FS, r.snapshotsOf(h.Group)
 	if err := durable.MakeDir(fs, dir); err != nil {
 		return err
 	}
-	header.Config = raft.EncodeConfiguration(lone(r.host.identity.NodeID))
-	if _, err := writeSnapshot(fs, fs.PathJoin(dir, snapshotName(header.Index, header.Term)), &header, body); err != nil {
+	if _, err := writeSnapshot(fs, fs.PathJoin(dir, snapshotName(h.Index, h.Term)), h, body); err != nil {
 		return err
 	}
-	r.groups[header.Group] = &restoredGroup{id: header.Group, place: place{header.Index, header.Term, header.Stamp}, first: header.Index + 1}
-	r.order = append(r.order, header.Group)
 	return durable.SyncDir(fs, dir)
 }
 
-// Finish ends the log of every group at the cut, and makes the directory one that can be opened.
-// The term of a group is above every term that its log knows: the next election must be.
-func (r *Restoring) Finish(cut Cut) ([]RestoredGroup, error) {
+// End ends the log of every group at the cut, when all entries were added.
+func (r *Restoring) End(cut Cut) (out []RestoredGroup, err error) {
 	if err := r.cutAll(cut); err != nil {
 		return nil, err
 	}
-	var out []RestoredGroup
+	for _, id := range r.order {
+		out = append(out, RestoredGroup{ID: id, Index: r.groups[id].Index, Stamp: r.groups[id].Stamp})
+	}
+	return out, nil
+}
+
+// Finish makes the directory one that can be opened, after End if entries were added.
+// The term of a group is above every term that its log knows: the next election must be.
+func (r *Restoring) Finish() error {
 	b := r.host.db.NewBatch()
 	for _, id := range r.order {
-		g := r.groups[id]
-		if err := putTerm(b, id, g.Term); err != nil {
-			return nil, err
+		if err := putTerm(b, id, r.groups[id].Term); err != nil {
+			return err
 		}
-		out = append(out, RestoredGroup{ID: id, Index: g.Index, Stamp: g.Stamp})
 	}
 	if err := b.Commit(pebble.Sync); err != nil { // and what was written before it
-		return nil, err
+		return err
 	}
 	if err := r.Close(); err != nil {
-		return nil, err
+		return err
 	}
 	fs := r.host.cfg.FS
 	if err := fs.Remove(r.mark); err != nil {
-		return nil, err
+		return err
 	}
-	return out, durable.SyncDir(fs, r.host.cfg.Dir)
+	return durable.SyncDir(fs, r.host.cfg.Dir)
 }
 
 // Close gives up what is not finished. The directory stays unusable.

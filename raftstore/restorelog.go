@@ -35,7 +35,7 @@ type place struct {
 
 // restoredGroup is a group whose log is being written.
 type restoredGroup struct {
-	id uint32
+	header snapshotHeader
 	place
 	first uint64 // of the log behind the snapshot
 	ended bool   // the next entry is later than the cut

@@ -39,8 +39,8 @@ func (c *cutCase) add(group uint32, index uint64, stamp int64, from uint64) erro
 
 func (c *cutCase) ends(want ...RestoredGroup) {
 	c.t.Helper()
-	got, err := c.r.Finish(c.Cut)
-	if err != nil || len(got) != len(want) {
+	got, err := c.r.End(c.Cut)
+	if err = errors.Join(err, c.r.Finish()); err != nil || len(got) != len(want) {
 		c.t.Fatalf("%+v, %v", got, err)
 	}
 	for i := range want {

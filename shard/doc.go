@@ -123,6 +123,7 @@
 //	snapshot_restore.go       loads one; snapshot_restore_slot.go codes, customers and records
 //	snapshot_reservations.go  reservations and limits in it
 //	snapshot_digest.go        a hash of the state, to compare nodes
+//	join.go                   makes one state of those of several logs: the journal; join_state.go the rest
 //	shard.go                  the type Shard, time, and memory for the next entry
 //
 // # Invariants
@@ -159,6 +160,7 @@
 //	    memory, and then in the history.
 //	S16 A PIN is compared here and nowhere else, one after the other. So three different wrong ones in a row make the card
 //	    wait, however many come at once. What was evaluated before a card got its PIN is evaluated again.
+//	S17 A record is named by its id. Whatever keeps its sequence instead is renumbered when logs are joined: join.go.
 //
 // # Memory
 //

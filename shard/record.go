@@ -228,7 +228,7 @@ func (f front) applied() int64 {
 type Tag uint8
 
 const (
-	// To keep more in a record, add a tag. Whoever writes it calls Core.VersionFor first: since.go.
+	// To keep more in a record, add a tag. Whoever writes it calls Core.VersionFor first: since.go. It names other records by id (S17).
 
 	TagOrderSource   Tag = 1 // order.source_id
 	TagTracking      Tag = 2 // tracking_id

@@ -33,6 +33,20 @@ func AppendLong(dst []byte, tag Tag, v []byte) []byte {
 	return appendBytes(append(dst, byte(tag|packed)), block)
 }
 
+// WithField returns a copy of details that has one field, as AppendDetail or AppendLong writes it, in place of that with its tag.
+func WithField(details, field []byte) (out []byte) {
+	for c := newCursor(details); c.Len() > 0 && c.err() == nil; {
+		from := len(details) - c.Len()
+		tag := Tag(c.U8())
+		if c.Bytes(recordBytesMax); tag&^packed == Tag(field[0])&^packed {
+			out = append(out, field...)
+		} else {
+			out = append(out, details[from:len(details)-c.Len()]...)
+		}
+	}
+	return out
+}
+
 // unpack returns the value of a packed field, or nil where it is none.
 func unpack(block []byte) []byte {
 	if n, err := s2.DecodedLen(block); err != nil || n > longDetailsMax {

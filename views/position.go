@@ -28,6 +28,15 @@ func ParsePosition(b []byte) (p Position, ok bool) {
 	return p, copy(p[:], b) == positionBytes && len(b) == positionBytes
 }
 
+// Renumbered is the position of a record after the logs were joined; seqOf gives its sequence in the one journal.
+func (p Position) Renumbered(seqOf func(shard int, seq uint64) uint64) Position {
+	if p.IsZero() {
+		return p
+	}
+	was := p.item()
+	return (&item{stamp: was.stamp, tie: seqOf(was.shard, was.tie)}).position()
+}
+
 // item is one entry in the merged order of several lists.
 type item struct {
 	stamp int64

@@ -22,6 +22,8 @@ type restoreCmd struct {
 	Project   string `help:"Project of the codes in this list, by name or id." default:"default" placeholder:"PROJECT"`
 	Yes       bool   `help:"Bring back what is missing without asking."`
 
+	KeepLogs bool `help:"Keep the several logs of a directory that v1.0 or v1.1 made with --shards. Without it they become one, which takes the memory of a server."`
+
 	DiskLow byteSize `help:"What is to stay free on the disk, as for scrip serve: with less the restore warns, and nothing is brought back." default:"512MiB" env:"SCRIP_DISK_LOW"`
 
 	Erasures []string `help:"Newer list of erasures than the backup's: the file, or the data or backup directory that it lies in. May be given several times." placeholder:"PATH" sep:"none"`
@@ -103,7 +105,7 @@ func (c *restoreCmd) diskIsLow(free, takes uint64) error {
 
 func (c *restoreCmd) restore(a *app) error {
 	info, err := engine.RestoreTo(a.ctx, engine.RestoreConfig{
-		From: c.From, Dir: c.Data, At: wire.Time(c.To), Cluster: c.Cluster, Erasures: c.Erasures, Bucket: c.bucket(),
+		From: c.From, Dir: c.Data, At: wire.Time(c.To), Cluster: c.Cluster, Erasures: c.Erasures, Bucket: c.bucket(), KeepLogs: c.KeepLogs,
 		OnBackup: func(found *engine.BackupInfo) {
 			if found.Cluster != "" {
 				a.say("This is the backup of the cluster %s: %s", found.Cluster, cmp.Or(found.Of, "its version did not note more"))
@@ -126,6 +128,12 @@ func (c *restoreCmd) restore(a *app) error {
 		}
 		if info.Beyond != 0 {
 			t.field("Missing", fmt.Sprintf("the backup has pieces up to %s that cannot be restored, since others before them are missing or damaged", info.Beyond))
+		}
+		if info.Joined > 0 {
+			t.field("Logs", fmt.Sprintf("%d have become one: nothing is refused any more because of shards", info.Joined))
+		}
+		if info.NotJoined != "" {
+			t.field("Logs", fmt.Sprintf("stay several, since %s; a later backup makes one of them", info.NotJoined))
 		}
 		t.field("Erasures", fmt.Sprintf("%d on the list; who of them is in the backup is forgotten again at the first start", info.Erasures))
 		t.field("Next", "scrip serve reads, and refuses changes until it is started once with --end-recovery")

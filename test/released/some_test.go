@@ -19,6 +19,23 @@ func TestDirectoriesWithSeveralLogs(t *testing.T) {
 	})
 }
 
+// Without this such a shop keeps their restrictions for ever.
+func TestARestoreMakesOneLogOfThem(t *testing.T) {
+	eachRelease(t, "logs", func(t *testing.T, r *release) {
+		dir, backup, one := filepath.Join(t.TempDir(), "data"), filepath.Join(t.TempDir(), "backup"), filepath.Join(t.TempDir(), "one")
+		unpack(t, filepath.Join(r.folder, "data.tar.gz"), dir)
+		n := open(t, dir, r.stopped.Add(time.Second), func(c *engine.Config) { c.Shards = 0 })
+		if _, err := n.engine.Backup(t.Context(), backup); err != nil {
+			t.Fatal(err)
+		}
+		n.stop()
+		if info, err := engine.RestoreTo(t.Context(), engine.RestoreConfig{From: backup, Dir: one}); err != nil || info.Joined != 4 {
+			t.Fatalf("%+v, %v", info, err)
+		}
+		r.askSome(t, open(t, one, r.stopped.Add(time.Second), func(c *engine.Config) { c.Shards, c.EndRecovery = 4, true }))
+	})
+}
+
 // Without this a cluster that was stopped for an upgrade does not come back, or each node tells something else.
 func TestClusters(t *testing.T) {
 	eachRelease(t, "cluster", func(t *testing.T, r *release) {

@@ -12,5 +12,6 @@
 //	bootstrap.go  what a first start makes: secret, project, first key
 //	groups.go     opens the logs of the catalog and the shards
 //	host.go       opens the log's store and the network
+//	one_log.go    makes one log of the several that a backup has, and says when it does not
 //	views.go      opens the lists, which follow the shards
 package base

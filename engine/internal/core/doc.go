@@ -29,6 +29,7 @@
 //	change.go         changes of the catalog, and how long a command may wait
 //	backup_pause.go   changes of the shards; they wait while a backup makes its snapshots
 //	key.go            idempotency keys: which requests are the same
+//	former_logs.go    where each of several logs puts keys and names, and how they are found after a restore has joined them
 //	message.go        by what a message of a queue is known, so that it changes something once
 //	errors.go         which error is answered, and whether nothing happened or that is unknown
 //	fences.go         redemptions that were evaluated before a change are refused (fences)

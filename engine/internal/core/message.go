@@ -25,12 +25,6 @@ func (e *Core) MessageOf(project uint32, name string, said []byte) *Message {
 	return &Message{Key: e.KeyHash(project, opMessage, name), Fingerprint: e.FingerprintOf(opMessage, said)}
 }
 
-// SlotIn is a slot of a group, for what lies there only because something else does.
-func (e *Core) SlotIn(g *ShardGroup, of uint64) uint16 {
-	first, next := FirstSlot(g.Index, len(e.Shards)), FirstSlot(g.Index+1, len(e.Shards))
-	return first + uint16(of%uint64(next-first))
-}
-
 // For is the message as the log of a group has it.
 func (m *Message) For(e *Core, g *ShardGroup, project uint32) *shard.Message {
 	return &shard.Message{Project: project, Slot: e.SlotIn(g, m.Key.Hi), Key: m.Key, Fingerprint: m.Fingerprint, Answer: m.Answer}

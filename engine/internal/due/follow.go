@@ -65,6 +65,20 @@ func (e *Due) journalEnd() (end placeContent) {
 	return end
 }
 
+// Renumber satisfies core.Renumber.
+func Renumber(d *catalog.Document, now core.Sequences) (json.RawMessage, error) {
+	if d.Kind != catalog.DocumentDueState {
+		return nil, nil
+	}
+	switch d.Key {
+	case forOrders, forLetters, forPaid:
+		return core.Renumbered(d, func(at *placeContent) { at.After = []uint64{now.After(at.After)} })
+	case dailyKey:
+		return core.Renumbered(d, func(at *daily) { at.After = at.After.Renumbered(now.Seq) })
+	}
+	return nil, nil
+}
+
 // placeFor is nil for a purpose that the project does not have. If somebody else has written the document, that counts.
 func (p *project) placeFor(purpose string) (*place, error) {
 	d, ok := p.core.Catalog.View().DocumentByRef(p.ordinal, catalog.DocumentDueState, purpose)

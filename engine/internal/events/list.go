@@ -40,7 +40,7 @@ func (e *Events) parseEventCursor(c *core.Call, text string) (offers.EventCursor
 		}
 		at[i], b = v, b[n:]
 	}
-	if e.node.Recovery != nil && e.endsBefore(at) { // the generations change when it is ended
+	if len(b) > 0 || e.node.Recovery != nil && e.endsBefore(at) { // its logs were joined; the generations change when it is ended
 		return restored()
 	}
 	return at, nil

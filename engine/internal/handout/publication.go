@@ -95,7 +95,11 @@ func (n *Publishing) identify() (err error) {
 }
 
 // slot is where the key's receipt lies: it follows from the key and the shard.
-func (n *Publishing) slot() uint16 { return offers.SlotFor(n.Group, n.E.offers, n.id.Key.Lo) }
+func (n *Publishing) slot() uint16 {
+	return n.E.core.FormerSlot(n.id.Key.Lo, func(slot uint16) bool {
+		return n.Group.State.CustomerReceipt(slot, shard.KindPublish, n.id.Key, new(shard.Record))
+	}, n.E.core.SlotIn(n.Group, n.id.Key.Lo))
+}
 
 // before returns the publication that the caller's key has made, or nothing.
 func (n *Publishing) before() (*wire.Publication, error) {

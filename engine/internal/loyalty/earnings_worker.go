@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -65,6 +66,21 @@ func (e *Loyalty) noteEarnings(ctx context.Context, c *core.Call, d *catalog.Doc
 	}
 	_, err = e.core.PutDocument(ctx, c, offers.EarningsKind, at, put)
 	return err
+}
+
+// Renumber satisfies core.Renumber for what this worker and that of referrals have noted.
+func Renumber(d *catalog.Document, now core.Sequences) (json.RawMessage, error) {
+	switch {
+	case d.Kind == catalog.DocumentEarnings && d.Key == earningsKey:
+		return core.Renumbered(d, func(at *earningsContent) { at.After = []uint64{now.After(at.After)} })
+	case d.Kind == catalog.DocumentReferral:
+		return core.Renumbered(d, func(at *referralContent) {
+			p, _ := views.ParsePosition(at.After)
+			p = p.Renumbered(now.Seq)
+			at.After = p[:]
+		})
+	}
+	return nil, nil
 }
 
 // earningsRun is how far the worker has come.

@@ -41,6 +41,10 @@ type BackupInfo struct {
 	// Erasures is the length of the list of customers who were ever forgotten: the
 	// backup's, or the restored directory's.
 	Erasures int `json:"erasures,omitempty"`
+	// Joined is how many logs of the backup a restore has made one; 0 for none. NotJoined says why it has kept several, though
+	// it was not asked to.
+	Joined    int    `json:"joined_logs,omitempty"`
+	NotJoined string `json:"not_joined,omitempty"`
 }
 
 // BackupGroup is one group of a backup.
@@ -155,17 +159,7 @@ func describe(dir string, from raftstore.BackupInfo) BackupInfo {
 	return info
 }
 
-// Restore makes a data directory at dir, which must not exist, from a backup. It
-// verifies every file, and leaves nothing if one is damaged. The directory opens in recovery: it reads, and says
-// which instant it stands at, but changes nothing until Config.EndRecovery. What
-// was acknowledged after that instant is not in it (P2), but for erasures: who is
-// on the backup's list, or on one of those given (files, or directories they lie
-// in), is forgotten again before the directory answers anything.
-func Restore(fsys vfs.FS, backup, dir string, erasures ...string) (BackupInfo, error) {
-	return RestoreTo(context.Background(), RestoreConfig{FS: fsys, From: backup, Dir: dir, Erasures: erasures})
-}
-
-func restore(cfg *RestoreConfig) (info BackupInfo, err error) {
+func restore(ctx context.Context, cfg *RestoreConfig, last LastStep) (info BackupInfo, err error) {
 	fsys, backup, dir, erasures := cfg.FS, cfg.From, cfg.Dir, cfg.Erasures
 	manifest, err := durable.ReadFile(fsys, fsys.PathJoin(backup, manifestFile))
 	if err != nil {
@@ -208,7 +202,8 @@ func restore(cfg *RestoreConfig) (info BackupInfo, err error) {
 	if err := restoreHistory(fsys, backup, dir, &info); err != nil {
 		return info, err
 	}
-	_, err = raftstore.Restore(fsys, fsys.PathJoin(backup, ReplicaDir), fsys, fsys.PathJoin(dir, ReplicaDir))
+	_, err = raftstore.Restore(fsys, fsys.PathJoin(backup, ReplicaDir), fsys, fsys.PathJoin(dir, ReplicaDir),
+		func(into *raftstore.Restoring) error { return last(ctx, cfg, into, &info) })
 	return info, err
 }
 

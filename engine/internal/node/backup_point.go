@@ -40,7 +40,12 @@ type RestoreConfig struct {
 	// OnRoom is told before anything is written how much is free on the disk of Dir, and how much of that the restore takes. An
 	// error ends it. nil: nobody wants to know.
 	OnRoom func(free, takes uint64) error
+	// KeepLogs leaves a backup that has several logs as it is. Without it they become one.
+	KeepLogs bool
 }
+
+// LastStep has a restored directory with all that the backup has, before it can be opened.
+type LastStep func(ctx context.Context, cfg *RestoreConfig, into *raftstore.Restoring, info *BackupInfo) error
 
 func (cfg *RestoreConfig) tell(info *BackupInfo) {
 	if cfg.OnBackup != nil {
@@ -128,20 +133,20 @@ func (cfg *RestoreConfig) isWhole() bool {
 	return err == nil
 }
 
-// RestoreTo makes a data directory as Restore does, from any kind of backup and at a moment of one
-// that is kept all the time.
-func RestoreTo(ctx context.Context, cfg RestoreConfig) (info BackupInfo, err error) {
+// RestoreTo makes a data directory from any kind of backup, and at a moment of one that is kept all the time. It verifies every
+// file, and leaves nothing if one is damaged.
+func RestoreTo(ctx context.Context, cfg RestoreConfig, last LastStep) (info BackupInfo, err error) {
 	if cfg = cfg.withDefaults(); cfg.isWhole() {
-		return restoreWhole(&cfg)
+		return restoreWhole(ctx, &cfg, last)
 	}
-	if info, err = restorePoint(ctx, &cfg); err != nil {
+	if info, err = restorePoint(ctx, &cfg, last); err != nil {
 		return info, fmt.Errorf("restore %s into %s: %w", cfg.From, cfg.Dir, err)
 	}
 	return info, nil
 }
 
 // restoreWhole restores a backup that has one moment.
-func restoreWhole(cfg *RestoreConfig) (info BackupInfo, err error) {
+func restoreWhole(ctx context.Context, cfg *RestoreConfig, last LastStep) (info BackupInfo, err error) {
 	if cfg.At != 0 {
 		if err := readJSON(cfg.FS, cfg.From, manifestFile, &info); err != nil {
 			return info, err
@@ -150,20 +155,20 @@ func restoreWhole(cfg *RestoreConfig) (info BackupInfo, err error) {
 			return info, fmt.Errorf("the backup %s stands at %s and at no other moment: leave --to out, or restore from a backup that is kept all the time", cfg.From, info.At)
 		}
 	}
-	if info, err = restore(cfg); err != nil {
+	if info, err = restore(ctx, cfg, last); err != nil {
 		return info, fmt.Errorf("restore %s into %s: %w", cfg.From, cfg.Dir, err)
 	}
 	return info, nil
 }
 
-func restorePoint(ctx context.Context, cfg *RestoreConfig) (info BackupInfo, err error) {
+func restorePoint(ctx context.Context, cfg *RestoreConfig, last LastStep) (info BackupInfo, err error) {
 	store, err := cfg.place()
 	if err != nil {
 		return info, err
 	}
 	point, err := backups.Find(ctx, store, int64(cfg.At), cfg.Cluster)
 	for err == nil {
-		if info, err = restoreAt(ctx, cfg, store, point); err == nil {
+		if info, err = restoreAt(ctx, cfg, store, point, last); err == nil {
 			return info, nil
 		}
 		broken := new(backups.BrokenError)
@@ -179,7 +184,7 @@ func restorePoint(ctx context.Context, cfg *RestoreConfig) (info BackupInfo, err
 	return info, err
 }
 
-func restoreAt(ctx context.Context, cfg *RestoreConfig, store objects.Store, point *backups.Point) (info BackupInfo, err error) {
+func restoreAt(ctx context.Context, cfg *RestoreConfig, store objects.Store, point *backups.Point, last LastStep) (info BackupInfo, err error) {
 	undo, err := makeEmpty(cfg.FS, cfg.Dir)
 	if err != nil {
 		return info, err
@@ -204,7 +209,7 @@ func restoreAt(ctx context.Context, cfg *RestoreConfig, store objects.Store, poi
 	if err := durable.WritePrivateFile(cfg.FS, cfg.FS.PathJoin(cfg.Dir, SecretFile), point.Secret); err != nil {
 		return info, err
 	}
-	if err := restoreLogs(ctx, cfg, point, &info); err != nil {
+	if err := restoreLogs(ctx, cfg, point, &info, last); err != nil {
 		return info, err
 	}
 	if info.Erasures, err = restoreNewestErasures(ctx, cfg, store, point.Secret); err != nil {
@@ -218,7 +223,7 @@ func restoreAt(ctx context.Context, cfg *RestoreConfig, store objects.Store, poi
 const historyAge = 12 * time.Hour
 
 // restoreLogs writes the groups and what lies beside their logs.
-func restoreLogs(ctx context.Context, cfg *RestoreConfig, point *backups.Point, info *BackupInfo) error {
+func restoreLogs(ctx context.Context, cfg *RestoreConfig, point *backups.Point, info *BackupInfo, last LastStep) error {
 	into, err := raftstore.BeginRestore(cfg.FS, cfg.FS.PathJoin(cfg.Dir, ReplicaDir))
 	if err != nil {
 		return err
@@ -229,15 +234,18 @@ func restoreLogs(ctx context.Context, cfg *RestoreConfig, point *backups.Point, 
 		err = point.Files(ctx, point.At-historyAge.Milliseconds(), cfg.addFile)
 	}
 	if err == nil {
-		groups, err = into.Finish(cut)
-	}
-	if err != nil {
-		return errors.Join(err, into.Close())
+		groups, err = into.End(cut)
 	}
 	for i, g := range groups {
 		info.Groups = append(info.Groups, BackupGroup{Name: point.Groups[i].Name, Index: g.Index, Time: wire.Time(g.Stamp)})
 	}
-	return nil
+	if err == nil {
+		err = last(ctx, cfg, into, info)
+	}
+	if err == nil {
+		err = into.Finish()
+	}
+	return errors.Join(err, into.Close())
 }
 
 // catalogIndexOf is how much of the catalog a command of a shard knows.

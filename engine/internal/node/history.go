@@ -39,7 +39,7 @@ func (e *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64
 		return err // with room for the indexes, a quarter
 	}
 	var b []byte
-	ways := e.waysTo(g)
+	ways := WaysTo(e.Core, g.History)
 	return g.History.Write(upTo, func(seq uint64, out *history.Entry) error {
 		if b = g.State.AppendEncoded(b[:0], seq); len(b) == 0 {
 			return fmt.Errorf("record %d is not in memory", seq)
@@ -49,9 +49,9 @@ func (e *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64
 	})
 }
 
-// waysTo is how the history finds the records that follow its newest.
-func (e *Node) waysTo(g *core.ShardGroup) func(record []byte, out *history.Entry) error {
-	_, chain := g.History.End()
+// WaysTo is how a history finds the records that follow its newest. Of the core it needs the secret.
+func WaysTo(e *core.Core, h *history.Store) func(record []byte, out *history.Entry) error {
+	_, chain := h.End()
 	return func(b []byte, out *history.Entry) error {
 		t, traces, err := e.TracesOf(b)
 		chain = shard.Chain(chain, b)
@@ -258,7 +258,7 @@ func (e *Node) fetchSegment(ctx context.Context, g *core.ShardGroup, node string
 	if _, err := e.Disk.Room.Ask(o.Bytes + o.Bytes/4); err != nil {
 		return false, err
 	}
-	return true, g.History.Receive(r, o, e.waysTo(g))
+	return true, g.History.Receive(r, o, WaysTo(e.Core, g.History))
 }
 
 // HistoryDir holds the histories of the shards, in a data directory and in a backup.

@@ -192,8 +192,7 @@ func (r *CustomerRef) createdWith(e *Offers, code *core.ShardGroup) {
 	if !r.nameless || r.group == code {
 		return
 	}
-	first, next := core.FirstSlot(code.Index, len(e.core.Shards)), core.FirstSlot(code.Index+1, len(e.core.Shards))
-	r.Source = inSlot(r.Source, first+uint16(r.Source.Lo%uint64(next-first)))
+	r.Source = inSlot(r.Source, e.core.SlotIn(code, r.Source.Lo))
 	r.name, r.group = CustomerName{source: r.Source}, code
 }
 

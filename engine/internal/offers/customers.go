@@ -19,7 +19,7 @@ func (e *Offers) Customers(ctx context.Context, c core.Call, q CustomerQuery) (*
 		return nil, err
 	}
 	q.Page = q.Page.Match("name", q.Name).Match("address.city", q.City)
-	if len(e.core.Shards) > 1 { // there an address leads to guests only
+	if e.core.HadSeveralLogs() { // there an address led to guests only
 		q.Page, q.Email = q.Page.Match("email", q.Email), ""
 	}
 	w, err := e.ReadFilters(&c, p, CustomerShape(), q.Filters)

@@ -24,7 +24,7 @@ const HistoryFiltersMax = history.DefaultFilterBytes
 
 // OpenHistory opens what a shard has archived, before its log is replayed.
 func (e *Offers) OpenHistory(g *core.ShardGroup) error {
-	h, err := history.Open(history.Config{FS: e.core.FS, Seq: seqOfRecord,
+	h, err := history.Open(history.Config{FS: e.core.FS, Seq: SeqOfRecord,
 		FilterBytes: HistoryFiltersMax / int64(e.core.Catalog.View().Cluster().Shards),
 		Dir:         e.core.FS.PathJoin(e.node.Settings.Dir, node.HistoryDir, node.HistoryName(g))})
 	if err != nil {
@@ -36,7 +36,8 @@ func (e *Offers) OpenHistory(g *core.ShardGroup) error {
 	return nil
 }
 
-func seqOfRecord(b []byte) uint64 {
+// SeqOfRecord satisfies history.Config.
+func SeqOfRecord(b []byte) uint64 {
 	if !shard.IsRecord(b) {
 		return 0
 	}

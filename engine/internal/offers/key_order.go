@@ -224,7 +224,3 @@ func (e *Offers) identifyRedemption(c *core.Call, p *catalog.Project, req *wire.
 
 // SlotOfKey is where something new lies that follows from no name: a retry meets its receipt there.
 func SlotOfKey(id core.Identity) uint16 { return uint16(id.Key.Hi % coupon.Slots) }
-
-func SlotFor(g *core.ShardGroup, e *Offers, of uint64) uint16 {
-	return e.core.SlotIn(g, of)
-}

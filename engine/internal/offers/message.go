@@ -22,8 +22,8 @@ func (e *Offers) KnowsMessages(ctx context.Context, c *core.Call) error {
 // FindMessage reads the record of a message that was taken, however long ago: in memory, and then in the history, which
 // has everything that memory let go meanwhile.
 func (e *Offers) FindMessage(c *core.Call, m *core.Message, rec *shard.Record) (bool, error) {
-	for _, g := range e.core.Shards {
-		slot := e.core.SlotIn(g, m.Key.Hi)
+	for _, slot := range e.slotsOf(m) {
+		g := e.core.ShardOf(slot)
 		if g.State.Message(slot, m.Key, rec) {
 			return true, nil
 		}
@@ -45,11 +45,20 @@ func (e *Offers) FindMessage(c *core.Call, m *core.Message, rec *shard.Record) (
 	return false, nil
 }
 
+// slotsOf is where the record of a message may lie.
+func (e *Offers) slotsOf(m *core.Message) []uint16 {
+	slots := e.core.FormerSlots(m.Key.Hi)
+	for _, g := range e.core.Shards {
+		slots = append(slots, e.core.SlotIn(g, m.Key.Hi))
+	}
+	return slots
+}
+
 // RememberMessage remembers a message, unless what it has changed did, with the details of its answer.
 func (e *Offers) RememberMessage(ctx context.Context, c *core.Call, m *core.Message, answer []byte) error {
 	var rec shard.Record
-	for _, g := range e.core.Shards {
-		if g.State.Message(e.core.SlotIn(g, m.Key.Hi), m.Key, &rec) {
+	for _, slot := range e.slotsOf(m) {
+		if e.core.ShardOf(slot).State.Message(slot, m.Key, &rec) {
 			return nil
 		}
 	}

@@ -106,11 +106,7 @@ func (e *Offers) beginReplacement(ctx context.Context, c *core.Call, ref string,
 
 // findAnchor finds where the key of the change belongs: to the order, whatever codes it has.
 func (x *replacement) findAnchor(e *Offers) {
-	h := e.core.Secret.Hash(x.p.ID, coupon.DomainOrder, x.order.Name)
-	x.anchor = anchor{slot: h.Slot(), name: shard.NameOf(h), unissued: true}
-	if e.core.ShardOf(x.anchor.slot) != x.g {
-		x.anchor.slot = SlotFor(x.g, e, h.Lo)
-	}
+	x.anchor = e.anchorIn(x.g, e.core.Secret.Hash(x.p.ID, coupon.DomainOrder, x.order.Name), x.id.Key)
 }
 
 // run decides and proposes once. Not done means: read the order again.

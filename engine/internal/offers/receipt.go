@@ -2,6 +2,7 @@ package offers
 
 import (
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -42,6 +43,16 @@ func (r *Redemption) findAnchor() {
 		}
 		return
 	}
+}
+
+// anchorIn is for a key that belongs to a name which is no code's. It lives in the log of the codes.
+func (e *Offers) anchorIn(g *core.ShardGroup, name, key coupon.Hash) anchor {
+	a := anchor{slot: name.Slot(), name: shard.NameOf(name), unissued: true}
+	if e.core.ShardOf(a.slot) != g {
+		a.slot = e.core.SlotIn(g, name.Lo)
+	}
+	a.slot = e.core.FormerSlot(name.Lo, func(slot uint16) bool { return g.State.OrderReceipt(slot, a.name, key, new(shard.Record)) }, a.slot)
+	return a
 }
 
 // ordinal is that of the code that has the name, as far as the last look has seen.

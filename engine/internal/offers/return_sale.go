@@ -138,6 +138,19 @@ func (r *returned) append(details []byte) []byte {
 	return shard.AppendLong(details, shard.TagReturn, promo.AppendRefund(b, &r.Sum))
 }
 
+// RenumberRecord satisfies shard.Revise: a return names the one before it by its sequence.
+func RenumberRecord(rec *shard.Record, seqOf func(uint64) uint64) error {
+	if rec.Kind != shard.KindReturn || !shard.HasField(rec.Details, shard.TagReturn) {
+		return nil
+	}
+	r, err := ReturnedBy(rec)
+	if err == nil && r.Before != 0 {
+		r.Before = seqOf(r.Before)
+		rec.Details = shard.WithField(rec.Details, r.append(nil))
+	}
+	return err
+}
+
 func ReturnedBy(rec *shard.Record) (r returned, err error) {
 	b := shard.DetailOf(rec.Details, shard.TagReturn)
 	if len(b) == 0 {

@@ -116,7 +116,10 @@ func (e *Offers) RewardOf(v catalog.View, red *shard.Record) *wire.Raw {
 // PublicationSource is what a name of a publication of a campaign is in the shard.
 func (e *Offers) PublicationSource(g *core.ShardGroup, p *catalog.Project, campaign, name string) coupon.Hash {
 	h := e.core.Secret.Hash(p.ID, coupon.DomainName, []byte("publication\x00"+campaign+"\x00"+name))
-	return inSlot(h, SlotFor(g, e, h.Lo))
+	return inSlot(h, e.core.FormerSlot(h.Lo, func(slot uint16) bool {
+		_, there := g.State.PublicationNamed(inSlot(h, slot))
+		return there
+	}, e.core.SlotIn(g, h.Lo)))
 }
 
 // Rewarded finds the codes that were given for a redemption.

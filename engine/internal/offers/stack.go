@@ -6,7 +6,6 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -73,12 +72,9 @@ func (r *Redemption) spreadAgain() error {
 
 // stackAnchor is what the key of a request with a stack belongs to.
 func (r *Redemption) stackAnchor() anchor {
-	slot := r.stacked.Slot()
-	if r.E.core.ShardOf(slot) != r.group { // the key lives where the codes do
-		first, next := core.FirstSlot(r.group.Index, len(r.E.core.Shards)), core.FirstSlot(r.group.Index+1, len(r.E.core.Shards))
-		slot = first + uint16(r.stacked.Lo%uint64(next-first))
-	}
-	return anchor{part: &r.Parts[0], slot: slot, name: shard.NameOf(r.stacked), unissued: true}
+	a := r.E.anchorIn(r.group, r.stacked, r.id.Key)
+	a.part = &r.Parts[0]
+	return a
 }
 
 // several reports a request whose answer has a redemption that stands for all of them.

@@ -1,0 +1,270 @@
+package shard
+
+import (
+	"encoding/binary"
+	"fmt"
+	"math"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
+
+// The first releases could divide the slots between several logs, each with a state and a journal of its own. Joining makes
+// one state of these, while nothing else uses them. Rows stay in their slots, and so every id stays. What changes is the
+// sequence of each record, and with it every row that names one (S17).
+
+// Log is what one of several logs has led to.
+type Log struct {
+	State *Shard
+	// Archived appends a record that State has no more.
+	Archived func(dst []byte, seq uint64) ([]byte, error)
+}
+
+// Revise changes what the details of a record say of other records; seqOf gives the sequence that one of its log has now.
+type Revise func(rec *Record, seqOf func(uint64) uint64) error
+
+// Joining is a state that is being made: first all records are taken with Next, then the state with Snapshot.
+type Joining struct {
+	logs     []*joinedLog
+	revise   Revise
+	whole    *Shard
+	archived uint64 // of the one journal
+	last     uint64
+	given    uint64 // by Next
+	chain    uint64
+	record   Record
+	read     []byte
+}
+
+type joinedLog struct {
+	Log
+	// seqs has, for each record, its sequence in the one journal.
+	seqs []uint64
+	// So many records, issues and codes are in the one state.
+	records       int
+	issues, codes uint32
+}
+
+// Join begins. The logs are in the order of their slots, and have all of them. Their states are of no use afterwards, and are
+// closed after the Joining. It takes 8 bytes for each record, also of the archived ones.
+func Join(logs []Log, revise Revise) (*Joining, error) {
+	j, slot := &Joining{revise: revise}, 0
+	for i, l := range logs {
+		if int(l.State.cfg.First) != slot {
+			return nil, fmt.Errorf("log %d does not begin at slot %d: %w", i, slot, ErrFormat)
+		}
+		slot = int(l.State.cfg.Last) + 1
+		j.logs = append(j.logs, &joinedLog{Log: l})
+	}
+	if slot != coupon.Slots {
+		return nil, fmt.Errorf("the logs end before slot %d: %w", slot, ErrFormat)
+	}
+	if err := j.number(); err != nil {
+		return nil, err
+	}
+	j.whole = New(Config{Last: coupon.Slots - 1, Epoch: logs[0].State.cfg.Epoch})
+	return j, nil
+}
+
+// Close gives the memory back.
+func (j *Joining) Close() { j.whole.Close() }
+
+// number puts all records in the order of lists and events: by time, and at one time by log.
+func (j *Joining) number() error {
+	for _, l := range j.logs {
+		if err := l.readStamps(); err != nil {
+			return err
+		}
+	}
+	at := make([]int, len(j.logs))
+	for {
+		first := -1
+		for i, l := range j.logs {
+			if at[i] < len(l.seqs) && (first < 0 || l.seqs[at[i]] < j.logs[first].seqs[at[first]]) {
+				first = i
+			}
+		}
+		if first < 0 {
+			break
+		}
+		j.last++
+		j.logs[first].seqs[at[first]] = j.last
+		at[first]++
+	}
+	for _, l := range j.logs { // what is before an old record is old
+		j.archived = max(j.archived, l.seqOf(l.State.journal.archived))
+	}
+	return nil
+}
+
+// readStamps has seqs hold the time of each record. One that a wrong clock stamped is as old as what came after it.
+func (l *joinedLog) readStamps() (err error) {
+	l.seqs = make([]uint64, l.State.LastSeq())
+	var b []byte
+	for i := range l.seqs {
+		if b, err = l.encoded(b[:0], uint64(i)+1); err != nil {
+			return err
+		}
+		l.seqs[i] = uint64(front(b).stamp())
+	}
+	for i := len(l.seqs) - 2; i >= 0; i-- {
+		l.seqs[i] = min(l.seqs[i], l.seqs[i+1])
+	}
+	return nil
+}
+
+func (l *joinedLog) encoded(dst []byte, seq uint64) ([]byte, error) {
+	if b := l.State.AppendEncoded(dst, seq); len(b) > 0 {
+		return b, nil
+	}
+	b, err := l.Archived(dst, seq)
+	if err == nil && (len(b) < recordFront || front(b).seq() != seq) {
+		err = ErrFormat
+	}
+	if err != nil {
+		return nil, fmt.Errorf("record %d of the log from slot %d on: %w", seq, l.State.cfg.First, err)
+	}
+	return b, nil
+}
+
+// seqOf is the sequence that a record has in the one journal; 0 stays none.
+func (l *joinedLog) seqOf(seq uint64) uint64 {
+	if seq = min(seq, uint64(len(l.seqs))); seq == 0 {
+		return 0
+	}
+	return l.seqs[seq-1]
+}
+
+// fromOn is for "this record and all after it", which may name one that is still to come.
+func (l *joinedLog) fromOn(seq uint64) uint64 {
+	if seq == 0 {
+		return 0
+	}
+	return l.seqOf(seq-1) + 1
+}
+
+// Seq is the sequence that a record of a log has in the one journal.
+func (j *Joining) Seq(log int, seq uint64) uint64 {
+	if log >= len(j.logs) {
+		return 0
+	}
+	return j.logs[log].seqOf(seq)
+}
+
+// After is where a reader goes on who has read each log up to a record: before the first that it has not read. So it may
+// meet some a second time.
+func (j *Joining) After(read []uint64) uint64 {
+	after := j.last
+	for i, l := range j.logs {
+		if i < len(read) && read[i] < uint64(len(l.seqs)) {
+			after = min(after, l.seqs[read[i]]-1)
+		}
+	}
+	return after
+}
+
+// Archived is how many of the records belong into the history.
+func (j *Joining) Archived() uint64 { return j.archived }
+
+// Next appends the next record of the one journal to dst.
+func (j *Joining) Next(dst []byte) (_ []byte, err error) {
+	l := j.nextLog()
+	if l == nil {
+		return nil, fmt.Errorf("no record behind %d: %w", j.given, ErrFormat)
+	}
+	l.records++
+	j.given++
+	rec := &j.record
+	if j.read, err = l.encoded(j.read[:0], uint64(l.records)); err != nil {
+		return nil, err
+	}
+	if err := DecodeRecord(j.read, rec); err != nil {
+		return nil, err
+	}
+	if !l.State.owns(rec.ID.Slot) {
+		return nil, fmt.Errorf("record %d lies on slot %d of another log: %w", rec.Seq, rec.ID.Slot, ErrFormat)
+	}
+	if rec.Kind == KindImport {
+		rec.Ordinal = j.whole.order.n
+	}
+	j.takeIssues(l, rec.Seq)
+	if err := j.revise(rec, l.seqOf); err != nil {
+		return nil, fmt.Errorf("record %d of the log from slot %d on: %w", rec.Seq, l.State.cfg.First, err)
+	}
+	rec.Seq = j.given
+	start := len(dst)
+	dst = appendRecord(dst, rec)
+	j.keep(l, dst[start:])
+	return dst, nil
+}
+
+func (j *Joining) nextLog() *joinedLog {
+	for _, l := range j.logs {
+		if l.records < len(l.seqs) && l.seqs[l.records] == j.given+1 {
+			return l
+		}
+	}
+	return nil
+}
+
+// keep has the state know a record: as archived, or in its journal.
+func (j *Joining) keep(l *joinedLog, f front) {
+	id := f.id()
+	t := &l.State.slots[id.Slot]
+	if f.seq() > j.archived {
+		binary.LittleEndian.PutUint64(t.events.at(t.a, uint64(uint32(id.Seq))-1, eventRowBytes), f.seq())
+		j.whole.journal.appendEncoded(f)
+		return
+	}
+	t.archived = max(t.archived, uint32(id.Seq))
+	if j.chain = chainDigest(j.chain, f); f.seq() == j.archived {
+		j.whole.journal.begin(j.archived, j.chain)
+	}
+}
+
+// takeIssues moves what a log has issued up to a record into the one order of creation.
+func (j *Joining) takeIssues(l *joinedLog, upTo uint64) {
+	s, whole := l.State, j.whole
+	for ; l.issues < s.issues.n && s.issueAt(l.issues).seq() <= upTo; l.issues++ {
+		issue, b := whole.issues.add(whole.common, issueRowBytes)
+		copy(b, s.issueAt(l.issues))
+		binary.LittleEndian.PutUint64(b[16:], l.seqOf(issueRow(b).seq()))
+		for ; l.codes < s.order.n; l.codes++ {
+			place := s.placeAt(&s.order, l.codes)
+			row := s.codeRow(place.Slot, place.Ordinal)
+			if row.issue() != l.issues {
+				break
+			}
+			_, at := whole.order.add(whole.common, orderRowBytes)
+			binary.LittleEndian.PutUint32(at, place.pack())
+			row.setIssue(issue)
+			l.renumberCode(place.Slot, row)
+		}
+	}
+}
+
+// renumberCode has a code name its last use, and the changes of its terms, by their new sequences.
+func (l *joinedLog) renumberCode(slot uint16, row codeRow) {
+	if extra := l.State.extraOf(slot, row); extra != nil {
+		extra.past().renumber(l.seqOf, l.fromOn)
+		return
+	}
+	row.setUse(row.use()&^useMask | l.seqOf(row.lastUse()))
+}
+
+// Snapshot takes the records that are left, and returns the one state.
+func (j *Joining) Snapshot() (*Snapshot, error) {
+	var b []byte
+	for j.given < j.last {
+		var err error
+		if b, err = j.Next(b[:0]); err != nil {
+			return nil, err
+		}
+	}
+	for _, l := range j.logs {
+		j.takeIssues(l, math.MaxUint64)
+	}
+	if err := j.joinRest(); err != nil {
+		return nil, err
+	}
+	return j.whole.Snapshot()
+}

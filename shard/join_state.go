@@ -1,0 +1,139 @@
+package shard
+
+import (
+	"cmp"
+	"encoding/binary"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
+
+// What several logs have beside their journals and the order of their codes, in one state.
+
+func (j *Joining) joinRest() error {
+	s := j.whole
+	budget := int64(0)
+	for _, l := range j.logs {
+		if err := j.takeSlots(l.State); err != nil {
+			return err
+		}
+		s.now, budget = max(s.now, l.State.now), budget+l.State.budget.Load()
+		s.growMeta(uint32(len(l.State.campaigns)-1), uint32(len(l.State.fences)-1))
+		for project, fence := range l.State.fences {
+			s.fences[project] = max(s.fences[project], fence)
+		}
+		for _, place := range l.State.cancelled.list() {
+			s.cancelled.set(uint64(place))
+		}
+		for i := range l.State.merges.n {
+			_, row := s.merges.add(s.common, mergeRowBytes)
+			copy(row, l.State.merges.at(l.State.common, i, mergeRowBytes))
+		}
+		j.takeCampaigns(l)
+		j.takeJobs(l)
+	}
+	s.budget.Store(min(budget, BudgetBytesMax))
+	s.generation.Store(j.logs[0].State.generation.Load())
+	s.sweepAt = [2]uint64{j.archived + 1, j.archived + 1}
+	s.jobOrder = slices.Sorted(maps.Keys(s.jobs))
+	s.jobOrder = s.jobOrder[max(0, len(s.jobOrder)-jobsMax):] // the lowest make way, as ever
+	j.takeForgotten()
+	j.takeReservations()
+	return nil
+}
+
+// takeSlots takes the tables of a log as they are, each in the memory that it lies in.
+func (j *Joining) takeSlots(from *Shard) error {
+	for slot := range uint16(coupon.Slots) {
+		t := &from.slots[slot]
+		switch {
+		case from.owns(slot):
+			j.whole.slots[slot] = *t
+		case t.codes.n|t.uses.n|t.customers.n|t.meters.n|t.names.n != 0:
+			return fmt.Errorf("the log from slot %d on has rows on slot %d of another: %w", from.cfg.First, slot, ErrFormat)
+		}
+	}
+	return nil
+}
+
+// takeCampaigns adds up the counters. The terms are the same in all logs, since no change is under way.
+func (j *Joining) takeCampaigns(l *joinedLog) {
+	for ordinal, c := range l.State.campaigns {
+		if c == nil {
+			continue
+		}
+		one := j.whole.campaigns[ordinal]
+		if one == nil {
+			one = &campaignState{Campaign: c.Campaign}
+			j.whole.campaigns[ordinal] = one
+		}
+		one.fence, one.endedAt, one.Ended = max(one.fence, c.fence), max(one.endedAt, c.endedAt), one.Ended || c.Ended
+		// The logs began to count one after the other. A use in between stays counted for its customer when it is given back,
+		// where the earliest would give back one that was never counted.
+		one.countedFrom = max(one.countedFrom, l.fromOn(c.countedFrom))
+		sums := one.Counters.list()
+		for i, v := range c.Counters.list() {
+			count(sums[i], *v)
+		}
+	}
+}
+
+// takeJobs adds up what jobs have done. None of them goes on.
+func (j *Joining) takeJobs(l *joinedLog) {
+	for _, id := range l.State.jobOrder {
+		job, one := l.State.jobs[id], j.whole.jobs[id]
+		if one == nil {
+			one = &jobState{}
+			j.whole.jobs[id] = one
+		}
+		one.chunk, one.created, one.failed = one.chunk+job.chunk, one.created+job.created, one.failed+job.failed
+		one.last = max(one.last, l.seqOf(job.last))
+	}
+}
+
+func (j *Joining) takeForgotten() {
+	var all []Forgotten
+	for _, l := range j.logs {
+		for i := range l.State.forgotten.n {
+			gone, _ := l.State.Forgotten(i)
+			all = append(all, gone)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Forgotten) int { return cmp.Compare(a.Stamp, b.Stamp) })
+	for _, gone := range all {
+		j.whole.noteForgotten(gone.ID, gone.Stamp)
+	}
+}
+
+// takeReservations keeps those that are not over. A session that has reserved in two logs keeps what lasts longer, as
+// one that validates again does.
+func (j *Joining) takeReservations() {
+	s := j.whole
+	for _, l := range j.logs {
+		for _, h := range l.State.reservations.queue {
+			if other := s.reservations.byName[h.name]; h.until > s.now && (other == nil || other.until < h.until) {
+				s.swapReservationLocked(other, h)
+			}
+		}
+	}
+}
+
+// renumber changes the records that a past names: one, or one and all after it.
+func (p past) renumber(one, fromOn func(uint64) uint64) {
+	if len(p) == 0 {
+		return
+	}
+	le := binary.LittleEndian
+	le.PutUint64(p, one(p.changed()))
+	le.PutUint64(p[8:], fromOn(p.counted()))
+	for rest := p[pastFixedBytes:]; len(rest) > 0; {
+		e, next, ok := rest.entry()
+		if !ok {
+			return
+		}
+		le.PutUint64(rest, one(e.until))
+		rest = next
+	}
+}
