@@ -63,7 +63,7 @@
 //	fence.go            changes that no redemption may overtake
 //	receipt.go          how long a key is remembered, and what a retry is answered
 //	audit.go            which changes the audit log shows, and which it hides
-//	journal.go          how many records it has
+//	journal.go          who changed what, and the events of campaigns; the oldest are dropped beyond JournalMax
 //	since.go            which commands and fields older nodes cannot read
 //	generation.go       ids that are not given out again after a restore
 //

@@ -22,7 +22,7 @@ import (
 // an order is a question: how many points should there be now? What differs becomes one entry for
 // each rule, whose key is the record. So an answer that is given again, by a retry or after a
 // crash, changes nothing; and of what an order earned no more goes back than there was.
-// earnings_write.go writes them.
+// earning_points.go says how many an order earns at first, and earnings_write.go writes the entries.
 
 // earningOrder is an order with all that points depend on.
 type earningOrder struct {
