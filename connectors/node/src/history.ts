@@ -4,7 +4,7 @@ import type { Scrip } from './scrip'
 import { plainOrder } from './settle'
 import type { Customer, Order, Product } from './shapes'
 import { historyBefore, type Page, type Store } from './store'
-import { type Body, customerOf, explain, messageOf, refused, type Request, succeeded } from './wire'
+import { type Answer, type Body, customerOf, explain, messageOf, refused, succeeded } from './wire'
 
 /** Pages of some hundred, in the order of their ids. */
 export interface History {
@@ -79,7 +79,9 @@ export async function broughtAlong(store: Store): Promise<Progress> {
 async function advance(scrip: Scrip, history: History, part: Part, state: State, before: number): Promise<State> {
   const count = (sent: number, failed: number) => ({ sent: state[part].sent + sent, failed: state[part].failed + failed, done: false })
   if (state.job) {
-    const job = await demand(scrip, { method: 'GET', path: `/v1/async-actions/${state.job}` })
+    const answer = await scrip.send({ method: 'GET', path: `/v1/async-actions/${state.job}` }, requestMillisMax)
+    // Scrip forgets a job some time after its end.
+    const job = refused(answer) && answer.status === 404 ? { status: 'DONE', result: undefined } : bodyOf(answer)
     if (job.status !== 'DONE' && job.status !== 'FAILED') return new Promise((resolve) => setTimeout(resolve, jobPollMillis, state))
     const result = job.result as { failed_count?: number; failed?: { code?: string; reason?: string }[] } | undefined
     const failed = result?.failed_count ?? 0
@@ -145,13 +147,12 @@ async function sendOrders(scrip: Scrip, page: Page<Order> = { items: [] }): Prom
 
 async function startJob(scrip: Scrip, path: string, list: readonly object[]): Promise<string | undefined> {
   if (list.length === 0) return undefined
-  const { async_action_id: id } = await demand(scrip, { method: 'POST', path, body: list })
+  const { async_action_id: id } = bodyOf(await scrip.send({ method: 'POST', path, body: list }, requestMillisMax))
   if (typeof id !== 'string') throw new Error(`the answer to ${path} names no job`)
   return id
 }
 
-async function demand(scrip: Scrip, request: Request): Promise<Body> {
-  const answer = await scrip.send(request, requestMillisMax)
+function bodyOf(answer: Answer): Body {
   if (!succeeded(answer)) throw new Error(explain(answer))
   return answer.body
 }

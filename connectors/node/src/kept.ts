@@ -3,7 +3,7 @@
 import { portion, sum } from './money'
 import { refusal } from './reasons'
 import type { Cart, Discount, Gift, Minor, Quote, QuoteBasis } from './shapes'
-import { sameCode } from './wire'
+import { sameCode, withCode } from './wire'
 
 // A cart that was left for longer does not get the discount of a code that may have ended since.
 const lastAnswerMillisMax = 24 * 3600_000
@@ -19,8 +19,8 @@ export function keptQuote(cart: Cart, last: Quote | null | undefined, language?:
   const basis = known ? { ...known.basis, given: known.basis.given ?? known.discounts } : { ...basisOf(cart, 0), reserved: last?.basis.reserved ?? [] }
   const quote: Quote = { source: 'last', discounts: [], gifts: [], refused: [], basis }
   for (const code of cart.codes) {
-    const had = known?.discounts.some((d) => sameCode(d.code, code)) ? basis.given?.find((d) => sameCode(d.code, code)) : undefined
-    if (quote.discounts.some((d) => sameCode(d.code, code))) {
+    const had = withCode(known?.discounts, code) && withCode(basis.given, code)
+    if (withCode(quote.discounts, code)) {
       quote.refused.push(refusal(code, { key: 'duplicate' }, language))
     } else if (known && had) {
       const gifts = known.gifts.filter((gift) => sameCode(gift.code, code)).map((gift) => ({ ...gift, code }))

@@ -39,6 +39,8 @@ export interface Basket {
   places: number
   returned: Record<string, number>
   restReturned: boolean
+  /** Some of that was told by a return. A change leaves the goods out instead. */
+  hasReturns?: boolean
 }
 
 export interface Taken {
@@ -89,7 +91,7 @@ export function noted(before: Note, effect: Effect, body: Body): Note {
       return { ...note, codes, cards: note.cards.filter(stays), given: codes.length < note.codes.length ? undefined : note.given }
     }
     case 'return':
-      return { ...note, basket: note.basket && { ...note.basket, returned: effect.returned, restReturned: effect.restReturned } }
+      return { ...note, basket: note.basket && { ...note.basket, returned: effect.returned, restReturned: effect.restReturned, hasReturns: true } }
     case 'write':
       return { ...note, written: effect.digest, named: note.named || effect.named }
     case 'cancel':

@@ -27,7 +27,7 @@ export class Patience {
 
   /**
    * `subject` is the reservation that the request is about. Only its newest answer is used again, since each question replaces
-   * what the one before has reserved.
+   * what the one before has reserved. Subjects that go on with `:end` end this reservation, and are asked again after it.
    */
   ask(request: Request, subject: string, owner: object): Promise<Answer> {
     const scope: Scope = this.scopes.get(owner) ?? { millisLeft: this.settings.timeoutMs, newest: new Map() }
@@ -35,6 +35,9 @@ export class Patience {
     const question = JSON.stringify(request)
     const known = scope.newest.get(subject)
     if (known?.question === question) return known.answer
+    for (const older of scope.newest.keys()) {
+      if (older.startsWith(`${subject}:end`)) scope.newest.delete(older)
+    }
     const answer = this.send(request, scope)
     scope.newest.set(subject, { question, answer })
     return answer

@@ -6,7 +6,7 @@ import type { Fault } from './wire'
 type Language = 'en' | 'de'
 
 const other = { en: 'This code cannot be used for this order.', de: 'Dieser Code kann für diese Bestellung nicht verwendet werden.' }
-const unknown = { en: 'This code is not valid.', de: 'Dieser Code ist ungültig.' }
+const unknown = { en: 'This code is not valid.', de: 'Dieser Code ist nicht gültig.' }
 const usedUp = { en: 'This code has been used up.', de: 'Dieser Code ist aufgebraucht.' }
 
 const sentences = new Map<string, Record<Language, string>>([

@@ -26,8 +26,10 @@ export function saleOf(order: Order): Sale {
   const lines = all.filter((line) => keptOf(line) > 0)
   const kept = (line: OrderLine, amount: Minor) => portion(amount, keptOf(line), line.quantity)
   const shipping = order.restReturned ? 0 : order.shipping ?? 0
+  // Scrip takes an order without lines to mean that they stay as they are.
+  const shippingItems = shipping > 0 || lines.length === 0 ? [shippingItem(shipping)] : []
   const given = order.discounts.map((discount) => {
-    const items = [...lines.map((line) => kept(line, discount.lines[line.id] ?? 0)), ...shipping ? [discount.shipping] : []]
+    const items = [...lines.map((line) => kept(line, discount.lines[line.id] ?? 0)), ...shippingItems.map(() => Math.min(discount.shipping, shipping))]
     return { code: discount.code, amount: sum(items), items }
   })
   // What she paid is rounded, and the shares are added to it. Rounded by themselves, they could be more than the line.
@@ -39,7 +41,7 @@ export function saleOf(order: Order): Sale {
   const total = sum(lines.map((line) => kept(line, paid(line)))) + (order.restReturned ? Math.min(rest, 0) : rest)
   return {
     lineIds: lines.map((line) => line.id),
-    items: [...items, ...shipping ? [shippingItem(shipping)] : []],
+    items: [...items, ...shippingItems],
     amount: Math.max(total, 0) + sum(given.map((g) => g.amount)),
     given,
   }

@@ -9,7 +9,7 @@ import { dryChange, mayBeCode, orderOf, readQuote, sortOut, validation, verdicts
 import { refusal, tagOf } from './reasons'
 import type { CardPayment, Cart, Minor, Quote, Refusal } from './shapes'
 import {
-  type Answer, customerOf, digest, endSession, explain, folded, messageOf, refused, type Request, sameCode, session, succeeded, voucher,
+  type Answer, customerOf, digest, endSession, explain, folded, messageOf, refused, type Request, session, succeeded, voucher, withCode,
 } from './wire'
 
 export interface Options extends Address {
@@ -124,7 +124,7 @@ export class Scrip {
 
   /** A placed order never loses a code that it was sold with, such as one that went beyond its limit. */
   private asSold(cart: Cart, codes: string[], quote: Quote, asking: Asking & { last?: Quote | null }): Quote {
-    if (!quote.refused.some((r) => asking.last?.discounts.some((d) => sameCode(d.code, r.code)))) return quote
+    if (!quote.refused.some((r) => withCode(asking.last?.discounts, r.code))) return quote
     const kept = this.kept({ ...cart, codes }, asking)
     return { ...kept, refused: kept.refused.map((r) => quote.refused.find((said) => said.code === r.code) ?? r) }
   }

@@ -3,8 +3,8 @@
 import { sum } from './money'
 import type { Basket, Note, Said, Step, Taken } from './note'
 import { keptOf, type Sale, saleOf, soldOf } from './sale'
-import type { Order } from './shapes'
-import { customerOf, digest, endSession, type Request, sameCode, session, voucher } from './wire'
+import type { Minor, Order } from './shapes'
+import { customerOf, digest, endSession, type Request, sameCode, session, voucher, withCode } from './wire'
 
 export interface Policy {
   /** A cancellation gives back what cards paid, and leaves codes used. */
@@ -63,7 +63,7 @@ function* stepsOf(order: Order | undefined, note: Note, policy: Policy): Generat
   const placed = order.status !== 'open' || note.placed === true
   // Money goes back first: what a card no longer pays must not be in the way of what takes its place.
   yield* refunds(cards, note)
-  if (placed && order.discounts.length === 0 && live(note.cards).length === 0) yield* live(note.codes).map((code) => rollBack(code, note))
+  if (order.discounts.length === 0 && live(note.cards).length === 0 && !note.basket?.hasReturns) yield* live(note.codes).map((code) => rollBack(code, note))
   // A redemption does not change the lines of an order that is paid.
   if (note.written !== undefined && !hasRedemptions(note)) yield* write(order, note, policy)
   yield* redemptions(order, placed, cards, note)
@@ -85,7 +85,7 @@ function* cancellation(order: Order, note: Note, policy: Policy): Generator<Step
 
 function* refunds(cards: readonly CardDue[], note: Note): Generator<Step> {
   for (const card of live(note.cards)) {
-    const left = cards.find((due) => sameCode(due.code, card.code))?.amount ?? 0
+    const left = withCode(cards, card.code)?.amount ?? 0
     if (left === 0) {
       yield rollBack(card, note)
     } else if (left < card.amount) {
@@ -96,68 +96,61 @@ function* refunds(cards: readonly CardDue[], note: Note): Generator<Step> {
 }
 
 function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], note: Note): Generator<Step> {
-  const sale = saleOf(order)
-  const sold = soldOf(order)
-  const basket = basketOf(order, sale, sold)
+  const [sale, sold, basket] = [saleOf(order), soldOf(order), basketOf(order)]
   const codes = placed ? sale.given : []
   const given = codes.length > 0 ? digest(JSON.stringify(sold.given)) : ''
-  const takenBy = (card: Said) => note.cards.find((taken) => sameCode(taken.code, card.code))
-  const more = cards.filter((card) => card.amount > (takenBy(card)?.said ?? 0))
-  const codesDiffer = given !== (note.given ?? '')
-  const effect = { basket, named: customerOf(order.customer) !== undefined }
-  const said = (list: readonly Said[]) => list.map(({ code, amount }) => ({ code, amount }))
-  const body = (redeemables: object[], key: string | undefined, paidByCards: number) => ({
-    sold: true,
-    redeemables,
-    session: session(key),
-    // Goods may come back before the card has its refund. Until then the order is worth what the card paid.
-    order: { ...orderBody(order, sale), amount: Math.max(sale.amount, sum(sale.given.map((g) => g.amount)) + paidByCards) },
-  })
-  const discounts = codes.map(({ code, amount, items }) => voucher(code, { given: { amount, items } }))
-  const payment = (card: Said) => voucher(card.code, { gift: { credits: card.amount } })
-  const allCards = sum(cards.map((card) => card.amount))
+  const more = cards.filter((card) => card.amount > (withCode(note.cards, card.code)?.said ?? 0))
+  const amount = sale.amount + overpaid(order, sale)
 
-  const topUp = more.find((card) => takenBy(card)?.redemption)
-  if (hasRedemptions(note) && (needsChange(basket, note) || topUp || (codesDiffer && live(note.codes).length > 0))) {
-    if (sale.items.length === 0) return
+  const tell = (kind: 'redeem' | 'change', discounts: Sale['given'], payments: readonly Said[], key: string | undefined): Step => {
+    const redeemables = [
+      ...discounts.map((d) => voucher(d.code, { given: { amount: d.amount, items: d.items } })),
+      ...payments.map((card) => voucher(card.code, { gift: { credits: card.amount } })),
+    ]
+    const body = { sold: true, redeemables, session: session(key), order: { ...orderBody(order, sale), amount } }
+    const customer = kind === 'redeem' ? customerOf(order.customer) : undefined
+    const request = kind === 'redeem' ? post('/v1/redemptions', { ...body, customer, created_at: order.placedAt })
+      : post(`/v1/orders/${encodeURIComponent(order.id)}/changes`, body, note)
+    const said = (list: readonly Said[]) => list.map((entry) => ({ code: entry.code, amount: entry.amount }))
+    const tellsCodes = discounts.length > 0 || (kind === 'change' && live(note.codes).length > 0)
+    return { request, effect: { kind, basket, given: tellsCodes ? given : undefined, codes: said(discounts), cards: said(payments), session: key, named: customer !== undefined } }
+  }
+
+  const topUp = more.find((card) => withCode(note.cards, card.code)?.redemption)
+  const hasCodes = live(note.codes).length > 0
+  if (hasRedemptions(note) && (needsChange(basket, note, cards.length > 0) || topUp || (hasCodes && given !== note.given))) {
     const paying = live(note.cards).map((card) => (topUp && sameCode(topUp.code, card.code) ? topUp : card))
-    // Codes that are new to the order come by a request of their own, with their reservation.
-    const withCodes = live(note.codes).length > 0
-    const redeemables = [...withCodes ? discounts : [], ...paying.map(payment)]
-    const request = post(`/v1/orders/${encodeURIComponent(order.id)}/changes`, body(redeemables, topUp?.session, allCards), note)
-    yield { request, effect: { kind: 'change', ...effect, ...withCodes ? { given } : {}, codes: withCodes ? said(codes) : [], cards: said(paying), session: topUp?.session } }
+    // Its returns would stay with an order whose last code is rolled back. So they leave it first, by a change in which it takes nothing.
+    const leaving = live(note.codes).map(({ code }) => ({ code, amount: 0, items: sale.items.map(() => 0) }))
+    // An order that had no codes gets them below, with their reservation.
+    yield tell('change', hasCodes && codes.length + paying.length > 0 ? codes : leaving, paying, topUp?.session)
     return
   }
-  const redemption = (redeemables: object[], key: string | undefined) => (
-    post('/v1/redemptions', { ...body(redeemables, key, allCards), customer: customerOf(order.customer), created_at: order.placedAt }))
+  // Cards first: while a code waits for the reservations of others, that of a card would end.
+  for (const card of more) yield tell('redeem', [], [card], card.session)
   // A code that went beyond its limit stays so for this order, whatever becomes of its lines.
-  if (codesDiffer && codes.some(({ code }) => !note.codes.some((taken) => sameCode(taken.code, code)))) {
-    const fresh = codes.map(({ code }) => !note.codes.some((taken) => sameCode(taken.code, code)))
-    const request = redemption(discounts.filter((_, at) => fresh[at]), order.cartId)
-    yield { request, effect: { kind: 'redeem', ...effect, given, codes: said(codes.filter((_, at) => fresh[at])), cards: [], session: order.cartId } }
-  }
-  for (const card of more) {
-    yield { request: redemption([payment(card)], card.session), effect: { kind: 'redeem', ...effect, codes: [], cards: said([card]), session: card.session } }
-  }
+  const fresh = codes.filter(({ code }) => !withCode(note.codes, code))
+  if (fresh.length > 0) yield tell('redeem', fresh, [], order.cartId)
 }
 
 /**
  * A return would credit a gift card by Scrip's own split, and the shop has its own. So where a card has paid, goods that came back
  * leave the order by a change.
  */
-function needsChange(basket: Basket, note: Note): boolean {
+function needsChange(basket: Basket, note: Note, withCards: boolean): boolean {
   const known = note.basket
-  if (known?.digest !== basket.digest) return true
+  // After a return Scrip has the order with all that was sold, and a card is to pay for what she has kept.
+  if (known?.digest !== basket.digest || (withCards && known.hasReturns)) return true
   const ids = [...Object.keys(basket.returned), ...Object.keys(known.returned)]
   const grown = ids.map((id) => (basket.returned[id] ?? 0) - (known.returned[id] ?? 0)).concat(Number(basket.restReturned) - Number(known.restReturned))
-  return grown.some((by) => by < 0 || (by > 0 && live(note.cards).length > 0))
+  return grown.some((by) => by < 0 || (by > 0 && withCards))
 }
 
 function* returns(order: Order, note: Note): Generator<Step> {
-  const basket = basketOf(order, saleOf(order), soldOf(order))
+  const basket = basketOf(order)
   const [code] = live(note.codes)
   const known = note.basket
-  if (!code || !known || needsChange(basket, note)) return
+  if (!code || !known || needsChange(basket, note, cardsOf(order).length + live(note.cards).length > 0)) return
   const items = known.lineIds
     .map((id, line) => ({ line, quantity: (basket.returned[id] ?? 0) - (known.returned[id] ?? 0) }))
     .filter(({ quantity }) => quantity > 0)
@@ -194,17 +187,23 @@ function cardsOf(order: Order): CardDue[] {
   const cards: CardDue[] = []
   for (const payment of order.cards ?? []) {
     const amount = payment.amount - (payment.refunded ?? 0)
-    const same = cards.find((card) => sameCode(card.code, payment.code))
+    const same = withCode(cards, payment.code)
     if (amount > 0 && same) Object.assign(same, { amount: same.amount + amount, session: payment.session })
     else if (amount > 0) cards.push({ code: payment.code, amount, session: payment.session })
   }
   return cards
 }
 
-function basketOf(order: Order, sale: Sale, sold: Sale): Basket {
+/** Goods may come back before the card has its refund. Until then the order is worth what cards have paid. */
+function overpaid(order: Order, sale: Sale): Minor {
+  return Math.max(0, sum([...sale.given, ...cardsOf(order)].map((taken) => taken.amount)) - sale.amount)
+}
+
+function basketOf(order: Order): Basket {
+  const [sale, sold] = [saleOf(order), soldOf(order)]
   const lines = sold.items.map((item, at) => [sold.lineIds[at], item.product_id, item.sku_id, item.quantity, item.amount])
   return {
-    digest: digest(JSON.stringify([lines, sold.amount])),
+    digest: digest(JSON.stringify([lines, sold.amount, overpaid(order, sale)])),
     lineIds: sale.lineIds,
     places: sale.items.length,
     returned: Object.fromEntries(order.lines.filter((line) => line.returned).map((line) => [line.id, line.quantity - keptOf(line)])),

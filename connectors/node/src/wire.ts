@@ -121,6 +121,10 @@ export function sameCode(a: string, b: string): boolean {
   return folded(a) === folded(b)
 }
 
+export function withCode<T extends { code: string }>(list: readonly T[] | undefined, code: string): T | undefined {
+  return list?.find((entry) => sameCode(entry.code, code))
+}
+
 export function folded(code: string): string {
   return code.trim().toLowerCase().toUpperCase().normalize('NFC')
 }
