@@ -95,14 +95,18 @@ func TestPointsPayAmongOtherCodes(t *testing.T) {
 	p.discounts(0)
 
 	const order = `,"order":{"source_id":"o-2","amount":5000}`
-	_, err = p.pay(100, order)
+	first, err := p.pay(100, order)
 	p.OK(err)
 	if left := p.Redeem("GIFT", `,"order":{"source_id":"o-2"}`).Order.TotalAmount; left != 0 {
 		t.Errorf("%d are left to pay", left)
 	}
 	p.Ledger("GIFT", 6000)
-	_, err = p.pay(100, order)
-	p.Wants(err, wire.KeyNoEffect)
+	again, err := p.pay(100, order)
+	if p.OK(err); again.Redemptions[0].ID != first.Redemptions[0].ID {
+		t.Errorf("under a new key the points pay by another redemption: %s", again.AppendJSON(nil))
+	}
+	_, err = p.pay(50, order)
+	p.Wants(err, wire.KeyIdempotencyKeyConflict)
 	p.Ledger(p.card, 400)
 	kept, err := p.Offers.Order(p.Context(), p.Call, "o-2")
 	if p.OK(err); kept.TotalAmount != 0 || kept.Amount != 5000 {

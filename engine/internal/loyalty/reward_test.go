@@ -137,3 +137,28 @@ func TestRewardsThatCannotBeGiven(t *testing.T) {
 	w.OK(w.loyalty.settleOrders(ctx, &started))
 	left(80) // what was given stays paid when its codes are gone
 }
+
+// Without it a checkout that tries again under a new key buys a reward twice, or an order cannot buy two.
+func TestAnOrderBuysEachRewardOnce(t *testing.T) {
+	w := newWorld(t, 1)
+	card := w.club(`[{"event":"review","loyalty":{"type":"FIXED","points":1}}]`)
+	w.give(card, 100)
+	gives := `"parameters":{"campaign":{"id":"` + w.TenPercent("Thanks", `,"type":"AUTO_UPDATE"`, "").ID + `"}}`
+	const price = `"parameters":{"loyalty":{"points":30}}`
+	one, other := w.priced(gives, price), w.priced(gives, price)
+	buy := func(key, reward string, left int64) (code string) {
+		t.Helper()
+		var req wire.RedeemRequest
+		w.OK(req.DecodeFor(card, []byte(`{"reward":{"id":"`+reward+`"},"order":{"source_id":"o-1","amount":5000}}`)))
+		out, err := w.loyalty.RedeemReward(t.Context(), w.Keyed(key), "club", card, &req)
+		w.OK(err)
+		w.Ledger(card, left)
+		var got wire.RedeemedReward
+		w.OK(json.Unmarshal(*out.Reward, &got))
+		return got.Voucher.Code
+	}
+	first, second := buy("a", one, 70), buy("b", other, 40)
+	if first == second || buy("c", one, 40) != first || buy("d", other, 40) != second {
+		t.Error("under a new key a reward is another code than at first")
+	}
+}

@@ -28,7 +28,7 @@ func (r *Redemption) Command() ([]byte, error) {
 	if r.cart.isForeign() {
 		h.Flags |= shard.FlagForeign
 	}
-	if r.paid.asked || r.known.asked {
+	if r.paid.asked || r.known.asked || r.spendsOnce() {
 		h.Flags |= shard.FlagPaid
 		if h.Flags&shard.FlagDerived == 0 && r.namesCard() { // by which it is found again, see paidUnseen
 			h.Flags |= shard.FlagOrder

@@ -146,6 +146,7 @@
 // Points and rewards, as far as a redemption has to know; the rest is in loyalty:
 //
 //	points.go                 points that a redemption spends
+//	points_once.go            an order spends points once for the same thing, whatever the key
 //	points_pay.go             points that pay: how much they take off an order, and how many that takes
 //	points_together.go        a merged customer with two cards of one program spends the points of both
 //	points_end.go             when points end (expire)

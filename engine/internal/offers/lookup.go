@@ -69,7 +69,7 @@ func (r *Redemption) LookUp(ctx context.Context) (Verdict, error) {
 	if made, err := r.makeTierCodes(ctx); made || err != nil {
 		return MustLookAgain, err
 	}
-	if err := r.lookBack(); err != nil {
+	if err := r.lookBack(ctx); err != nil {
 		return 0, err
 	}
 	if r.receipt != nil && !r.isOverFor(r.receipt) {

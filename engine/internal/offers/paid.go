@@ -192,7 +192,7 @@ func (r *Redemption) paidUnseen() error {
 	number := []byte(r.req.Order.SourceID)
 	for i := range r.Parts {
 		v := &r.Parts[i].Look.View
-		if !v.Found || !v.IsGift || v.InPoints() {
+		if !v.Found || !v.IsGift || v.InPoints() && !r.spendsOnce() {
 			continue
 		}
 		var l shard.Look

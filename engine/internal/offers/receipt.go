@@ -1,6 +1,8 @@
 package offers
 
 import (
+	"context"
+
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/shard"
@@ -111,7 +113,7 @@ func (r *Redemption) findReceipt() {
 }
 
 // lookBack looks in the history for the same.
-func (r *Redemption) lookBack() error {
+func (r *Redemption) lookBack(ctx context.Context) error {
 	for i := range r.Parts {
 		if p := &r.Parts[i]; r.receipt == nil {
 			if err := r.lookBackFor(&p.Ref, &p.Look); err != nil {
@@ -120,5 +122,8 @@ func (r *Redemption) lookBack() error {
 			r.findReceipt()
 		}
 	}
-	return OrNil(r.C, r.findReplaced())
+	if err := r.findReplaced(); err != nil {
+		return OrNil(r.C, err)
+	}
+	return r.findSpent(ctx)
 }
