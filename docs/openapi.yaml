@@ -7130,7 +7130,7 @@ components:
         updated_at: {type: string, format: date-time}
         object: {type: string, const: order}
         redemptions: {type: object, additionalProperties: {$ref: '#/components/schemas/OrderRedemption'}, description: 'Those of a stack, by their ids.'}
-        notice: {type: string, description: 'An addition to the Voucherify API. That a card which paid for an order stays charged after the order was cancelled.'}
+        notice: {type: string, description: 'An addition to the Voucherify API. That a card which paid for an order stays charged after the order was cancelled, or that writing the order down has changed none of its codes.'}
     EarlierOrders:
       description: 'EarlierOrders is what a customer ordered before the shop moved here.'
       type: object

@@ -34,3 +34,24 @@ func TestACancelledOrderSaysThatACardStaysCharged(t *testing.T) {
 	w.shop().Redeem("CARD", `,"order":{"source_id":"given-back","amount":300}`)
 	f("given-back", "CANCELED", false)
 }
+
+// Without it a shop writes another code into an order, gets 200, and believes that the order has it.
+func TestAnOrderSaysThatItsCodesAreNotWrittenDown(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+	w.shop().Create("HALF", `{"discount":{"type":"PERCENT","percent_off":50}}`)
+	w.shop().Redeem("TEN", shopOrderFor("o-1", 5000))
+	f := func(body string, notice bool) {
+		t.Helper()
+		got, err := w.changeOrder("o-1", body)
+		if w.ok(err); got.TotalAmount != 4500 || got.Status != wire.OrderPaid || strings.Contains(got.Notice, "/changes") != notice {
+			t.Errorf("%s: %s", body, jsonOf(t, got))
+		}
+	}
+	const half = `{"redeemables":[{"object":"voucher","id":"HALF"}],"status":"PAID"}`
+	f(half, true)
+	f(`{"status":"PAID","redeemables":[]}`, true)
+	f(`{"status":"PAID"}`, false)
+	w.set(`{"evaluation":1}`)
+	f(half, false)
+}

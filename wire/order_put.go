@@ -15,13 +15,13 @@ type OrderPut struct {
 	// the order is first written, and stays. Ours.
 	Past Opt[bool] `json:"past,omitzero"`
 
-	hasItems bool
-	space    []byte
+	hasItems, hasCodes bool
+	space              []byte
 }
 
 // orderPutFields are orderFields, and some more.
 var orderPutFields = fieldNames{"id", "source_id", "status", "currency", "amount",
-	"initial_amount", "discount_amount", "items", "metadata", "customer", "updated_at", "created_at", "customer_id", "past"}
+	"initial_amount", "discount_amount", "items", "metadata", "customer", "updated_at", "created_at", "customer_id", "past", "redeemables"}
 
 // Decode reads a body. The error is a *FieldError.
 func (o *OrderPut) Decode(body []byte) error {
@@ -53,6 +53,11 @@ func (o *OrderPut) decode(r *reader) *FieldError {
 			f.done(r.anyID(&who))
 		case len(orderFields) + 4:
 			f.done(r.optBool(&o.Past))
+		case len(orderFields) + 5:
+			if _, err := r.d.Raw(); err != nil {
+				return syntaxErr()
+			}
+			o.hasCodes = true
 		case 7:
 			o.hasItems = true
 			fallthrough
@@ -90,6 +95,9 @@ func (r *reader) ownTime(dst *Opt[Time]) *FieldError {
 
 // HasItems reports whether the lines of the order are said: none at all, too.
 func (o *OrderPut) HasItems() bool { return o.hasItems || len(o.Items) > 0 }
+
+// HasRedeemables reports that the request has the field of a redemption, which means nothing here.
+func (o *OrderPut) HasRedeemables() bool { return o.hasCodes }
 
 // AppendJSON appends the request as a client sends it.
 func (o *OrderPut) AppendJSON(dst []byte) []byte {

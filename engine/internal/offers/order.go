@@ -64,7 +64,7 @@ func (e *Offers) writeOrder(ctx context.Context, c *core.Call, ch *OrderChange) 
 	for range core.EditAttemptsMax {
 		o, err := e.changedOrder(ctx, c, ch)
 		if !core.IsReevaluate(err) {
-			return o, err
+			return e.sayIgnored(c, ch.Req, o), err
 		}
 	}
 	return nil, core.Fail(c, wire.KeyUnavailable, "The order kept changing under the request; try again")

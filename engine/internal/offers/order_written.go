@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -86,4 +87,12 @@ func (r *Redemption) withLinesOf(o *ShopOrder) (*wire.Order, error) {
 		return nil, nil
 	}
 	return &own, nil
+}
+
+// sayIgnored tells a shop that writes codes down with an order that nothing became of them. out is nil for a refusal.
+func (e *Offers) sayIgnored(c *core.Call, req *wire.OrderPut, out *wire.OrderCalculated) *wire.OrderCalculated {
+	if out != nil && req.HasRedeemables() && EvaluationOf(ProjectOf(c, e.core.Catalog.View())) == wire.EvaluationOfGoods {
+		out.Notice = sentences(out.Notice, "The field redeemables is ignored here. POST /v1/redemptions redeems codes, and POST /v1/orders/{id}/changes changes those of an order.")
+	}
+	return out
 }
