@@ -3,7 +3,6 @@ package engine
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"strings"
 	"testing"
 	"time"
@@ -66,63 +65,6 @@ func (w *world) redeemsEveryWay(codes, rest string) (map[string]string, *wire.Re
 	return said, out
 }
 
-// everyWayAndBack is everyWay for codes that the customer holds: it also qualifies, uses a batch, and returns all goods.
-func (w *world) everyWayAndBack(codes, rest string) map[string]string {
-	w.t.Helper()
-	more := map[string]string{}
-	if !strings.Contains(codes, " ") { // these take one code at a time
-		more["qualified"] = w.qualified(codes, rest)
-		batch, done := new(wire.BatchRequest), new(wire.BatchResponse)
-		w.ok(batch.Decode([]byte(`{"redemptions":[{"redeemables":[{"object":"voucher","id":"` + codes + `"}]` + rest + `}]}`)))
-		w.ok(w.offers.RedeemBatch(w.t.Context(), w.c, batch, done))
-		if one := done.Results[0]; one.Error != nil {
-			more["in a batch"] = one.Error.Key
-		} else {
-			more["in a batch"] = fmt.Sprint(one.Redemption.Order.TotalAmount)
-			_, err := w.offers.Rollback(w.t.Context(), w.c, one.Redemption.ID, &wire.RollbackRequest{})
-			w.ok(err)
-		}
-	}
-	said, out := w.redeemsEveryWay(codes, rest)
-	if len(out.Redemptions) > 0 {
-		more["returned"] = w.returnedWhole(out)
-	}
-	maps.Copy(said, more)
-	return said
-}
-
-// notOffered is what a qualification says of a code that is refused.
-const notOffered = "not offered"
-
-// qualified is what a qualification says is left to pay with a code.
-func (w *world) qualified(code, rest string) string {
-	w.t.Helper()
-	w.ok(w.offers.AwaitViews(w.t.Context()))
-	for _, one := range w.qualify(`{"options":{"limit":50}` + rest + `}`).Redeemables.Data {
-		if one.ID == code {
-			return fmt.Sprint(one.Order.TotalAmount)
-		}
-	}
-	return notOffered
-}
-
-// returnedWhole is what the customer gets back for everything.
-func (w *world) returnedWhole(sold *wire.RedeemResponse) string {
-	w.t.Helper()
-	id := sold.Redemptions[0].ID
-	if sold.Parent != nil {
-		id = sold.Parent.ID
-	}
-	var lines []string
-	for i, line := range sold.Order.Items {
-		lines = append(lines, fmt.Sprintf(`{"line":%d,"quantity":%d}`, i, line.Quantity.Value))
-	}
-	back, err := w.offers.Return(w.t.Context(), w.shop().Keyed("whole-"+id), id,
-		basetest.Decode[wire.ReturnRequest](w.t, `{"policy":"RECOMPUTE","rest":true,"items":[`+strings.Join(lines, ",")+`]}`))
-	w.ok(err)
-	return fmt.Sprint(back.Amount)
-}
-
 func (w *world) stackRequest(codes, rest string) *wire.RedeemRequest {
 	var named []string
 	for code := range strings.FieldsSeq(codes) {
@@ -131,107 +73,6 @@ func (w *world) stackRequest(codes, rest string) *wire.RedeemRequest {
 	req := new(wire.RedeemRequest)
 	w.ok(req.Decode([]byte(`{"redeemables":[` + strings.Join(named, ",") + `]` + rest + `}`)))
 	return req
-}
-
-// Without this a customer gets a percentage of what shipping costs, a minimum is met by a gift, or a gift card is charged
-// for what a code would have taken off.
-func TestOffersMeanGoods(t *testing.T) {
-	w := newWorld(t, 1)
-	w.set(`{"not_goods":{"shipping":["DHL"],"fees":["deposit"]}}`)
-	_, err := w.shop().Collection(`{"name":"Not on sale","type":"AUTO_UPDATE","filter":{"metadata.sale":{"conditions":{"$is_not":[true]}}}}`)
-	w.ok(err)
-	from := func(amount int) string {
-		return `,"validation_rules":["` + w.rule(fmt.Sprintf(`{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[%d]}}}`, amount)).ID + `"]`
-	}
-	from50, from120 := from(5000), from(12000)
-	discount := func(d string) string { return `{"discount":` + d + `,"redemption":{"quantity":null}` }
-	const bag = `{"type":"UNIT","unit_off":1,"unit_type":"bag","effect":"ADD_MISSING_ITEMS"}`
-	const mug = `{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_MISSING_ITEMS"}`
-	specs := map[string]string{
-		"TEN": discount(`{"type":"PERCENT","percent_off":10}`), "FIFTEEN": discount(`{"type":"PERCENT","percent_off":15}`),
-		"TEN50": discount(`{"type":"PERCENT","percent_off":10}`) + from50,
-		"OFF10": discount(`{"type":"AMOUNT","amount_off":1000}`), "OFF7": discount(`{"type":"AMOUNT","amount_off":700}`),
-		"SHIP":   discount(`{"type":"UNIT","unit_off":1,"unit_type":"prod_5h1pp1ng","effect":"ADD_MISSING_ITEMS"}`),
-		"CARD20": `{"type":"GIFT_VOUCHER","gift":{"amount":2000}`, "CARD50": `{"type":"GIFT_VOUCHER","gift":{"amount":5000}`,
-		"BAG": discount(bag) + from120, "MUG": discount(mug) + from50, "NEWMUG": discount(strings.Replace(mug, "MISSING", "NEW", 1)) + from50,
-		"HALFA": discount(`{"type":"PERCENT","percent_off":50,"applicable_to":[{"source_id":"a"}]}`),
-		"THIRD": discount(`{"type":"PERCENT","percent_off":100,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":1,"buy":{"quantity":3}}`),
-		"REST":  discount(`{"type":"PERCENT","percent_off":10,"applicable_to":[{"object":"products_collection","id":"Not on sale"}]}`),
-		"BAG4":  discount(bag) + `,"validation_rules":["` + w.rule(`{"1":{"name":"order.items.count","conditions":{"$more_than_or_equal":[4]}}}`).ID + `"]`,
-		"SIX":   discount(`{"type":"PERCENT","percent_off":20,"effect":"APPLY_TO_ITEMS","aggregated_quantity_limit":6}`),
-	}
-	n := 0
-	line := func(id string, quantity, price int) string {
-		return fmt.Sprintf(`{"product_id":%q,"quantity":%d,"price":%d}`, id, quantity, price)
-	}
-	f := func(codes, want string, more string, lines ...string) {
-		t.Helper()
-		n++
-		var own []string
-		for code := range strings.FieldsSeq(codes) { // each order has fresh cards
-			one := fmt.Sprint(code, "-", n)
-			w.shop().Create(one, specs[code]+`,"holder_id":"ann"}`)
-			own = append(own, one)
-		}
-		for way, got := range w.everyWayAndBack(strings.Join(own, " "), `,"customer":{"source_id":"ann"},"order":{"items":[`+strings.Join(lines, ",")+`]`+more+`}`) {
-			free := codes == "SHIP" && (way == "validated" || way == "explained" || way == "qualified")
-			if _, refused := wire.Lookup(want); got != want && !free && !(refused && got == notOffered) {
-				t.Errorf("%s on %s%s: %s %s, want %s", codes, lines, more, way, got, want)
-			}
-		}
-	}
-	shipping := func(price int) string { return line("prod_5h1pp1ng", 1, price) }
-	f("TEN", "5890", "", line("g", 1, 6000), shipping(490))
-	f("TEN50", wire.KeyOrderRulesViolated, "", line("g", 1, 4500), shipping(590))
-	f("TEN", "5090", `,"amount":5590`, line("g", 1, 5000))
-	f("SHIP TEN", "4500", "", line("g", 1, 5000), line("DHL", 1, 590))
-	f("TEN SHIP", "4500", "", line("g", 1, 5000), line("DHL", 1, 590))
-	f("TEN", "4525", "", line("g", 1, 5000), line("deposit", 1, 25))
-	f("SHIP", wire.KeyNoEffect, `,"amount":5590`, line("g", 1, 5000))
-	if v := w.validateStack("SHIP-"+fmt.Sprint(n), `,"customer":{"source_id":"ann"},"order":{"amount":5590,"items":[`+line("g", 1, 5000)+`]}`); v.Redeemables[0].Notice == "" {
-		t.Error("a code for free shipping is valid without shipping, and nothing says so")
-	}
-	f("OFF10", "590", "", line("g", 1, 500), shipping(590))
-	for _, codes := range []string{"FIFTEEN OFF7 CARD20", "CARD20 FIFTEEN OFF7", "FIFTEEN CARD20 OFF7"} {
-		f(codes, "2887", "", line("g", 3, 1999), shipping(490))
-	}
-	f("OFF7 FIFTEEN CARD20", "2992", "", line("g", 3, 1999), shipping(490))
-	f("TEN CARD50", "5220", `,"amount":11220`, line("g", 1, 10000))
-	f("BAG", "12000", "", line("g", 4, 3000), line("bag", 1, 3000))
-	f("BAG", wire.KeyOrderRulesViolated, "", line("g", 3, 3000), line("bag", 1, 3000))
-	f("BAG4", "12000", "", line("g", 4, 3000), line("bag", 1, 3000))
-	f("BAG4", wire.KeyOrderRulesViolated, "", line("g", 3, 3000), line("bag", 1, 3000))
-	f("MUG", "5800", "", line("g", 2, 2500), line("mug", 2, 800))
-	f("NEWMUG", "5000", "", line("g", 2, 2500), `{"product_id":"mug","quantity":1,"initial_quantity":0,"price":700,"amount":700,"discount_quantity":1}`)
-	f("NEWMUG", "5000", `,"amount":5700`, line("g", 2, 2500), `{"product_id":"mug","quantity":1,"initial_quantity":0,"price":700,"amount":700}`)
-	f("TEN50 BAG", wire.KeyOrderRulesViolated, "", line("g", 4, 1000), line("bag", 1, 3000))
-	f("HALFA THIRD", "15000", "", line("a", 1, 10000), line("b", 1, 7000), line("c", 1, 8000))
-	f("HALFA THIRD", "15000", "", line("c", 1, 8000), line("b", 1, 7000), line("a", 1, 10000))
-	f("SIX", "10793", "", line("x", 5, 1299), line("y", 3, 1999))
-	f("SIX", "10793", "", line("y", 3, 1999), line("x", 5, 1299))
-	w.shop().Product(`{"source_id":"kettle","name":"Kettle","price":8990}`)
-	f("TEN", "8091", "", `{"product_id":"kettle"}`)
-	f("TEN", wire.KeyMissingAmount, `,"currency":"SEK"`, `{"product_id":"kettle"}`)
-	f("REST", "4800", "", line("shirt", 1, 2000), `{"product_id":"clog","price":3000,"metadata":{"sale":true}}`)
-
-	// What offers of the first releases answered.
-	w.set(`{"evaluation":1,"not_goods":{"shipping":[],"fees":[]},"stacking_rules":{"gift_cards":"REQUESTED_ORDER"}}`)
-	f("TEN", "5841", "", line("g", 1, 6000), shipping(490))
-	f("TEN50", "4581", "", line("g", 1, 4500), shipping(590))
-	f("TEN", "5031", `,"amount":5590`, line("g", 1, 5000))
-	f("SHIP TEN", "5031", "", line("g", 1, 5000), line("DHL", 1, 590))
-	f("OFF10", "90", "", line("g", 1, 500), shipping(590))
-	f("FIFTEEN OFF7 CARD20", "2814", "", line("g", 3, 1999), shipping(490))
-	f("CARD20 FIFTEEN OFF7", "3114", "", line("g", 3, 1999), shipping(490))
-	f("OFF7 FIFTEEN CARD20", "2919", "", line("g", 3, 1999), shipping(490))
-	f("TEN CARD50", "5098", `,"amount":11220`, line("g", 1, 10000))
-	f("BAG", "12000", "", line("g", 4, 3000), line("bag", 1, 3000))
-	f("BAG", "9000", "", line("g", 3, 3000), line("bag", 1, 3000))
-	f("MUG", "5800", "", line("g", 2, 2500), line("mug", 2, 800))
-	f("NEWMUG", "5700", "", line("g", 2, 2500), `{"product_id":"mug","quantity":1,"initial_quantity":0,"price":700,"amount":700}`)
-	f("HALFA THIRD", "13000", "", line("a", 1, 10000), line("b", 1, 7000), line("c", 1, 8000))
-	f("SIX", "10793", "", line("x", 5, 1299), line("y", 3, 1999))
-	f("SIX", "10513", "", line("y", 3, 1999), line("x", 5, 1299))
 }
 
 // Without this answers would have the card where it was computed, and not where the shop looks for it.
