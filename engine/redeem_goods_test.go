@@ -239,3 +239,46 @@ func TestAnOrderSaysWhatCameBack(t *testing.T) {
 		t.Errorf("%d are paid for the scarf, and the order says %s", paid, jsonOf(t, shown))
 	}
 }
+
+// Without this a shop sees the cup on the order, is told that the order has none, and does not learn what to do.
+func TestAReturnSaysWhyItDoesNotKnowWhatWasAddedLater(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+	sold := w.shop().Redeem("TEN", `,"order":{"source_id":"o-1","items":[`+goodsLine("pot", 1, 5000)+`]}`)
+	both := items(goodsLine("pot", 1, 5000), goodsLine("cup", 1, 1000))
+	_, err := w.changeOrder("o-1", both)
+	w.ok(err)
+	const cup = `{"items":[{"product_id":"cup"}]}`
+	_, err = w.offers.Return(t.Context(), w.c, sold.ID, basetest.Decode[wire.ReturnRequest](t, cup))
+	w.wants(err, wire.KeyInvalidRollbackParams)
+	if e := (*wire.Error)(nil); !errors.As(err, &e) || e.Field != "items[0]" || !strings.Contains(e.Details, "no line that the order had when it was redeemed on") {
+		t.Errorf("%v", err)
+	}
+	w.changes("o-1", `{"order":`+both+`}`, "-100 0")
+	same(t, "for the cup, once the order was changed", w.comesBack(w.c, sold.ID, cup).Amount, 900)
+}
+
+// Without this a budget gets money back that the shop never got, and the order says that more came back than did.
+func TestADiscountThatNobodyPaysBackStaysTaken(t *testing.T) {
+	w := newWorld(t, 1)
+	from100 := w.rule(`{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[10000]}}}`).ID
+	w.shop().Create("OFF", `{"discount":{"type":"AMOUNT","amount_off":1500},"redemption":{"quantity":null},"validation_rules":["`+from100+`"]}`)
+	for _, then := range []string{wire.PolicyRecompute, wire.PolicyKeep} {
+		sold := w.shop().Redeem("OFF", `,"order":{"source_id":"`+then+`","items":[`+goodsLine("socks", 1, 1000)+","+goodsLine("shirt", 2, 4500)+`]}`)
+		f := func(product, policy string, refund, cost, off int64) {
+			t.Helper()
+			back := w.comesBack(w.c, sold.ID, `{"policy":"`+policy+`","items":[{"product_id":"`+product+`"}]}`)
+			if o := w.order(then); back.Amount != refund || o.ReturnedAmount.Value != cost || o.TotalDiscountAmount != off {
+				t.Errorf("%s by %s: %d back, and the order is %s", product, policy, back.Amount, jsonOf(t, o))
+			}
+		}
+		f("socks", wire.PolicyRecompute, 0, 1000, 500)
+		if then == wire.PolicyKeep {
+			f("shirt", then, 4250, 5500, 250)
+			f("shirt", then, 4250, 10000, 0)
+		} else {
+			f("shirt", then, 4000, 5500, 0)
+			f("shirt", then, 4500, 10000, 0)
+		}
+	}
+}

@@ -173,6 +173,19 @@ func (s *Sale) giveBack(f *Refund, paid []int64, kept *due) {
 	}
 	r.split(max(0, total-owed))
 	f.Lines = r.shares()
+	s.leaveUnpaid(f, max(0, owed-max(0, total)))
+}
+
+// leaveUnpaid has discounts keep what the customer would have to pay for what she keeps, and is not asked for: the shop
+// still gives it, so no budget gets it back. Discounts of v1.1.0 lapse all the same.
+func (s *Sale) leaveUnpaid(f *Refund, unpaid int64) {
+	for i := len(s.Steps) - 1; i >= 0; i-- {
+		if d := s.Steps[i].Discount; d != nil && d.OfGoods {
+			stays := min(unpaid, f.Steps[i])
+			f.Steps[i] -= stays
+			unpaid -= stays
+		}
+	}
 }
 
 // keeping takes from each line, and from each code's share of it, the part that
