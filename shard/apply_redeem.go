@@ -70,7 +70,8 @@ func (s *Shard) applyOrder(h *Header, body []byte, r *Reply) error {
 // redeem uses or reserves all codes or none. size is that of the command's body.
 func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 	for i := range o.Parts {
-		o.Parts[i].Foreign, o.Parts[i].Order = h.Flags&FlagForeign != 0, o.Amount
+		p := &o.Parts[i]
+		p.Foreign, p.Order = h.Flags&FlagForeign != 0, o.Amount-added(p.Applied-p.Discount, p.Details)
 	}
 	if !s.ownsOrder(o) {
 		r.Outcome = coupon.Moved

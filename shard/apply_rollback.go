@@ -261,7 +261,7 @@ func (b *refund) of(m Measure) int64 {
 		return b.red.Summed(b.discount())
 	case !b.whole():
 	case m == MeasureOrder || m == measureShared:
-		return b.red.Summed(b.red.Order)
+		return b.red.SummedOrder()
 	default:
 		return 1
 	}

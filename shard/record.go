@@ -51,6 +51,20 @@ func (r *Record) Summed(amount int64) int64 {
 	return amount
 }
 
+// SummedOrder is what the order of a redemption counts in sums and budgets: what was bought.
+func (r *Record) SummedOrder() int64 {
+	return r.Summed(r.Order - added(r.Applied-r.Discount, r.Details))
+}
+
+// added reads TagAdded. Only a code that takes something off lines can have it.
+func added(offLines int64, details []byte) int64 {
+	if offLines <= 0 {
+		return 0
+	}
+	cost, _ := binary.Uvarint(DetailOf(details, TagAdded))
+	return int64(cost)
+}
+
 // PaysWithPoints reports the redemption of a loyalty card whose points took something off the order: Gift has the
 // points, Applied the money. It goes back whole or not at all, so the two always belong together.
 func (r *Record) PaysWithPoints() bool {
@@ -281,6 +295,7 @@ const (
 	TagOtherCard     Tag = 60 // of a balance change: the place of the card that the points came from or went to, see IsTransfer
 	TagFormer        Tag = 51 // of what a list brought back after a restore, and of its rollbacks: the ids from before, see Former
 	TagCards         Tag = 55 // of a sale: the gift cards that the order has sold, see SoldCard
+	TagAdded         Tag = 63 // of a redemption of one code alone: what the free units cost that it has put into the order, a uvarint
 	TagDeed          Tag = 56 // of a message that the server gave itself: what it has done, see Deed
 )
 

@@ -55,7 +55,7 @@ func EachTake(rec *Record, back int64, see func(meter coupon.Hash, m Measure, n 
 		case MeasureDiscount:
 			see(meter, m, rec.Summed(discount))
 		case MeasureOrder, measureShared:
-			see(meter, MeasureOrder, rec.Summed(rec.Order))
+			see(meter, MeasureOrder, rec.SummedOrder())
 		default:
 			see(meter, m, 1)
 		}

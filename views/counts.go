@@ -82,7 +82,7 @@ func (c *Counts) redeemed(rec *shard.Record) {
 		c.Orders++
 		c.Foreign += foreign(rec)
 	}
-	c.Order += rec.Summed(rec.Order)
+	c.Order += rec.SummedOrder()
 	c.Discount += rec.Summed(rec.Applied)
 	c.Gift += rec.Money()
 	if c.First == 0 {
@@ -105,7 +105,7 @@ func (c *Counts) rolledBack(back, redemption *shard.Record, over bool) {
 	if over && hasOrder(redemption) {
 		c.OrdersBack++
 		c.ForeignBack += foreign(redemption)
-		c.OrderBack += redemption.Summed(redemption.Order)
+		c.OrderBack += redemption.SummedOrder()
 	}
 }
 
@@ -124,7 +124,7 @@ func (c *Counts) leaveReplaced(back, redemption *shard.Record, over bool) {
 		c.DiscountBack -= off
 	}
 	if over && hasOrder(redemption) {
-		amount := redemption.Summed(redemption.Order)
+		amount := redemption.SummedOrder()
 		c.Orders--
 		c.OrdersBack--
 		c.Foreign -= foreign(redemption)

@@ -157,7 +157,7 @@ func (c *Counts) leaveOut(sn *snapshot, order scope, ids []coupon.ID) error {
 		}
 		if slices.Contains(ids, rec.Customer) && !seen[rec.OrderID()] {
 			seen[rec.OrderID()] = true
-			c.Orders, c.Order, c.Foreign = c.Orders-1, c.Order-rec.Summed(rec.Order), c.Foreign-foreign(&rec)
+			c.Orders, c.Order, c.Foreign = c.Orders-1, c.Order-rec.SummedOrder(), c.Foreign-foreign(&rec)
 		}
 	}
 	return nil
@@ -232,7 +232,7 @@ func (c *CustomerSums) findLastOrder(sn *snapshot, m *merge) error {
 			}
 			c.LastOrderDate = max(c.LastOrderDate, placed)
 			if rec.Flags&shard.RecordForeign == 0 && placed > amountOf {
-				c.LastOrder, amountOf = rec.Summed(rec.Order), placed
+				c.LastOrder, amountOf = rec.SummedOrder(), placed
 			}
 		}
 		m.advance()

@@ -56,7 +56,7 @@ func (c *Counts) countOnce(sn *snapshot, project uint32, but []byte, ids []coupo
 		if on.name == "" || on.name == string(but) || slices.ContainsFunc(orders[on], func(r requestOn) bool { return r.id == id }) {
 			continue
 		}
-		orders[on] = append(orders[on], requestOn{id, rec.Summed(rec.Order), foreign(&rec)})
+		orders[on] = append(orders[on], requestOn{id, rec.SummedOrder(), foreign(&rec)})
 	}
 	for on, requests := range orders { // order: they are summed up
 		if len(requests) < 2 {

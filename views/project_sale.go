@@ -152,11 +152,11 @@ func (p *projector) uncount(id coupon.ID) (who coupon.ID, err error) {
 	return first.Customer, p.count(customerScope(first.Project, first.Customer), func(c *Counts) {
 		c.Orders--
 		c.Foreign -= foreign(&first)
-		c.Order -= first.Summed(first.Order)
+		c.Order -= first.SummedOrder()
 		if returned {
 			c.OrdersBack--
 			c.ForeignBack -= foreign(&first)
-			c.OrderBack -= first.Summed(first.Order)
+			c.OrderBack -= first.SummedOrder()
 		}
 	})
 }

@@ -77,7 +77,7 @@ func (m *Bucket) add(o *Bucket) {
 
 func (m *Bucket) redeemed(rec *shard.Record) {
 	m.Redemptions++
-	m.Order += rec.Summed(rec.Order)
+	m.Order += rec.SummedOrder()
 	m.Discount += rec.Summed(rec.Applied)
 	m.Gift += rec.Money()
 }

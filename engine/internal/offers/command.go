@@ -97,6 +97,7 @@ func (r *Redemption) proposal() (*shard.Order, error) {
 			p.use.Lines = r.lineShares(result)
 		}
 		p.use.Details = r.withPast(withFormer(r.C, r.withTaken(p.withReward(r.withTier(r.withDiscount(r.detailsOf(result), p, result), p)))))
+		p.use.Details = r.withAdded(p, result)
 	} else if err := r.recordSteps(q); err != nil {
 		return nil, err
 	}

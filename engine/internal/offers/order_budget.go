@@ -2,9 +2,11 @@ package offers
 
 import (
 	"context"
+	"encoding/binary"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -44,8 +46,26 @@ func (r *Redemption) countOrder(p *part) {
 	}
 	result := r.stack.Result()
 	if p.use.Order = result.InitialAmount; !r.several() {
-		p.use.Order = result.Amount
+		p.use.Order = result.Amount - r.addedAlone(p, result)
 	}
+}
+
+// addedAlone is what the free units cost that the only code of a request has put into the order. Its record has them in the
+// amount of the order, and sums leave them out, but for discounts of v1.1.0.
+func (r *Redemption) addedAlone(p *part, result *promo.Result) int64 {
+	if !r.isOfGoods(p) {
+		return 0
+	}
+	return result.Amount - result.InitialAmount
+}
+
+// withAdded is the details of the only code, with that.
+func (r *Redemption) withAdded(p *part, result *promo.Result) []byte {
+	cost := r.addedAlone(p, result)
+	if cost == 0 {
+		return p.use.Details
+	}
+	return shard.AppendDetail(p.use.Details, shard.TagAdded, binary.AppendUvarint(nil, uint64(cost)))
 }
 
 // countOnce leaves the order out where a code before this one counts it already.
