@@ -40,21 +40,22 @@ func (d *Discount) forOrder(o *Order) *Discount {
 	if o == nil || len(d.ApplicableTo) == 0 && len(d.Buy.Of) == 0 && !d.OfGoods && len(d.Scopes) == 0 {
 		return d
 	}
-	to, of := knownLines(d.ApplicableTo, o.Items), knownLines(d.Buy.Of, o.Items)
+	to, of := d.knownLines(d.ApplicableTo, o.Items), d.knownLines(d.Buy.Of, o.Items)
 	var roles []LineRole
 	if d.OfGoods {
 		roles = rolesOf(o)
 	}
-	if len(to) == len(d.ApplicableTo) && len(of) == len(d.Buy.Of) && len(roles) == 0 && len(d.Scopes) == 0 {
+	if slices.Equal(to, d.ApplicableTo) && slices.Equal(of, d.Buy.Of) && slices.Equal(roles, d.Roles) && len(d.Scopes) == 0 {
 		return d
 	}
 	own := *d
-	own.ApplicableTo, own.Buy.Of, own.Roles, own.Scopes = to, of, roles, knownScopes(d.Scopes, o.Items)
+	own.ApplicableTo, own.Buy.Of, own.Roles, own.Scopes = to, of, roles, d.knownScopes(o.Items)
 	return &own
 }
 
 // knownLines adds a target for each line that only the catalog finds.
-func knownLines(targets []Target, items []Item) []Target {
+func (d *Discount) knownLines(targets []Target, items []Item) []Target {
+	targets = withoutPlaces(targets, items)
 	said := targets
 	for i := range items {
 		it := &items[i]
@@ -62,9 +63,30 @@ func knownLines(targets []Target, items []Item) []Target {
 		if plain.Known = nil; it.Known == nil || len(said) == 0 || anyMatches(targets, &plain) || !anyMatches(said, it) {
 			continue
 		}
-		targets = append(targets[:len(targets):len(targets)], targetOf(it))
+		targets = append(targets[:len(targets):len(targets)], d.targetAmong(items, i, func(it *Item) bool { return anyMatches(said, it) }))
 	}
 	return targets
+}
+
+// targetAmong names a line that is meant. Where its name would cover another that is not, such as a size of the product that
+// is on sale, it names the line's place. Discounts of v1.1.0 cover both.
+func (d *Discount) targetAmong(items []Item, line int, meant func(*Item) bool) Target {
+	t := targetOf(&items[line])
+	for i := range items {
+		if d.OfGoods && i != line && t.matches(&items[i]) && !meant(&items[i]) {
+			return targetAt(line + 1)
+		}
+	}
+	return t
+}
+
+// withoutPlaces leaves out the targets that name lines of another order: the one that a changed order was before.
+func withoutPlaces(targets []Target, items []Item) []Target {
+	isPlace := func(t Target) bool { return t.isPlace() }
+	if len(items) > 0 && items[0].place != 0 || !slices.ContainsFunc(targets, isPlace) {
+		return targets
+	}
+	return slices.DeleteFunc(slices.Clone(targets), isPlace)
 }
 
 // targetOf names a line as it names itself.

@@ -45,6 +45,9 @@ type Item struct {
 	Amount    int64
 	HasAmount bool
 
+	// place counts from 1 in an order that is computed again from its record; else it is 0.
+	place int32
+
 	// Role and Given are for discounts OfGoods alone: what the line is by the shop's word, and how many of its units
 	// other codes of the request give away. Neither is recorded here.
 	Role  Role

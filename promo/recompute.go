@@ -113,6 +113,7 @@ func (s *Sale) keptOrder(sold *Result, gone *Refund) (order *Order, some bool) {
 			continue
 		}
 		it, ordered := &kept.Items[i], Line{Quantity: line.InitialQuantity}
+		it.place = int32(i + 1)
 		back := max(0, gone.Units[i]-(line.Quantity-line.InitialQuantity))
 		it.Quantity = max(0, it.Quantity-back)
 		it.Amount -= partOf(it.Amount, back, &ordered)

@@ -122,18 +122,19 @@ func (d *Discount) ofParts(r *Result) *Discount {
 }
 
 // knownScopes is knownLines for scopes.
-func knownScopes(scopes []Scope, items []Item) []Scope {
-	scopes = slices.Clone(scopes)
+func (d *Discount) knownScopes(items []Item) []Scope {
+	scopes := slices.Clone(d.Scopes)
 	for i := range scopes {
+		scopes[i].Excluded = withoutPlaces(scopes[i].Excluded, items)
 		s, said := &scopes[i], scopes[i]
 		s.Included = slices.Clone(s.Included)
 		for k := range s.Included {
-			s.Included[k].Of = knownLines(s.Included[k].Of, items)
+			s.Included[k].Of = d.knownLines(s.Included[k].Of, items)
 		}
-		for _, it := range items {
+		for line, it := range items {
 			plain := it
 			if plain.Known = nil; said.excludes(&it) && !s.excludes(&plain) {
-				s.Excluded = append(slices.Clip(s.Excluded), targetOf(&it))
+				s.Excluded = append(slices.Clip(s.Excluded), d.targetAmong(items, line, said.excludes))
 			}
 		}
 	}

@@ -57,6 +57,8 @@ func (t *Target) matches(it *Item) bool {
 	switch {
 	case t.Collection:
 		return it.Known != nil && it.Known.In(t.ID) == Yes
+	case it.place != 0 && t.isPlace():
+		return *t == targetAt(int(it.place))
 	case t.SourceID == unnamedLines:
 		return it.ProductID == "" && it.SKUID == "" && it.SourceID == ""
 	case t.SKU && (t.names(it.SKUID) || (it.SKUID == "" || t.ID == "") && t.names(it.SourceID)):
@@ -69,6 +71,13 @@ func (t *Target) matches(it *Item) bool {
 
 // unnamedLines is the source id by which a recorded discount means lines without an id: a collection may have had them.
 const unnamedLines = "scrip:unnamed"
+
+// linePlace begins the source id by which a recorded discount means one line of its order, and no other of that name.
+const linePlace = "scrip:line:"
+
+func targetAt(place int) Target { return Target{SourceID: linePlace + strconv.Itoa(place)} }
+
+func (t *Target) isPlace() bool { return strings.HasPrefix(t.SourceID, linePlace) }
 
 func (t *Target) names(id string) bool { return id != "" && (id == t.ID || id == t.SourceID) }
 

@@ -83,8 +83,9 @@ func (r *Redemption) withDiscount(details []byte, p *part, result *promo.Result)
 	if v.IsGift && !p.pays() || len(result.Lines) == 0 {
 		return details
 	}
-	if len(r.lines) > 0 || p.converted || p.pays() || len(r.lastStep().Discount.Scopes) > 0 { // the step's own discount has what the catalog and rules said of the lines, and the currency
-		d = promo.AppendDiscount(nil, r.lastStep().Discount)
+	// The step's own discount has what the catalog, the project and rules said of the lines, and the currency.
+	if own := r.lastStep().Discount; len(r.lines) > 0 || p.converted || p.pays() || len(own.Scopes)+len(own.Roles) > 0 {
+		d = promo.AppendDiscount(nil, own)
 	}
 	r.buffers.details = shard.AppendLong(details, shard.TagDiscount, d)
 	return r.buffers.details

@@ -111,16 +111,27 @@ func (r *Redemption) discountAgain(p *part) {
 }
 
 // followExchanges has the code be for another size of what it was for, at the same price, though the product has left its
-// collection since.
+// collection since. What she buys in addition, or had at its full price already, is no exchange.
 func (r *Redemption) followExchanges(p *part) {
 	for i := 0; p.was.discount != nil && i < len(r.cart.order.Items); i++ {
 		it := &r.cart.order.Items[i]
 		if it.ProductID != "" && slices.ContainsFunc(p.was.lines, func(had lineOff) bool {
-			return had.of.SKUID != it.SKUID && had.of.IsAtPriceOf(it) && (had.of.ProductID == it.ProductID || it.Known != nil && it.Known.Is(false, had.of.ProductID))
-		}) {
+			return had.of.SKUID != it.SKUID && had.of.IsAtPriceOf(it) && (had.of.ProductID == it.ProductID || it.Known != nil && it.Known.Is(false, had.of.ProductID)) &&
+				unitsOf(had.of, r.cart.order.Items) < had.of.Quantity
+		}) && !slices.ContainsFunc(r.replaces.sold, func(s *soldOnOrder) bool { return s.stands() && unitsOf(it, s.Order.Items) > 0 }) {
 			p.discount = p.discount.AlsoFor(it)
 		}
 	}
+}
+
+// unitsOf is how many of a thing the lines have.
+func unitsOf(thing *promo.Item, lines []promo.Item) (units int64) {
+	for i := range lines {
+		if lines[i].IsSame(thing) {
+			units += lines[i].Quantity
+		}
+	}
+	return units
 }
 
 // offBefore is what the code took off the lines before the change, where they are there still.
