@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -41,7 +42,38 @@ func TestARefusalDoesNotSayWhoseTheCodeIs(t *testing.T) {
 	f(`"customer.name","conditions":{"$in":["secret","other secret"]}`)
 	f(`"customer.source_id","conditions":{"$is":["secret"]}`)
 	f(`"customer.metadata","property":"member","conditions":{"$is":["secret"]}`)
+	for name, filter := range map[string]string{"secret club": `{"$is":["secret"]}`, "secret others": `{"$is":["other"]}`} { // order: they are independent
+		_, err := w.shop().Segment(`{"name":"` + name + `","type":"auto-update","filter":{"metadata.member":{"conditions":` + filter + `}}}`)
+		w.ok(err)
+	}
+	f(`"customer.segment","conditions":{"$is":["secret club"]}`)
+	f(`"customer.segment","conditions":{"$not_in":["secret others"]}`)
 	if e := w.shop().Refused("C1", `,"order":{"amount":1000}`, wire.KeyMissingCustomer); e.Details != "customer.email is not known" {
 		t.Errorf("%q", e.Details) // what the shop has to send
 	}
+}
+
+// Without it a customer reads the id of an access key, and staff cannot tell what is wrong.
+func TestARefusalSaysThatACodeIsForAnotherWayToSell(t *testing.T) {
+	w := newWorld(t, 1)
+	caller := func(name string) Call {
+		key := w.key(`{"name":"` + name + `","role":"CHECKOUT"}`)
+		who, _ := w.people.Authenticate([]byte(key.AppID), []byte(key.Secret))
+		return Call{Caller: who}
+	}
+	web, till := caller("web"), caller("till")
+	f := func(condition string) {
+		t.Helper()
+		code := fmt.Sprint("C", w.keys.Add(1))
+		w.ruled(code, code, w.rule(`{"1":{"name":`+condition+`}}`).ID)
+		var e *wire.Error
+		err := w.Redeem(t.Context(), web, basetest.Request(t, code, order50), new(wire.RedeemResponse))
+		if !errors.As(err, &e) || e.Key != wire.KeyRedemptionRulesViolated || e.Details != "It is not for this way to sell" {
+			t.Errorf("%s: %v", condition, err)
+		}
+		w.ok(w.Redeem(t.Context(), till, basetest.Request(t, code, order50), new(wire.RedeemResponse)))
+	}
+	f(`"redemption.channel","conditions":{"$is_not":["web"]}`)
+	f(`"redemption.channel","conditions":{"$is":["till"]}`)
+	f(`"redemption.api_key","conditions":{"$is":["till"]}`)
 }
