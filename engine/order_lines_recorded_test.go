@@ -64,6 +64,8 @@ func TestLinesOfOneNameAreToldApart(t *testing.T) {
 	}
 	w.changes("exchanged", `{"order":`+items(s)+`}`, "0 0")
 	w.changes("added", `{"order":`+items(m, s)+`}`, "2000 0")
+	w.shop().Redeem("REST", `,"order":{"source_id":"no size","items":[`+goodsLine("tee", 1, 3000)+`]}`)
+	w.changes("no size", `{"order":`+items(goodsLine("tee", 1, 3000), s)+`}`, "2000 0")
 }
 
 // Without this a free bag helps its customer to the next offer for those who have spent much, and uses up a budget over

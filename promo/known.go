@@ -68,12 +68,18 @@ func (d *Discount) knownLines(targets []Target, items []Item) []Target {
 	return targets
 }
 
-// targetAmong names a line that is meant. Where its name would cover another that is not, such as a size of the product that
+// targetAmong names a line that is meant. Where its name would cover another that is not, such as one that says that it
 // is on sale, it names the line's place. Discounts of v1.1.0 cover both.
 func (d *Discount) targetAmong(items []Item, line int, meant func(*Item) bool) Target {
 	t := targetOf(&items[line])
+	if !d.OfGoods {
+		return t
+	}
+	if !t.SKU && t.ID != "" {
+		t.SourceID = withoutSKU
+	}
 	for i := range items {
-		if d.OfGoods && i != line && t.matches(&items[i]) && !meant(&items[i]) {
+		if i != line && t.matches(&items[i]) && !meant(&items[i]) {
 			return targetAt(line + 1)
 		}
 	}

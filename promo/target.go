@@ -59,6 +59,8 @@ func (t *Target) matches(it *Item) bool {
 		return it.Known != nil && it.Known.In(t.ID) == Yes
 	case it.place != 0 && t.isPlace():
 		return *t == targetAt(int(it.place))
+	case t.SourceID == withoutSKU && it.SKUID != "":
+		return false
 	case t.SourceID == unnamedLines:
 		return it.ProductID == "" && it.SKUID == "" && it.SourceID == ""
 	case t.SKU && (t.names(it.SKUID) || (it.SKUID == "" || t.ID == "") && t.names(it.SourceID)):
@@ -71,6 +73,9 @@ func (t *Target) matches(it *Item) bool {
 
 // unnamedLines is the source id by which a recorded discount means lines without an id: a collection may have had them.
 const unnamedLines = "scrip:unnamed"
+
+// withoutSKU is the source id by which it means the lines of a product that name no SKU: the collection may not have each.
+const withoutSKU = "scrip:no-sku"
 
 // linePlace begins the source id by which a recorded discount means one line of its order, and no other of that name.
 const linePlace = "scrip:line:"
