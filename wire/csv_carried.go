@@ -1,6 +1,9 @@
 package wire
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // Columns that say what a code brings along; voucher_carried.go has the types.
 
@@ -102,4 +105,20 @@ func csvOrigin(row *csvRow, cell string) *FieldError {
 		}
 	}
 	return unknownValue(cell, values)
+}
+
+// csvHasPIN is for the column by which an export says that a code has a PIN. Such a code is made only with one.
+func csvHasPIN(row *csvRow, cell string) *FieldError {
+	var has Opt[bool]
+	bad := csvFlag(func(*csvRow) *Opt[bool] { return &has })(row, cell)
+	row.out.HasPIN = has.Or(false)
+	return bad
+}
+
+// settlePIN reads a column PIN that stands beside that one: nobody has to be asked what it is.
+func (v *VoucherCSV) settlePIN() {
+	at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return foldName(c.plain) == MeansPIN })
+	if at >= 0 && v.has(" has_pin ") {
+		v.columns[at].name, v.columns[at].set = MeansPIN, setterOf(MeansPIN)
+	}
 }

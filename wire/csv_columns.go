@@ -38,6 +38,8 @@ func setterOf(name string) func(*csvRow, string) *FieldError {
 		return csvText(TextBytesMax, func(r *csvRow) *string { return &r.out.AdditionalInfo })
 	case MeansPIN:
 		return csvText(TextBytesMax, func(r *csvRow) *string { return &r.out.PIN })
+	case "has_pin":
+		return csvHasPIN
 	case "holder_id", "customer_id":
 		return csvHolder
 	case "holder_only":

@@ -115,6 +115,7 @@ func (v *VoucherCSV) settleHeader() {
 		}
 		v.how.ofCards = isCardName(v.columns[v.code].plain)
 	}
+	v.settlePIN()
 	v.settleLeft()
 	v.settleProgram(slices.ContainsFunc(v.columns, is("value", "discount", "discount_type", "gift_amount", "gift_balance", "loyalty_points", "loyalty_balance")))
 	if uses := slices.IndexFunc(v.columns, is("spent")); uses >= 0 && slices.ContainsFunc(v.columns, is("redemption_quantity", "redemption_per_customer", "once_per_customer", "single_use", "uses_left")) && v.how.Type != VoucherGift &&

@@ -26,7 +26,7 @@ var exportHeader = []string{"Code", "Voucher Type", "Active", "Redemption Quanti
 	"Discount Type", "Value", "Discount Amount Limit", "Discount Unit Type", "Discount Unit Effect", "Discount", "Redemption Per Customer", "Holder Only",
 	"Category", "Additional Info", "Metadata",
 	"Redeemed By", "Money Origin", "Holder Source Id", "Holder Email", "Holder Phone", "Validation Rules", "Schedule",
-	"Minimum Order Amount", "Maximum Order Amount", "With Products", "Without Products", "Only Emails", "First Order", "Campaign", "Campaign Terms"}
+	"Minimum Order Amount", "Maximum Order Amount", "With Products", "Without Products", "Only Emails", "First Order", "Campaign", "Campaign Terms", "Has PIN"}
 
 // ExportCSV streams the codes of a campaign, or with "" of the project, in order
 // of creation. It reads page by page, so its size has no limit. What was acknowledged
@@ -52,11 +52,12 @@ func (e *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io
 	if err := out.Write(exportHeader); err != nil {
 		return core.AsWire(&c, err)
 	}
+	terms := slices.Index(exportHeader, "Campaign Terms")
 	told := make(map[uint32]bool) // campaigns whose terms are in the file
 	return e.writeCodes(ctx, &c, p, q, out, func(code *shard.CodeView) []string {
 		row := e.exportRow(v, code)
 		if of := code.Campaign; of != 0 && !told[of] {
-			told[of], row[len(row)-1] = true, e.campaignCell(v, v.Campaign(of))
+			told[of], row[terms] = true, e.campaignCell(v, v.Campaign(of))
 		}
 		return row
 	})
@@ -106,7 +107,11 @@ func (e *Bulk) exportRow(now catalog.View, code *shard.CodeView) []string {
 	if d := v.Discount; cells[currencyCell] == "" && (d != nil && d.HasAmounts() && d.Currency == "" || conditions[0] != "" || conditions[1] != "") {
 		cells[currencyCell] = now.Project(code.Project).Currency
 	}
-	return append(append(append(cells, past...), conditions...), wire.GuardedText(v.Campaign), "")
+	hasPIN := ""
+	if v.HasPIN {
+		hasPIN = "true"
+	}
+	return append(append(append(cells, past...), conditions...), wire.GuardedText(v.Campaign), "", hasPIN)
 }
 
 // campaignCell is the campaign itself, for a server that does not have it. It stands beside the first

@@ -29,6 +29,7 @@ type exportState struct {
 	Rows   int64   `json:"rows"`
 	Next   string  `json:"next,omitempty"` // cursor
 	Done   bool    `json:"done,omitempty"`
+	PINs   bool    `json:"pins,omitempty"` // pinColumn was added
 }
 
 func (s *exportState) bytes() (n int64) {

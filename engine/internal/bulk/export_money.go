@@ -11,7 +11,7 @@ import (
 
 // A file with money says in which currency it is: an import elsewhere would take 1500 forints for 1500 euros.
 
-// currencyColumn is the last column but priceUnit, unless somebody chose it.
+// currencyColumn is the last column but priceUnit and pinColumn, unless somebody chose it.
 const currencyColumn = "currency"
 
 // currencyMember is what encoders add to an object: the currency of its amounts; "" for points.

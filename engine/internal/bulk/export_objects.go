@@ -28,6 +28,8 @@ type exported struct {
 	preset []string
 	// priced: an import reads the file, prices too.
 	priced bool
+	// codes: an import reads the file, and makes codes.
+	codes bool
 	// moneyless: the objects have no amounts.
 	moneyless bool
 	// unordered: the file cannot be put in another order.
@@ -78,7 +80,7 @@ func (e *Bulk) exportedOf(p *catalog.Project, req *wire.ExportCreate) *exported 
 	campaign := req.Parameters.CampaignID
 	switch req.ExportedObject {
 	case "voucher":
-		return &exported{shape: offers.VoucherShape(), columns: voucherColumns, preset: []string{"code", "voucher_type", "value", "discount_type"},
+		return &exported{shape: offers.VoucherShape(), columns: voucherColumns, codes: true, preset: []string{"code", "voucher_type", "value", "discount_type"},
 			read: func(ctx context.Context, c core.Call, page offers.Page, see func([]byte) error) (string, error) {
 				l, err := e.offers.Vouchers(ctx, c, offers.VoucherQuery{Page: page, Campaign: campaign})
 				return eachObject(l, err, inCurrency(encodeExported, currencyOfVoucher(p)), see)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/csv"
 	"encoding/json"
+	"errors"
 	"slices"
 	"strconv"
 
@@ -20,6 +21,7 @@ type exportRows struct {
 	paths   []string
 	cells   []string
 	unit    bool // the last column is priceUnit
+	lacks   bool // the file has codes, and does not say which of them have a PIN
 	major   bool // amounts are in the units of their currency
 	members wire.Members
 	at      offers.MemberReader
@@ -29,7 +31,14 @@ type exportRows struct {
 // 4.50 where an export has 450, and an import could not tell the two apart by the columns that somebody chose.
 const priceUnit = "price_unit"
 
-func newExportRows(out *bytes.Buffer, kind *exported, req *wire.ExportCreate, at offers.MemberReader) (*exportRows, error) {
+// pinColumn says that a code has a PIN. Without it an import would make a card that pays with its number alone.
+const pinColumn = "has_pin"
+
+// errHasPIN says that a file needs pinColumn, too. Files without such a code keep the columns that were asked for.
+var errHasPIN = errors.New("a code of the export has a PIN")
+
+// newExportRows begins a file, or goes on with one. pins says that an earlier try has ended with errHasPIN.
+func newExportRows(out *bytes.Buffer, kind *exported, req *wire.ExportCreate, pins bool, at offers.MemberReader) (*exportRows, error) {
 	r := &exportRows{out: out, names: req.Parameters.Fields, at: at}
 	if len(r.names) == 0 {
 		r.names = kind.preset
@@ -47,6 +56,10 @@ func newExportRows(out *bytes.Buffer, kind *exported, req *wire.ExportCreate, at
 	if adds && !kind.moneyless && slices.ContainsFunc(r.paths, isMoney) && !slices.Contains(r.names, currencyColumn) {
 		r.names, r.paths = append(slices.Clone(r.names), currencyColumn), append(r.paths, currencyMember)
 	}
+	if pins {
+		r.names, r.paths = append(slices.Clone(r.names), pinColumn), append(r.paths, pinColumn)
+	}
+	r.lacks = kind.codes && slices.Contains(r.paths, "code") && !slices.Contains(r.paths, pinColumn)
 	if req.Format != wire.ExportLines {
 		r.csv = csv.NewWriter(out)
 		r.major = req.Amounts == wire.AmountsMajor
@@ -69,6 +82,9 @@ func (r *exportRows) head() {
 
 func (r *exportRows) add(object []byte) error {
 	r.members.Read(object)
+	if r.lacks && string(r.at(&r.members, pinColumn)) == "true" {
+		return errHasPIN
+	}
 	if r.csv == nil {
 		r.line()
 		return nil

@@ -119,6 +119,12 @@ func (e *Bulk) writeExport(ctx context.Context, d *catalog.Document) error {
 		return err
 	}
 	err = e.writePieces(ctx, c, d, &x, &state)
+	if errors.Is(err, errHasPIN) { // the pieces are forgotten before the first is written over
+		state = exportState{PINs: true}
+		if err = e.addPiece(d.ID, &state, nil); err == nil {
+			err = e.writePieces(ctx, c, d, &x, &state)
+		}
+	}
 	x.Rows, x.Bytes, x.Status = state.Rows, state.bytes(), wire.ExportDone
 	if errors.Is(err, errExportGone) {
 		return nil
@@ -171,7 +177,7 @@ func (e *Bulk) writePieces(ctx context.Context, c core.Call, d *catalog.Document
 		return core.Fail(&c, wire.KeyNotSupported, "This version does not export "+x.Request.ExportedObject)
 	}
 	var piece bytes.Buffer
-	rows, err := newExportRows(&piece, kind, &x.Request, e.offers.MemberReader(p))
+	rows, err := newExportRows(&piece, kind, &x.Request, s.PINs, e.offers.MemberReader(p))
 	if err != nil {
 		return core.AsWire(&c, err)
 	}

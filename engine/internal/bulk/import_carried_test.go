@@ -40,7 +40,7 @@ func (w *world) tableOf(of string) (file string, rows [][]string) {
 
 // campaignsIn takes the campaigns out of a table. They stand beside the first code of each.
 func campaignsIn(rows [][]string) map[string]string {
-	campaigns, n := map[string]string{}, len(rows[0])
+	campaigns, n := map[string]string{}, slices.Index(rows[0], "Campaign Terms")+1
 	for _, row := range rows[1:] {
 		if row[n-1] != "" {
 			campaigns[row[n-2]], row[n-1] = row[n-1], ""

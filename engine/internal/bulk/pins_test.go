@@ -2,6 +2,7 @@ package bulk
 
 import (
 	"encoding/csv"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -101,4 +102,45 @@ func TestAListChangesPINs(t *testing.T) {
 	limited.Caller.Staff = staff.Marketer
 	w.Wants(change(limited, `[{"code":"CARD-A","pin":null}]`), wire.KeyForbidden)
 	w.Redeem("CARD-A", order50+`,"pin":"4711"`)
+}
+
+// Without it a card that is read back from an export pays without its PIN, or a file without such cards has a column that
+// nobody has asked for.
+func TestAnExportSaysWhichCardsHaveAPIN(t *testing.T) {
+	w := newWorld(t, 1)
+	const chosen = `"parameters":{"fields":["code","voucher_type","value"],"order":"created_at"}`
+	w.Create("CARD-A", `{"gift":{"amount":9000}}`)
+	if file := w.export("voucher", chosen); file != "code,voucher_type,value\nCARD-A,GIFT_VOUCHER,9000\n" {
+		t.Errorf("without PINs:\n%s", file)
+	}
+	w.Create("CARD-B", `{"gift":{"amount":9000},"pin":"XQZ1"}`)
+	if file := w.export("voucher", `"format":"jsonl",`+chosen); strings.Count(file, `"has_pin":true`) != 1 || strings.Count(file, "\n") != 2 {
+		t.Errorf("as JSON:\n%s", file)
+	}
+	var whole strings.Builder
+	w.OK(w.ExportCSV(t.Context(), w.Call, "", &whole))
+	some := w.export("voucher", chosen)
+	for i, file := range []string{whole.String(), some, w.export("voucher", `"parameters":{"order":"created_at"}`), strings.ReplaceAll(some, "true", "WAHR"),
+		w.export("voucher", `"parameters":{"fields":["has_pin","code","type","gift"],"order":"created_at"}`)} {
+		into := func(name string, hints wire.ImportHints, file string) (rejects string) {
+			w.Call = w.Project(fmt.Sprint(name, i), "ADMIN")
+			var list strings.Builder
+			w.OK(w.RejectsCSV(t.Context(), w.Call, w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: hints}, file).AsyncActionID, &list))
+			w.Redeem("CARD-A", order50)
+			return list.String()
+		}
+		if rejects := into("as it is", wire.ImportHints{}, file); !strings.Contains(rejects, "CARD-B,invalid_voucher") {
+			t.Errorf("%s\nrejects %s", file, rejects)
+		}
+		w.Refused("CARD-B", order50, wire.KeyNotFound)
+		into("given up", wire.ImportHints{Drop: []string{"has_pin"}}, file)
+		w.Redeem("CARD-B", order50)
+		lines := strings.Split(file, "\n")
+		into("with PINs", wire.ImportHints{}, lines[0]+",PIN\n"+lines[1]+",\n"+lines[2]+",XQZ1\n")
+		w.Refused("CARD-B", order50, wire.KeyPINRequired)
+		w.Redeem("CARD-B", order50+`,"pin":"XQZ1"`)
+		if card := jsonOf(t, w.Voucher("CARD-B")); strings.Contains(card, "XQZ") {
+			t.Error(card)
+		}
+	}
 }
