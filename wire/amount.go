@@ -26,3 +26,14 @@ func MajorAmount(cell, currency string) (amount int64, wrong string) {
 	}
 	return u.money(&f, currency)
 }
+
+// ColumnUnit parts the name of a column from the unit of its cells, as it was written: Total (EUR), Discount %. cents says that
+// money is in the smallest unit: Total in cents.
+func ColumnUnit(header string) (name, unit string, cents bool) {
+	name, unit = plainHeader(header)
+	said, cents := withoutCentWords(words(name))
+	if cents {
+		name = strings.Join(said, " ")
+	}
+	return name, unit, cents
+}

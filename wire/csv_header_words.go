@@ -19,13 +19,7 @@ const (
 // shortHeader finds the column that a longer name means; ok is false where nothing stands beside a name that is known. cents says
 // that its money is in the smallest unit.
 func shortHeader(header string) (name string, m meaning, cents, ok bool) {
-	said := words(header)
-	if n := len(said); n > 1 && hasWord(vocabulary.CentWords, said[n-1]) {
-		said, cents = said[:n-1], true
-		if n > 2 && said[n-2] == "in" {
-			said = said[:n-2]
-		}
-	}
+	said, cents := withoutCentWords(words(header))
 	if n := len(said); inUTC(header) {
 		said = said[:n-1]
 	}
@@ -55,6 +49,18 @@ func shortHeader(header string) (name string, m meaning, cents, ok bool) {
 		ok = hasWord(ofThings, m.name) || !only && hasWord(ofCoupons, m.name)
 	}
 	return name, m, cents, ok
+}
+
+// withoutCentWords cuts the last words of a name if they say that its money is in the smallest unit.
+func withoutCentWords(said []string) (_ []string, cents bool) {
+	n := len(said)
+	switch {
+	case n < 2 || !hasWord(vocabulary.CentWords, said[n-1]):
+		return said, false
+	case n > 2 && said[n-2] == "in":
+		return said[:n-2], true
+	}
+	return said[:n-1], true
 }
 
 // inUTC reports a column whose moments are in UTC: Expires (UTC).

@@ -18,7 +18,7 @@ type historyCmd struct {
 
 type historyImportCmd struct {
 	connection
-	File      string `arg:"" help:"Orders or redemptions as Shopify, WooCommerce, Magento, Stripe or Voucherify export them: CSV or .xlsx."`
+	File      string `arg:"" help:"Orders or redemptions as Shopify, WooCommerce, Magento, Stripe or Voucherify export them, or a list of your own: CSV or .xlsx."`
 	DryRun    bool   `help:"Show how the file is understood and what would come of it. Nothing is changed."`
 	Dates     string `help:"The order of the numbers in dates, if the file does not tell: dmy or mdy." enum:",dmy,mdy" default:""`
 	Customers string `help:"For the orders of Voucherify: its export of customers, with id and source_id." placeholder:"FILE"`

@@ -47,6 +47,7 @@ var (
 	Customers = Table{Own: customerColumns, Asked: []string{"source_id", "email", "phone", "name"}, others: vocabulary.Customers, persons: true}
 	Products  = Table{Own: productColumns, Asked: []string{"source_id", "price", "name"}, others: vocabulary.Products, prices: true}
 	SKUs      = Table{Own: skuColumns, Asked: []string{"product_id", "source_id", "price"}, prices: true}
+	Orders    = Table{others: orderNames()}
 )
 
 // MemberOf is what a cell fills.
@@ -76,15 +77,13 @@ func (t *Table) Of(header []string) []Column {
 		all[id] = t.called("source_id")
 	}
 	whole, others := has("name"), t.otherNames()
-	for i, name := range names {
-		if all[i].Member != "" || name == "" {
-			continue
+	for _, other := range others {
+		taken := has(other.Name) || whole && strings.HasPrefix(other.Name, "name.")
+		for i := 0; i < len(names) && !taken; i++ {
+			if taken = all[i].Member == "" && names[i] != "" && vocabulary.IsName(other.Names, names[i]); taken {
+				all[i] = t.called(other.Name)
+			}
 		}
-		at := slices.IndexFunc(others, func(o vocabulary.Column) bool { return vocabulary.IsName(o.Names, name) })
-		if at < 0 || has(others[at].Name) || whole && strings.HasPrefix(others[at].Name, "name.") {
-			continue
-		}
-		all[i] = t.called(others[at].Name)
 	}
 	if t.persons && !has("source_id") { // then a column ID is the shop's
 		for i := range all {

@@ -24,6 +24,28 @@ func (t *Table) otherNames() []vocabulary.Column {
 		vocabulary.Column{Name: "currency", Names: vocabulary.NamesOf(vocabulary.Codes, "currency")})
 }
 
+// orderNames are the names that orders alone have, and behind them those that count where a list has none of these.
+func orderNames() []vocabulary.Column {
+	of := vocabulary.NamesOf
+	return slices.Concat(vocabulary.Orders, []vocabulary.Column{
+		{Name: "source_id", Names: vocabulary.ReceiptNames},
+		{Name: "created_at", Names: vocabulary.DayNames},
+		{Name: "total_amount", Names: vocabulary.AmountNames},
+		{Name: "status", Names: of(vocabulary.Codes, "status")},
+		{Name: "status", Names: vocabulary.PaymentNames},
+		{Name: "cancelled_at", Names: of(vocabulary.Codes, "blocked")},
+		{Name: "currency", Names: " currency" + of(vocabulary.Codes, "currency")},
+		{Name: "voucher_code", Names: " code" + of(vocabulary.Codes, "code")},
+		{Name: "customer.source_id", Names: of(vocabulary.Customers, "source_id")},
+		{Name: "customer.email", Names: " email" + of(vocabulary.Customers, "email")},
+		{Name: "customer.email", Names: vocabulary.BuyerNames},
+		{Name: "customer.phone", Names: " phone customerphone" + of(vocabulary.Customers, "phone")},
+		{Name: "items.source_id", Names: of(vocabulary.Products, "source_id")},
+		{Name: "items.name", Names: of(vocabulary.Products, "name")},
+		{Name: "items.price", Names: " price" + of(vocabulary.Products, "price")},
+	})
+}
+
 // namesSecret reports a column of passwords and their like. Nobody needs them here, and whoever may read customers would read them.
 func namesSecret(header string) bool {
 	name := spelling.Fold(header)

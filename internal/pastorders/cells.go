@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/spelling"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -72,7 +73,7 @@ const unitsMax = 9_000
 
 // units reads how many were bought. What was sold by weight, or in huge numbers, is one thing, and not whole.
 func (r *row) units(o *Order, what field, cell string) (n int64, whole bool) {
-	if !decimal.MatchString(cell) {
+	if cell = strings.Replace(spelling.ASCII(cell), ",", ".", 1); !decimal.MatchString(cell) {
 		if _, err := strconv.ParseFloat(cell, 64); err != nil {
 			r.wrong(o, what, cell, ", which is no quantity")
 		}

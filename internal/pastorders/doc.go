@@ -1,5 +1,5 @@
-// Package pastorders reads the files of orders and redemptions that other shop systems export, for a shop that brings its
-// history along.
+// Package pastorders reads the files of orders and redemptions that other shop systems export, and lists that people have made, for
+// a shop that brings its history along.
 //
 //   - H1 A format is one table: how it is recognised, and what its columns are called. Their order and case mean nothing.
 //   - H2 An order that cannot be read is handed out with the reason. Rows that never were an order are counted in the notes.
@@ -10,6 +10,7 @@
 //
 //	read.go       goes through a file, and puts the rows of an order together
 //	formats.go    the systems, their columns, and what a status means
+//	list.go       lists of no known system
 //	order.go      what an order is, and how it is made of its first row
 //	lines.go      its goods and its codes
 //	cells.go      money, quantities and dates

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/spelling"
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -47,14 +49,17 @@ type format struct {
 	columns map[field][]string
 	minor   bool // 1250 is 12.50
 	utc     bool // else times without a zone are the project's
-	// never are statuses of rows that were no order, beside those of all formats.
-	never []string
+	list    bool // no known system has written it
+	// states are those that mean something else here than in other formats.
+	states map[string]state
 	// lacks is what the reader of a dry run should know.
 	lacks string
 }
 
 // added are columns that somebody may add to any file.
 var added = map[field][]string{number: {"order_source_id"}, sourceID: {"customer_source_id"}, code: {"voucher_code"}, discount: {"voucher_amount"}}
+
+var magentoStates = map[string]state{"closed": {status: wire.OrderPaid, refunded: true}}
 
 var formats = [...]format{
 	{title: "the orders of Shopify", proof: []string{"Name", "Financial Status", "Total"}, columns: map[field][]string{
@@ -67,15 +72,15 @@ var formats = [...]format{
 		total: {"order_total"}, discount: {"discount_total"}, email: {"billing_email", "customer_email"}, phone: {"billing_phone"},
 		couponList: {"coupon_items"}, refundList: {"refund_items"}, lineList: {"line_item_#"},
 	}},
-	{title: "the table of orders of Magento", proof: []string{"increment_id", "grand_total"}, utc: true, columns: map[field][]string{
+	{title: "the table of orders of Magento", proof: []string{"increment_id", "grand_total"}, utc: true, states: magentoStates, columns: map[field][]string{
 		number: {"increment_id"}, placed: {"created_at"}, status: {"state", "status"}, currency: {"order_currency_code"},
 		total: {"grand_total"}, discount: {"discount_amount"}, refunded: {"total_refunded"}, email: {"customer_email"}, code: {"coupon_code"},
 		itemID: {"sku"}, itemName: {"name"}, quantity: {"qty_ordered"}, lineTotal: {"row_total"},
 	}},
-	{title: "the grid of orders of Magento", proof: []string{"Purchase Date", "Grand Total (Base)"}, columns: map[field][]string{
+	{title: "the grid of orders of Magento", proof: []string{"Purchase Date", "Grand Total (Base)"}, states: magentoStates, columns: map[field][]string{
 		number: {"ID"}, placed: {"Purchase Date"}, status: {"Status"}, total: {"Grand Total (Base)"}, refunded: {"Total Refunded"}, email: {"Customer Email"},
 	}},
-	{title: "the payments of Stripe", proof: []string{"id", "Amount", "Amount Refunded"}, utc: true, never: []string{"canceled"}, columns: map[field][]string{
+	{title: "the payments of Stripe", proof: []string{"id", "Amount", "Amount Refunded"}, utc: true, states: map[string]state{"canceled": {}}, columns: map[field][]string{
 		number: {"id"}, placed: {"Created date (UTC)", "Created (UTC)", "Created"}, status: {"Status"}, currency: {"Currency"},
 		total: {"Amount"}, refunded: {"Amount Refunded"}, email: {"Customer Email"},
 	}},
@@ -84,6 +89,7 @@ var formats = [...]format{
 	}, lacks: "the file names no orders, and does not say what a discount took off: each redemption becomes an order under its own id"},
 	{title: "the orders of Voucherify", proof: []string{"id", "status", "amount", "created_at"}, minor: true, utc: true, columns: map[field][]string{
 		number: {"source_id", "id"}, placed: {"created_at"}, status: {"status"}, gross: {"amount"}, discount: {"total_discount_amount"},
+		currency: {"currency"}, // of an export of ours
 	}},
 }
 
@@ -94,28 +100,28 @@ type state struct {
 	refunded, partly bool
 }
 
-// states has the statuses of all systems, as fold leaves them.
+// states has the statuses of all systems.
 var states = [...]struct {
 	state
 	words string
 }{
-	{state{status: wire.OrderPaid}, "paid authorized processing complete completed shipped delivered succeeded success"},
-	{state{status: wire.OrderFulfilled}, "fulfilled"},
-	{state{status: wire.OrderPaid, refunded: true}, "refunded closed"},
-	{state{status: wire.OrderPaid, partly: true}, "partiallyrefunded"},
-	{state{status: wire.OrderCreated}, "created new pending pendingpayment paymentreview partiallypaid unpaid uncaptured onhold holded"},
-	{state{status: wire.OrderCanceled}, "cancelled canceled voided expired fraud suspectedfraud"},
-	{state{}, "failed failure trash draft autodraft checkoutdraft incomplete blocked requirespaymentmethod requiresconfirmation requiresaction"},
+	{state{status: wire.OrderPaid}, vocabulary.OrderPaid},
+	{state{status: wire.OrderFulfilled}, vocabulary.OrderFulfilled},
+	{state{status: wire.OrderPaid, refunded: true}, vocabulary.OrderRefunded},
+	{state{status: wire.OrderPaid, partly: true}, vocabulary.OrderPartlyRefunded},
+	{state{status: wire.OrderCreated}, vocabulary.OrderOpen},
+	{state{status: wire.OrderCanceled}, vocabulary.OrderCancelled},
+	{state{}, vocabulary.OrderNever},
 }
 
 // stateOf reads a status. WooCommerce may write wc- before it.
 func (f *format) stateOf(cell string) (s state, known bool) {
-	word := fold(strings.TrimPrefix(cell, "wc-"))
-	if slices.Contains(f.never, word) {
+	word := spelling.Fold(strings.TrimPrefix(cell, "wc-"))
+	if s, known = f.states[word]; known {
 		return s, true
 	}
 	for i := range states {
-		if slices.Contains(strings.Fields(states[i].words), word) {
+		if word != "" && vocabulary.IsName(states[i].words, word) {
 			return states[i].state, true
 		}
 	}
@@ -125,8 +131,7 @@ func (f *format) stateOf(cell string) (s state, known bool) {
 // formatOf finds who wrote a file; nil for nobody who is known.
 func formatOf(header []string) *format {
 	for i := range formats {
-		lacks := func(name string) bool { return len(find(header, name)) == 0 }
-		if !slices.ContainsFunc(formats[i].proof, lacks) {
+		if !slices.ContainsFunc(formats[i].proof, func(name string) bool { return len(find(header, name)) == 0 }) {
 			return &formats[i]
 		}
 	}
@@ -136,9 +141,9 @@ func formatOf(header []string) *format {
 // find returns the places of the columns with a name. # at its end stands for a number.
 func find(header []string, name string) (places []int) {
 	name, numbered := strings.CutSuffix(name, "#")
-	name = fold(name)
+	name = spelling.Fold(name)
 	for i, cell := range header {
-		if cell = fold(cell); numbered {
+		if cell = spelling.Fold(cell); numbered {
 			cell = strings.TrimRight(cell, "0123456789")
 		}
 		if cell == name {
@@ -146,14 +151,4 @@ func find(header []string, name string) (places []int) {
 		}
 	}
 	return places
-}
-
-// fold leaves the letters and digits of a name, in lower case.
-func fold(name string) string {
-	return strings.Map(func(c rune) rune {
-		if c >= 'a' && c <= 'z' || c >= '0' && c <= '9' {
-			return c
-		}
-		return -1
-	}, strings.ToLower(name))
 }

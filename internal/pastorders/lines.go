@@ -22,7 +22,7 @@ func (r *row) readCodes(o *Order) {
 	}
 	took := o.Discount
 	for text := range strings.SplitSeq(r.get(code), ",") {
-		if text = strings.TrimSpace(text); text != "" {
+		if text = strings.TrimSpace(text); text != "" && (!r.format.list || wire.CellValue(text) != "") {
 			o.addCode(Code{Code: text, Took: took})
 			took, o.Unclear = 0, r.get(discount) == ""
 		}

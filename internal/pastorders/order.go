@@ -3,8 +3,12 @@ package pastorders
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/heading"
+	"github.com/scrip-engine/scrip/internal/spelling"
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,7 +32,8 @@ type Order struct {
 	// Bad says why the order cannot be read.
 	Bad string `json:"bad,omitempty"`
 
-	tooLong bool // it has more lines than are kept
+	tooLong bool      // it has more lines than are kept
+	said    [5]string // cells of its first row, for agrees
 }
 
 // Code is what was redeemed on an order.
@@ -62,9 +67,9 @@ func (r *row) wrong(o *Order, what field, cell, why string) {
 
 // begin reads the first row of an order. False: it never was one.
 func (r *row) begin(o *Order) bool {
-	is, known := r.format.stateOf(r.get(status))
+	is, known := r.state()
 	switch {
-	case r.get(status) == "":
+	case !known && r.get(status) == "":
 		r.wrong(o, status, "", ". If the row is another line of an order, the rows of that have to stand together")
 		return true
 	case !known:
@@ -75,11 +80,17 @@ func (r *row) begin(o *Order) bool {
 	case wire.Unnamed(o.Number):
 		r.wrong(o, number, o.Number, ", and an order is known by its number")
 	}
-	if o.Status = is.status; r.get(cancelled) != "" {
-		o.Status = wire.OrderCanceled
+	for _, what := range [...]field{number, sourceID, phone} {
+		if wrong := heading.NoName("source_id", r.get(what)); wrong != "" {
+			r.wrong(o, what, r.get(what), ", which "+wrong)
+		}
 	}
+	if yes, said := spelling.YesNo(r.get(cancelled)); yes || !said && wire.CellValue(r.get(cancelled)) != "" {
+		is.status = wire.OrderCanceled
+	}
+	o.Status = is.status
 	o.Placed, o.Customer = r.date(o), r.customer()
-	o.Currency = cmp.Or(wire.CurrencyOf(r.get(currency)), r.options.Currency)
+	o.Currency = r.currency()
 	if _, err := coupon.ParseCurrency(o.Currency); err != nil {
 		r.wrong(o, currency, r.get(currency), ", which is no currency of ISO 4217")
 		return true
@@ -88,13 +99,31 @@ func (r *row) begin(o *Order) bool {
 	return true
 }
 
+// state is what the status of a row means. A list may have none, or yes and no under Paid.
+func (r *row) state() (s state, known bool) {
+	cell := r.get(status)
+	paid, said := spelling.YesNo(cell)
+	switch {
+	case !r.has(status):
+		return state{status: wire.OrderPaid}, true
+	case !said || !vocabulary.IsName(vocabulary.PaymentNames, spelling.Fold(r.header[r.places[status][0]])) || !r.format.list:
+		return r.format.stateOf(cell)
+	case paid:
+		return state{status: wire.OrderPaid}, true
+	}
+	return state{status: wire.OrderCreated}, true
+}
+
+func (r *row) currency() string { return cmp.Or(wire.CurrencyOf(r.get(currency)), r.options.Currency) }
+
 // customer is the strongest name that the row has (H3).
 func (r *row) customer() wire.Person {
+	address := heading.Plain("email", r.get(email))
 	switch {
 	case !wire.Unnamed(r.get(sourceID)):
 		return wire.Person{SourceID: r.get(sourceID)}
-	case coupon.EmailName(r.get(email), false) != "":
-		return wire.Person{Email: r.get(email)}
+	case coupon.EmailName(address, false) != "":
+		return wire.Person{Email: address}
 	case coupon.PhoneName(r.get(phone)) != "":
 		return wire.Person{Phone: r.get(phone)}
 	}
@@ -121,8 +150,12 @@ func (r *row) readMoney(o *Order, is state) {
 		r.wrong(o, total, "", "")
 	}
 	paid := o.Amount - o.Discount - cards
-	if o.Refunded = min(o.Refunded+r.money(o, refunded, r.get(refunded)), paid); is.refunded {
+	back := r.get(refunded)
+	if all, said := spelling.YesNo(back); said && !strings.ContainsAny(back, spelling.Digits) {
+		back, is.refunded = "", is.refunded || all
+	}
+	if o.Refunded = min(o.Refunded+r.money(o, refunded, back), paid); is.refunded {
 		o.Refunded = paid
 	}
-	o.Unclear = o.Unclear || o.Refunded == 0 && (is.partly || is.refunded)
+	o.Unclear = o.Unclear || r.format.list && !r.has(total, gross) || o.Refunded == 0 && (is.partly || is.refunded)
 }

@@ -21,7 +21,7 @@ type Options struct {
 	Dates    string         // wire.DatesDMY or wire.DatesMDY; "" where the file tells
 }
 
-// File is an export whose format is known.
+// File is a list whose columns are known.
 type File struct {
 	open    func() (*table.Table, error)
 	options Options
@@ -29,13 +29,16 @@ type File struct {
 	header  []string
 	places  map[field][]int
 	// witness is a date that tells which number is the month; "" for none.
-	witness   string
+	witness string
+	// unitTold says that a list has told in which unit its money is. Until then unitOpen asks for it, if that matters.
+	unitTold  bool
+	unitOpen  string
 	rollbacks rollbacks
 	notes     []string
 }
 
 // IsHeader reports the header of a file that Open reads.
-func IsHeader(cells []string) bool { return formatOf(cells) != nil }
+func IsHeader(cells []string) bool { return formatOf(cells) != nil || lacks(listPlaces(cells)) == nil }
 
 func refuse(format string, args ...any) error {
 	return &table.FileError{Message: fmt.Sprintf(format, args...)}
@@ -50,12 +53,18 @@ func Open(open func() (*table.Table, error), o Options) (*File, error) {
 	}
 	f := &File{open: open, options: o, header: slices.Clone(t.Header()), places: map[field][]int{}}
 	if f.format = formatOf(f.header); f.format == nil {
-		var known []string
-		for i := range formats {
-			known = append(known, fmt.Sprintf("%s (%s)", formats[i].title, strings.Join(formats[i].proof, ", ")))
-		}
-		return nil, refuse("The header is of no export that is known. Known, by these columns, are %s", strings.Join(known, "; "))
+		err = f.beList()
+	} else {
+		err = f.beExport()
 	}
+	if err != nil {
+		return nil, err
+	}
+	return f, f.study()
+}
+
+// beExport reads the header of a file whose format is known.
+func (f *File) beExport() error {
 	if f.format.utc {
 		f.options.Zone = time.UTC
 	}
@@ -66,10 +75,7 @@ func Open(open func() (*table.Table, error), o Options) (*File, error) {
 			}
 		}
 	}
-	if err := f.checkHeader(); err != nil {
-		return nil, err
-	}
-	return f, f.study()
+	return f.checkHeader()
 }
 
 func (f *File) has(some ...field) bool {
@@ -145,7 +151,7 @@ func (f *File) eachRow(yield func(*row, *table.RowError) error) (notes []string,
 	}
 }
 
-// study finds out which number of a date is the month, and what was rolled back.
+// study finds out which number of a date is the month, in which unit money is, and what was rolled back.
 func (f *File) study() error {
 	f.witness = witnesses[f.options.Dates]
 	unclear := ""
@@ -160,10 +166,14 @@ func (f *File) study() error {
 		case unclear == "":
 			_, unclear = wire.ParseDates([]string{cell}, time.UTC)
 		}
+		r.noteUnit()
 		return f.rollbacks.note(r)
 	})
 	if err == nil && f.witness == "" && unclear != "" {
 		return refuse("%s, and no other date of the file tells which number is the month: say dates=dmy or dates=mdy", unclear)
+	}
+	if err == nil && f.unitOpen != "" {
+		return refuse("%s", f.unitOpen)
 	}
 	return err
 }
@@ -201,6 +211,9 @@ func (f *File) Each(yield func(*Order) error) error {
 		case first && !r.begin(o):
 			o, left = nil, left+1
 		default:
+			if f.format.list {
+				r.agrees(o)
+			}
 			r.addLine(o)
 		}
 		return nil
@@ -216,6 +229,9 @@ func (f *File) counted(left, nobodys int) []string {
 	notes := []string{"read as " + f.format.title}
 	if f.format.lacks != "" {
 		notes = append(notes, f.format.lacks)
+	}
+	if f.format.list {
+		notes = append(notes, f.listNotes()...)
 	}
 	if !f.has(code, couponList) {
 		notes = append(notes, "the file names no codes: its orders count for their customers, and for no code")

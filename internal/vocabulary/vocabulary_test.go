@@ -27,7 +27,7 @@ func TestTheFirstNamesAreStillKnown(t *testing.T) {
 
 // Without this a translator gives a name to a second column, which never gets it.
 func TestANameHasOneColumn(t *testing.T) {
-	for _, table := range [][]Column{Codes, Customers, Products} {
+	for _, table := range [][]Column{Codes, Customers, Products, Orders} {
 		of := map[string]string{}
 		for _, c := range table {
 			for name := range strings.FieldsSeq(c.Names) {

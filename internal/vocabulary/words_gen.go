@@ -198,6 +198,39 @@ const LoginNames = " salt secret secretcode secretkey secretword secretanswer ac
 // LoginWords: The same as a word of the name: Kunden-PIN, pw_hash.
 const LoginWords = " pin pins pincode pw pwd mdp pinkod pinkód "
 
+// ReceiptNames: What an order is known by where no column has a name of "orders: source_id".
+const ReceiptNames = " id no nr receipt receiptnumber receiptno invoice invoicenumber invoiceno transactionid reference ref beleg belegnummer belegnr bon bonnummer bonnr rechnungsnummer rechnungsnr ticket ndeticket facture ndefacture référence factura númerodefactura referencia scontrino fattura factuurnummer numerfaktury paragon számlaszám " + NumberNames
+
+// DayNames: When it was placed, where no column has a name of "orders: created_at".
+const DayNames = " date day datetime timestamp datum belegdatum rechnungsdatum fecha data tarih dato dátum "
+
+// PaymentNames: Whether it was paid, where no column has a name of "orders: status".
+const PaymentNames = " paymentstatus financialstatus paid zahlungsstatus bezahlt payé payée pagado pagato betaald betaalstatus zapłacono pago fizetve "
+
+// BuyerNames: Who has ordered: it counts where its cells are e-mail addresses.
+const BuyerNames = " customer client buyer kunde kundin cliente klant klient müşteri zákazník kund vásárló vevő "
+
+// OrderPaid: This section and the next six are what stands under the status of an order. These say that it was paid.
+const OrderPaid = " paid authorized processing complete completed shipped delivered succeeded success bezahlt abgeschlossen versendet versandt geliefert erledigt payé payée terminé terminée expédié expédiée livré livrée paiementaccepté pagado completado enviado entregado pagato completato spedito consegnato betaald afgerond verzonden geleverd opłacone zapłacone zrealizowane wysłane dostarczone pago concluído entregue ödendi tamamlandı teslimedildi zaplaceno dokončeno vyřízeno odesláno betald slutförd skickad levererad betalt gennemført afsendt leveret fullført levert fizetve kifizetve teljesítve kiszállítva "
+
+// OrderFulfilled: It was paid and handed over, in the word that the API has for it.
+const OrderFulfilled = " fulfilled "
+
+// OrderRefunded: All of its money went back.
+const OrderRefunded = " refunded erstattet rückerstattet zurückerstattet remboursé remboursée reembolsado rimborsato terugbetaald zwrócone iadeedildi vráceno återbetald refunderet refundert visszatérítve "
+
+// OrderPartlyRefunded: Some of it did.
+const OrderPartlyRefunded = " partiallyrefunded partlyrefunded teilweiseerstattet teilerstattet partiellementremboursé partiellementremboursée parcialmentereembolsado parzialmenterimborsato gedeeltelijkterugbetaald "
+
+// OrderOpen: It is not paid yet.
+const OrderOpen = " created new pending pendingpayment paymentreview partiallypaid unpaid uncaptured onhold holded open offen neu unbezahlt ausstehend zahlungausstehend enattente enattentedepaiement impayé impayée pendiente pendientedepago inattesa inattesadipagamento inafwachting onbetaald nowe oczekujące nieopłacone pendente beklemede ödemebekleniyor nová nezaplaceno obetald väntande ubetalt afventer függőben fizetésrevár "
+
+// OrderCancelled: It was cancelled.
+const OrderCancelled = " cancelled canceled voided void expired fraud suspectedfraud storniert storno abgebrochen annulé annulée cancelado anulado annullato geannuleerd anulowane iptal iptaledildi zrušeno stornováno avbruten makulerad annulleret kansellert törölve lemondva sztornózva "
+
+// OrderNever: The row never was an order.
+const OrderNever = " failed failure trash draft autodraft checkoutdraft incomplete blocked requirespaymentmethod requiresconfirmation requiresaction fehlgeschlagen entwurf échoué échouée brouillon fallido borrador fallito bozza mislukt concept "
+
 // Codes are the columns of lists of codes.
 var Codes = []Column{
 	{"code", " vouchercode couponcode promocode discountcode giftcardcode cardcode gutscheincode kuponkodu indirimkodu promosyonkodu hediyekartıkodu hediyeçekikodu códigodocupom códigodocupão códigodedesconto kódkupónu slevovýkód rabattkod presentkortskod rabatkode gavekortkode rabattkode kuponkód kedvezménykód promócióskód ajándékkártyakód ajándékutalványkód utalványkód "},
@@ -280,4 +313,19 @@ var Products = []Column{
 	{"source_id", " productnumber articlenumber itemnumber sku variantsku productcode itemcode articlecode artikelnummer artikelnr produktnummer artikelcode produktcode codeproduit codearticle códigoproducto códigodeproducto codiceprodotto codicearticolo kodproduktu códigodoproduto ürünkodu kódproduktu cikkszám termékkód termékazonosító cikkkód "},
 	{"name", " title productname itemname titel bezeichnung artikelname név megnevezés terméknév "},
 	{"price", " unitprice variantprice regularprice defaultprice preis einzelpreis prix precio prezzo prijs cena ár egységár "},
+}
+
+// Orders are the columns of lists of orders.
+var Orders = []Column{
+	{"source_id", " ordersourceid sourceid order ordernumber orderno ordernr orderid orderref orderreference bestellnummer bestellnr bestellung auftragsnummer auftragsnr auftrag commande numérodecommande ndecommande ncommande référencecommande pedido númerodepedido nºdepedido nºpedido ndepedido ordine numeroordine numerodordine nordine bestelnummer ordernummer bestelling zamówienie numerzamówienia nrzamówienia númerodopedido encomenda sipariş siparişno siparişnumarası objednávka čísloobjednávky beställningsnummer ordre ordrenummer ordrenr rendelés rendelésszám rendelésszáma rendelésazonosító "},
+	{"created_at", " createdat orderdate dateoforder orderedat orderedon placedat placedon purchasedate saledate datecreated created bestelldatum auftragsdatum bestelltam kaufdatum erstelltam datedecommande datedelacommande datedachat fechadelpedido fechadepedido fechadecompra dataordine datadellordine besteldatum orderdatum datazamówienia datadopedido sipariştarihi datumobjednávky beställningsdatum ordredato rendelésdátuma "},
+	{"total_amount", " totalamount total ordertotal grandtotal totalprice totalpaid amountpaid ordervalue gesamt gesamtbetrag gesamtsumme gesamtpreis summe endbetrag rechnungsbetrag bestellwert montanttotal totalttc totalpayé importetotal totaldelpedido totale importototale totaleordine totaal totaalbedrag suma razem wartośćzamówienia valortotal toplam toplamtutar geneltoplam celkem celkovácena totalt totalbelopp summa ialt totalbeløb totalbeløp végösszeg összesen fizetendő "},
+	{"discount_amount", " voucheramount totaldiscountamount discountamount discount discounts discounttotal totaldiscount couponamount rabatt rabattbetrag nachlass gutscheinbetrag remise réduction montantdelaremise descuento sconto korting rabat zniżka desconto indirim indirimtutarı sleva kedvezmény "},
+	{"refunded_amount", " refundedamount amountrefunded totalrefunded refunded refund refunds refundamount returned erstattet erstattung rückerstattung retoure remboursé remboursement reembolsado reembolso devolución rimborsato rimborso terugbetaald terugbetaling zwrot zwrócono iade iadetutarı vráceno återbetalt återbetalning refunderet refundert visszatérítés visszatérítve "},
+	{"status", " status orderstatus bestellstatus état étatdelacommande statutdelacommande estadodelpedido statoordine bestelstatus statuszamówienia siparişdurumu stav stavobjednávky "},
+	{"voucher_code", " vouchercode couponcode discountcode promocode coupon coupons voucher promo codeused gutschein gutscheincode rabattcode codepromo codederéduction bonderéduction cupón códigodedescuento códigopromocional codicesconto buono kortingscode kupon kodrabatowy cupom cupão kupón kupong "},
+	{"customer.source_id", " customersourceid "},
+	{"items.name", " " + TargetNames},
+	{"items.quantity", " quantity qty menge anzahl stück quantité qté cantidad quantità aantal ilość quantidade adet množství antal antall mennyiség darab "},
+	{"items.amount", " linetotal lineamount rowtotal itemtotal positionssumme zeilensumme totalligne "},
 }
