@@ -7720,6 +7720,8 @@ components:
         object: {type: string, enum: [product, sku, products_collection], default: product}
         id: {type: string, maxLength: 255}
         source_id: {type: string, maxLength: 255}
+        effect: {type: string, description: 'In the answer of a validation alone, such as APPLY_TO_EVERY.'}
+        order_item_indices: {type: array, items: {type: integer}, description: 'In the answer of a validation alone: the lines of its order, from 0, that got a share of the discount, or that are excluded from it.'}
     DiscountBuy:
       description: 'An addition to the Voucherify API. DiscountBuy is what an order must have for the discount to apply, or it is refused with order_rules_violated. Buy two, get one: type UNIT, unit_off 1, and here quantity 2. A unit that is free does not count as bought.'
       type: object
@@ -7850,6 +7852,7 @@ components:
         campaign_id: {type: string}
         category: {type: string}
         category_id: {type: string, description: 'The id of the category, where there is one of that name.'}
+        categories: {type: array, items: {$ref: '#/components/schemas/Category'}, description: 'The one of category_id, or none. Not in the voucher of a redemption.'}
         type: {type: string, enum: [DISCOUNT_VOUCHER, GIFT_VOUCHER, LOYALTY_CARD]}
         discount: {$ref: '#/components/schemas/Discount'}
         gift: {$ref: '#/components/schemas/Gift'}
@@ -8244,6 +8247,7 @@ components:
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: promotion_tier}
+        categories: {type: array, items: {$ref: '#/components/schemas/Category'}}
     PromotionAction:
       description: 'PromotionAction is what a tier gives.'
       type: object

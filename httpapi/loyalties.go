@@ -65,6 +65,10 @@ func putOfMember[Q, T any](x *exchange, put func(ctx context.Context, c engine.C
 }
 
 func listMemberTransactions(x *exchange) error {
+	// The page once stood where clients have the order now, and programs of that time still ask for the first one there.
+	if args := x.query().args; string(args.Peek("order")) == "1" {
+		args.Del("order")
+	}
 	return listOfMember(x, x.server.engine.MemberTransactions)
 }
 func listMemberActivity(x *exchange) error { return listOfMember(x, x.server.engine.MemberActivity) }

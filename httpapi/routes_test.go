@@ -205,7 +205,7 @@ var calls = map[string]struct {
 	"members.list":                           {"/v1/loyalties/club/members?customer=ann", "", "Members club ann", 200},
 	"members.get":                            {"/v1/loyalties/members/A%2FB", ``, `Member "" "A/B"`, 200},
 	"members.balance":                        {"/v1/loyalties/members/A%2FB/balance", `{"points":-5}`, `ChangePoints "" "A/B" -5`, 200},
-	"members.transactions":                   {"/v1/loyalties/members/A%2FB/transactions?starting_after_id=x", ``, `MemberTransactions "" "A/B" x`, 200},
+	"members.transactions":                   {"/v1/loyalties/members/A%2FB/transactions?starting_after_id=x&order=1", ``, `MemberTransactions "" "A/B" x`, 200},
 	"members.export_transactions":            {"/v1/loyalties/members/A%2FB/transactions/export", `{}`, `ExportPoints "" "A/B"`, 200},
 	"referrals.holders":                      {"/v1/referrals/members/A%2FB/holders", ``, `ReferralHolders "" "A/B"`, 200},
 	"referrals.add_holders":                  {"/v1/referrals/members/A%2FB/holders", `{"holders":[{"source_id":"bob"}]}`, `AddReferees "" "A/B" bob`, 200},

@@ -68,7 +68,11 @@ func fromRequest(w *wire.Discount) (d Discount, err error) {
 
 func readTargets(path string, list []wire.DiscountTarget) (targets []Target, err error) {
 	for i := range list {
-		t, err := ParseTarget(path+"["+strconv.Itoa(i)+"]", list[i].Object, list[i].ID, list[i].SourceID)
+		field := path + "[" + strconv.Itoa(i) + "]"
+		if list[i].Effect != "" || list[i].OrderItemIndices != nil {
+			return nil, &wire.FieldError{Key: wire.KeyInvalidPayload, Field: field, Message: "has effect or order_item_indices, which only the answer of a validation has"}
+		}
+		t, err := ParseTarget(field, list[i].Object, list[i].ID, list[i].SourceID)
 		if err != nil {
 			return nil, err
 		}

@@ -1,8 +1,8 @@
 package promo
 
 import (
-	"cmp"
 	"errors"
+	"slices"
 	"strconv"
 
 	"github.com/scrip-engine/scrip/wire"
@@ -12,9 +12,9 @@ import (
 // a rule which it cannot read, so it lets nothing pass. Beside the rules it would overlook it, and discount all lines.
 const ScopeKey = "$applicable_to"
 
-var selectionOrders = map[string]SelectionOrder{
-	wire.EffectApplyToEvery: SelectEvery, wire.EffectApplyToCheapest: SelectCheapest, wire.EffectApplyToMostExpensive: SelectDearest,
-	wire.EffectApplyFromCheapest: SelectCheapestFirst, wire.EffectApplyFromMostExpensive: SelectDearestFirst,
+var selectionEffects = [...]string{
+	SelectEvery: wire.EffectApplyToEvery, SelectCheapest: wire.EffectApplyToCheapest, SelectDearest: wire.EffectApplyToMostExpensive,
+	SelectCheapestFirst: wire.EffectApplyFromCheapest, SelectDearestFirst: wire.EffectApplyFromMostExpensive,
 }
 
 // readScope reads the applicable_to of a validation rule; nil where it names nothing. The error is a *wire.FieldError.
@@ -54,7 +54,7 @@ func readScope(text []byte) (*Scope, error) {
 }
 
 func readSelection(field string, w *wire.RuleTarget) (Selection, error) {
-	s := Selection{Order: selectionOrders[cmp.Or(w.Effect, wire.EffectApplyToEvery)], LineUnits: w.QuantityLimit.Or(0), Units: w.AggregatedQuantityLimit.Or(0)}
+	s := Selection{Order: SelectionOrder(max(slices.Index(selectionEffects[:], w.Effect), 0)), LineUnits: w.QuantityLimit.Or(0), Units: w.AggregatedQuantityLimit.Or(0)}
 	t, err := ParseTarget(field, w.Object, w.ID, w.SourceID)
 	switch {
 	case err != nil:
@@ -74,3 +74,38 @@ func readSelection(field string, w *wire.RuleTarget) (Selection, error) {
 
 // Scope is what the rules leave to a discount; nil for all lines. Nobody writes into it.
 func (r *Rules) Scope() *Scope { return r.scope }
+
+// ShownLines lists what a discount is for and what it is not for, each with the lines of an order. step is what it took off that.
+func (d *Discount) ShownLines(items []Item, step *Step) (to, notTo []wire.DiscountTarget) {
+	show := func(targets []Target, order SelectionOrder, counts func(line int) bool) []wire.DiscountTarget {
+		out := ShownTargets(targets)
+		for i := range out {
+			var lines []int64
+			for at := range items {
+				if targets[i].matches(&items[at]) && counts(at) {
+					lines = append(lines, int64(at))
+				}
+			}
+			if out[i].Effect = selectionEffects[order]; lines != nil {
+				out[i].OrderItemIndices = &lines
+			}
+		}
+		return out
+	}
+	took := func(line int) bool { return line < len(step.Lines) && step.Lines[line] > 0 }
+	own := SelectEvery
+	switch d.Effect {
+	case ApplyToCheapest:
+		own = SelectCheapest
+	case ApplyToMostExpensive:
+		own = SelectDearest
+	}
+	to = show(d.ApplicableTo, own, took)
+	for i := range d.Scopes {
+		for _, one := range d.Scopes[i].Included {
+			to = append(to, show(one.Of, one.Order, took)...)
+		}
+		notTo = append(notTo, show(d.Scopes[i].Excluded, SelectEvery, func(int) bool { return true })...)
+	}
+	return to, notTo
+}

@@ -171,6 +171,19 @@ func (w *writer) optInts(name string, values []int64) {
 	w.closeList()
 }
 
+func (w *writer) optIntsAt(name string, values *[]int64) {
+	switch {
+	case values == nil:
+	case *values == nil:
+		w.null(name)
+	case len(*values) == 0:
+		w.openList(name)
+		w.closeList()
+	default:
+		w.optInts(name, *values)
+	}
+}
+
 func (w *writer) raws(name string, values []Raw) {
 	w.openList(name)
 	for _, v := range values {

@@ -97,6 +97,10 @@ type DiscountTarget struct {
 	Object   string `json:"object,omitempty" enum:"product,sku,products_collection"`
 	ID       string `json:"id,omitempty" max:"255"`
 	SourceID string `json:"source_id,omitempty" max:"255"`
+	// Effect and OrderItemIndices are in the answer of a validation alone. The indices count the lines of its order from 0: those
+	// that got a share of the discount, or that are excluded from it. The pointer keeps targets comparable.
+	Effect           string   `json:"effect,omitempty"`
+	OrderItemIndices *[]int64 `json:"order_item_indices,omitempty"`
 }
 
 // DiscountBuy is what must be bought: Quantity units of what Of names, or of

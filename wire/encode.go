@@ -365,6 +365,14 @@ func (v *Voucher) append(w *writer) {
 	w.optStr("campaign_id", v.CampaignID)
 	w.optStr("category", v.Category)
 	w.optStr("category_id", v.CategoryID)
+	if v.Categories != nil {
+		w.openList("categories")
+		for i := range v.Categories {
+			w.comma()
+			v.Categories[i].append(w)
+		}
+		w.closeList()
+	}
 	w.str("type", v.Type)
 	if v.Discount != nil {
 		w.name("discount")
@@ -841,6 +849,17 @@ func (v *Qualified) append(w *writer) {
 	w.close()
 }
 
+func (v *Category) append(w *writer) {
+	w.open()
+	w.str("id", v.ID)
+	w.str("name", v.Name)
+	w.int("hierarchy", v.Hierarchy)
+	w.time("created_at", v.CreatedAt)
+	w.optTime("updated_at", v.UpdatedAt)
+	w.str("object", v.Object)
+	w.close()
+}
+
 func (v *Person) append(w *writer) {
 	w.open()
 	w.optStr("id", v.ID)
@@ -954,6 +973,8 @@ func (v *DiscountTarget) append(w *writer) {
 	w.optStr("object", v.Object)
 	w.optStr("id", v.ID)
 	w.optStr("source_id", v.SourceID)
+	w.optStr("effect", v.Effect)
+	w.optIntsAt("order_item_indices", v.OrderItemIndices)
 	w.close()
 }
 

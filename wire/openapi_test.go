@@ -96,6 +96,7 @@ func TestAnswersFitTheirSchemas(t *testing.T) {
 		fixVoucher(v.Voucher)
 		if tier := v.PromotionTier; tier != nil {
 			tier.Object, tier.ValidationAssignment = ObjectPromotionTier, NoAssignments()
+			fixCategories(tier.Categories)
 			if tier.Campaign != nil {
 				tier.Campaign.Object = ObjectCampaign
 			}
@@ -122,11 +123,18 @@ func TestAnswersFitTheirSchemas(t *testing.T) {
 	fits[VoucherUpdate](t, doc, func(*VoucherUpdate) {})
 }
 
+func fixCategories(all []Category) {
+	for i := range all {
+		all[i].Object = "category"
+	}
+}
+
 func fixVoucher(v *Voucher) {
 	if v == nil {
 		return
 	}
 	v.Object, v.Type = "voucher", VoucherDiscount
+	fixCategories(v.Categories)
 	if v.Publish != nil {
 		v.Publish.Object = "list"
 	}

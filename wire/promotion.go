@@ -36,6 +36,7 @@ type PromotionTier struct {
 	CreatedAt            Time              `json:"created_at,omitzero"`
 	UpdatedAt            Time              `json:"updated_at,omitzero"`
 	Object               string            `json:"object"` // promotion_tier
+	Categories           []Category        `json:"categories,omitzero"`
 }
 
 // PromotionAction is what a tier gives.

@@ -9,12 +9,14 @@ const (
 
 // Voucher is a code and what it gives, as every answer shows it.
 type Voucher struct {
-	ID          string       `json:"id"`
-	Code        string       `json:"code"`
-	Campaign    string       `json:"campaign,omitempty"`
-	CampaignID  string       `json:"campaign_id,omitempty"`
-	Category    string       `json:"category,omitempty"`
-	CategoryID  string       `json:"category_id,omitempty"`
+	ID         string `json:"id"`
+	Code       string `json:"code"`
+	Campaign   string `json:"campaign,omitempty"`
+	CampaignID string `json:"campaign_id,omitempty"`
+	Category   string `json:"category,omitempty"`
+	CategoryID string `json:"category_id,omitempty"`
+	// Categories has that of CategoryID, or none. It is there where a voucher is what was asked for, and not in each redemption.
+	Categories  []Category   `json:"categories,omitzero" none:"absent"`
 	Type        string       `json:"type"`
 	Discount    *Discount    `json:"discount,omitempty"`
 	Gift        *Gift        `json:"gift,omitempty"`

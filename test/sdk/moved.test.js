@@ -25,8 +25,8 @@ test('a code without a limit serves one customer after another', async () => {
   for (const source_id of ['first', 'second', 'third']) {
     await voucherify.redemptions.redeem('SPRING', { customer: { source_id }, order })
   }
-  const { redemption } = await voucherify.vouchers.get('SPRING')
-  assert.deepEqual([redemption.quantity, redemption.redeemed_quantity], [null, 3])
+  const { redemption, categories } = await voucherify.vouchers.get('SPRING')
+  assert.deepEqual([redemption.quantity, redemption.redeemed_quantity, categories], [null, 3, []])
   await eventually(async () => (await api('GET', `/v1/campaigns/${spring.id}/summary`)).redemptions === 3)
 })
 

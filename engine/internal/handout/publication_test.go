@@ -277,3 +277,18 @@ func TestListsOfPublications(t *testing.T) {
 		t.Fatalf("activities: %s, want %s", got, want)
 	}
 }
+
+// Without it a code that was just given away says that it never was, and a client that reads its categories meets nothing.
+func TestAPublishedCodeSaysSo(t *testing.T) {
+	w := newWorld(t, 1)
+	w.Add(w.TenPercent("Spring", "", "").ID, "SPRING-1", `{}`)
+	given := w.publish(`{"voucher":"SPRING-1","customer":{"source_id":"ann"}}`).Voucher
+	w.OK(w.Offers.AwaitViews(t.Context()))
+	switched, err := w.Offers.SetVoucherEnabled(t.Context(), w.Call, "SPRING-1", false)
+	w.OK(err)
+	for _, v := range []*wire.Voucher{given, switched, w.Voucher("SPRING-1")} {
+		if v.Publish.Count != 1 || v.Categories == nil {
+			t.Errorf("%+v, categories %v", v.Publish, v.Categories)
+		}
+	}
+}

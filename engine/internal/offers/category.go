@@ -77,8 +77,8 @@ func categoryID(v catalog.View, project uint32, name string) string {
 	return d.ID
 }
 
-// categoriesOf lists the category of a name, where there is one.
-func categoriesOf(v catalog.View, project uint32, name string) []wire.Category {
+// CategoriesOf lists the category of a name, where there is one.
+func CategoriesOf(v catalog.View, project uint32, name string) []wire.Category {
 	if id := categoryID(v, project, name); id != "" {
 		if d, ok := v.DocumentByRef(project, catalog.DocumentCategory, id); ok {
 			return []wire.Category{*renderCategory(d)}

@@ -30,6 +30,7 @@ func (e *Offers) showVoucher(v catalog.View, code *shard.CodeView) *wire.Voucher
 		return out
 	}
 	e.ShowPast(out, code, usersShownMax)
+	out.Categories = CategoriesOf(v, code.Project, out.Category)
 	if e.pinWaits(code) {
 		out.PINWaitUntil = wire.Time(code.PINWait)
 	}

@@ -23,9 +23,9 @@ func (e *Offers) eventPublished(rec *shard.Record, d *wire.EventData) {
 	d.Count = wire.Some(rec.Uses)
 }
 
-// countPublications fills in how many publications the views know of a code. Where they cannot
+// CountPublications fills in how many publications the views know of a code. Where they cannot
 // say, nothing is said of publications: a zero would be wrong.
-func (e *Offers) countPublications(code *shard.CodeView, out *wire.Voucher) {
+func (e *Offers) CountPublications(code *shard.CodeView, out *wire.Voucher) {
 	page, err := e.Views.List(views.ListQuery{Kind: views.Publications, Project: code.Project,
 		Code: &views.Place{Slot: code.Slot, Ordinal: code.Ordinal}, Limit: 1})
 	if err != nil {

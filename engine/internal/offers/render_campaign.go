@@ -18,7 +18,7 @@ func (e *Offers) RenderCampaign(v catalog.View, c *catalog.Campaign) *wire.Campa
 		CreationStatus: wire.GenerationDone, VouchersGenerationStatus: wire.GenerationDone,
 		ValidationAssignment: renderAssignments(v, c), CampaignTerms: renderTerms(c), Schedule: ScheduleShown(c.Schedule),
 		AutoJoin: c.AutoJoin, TiersExpiration: readTiersExpiration(c), JoinOnce: c.JoinOnce, ActivityDurationAfterPublishing: c.PublishedFor, ReferralProgram: ReferralShown(c),
-		Categories: categoriesOf(v, c.Project, c.Category), CreatedAt: wire.Time(c.Created), UpdatedAt: wire.Time(c.Updated), Object: "campaign",
+		Categories: CategoriesOf(v, c.Project, c.Category), CreatedAt: wire.Time(c.Created), UpdatedAt: wire.Time(c.Updated), Object: "campaign",
 	}
 	if c.Draft {
 		out.CreationStatus = wire.GenerationDraft

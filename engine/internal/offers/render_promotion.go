@@ -46,7 +46,7 @@ func (e *Offers) describeTier(v catalog.View, d *catalog.Document) *wire.Promoti
 		return out
 	}
 	out.Name, out.Banner, out.Hierarchy, out.Category, out.Active = t.Name, t.Banner, t.Hierarchy, t.Category, !t.Off
-	out.CategoryID = wire.Nullable(categoryID(v, d.Project, t.Category))
+	out.CategoryID, out.Categories = wire.Nullable(categoryID(v, d.Project, t.Category)), CategoriesOf(v, d.Project, t.Category)
 	out.Action.Discount, out.Metadata = t.discount.Shown(), MetadataOr(t.Metadata)
 	out.StartDate, out.ExpirationDate, out.Schedule = wire.Time(t.Start), wire.Time(t.End), ScheduleShown(t.Schedule)
 	for i := range t.Limits {

@@ -93,16 +93,10 @@ func (p *part) scopeOfCard(one *partRule) (broken brokenRule) {
 }
 
 // targetsOf are the lines that a discount is for, and those that it is not for, as a validation lists them.
-func (r *Redemption) targetsOf(p *part) (to, notTo wire.DiscountTargets) {
-	var included, excluded []promo.Target
-	if d, ok := r.discountOf(p); ok {
-		included = append(included, d.ApplicableTo...)
-		for i := range d.Scopes {
-			for _, one := range d.Scopes[i].Included {
-				included = append(included, one.Of...)
-			}
-			excluded = append(excluded, d.Scopes[i].Excluded...)
-		}
+func (r *Redemption) targetsOf(p *part, step *promo.Step) (to, notTo wire.DiscountTargets) {
+	var included, excluded []wire.DiscountTarget
+	if d, ok := r.discountOf(p); ok && len(d.ApplicableTo)+len(d.Scopes) > 0 {
+		included, excluded = d.ShownLines(r.cart.order.Items, step)
 	}
-	return wire.TargetsOf(promo.ShownTargets(included)), wire.TargetsOf(promo.ShownTargets(excluded))
+	return wire.TargetsOf(included), wire.TargetsOf(excluded)
 }

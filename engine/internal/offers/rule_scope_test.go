@@ -2,6 +2,7 @@ package offers_test
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 
@@ -37,7 +38,8 @@ func TestARuleSaysWhichItemsAreDiscounted(t *testing.T) {
 		w.OK(err)
 	}
 	off(400)
-	if got := w.Validate("DELI", `,"order":{`+cheeseAndWine+`}`).Redeemables[0].InapplicableTo; got.Total != 1 || got.Data[0].ID != drinks.ID {
+	if got := w.Validate("DELI", `,"order":{`+cheeseAndWine+`}`).Redeemables[0].InapplicableTo; got.Total != 1 || got.Data[0].ID != drinks.ID ||
+		got.Data[0].OrderItemIndices == nil || !slices.Equal(*got.Data[0].OrderItemIndices, []int64{1}) {
 		t.Errorf("inapplicable_to: %+v", got)
 	}
 	w.Refused("DELI", `,"order":{"items":[{"product_id":"wine","price":6000}]}`, wire.KeyNoEffect)
@@ -99,4 +101,23 @@ func TestWhatARuleCannotSayOfItemsIsRefused(t *testing.T) {
 	w.Add(w.Campaign(`{"name":"Cards","validation_rules":["`+rule.ID+`"],"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":9000}}}`).ID, "CARD", `{}`)
 	w.Refused("CARD", `,"order":{`+cheeseAndWine+`}`, wire.KeyOrderRulesViolated)
 	w.Ledger("CARD", 9000)
+}
+
+// Without it a shop that marks the discounted lines of its cart by the answer marks none, or one that got nothing.
+func TestAValidationNamesTheDiscountedLines(t *testing.T) {
+	w := basetest.New(t, 1)
+	const order = `,"order":{"items":[{"product_id":"wine","price":6000},{"product_id":"cheese","price":2000},{"product_id":"wine","price":900}]}`
+	for effect, want := range map[string]string{
+		"APPLY_TO_ITEMS":    `[{"object":"product","id":"wine","effect":"APPLY_TO_EVERY","order_item_indices":[0,2]},{"object":"product","id":"ham","effect":"APPLY_TO_EVERY"}]`,
+		"APPLY_TO_CHEAPEST": `[{"object":"product","id":"wine","effect":"APPLY_TO_CHEAPEST","order_item_indices":[2]},{"object":"product","id":"ham","effect":"APPLY_TO_CHEAPEST"}]`,
+	} {
+		w.Create(effect, `{"discount":{"type":"PERCENT","percent_off":10,"effect":"`+effect+`","applicable_to":[{"id":"wine"},{"id":"ham"}]}}`)
+		got, err := json.Marshal(w.Validate(effect, order).Redeemables[0].ApplicableTo.Data)
+		if w.OK(err); string(got) != want {
+			t.Errorf("%s: %s", effect, got)
+		}
+	}
+	_, err := w.Offers.CreateVoucher(t.Context(), w.Call, "OWN", basetest.Decode[wire.VoucherCreate](t,
+		`{"discount":{"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ITEMS","applicable_to":[{"id":"wine","effect":"APPLY_TO_CHEAPEST"}]}}`))
+	w.Wants(err, wire.KeyInvalidVoucher)
 }

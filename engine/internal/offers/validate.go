@@ -160,7 +160,7 @@ func (r *Redemption) fillValidation(out *wire.ValidationResponse) error {
 			if r.lacksShipping(p, &s.Steps[applied-1]) {
 				verdict.Notice = noShippingLine
 			}
-			verdict.ApplicableTo, verdict.InapplicableTo = r.targetsOf(p)
+			verdict.ApplicableTo, verdict.InapplicableTo = r.targetsOf(p, &s.Steps[applied-1])
 			out.Redeemables = append(out.Redeemables, verdict)
 		}
 	}

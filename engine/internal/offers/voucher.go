@@ -23,7 +23,7 @@ func (e *Offers) Voucher(ctx context.Context, c core.Call, ref string) (*wire.Vo
 		return nil, err
 	}
 	out := e.showVoucher(e.core.Catalog.View(), &l.View)
-	e.countPublications(&l.View, out)
+	e.CountPublications(&l.View, out)
 	return out, nil
 }
 

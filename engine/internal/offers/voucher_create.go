@@ -232,5 +232,9 @@ func (e *Offers) voucherAt(c *core.Call, g *core.ShardGroup, slot uint16, ordina
 	if !l.View.Found {
 		return nil, core.Fail(c, wire.KeyInternalError, "the voucher is not there")
 	}
-	return e.showVoucher(e.core.Catalog.View(), &l.View), nil
+	out := e.showVoucher(e.core.Catalog.View(), &l.View)
+	if out.HolderID != "" { // the many without one are spared the views
+		e.CountPublications(&l.View, out)
+	}
+	return out, nil
 }

@@ -138,6 +138,7 @@ var verbs = map[string][2]string{
 	"Opt[Percent]": {"", "optPercent"},
 	"[]string":     {"strings", "optStrings"},
 	"[]int64":      {"", "optInts"},
+	"*[]int64":     {"", "optIntsAt"},
 	"[]Raw":        {"raws"},
 }
 
