@@ -331,35 +331,20 @@ func (row *csvRow) flag(cell string, at func(*csvRow) *Opt[bool]) *FieldError {
 	return nil
 }
 
-// ended are states of codes that work no more, or not yet.
-const ended = " inactive disabled deactivated draft pending private paused suspended blocked locked cancelled canceled void voided revoked archived expired deleted trash " +
-	"annulée expirée désactivée bloquée suspendue anulada cancelada caducada annullata scaduta anulowana bloccata entwurf deaktiviert brouillon borrador bozza concept szkic inaktiv gesperrt storniert abgelaufen inactif annulé expiré inactivo cancelado caducado nieaktywny pasif iptal inativo inaktív letiltva letiltott zárolva zárolt törölve törölt lejárt érvénytelen off false no closed "
-
-const (
-	// inUse are states of codes that work; what is left of them stands elsewhere.
-	inUse = " live running laufend current ongoing inprogress sold issued delivered offen verkauft ausgegeben vendu vendido sprzedany inuse unused notused unredeemed notredeemed new neu unbenutzt nichteingelöst új felhasználatlan "
-	// notYet are those of codes that will work from their start on.
-	notYet = " scheduled upcoming future notstarted notyetactive notyetstarted geplant planned planifié programmé programado programmato gepland zaplanowany "
-	// usedPart are those of codes that have something left, and less than at first.
-	usedPart = " partlyused partiallyused partiallyredeemed partlyredeemed partiallyspent partlyspent teilweiseeingelöst teilweiseverbraucht teileingelöst partiellementutilisé parcialmenteusado részbenfelhasznált részbenfelhasználva "
-	// usedUp are those of codes that may have nothing left.
-	usedUp = " épuisée utilisée agotada usada utilizada esaurita esaurito utilizzata wykorzystana used redeemed usedup spent exhausted empty felhasznált felhasználva beváltva beváltott eingelöst verbraucht aufgebraucht utilisé épuisé utilizado usado agotado utilizzato wykorzystany "
-)
-
 // status reads the state of a code.
 func (row *csvRow) status(cell string) *FieldError {
 	word := strings.ToLower(strings.TrimSpace(cell))
 	switch {
-	case hasWord(" active enabled publish published available valid on open true yes 1 aktiv actif activo activa attiva aktywna aktywny aktif ativo attivo actief aktivní aktív érvényes ", word), isPlaceholder(cell), hasWord(inUse, foldName(cell)):
-	case hasWord(usedPart, foldName(cell)):
+	case hasWord(vocabulary.WorkingStates, word), isPlaceholder(cell), hasWord(vocabulary.InUseStates, foldName(cell)):
+	case hasWord(vocabulary.PartlyUsedStates, foldName(cell)):
 		row.usedPart = cell
-	case hasWord(usedUp, foldName(cell)):
+	case hasWord(vocabulary.UsedStates, foldName(cell)):
 		row.usedUp = cell
-	case hasWord(ended, word), word == "0":
+	case hasWord(vocabulary.EndedStates, word), word == "0":
 		row.off = true
-	case hasWord(notYet, foldName(cell)):
+	case hasWord(vocabulary.NotYetStates, foldName(cell)):
 		row.notYet = true
-	case hasWord(" transferred merged replaced reissued ", word):
+	case hasWord(vocabulary.MovedStates, word):
 		return says(cell, "says that another card has the money or the uses of this one: leave the row out")
 	default:
 		return says(cell, "is not understood: say true or false in the column active")

@@ -179,15 +179,13 @@ func saysNothing(cell string, zero bool) bool {
 
 // limitsNothing reports what a screen or a person writes where a code is for everybody, or for every order.
 func limitsNothing(cell string) bool {
-	return hasWord(" all any every everyone everybody everything allcustomers anycustomer everycustomer allusers allproducts anyproduct allitems allorders anyorder entireorder wholeorder entirestore storewide sitewide "+
-		"allcountries worldwide allcategories allbrands alle alles jeder allekunden alleprodukte alleartikel alleländer tous toutes touslesclients touslesproduits todos todas todoslosclientes "+
-		"todoslosproductos tutti tutte tuttiiclienti tuttiiprodotti wszyscy wszystkie alleklanten alleproducten ", foldName(cell))
+	return hasWord(vocabulary.AllCells, foldName(cell))
 }
 
 // excludes reports a column of what a code is not for.
 func excludes(header string) bool {
 	return slices.ContainsFunc(words(header), func(word string) bool {
-		return strings.HasPrefix(word, "exclu") || strings.HasPrefix(word, "exce") || strings.HasPrefix(word, "ausge") || hasWord(" not without ohne sans sin senza ", word)
+		return vocabulary.Begins(vocabulary.WithoutBegins, word) || hasWord(vocabulary.WithoutWords, word)
 	})
 }
 

@@ -1,12 +1,14 @@
 package wire
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 	"unicode"
 
 	"github.com/scrip-engine/scrip/internal/spelling"
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // dateOrder is in which order a date of three numbers has them.
@@ -109,11 +111,8 @@ func isZeroDate(text string) bool {
 // saysNoDate reports a word that stands for no date. No under "Expires" is one, too.
 func saysNoDate(text string) bool {
 	yes, said := spelling.YesNo(text)
-	return said && !yes || text == "∞" || isPlaceholder(text) || hasWord(noEnd, foldName(text))
+	return said && !yes || text == "∞" || isPlaceholder(text) || hasWord(vocabulary.NoEndCells, foldName(text))
 }
-
-const noEnd = " never unlimited forever noexpiry noexpiration noexpirydate noexpirationdate doesnotexpire doesntexpire neverexpires noend noenddate open openended ongoing indefinite always notset lifetime " +
-	"kein keine keins ohne aucun aucune ninguno ninguna nessuna nessuno geen brak yok ingen unbegrenzt unbefristet keinablauf ohneablauf ohneablaufdatum läuftnichtab nie jamais illimité sansexpiration nunca indefinido sincaducidad nigdy bezterminowo mai senzascadenza onbeperkt süresiz sınırsız soha nincs korlátlan határozatlan "
 
 const noDay = "is no day of the calendar"
 
@@ -227,12 +226,6 @@ func (w *written) keep(orders dateOrder) {
 	}
 }
 
-// months are the beginnings of their names in the languages of yesOrNo, by which they can be told.
-var months = [...]string{
-	" jan ene gen sty januar oca ", " feb fév fev lut februar şub sub ", " mar mär mrt mae maerz marzec már ", " apr avr abr kwi nis ápr ", " may mai mag maj mei máj ", " jun juin giu cze haz jún ",
-	" jul juil lug lip tem júl ", " aug aoû aou ago sie ağu agu ", " sep set wrz sept eyl sze ", " oct okt out ott paź paz eki ", " nov lis kas ", " dec déc dez dic gru ara ",
-}
-
 // named reads a date whose month is a word, as 31 Oct 2027 or October 31, 2027.
 func (w *written) named(date string) bool {
 	cells := strings.FieldsFunc(date, func(c rune) bool { return unicode.IsSpace(c) || strings.ContainsRune(".,-/", c) })
@@ -244,7 +237,7 @@ func (w *written) named(date string) bool {
 			numbers = append(numbers, v)
 			continue
 		}
-		if hasWord(dateWords, cell) || isWeekday(cell) {
+		if hasWord(vocabulary.DateWords, cell) || isWeekday(cell) {
 			continue
 		}
 		found := monthOf(cell)
@@ -264,22 +257,12 @@ func (w *written) named(date string) bool {
 	return true
 }
 
-// dateWords stand between the parts of a date, or before its time.
-const dateWords = " de del at um à kl "
-
 func isWeekday(cell string) bool {
-	return hasWord("mon tue wed thu fri sat sun monday tuesday wednesday thursday friday saturday sunday", cell)
+	return hasWord(vocabulary.Weekdays, cell)
 }
 
 func monthOf(word string) int {
-	for i, names := range months {
-		for name := range strings.FieldsSeq(names) {
-			if strings.HasPrefix(word, name) {
-				return i + 1
-			}
-		}
-	}
-	return 0
+	return 1 + slices.IndexFunc(vocabulary.Months, func(month vocabulary.Column) bool { return vocabulary.Begins(month.Names, word) })
 }
 
 // clocks are the forms of a time; zones are read before.

@@ -180,7 +180,9 @@ func csvEither(row *csvRow, cell string) *FieldError {
 
 // orCustomers says where a list of customers belongs, for a header that may be one.
 func orCustomers(header []string) string {
-	if slices.ContainsFunc(header, func(name string) bool { return hasWord(" email emailaddress mail ", foldName(name)) }) {
+	if slices.ContainsFunc(header, func(name string) bool {
+		return foldName(name) == "email" || hasWord(vocabulary.NamesOf(vocabulary.Customers, "email"), foldName(name))
+	}) {
 		return ". A list of customers is read by scrip customers import"
 	}
 	return ""

@@ -22,10 +22,10 @@ func csvVoucherType(row *csvRow, cell string) *FieldError {
 	if kind == "" {
 		kind = voucherKinds[foldName(cell)]
 	}
-	if kind == "" && row.how != nil && isName(giftKinds, foldName(cell)) {
+	if kind == "" && row.how != nil && isName(vocabulary.GiftKinds, foldName(cell)) {
 		kind = VoucherGift
 	}
-	if kind == "" && row.how != nil && isName(couponKinds, foldName(cell)) {
+	if kind == "" && row.how != nil && isName(vocabulary.CouponKinds, foldName(cell)) {
 		kind = VoucherDiscount
 	}
 	if kind == "" {
@@ -75,20 +75,6 @@ func csvDiscountType(row *csvRow, cell string) *FieldError {
 	return unknownValue(cell, values)
 }
 
-const (
-	// giftKinds are other words for gift cards.
-	giftKinds = " giftcard giftcertificate storecredit geschenkkarte geschenkgutschein wertgutschein cartecadeau tarjetaregalo cartaregalo kartapodarunkowa cadeaukaart cadeaubon presentkort gavekort hediyekartı ajándékkártya ajándékutalvány "
-	// couponKinds are other words for codes that take something off.
-	couponKinds = " coupon couponcode discountcode promocode promotioncode rabattgutschein rabattcode codepromo "
-	// moneyKinds are words for a discount of an amount. Those of fixedKinds are, too, beside one of besideFixed:
-	// alone they may be what the whole order costs.
-	moneyKinds  = vocabulary.AmountNames + " összegű kwotowy kwotowa geldbetrag pénz money flat dollar dollars euro euros pound pounds festbetrag "
-	fixedKinds  = " fixed fester festes fix fixe fijo fisso vast stały "
-	besideFixed = vocabulary.AmountNames + " discount off cart order basket rabatt nachlass "
-	// kindWords may stand beside them and change nothing. Any other word does: of a product, for shipping.
-	kindWords = " discount discounts off of the from in on by value cart order orders basket entire whole total code coupon rabatt nachlass remise réduction descuento sconto korting rabat zniżka indirim desconto sleva kedvezmény árengedmény "
-)
-
 // kindInWords reads the type of a discount: Percentage off, Fixed cart discount, € off. It is "" where nobody can tell.
 func kindInWords(cell string) string {
 	cell = strings.ToLower(cell)
@@ -96,18 +82,18 @@ func kindInWords(cell string) string {
 	said := strings.FieldsFunc(cell, func(c rune) bool { return !unicode.IsLetter(c) && !unicode.Is(unicode.Sc, c) })
 	for _, word := range said {
 		switch {
-		case hasWord(vocabulary.PercentWords, word), hasWord(" prozentual prozentuell prozentrabatt prozentsatz pct pourcent porcentual percentual percentueel procentowy procentowa procentní procentuell procentuel prosentvis procento százalékos ", word):
+		case hasWord(vocabulary.PercentKinds, word):
 			percent = true
-		case hasWord(fixedKinds, word):
+		case hasWord(vocabulary.FixedKinds, word):
 			fixed = true
-		case hasWord(moneyKinds, word), unicode.Is(unicode.Sc, []rune(word)[0]):
+		case hasWord(vocabulary.MoneyKinds, word), unicode.Is(unicode.Sc, []rune(word)[0]):
 			money = true
 		case word == "fixedamount":
 			money = true
-		case !hasWord(kindWords, word):
+		case !hasWord(vocabulary.BesideKindWords, word):
 			return ""
 		}
-		besides = besides || hasWord(besideFixed, word)
+		besides = besides || hasWord(vocabulary.BesideFixedWords, word)
 	}
 	switch {
 	case percent && !money:
@@ -142,7 +128,7 @@ func csvUnit(row *csvRow, cell string) *FieldError {
 		row.discountType, row.inWords, row.unit = kind, true, moneyIn(cell)
 	case unitOf(strings.TrimSpace(cell)) != "":
 		row.discountType, row.unit = DiscountAmount, strings.TrimSpace(cell)
-	case isName(giftKinds, foldName(cell)):
+	case isName(vocabulary.GiftKinds, foldName(cell)):
 		return csvVoucherType(row, cell)
 	default:
 		row.metadata = append(row.metadata, csvMember{row.column.key, cell})

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"github.com/scrip-engine/scrip/internal/spelling"
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // Rows that are no codes. As codes anybody could guess them, or the customer's real code
@@ -144,14 +145,6 @@ type rowsAbove struct {
 // notedRowsMin is how many rows without a blank in their code make one with blanks a note.
 const notedRowsMin = 3
 
-const (
-	sums = " total totals grandtotal subtotal zwischensumme sum summe gesamt gesamtsumme somme totalgénéral suma totale somma totaal totalt итого razem celkem összesen "
-	// balances are such words where money stands beside them. A code that takes something off may have such a name.
-	balances = " saldo solde balance average durchschnitt mittelwert moyenne promedio średnia "
-	// counted are words that stand beside a sum.
-	counted = " grand cards card codes code vouchers voucher rows karten karte gutscheine of the général générale open offen offener "
-)
-
 // besideTable says why a row is no code but stands below the table: its sum, the number of its
 // rows, or a note. Otherwise it adds the row.
 func (v *VoucherCSV) besideTable(row *VoucherImport, bare bool) string {
@@ -214,7 +207,9 @@ func (a *rowsAbove) countedBy(row *VoucherImport) bool {
 
 // saysSum reports a code with a word for a sum, and one without any other word.
 func saysSum(code string, money bool) (sum, only bool) {
-	known := func(word string) bool { return hasWord(sums, word) || money && hasWord(balances, word) }
+	known := func(word string) bool {
+		return hasWord(vocabulary.SumWords, word) || money && hasWord(vocabulary.BalanceWords, word)
+	}
 	if known(foldName(code)) {
 		return true, true
 	}
@@ -223,7 +218,7 @@ func saysSum(code string, money bool) (sum, only bool) {
 		word = strings.Trim(word, ":=.()")
 		_, err := strconv.Atoi(word)
 		sum = sum || known(word)
-		only = only && (err == nil || known(word) || hasWord(counted, word))
+		only = only && (err == nil || known(word) || hasWord(vocabulary.BesideSumWords, word))
 	}
 	return sum, only
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/spelling"
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // numeral is a number as a person or a program wrote it: 1250, 12,5, $1,000.00, 10 %. Which of its
@@ -160,7 +161,7 @@ func withoutUnit(text string) (number, currency string, percent, price bool) {
 	}
 	after = withoutOff(after)
 	unit := strings.Trim(strings.TrimFunc(before, unicode.IsSpace)+strings.TrimFunc(after, unicode.IsSpace), ")")
-	if unit == "%" || hasWord(percentUnits, strings.ToLower(unit)) {
+	if unit == "%" || hasWord(vocabulary.PercentUnits, strings.ToLower(unit)) {
 		return number, "", true, price
 	}
 	return number, unit, false, price
@@ -169,16 +170,11 @@ func withoutUnit(text string) (number, currency string, percent, price bool) {
 // withoutOff cuts the words that say what a number is that a code takes off: 10% off, 5 € Rabatt.
 func withoutOff(after string) string {
 	cells := strings.Fields(after)
-	for len(cells) > 0 && hasWord(offWords, strings.ToLower(cells[len(cells)-1])) {
+	for len(cells) > 0 && hasWord(vocabulary.OffWords, strings.ToLower(cells[len(cells)-1])) {
 		cells = cells[:len(cells)-1]
 	}
 	return strings.Join(cells, "")
 }
-
-// percentUnits are the sign in words.
-const percentUnits = " percent pct prozent pourcent porciento porcento percento procent procento yüzde százalék "
-
-const offWords = " off discount rabatt nachlass de réduction remise di sconto descuento korting rabatu zniżki indirim desconto sleva slevy kedvezmény "
 
 // noCents cuts ,- and its like, by which a price has no cents.
 func noCents(after string) (rest string, ok bool) {

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"unicode"
+
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // A spreadsheet runs =1+1, makes a number of 000123, +49 151 and 1E5, and a date of MAR-12. An
@@ -99,13 +101,9 @@ func changed(text string) bool {
 	return isMonth(word)
 }
 
-// monthNames begin names of months in the languages of yesOrNo.
-const monthNames = " jan feb mar apr may jun jul aug sep oct nov dec mär mrz mai okt dez jän fév fev avr jui aoû aou déc ene abr ago dic gen mag giu lug set ott " +
-	"mrt mei sty lut kwi maj cze lip sie wrz paź lis gru "
-
 func isMonth(word string) bool {
 	letters := []rune(word)
-	return len(letters) >= 3 && len(letters) <= len("september") && hasWord(monthNames, string(letters[:3]))
+	return len(letters) >= 3 && len(letters) <= len("september") && hasWord(vocabulary.SheetMonths, string(letters[:3]))
 }
 
 // sheetWriter changes the cells of CSV that is written to it.

@@ -2,6 +2,7 @@ package wire
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/scrip-engine/scrip/internal/spelling"
@@ -37,7 +38,7 @@ func csvValid(row *csvRow, cell string) *FieldError {
 	if isPlaceholder(cell) {
 		return nil
 	}
-	for _, sign := range [...]string{" - ", " – ", " to ", " until ", " bis ", " au ", " al ", " tot ", " do ", "–", "-"} { // 01.01.2027 - 31.12.2027
+	for _, sign := range slices.Concat([]string{" - ", " – "}, vocabulary.Each(vocabulary.UntilWords, " ", " "), []string{"–", "-"}) { // 01.01.2027 - 31.12.2027
 		from, until, found := strings.Cut(cell, sign)
 		if found && row.isDay(from) && row.isDay(until) {
 			return cmp.Or(row.date(from, false, func(r *csvRow) *Time { return &r.out.StartDate }),

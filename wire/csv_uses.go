@@ -68,7 +68,7 @@ func (row *csvRow) usedOf(cell string) bool {
 	if row == nil || row.how == nil || !strings.ContainsAny(cell, digits) {
 		return false
 	}
-	for _, sign := range [...]string{"/", " of ", " out of ", " von ", " sur ", " de ", " di ", " van ", " z "} {
+	for _, sign := range slices.Concat([]string{"/", " out of "}, vocabulary.Each(vocabulary.OfWords, " ", " ")) {
 		before, after, found := strings.Cut(strings.TrimSpace(cell), sign)
 		used, ok := plainDigits([]byte(strings.TrimSpace(before)))
 		limit, limited := plainDigits([]byte(strings.TrimSpace(after)))
@@ -87,19 +87,18 @@ func (row *csvRow) usedOf(cell string) bool {
 
 // usesInWords reads a limit that is no number: single use, 5 times, 1 per customer.
 func (row *csvRow) usesInWords(cell string) bool {
-	const once = " once onetime onetimeuse oneuse singleuse single einmal einmalig einmalverwendung usageunique unavez usoúnico unefois "
 	text := strings.ToLower(strings.TrimSpace(cell))
 	each := false
-	for _, by := range [...]string{" per ", " pro ", " par ", " por ", "/"} {
-		if before, who, found := strings.Cut(text, by); found && hasWord(" customer user person kunde client cliente ", who) {
+	for _, by := range append(vocabulary.Each(vocabulary.PerWords, " ", " "), "/") {
+		if before, who, found := strings.Cut(text, by); found && hasWord(vocabulary.CustomerWords, who) {
 			text, each = strings.TrimSpace(before), true
 		}
 	}
-	for _, times := range [...]string{"x", "-szer", "-szor", "-ször", " times", " time", " uses", " use", " mal", " fois", " veces", " volte", " vezes", " keer", " razy", " krát", " gånger", " gange", " ganger", " kez", " kere", " alkalommal", " alkalom", " db", " pcs", " stk", " szt", " ks"} {
+	for _, times := range slices.Concat([]string{"x"}, vocabulary.Each(vocabulary.TimesEnds, "-", ""), vocabulary.Each(vocabulary.TimesWords, " ", "")) {
 		text = strings.TrimSuffix(strings.TrimSuffix(text, "."), times)
 	}
 	uses, ok := plainDigits([]byte(strings.TrimSpace(text)))
-	if !ok && (hasWord(once, foldName(cell)) || each && hasWord(" one once einmal ", text)) {
+	if !ok && (hasWord(vocabulary.OnceCells, foldName(cell)) || each && hasWord(vocabulary.OneWords, text)) {
 		uses, ok = 1, true
 	}
 	switch limits := &row.out.Redemption; {
@@ -257,5 +256,6 @@ func isUnlimited(cell string) bool {
 	if isZeroAsDash(cell) || strings.EqualFold(strings.TrimSpace(cell), "nan") { // which programs write for a cell that was empty
 		return false
 	}
-	return isPlaceholder(cell) && strings.Trim(cell, "? ") != "" || hasWord(" unlimited nolimit infinite ∞ unbegrenzt unbeschränkt illimité ilimitado illimitato sınırsız limitsiz korlátlan ", strings.ReplaceAll(strings.ToLower(strings.TrimSpace(cell)), " ", ""))
+	return isPlaceholder(cell) && strings.Trim(cell, "? ") != "" || strings.TrimSpace(cell) == "∞" ||
+		hasWord(vocabulary.UnlimitedCells, strings.ReplaceAll(strings.ToLower(strings.TrimSpace(cell)), " ", ""))
 }

@@ -46,10 +46,9 @@ func (u *understanding) yearFirst(column string) bool {
 	const (
 		currencies = " HUF JPY KRW CNY TWD MNT "
 		zones      = " Europe/Budapest Asia/Tokyo Asia/Seoul Asia/Shanghai Asia/Taipei Asia/Ulaanbaatar "
-		begins     = "lejar erveny kezdet kezdo felhaszn bevalt"
 	)
 	return hasWord(currencies, u.Currency) || hasWord(zones, u.Zone) || slices.ContainsFunc(words(vocabulary.WithoutAccents(strings.ToLower(column))), func(word string) bool {
-		return slices.ContainsFunc(strings.Fields(begins), func(begin string) bool { return strings.HasPrefix(word, begin) })
+		return vocabulary.Begins(vocabulary.YearFirstBegins, word)
 	})
 }
 

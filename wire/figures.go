@@ -6,6 +6,8 @@ import (
 	"time"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
 // A column whose name nobody knows, and may be that of money, a limit, an end or a state, is judged by its cells:
@@ -76,10 +78,9 @@ func hasUnit(header string) bool {
 	return unit != ""
 }
 
-// yesOrNo are words that say one or the other, and currencies those beside an amount.
+// currencies are the signs that make a number an amount.
 const (
 	digits     = "0123456789"
-	yesOrNo    = " true false yes no ja nein wahr falsch oui non vrai faux si sí verdadero falso sim não vero tak nie evet hayır doğru yanlış "
 	currencies = " eur euro euros usd gbp chf pln zł sek nok dkk kr czk kč huf ft ron jpy cny inr rs cad aud nzd brl r mxn try "
 )
 
@@ -89,7 +90,7 @@ const (
 func isFigure(cell string) bool {
 	cell = strings.TrimSpace(cell)
 	if !strings.ContainsAny(cell, digits) {
-		return len(cell) < lettersMax && hasWord(yesOrNo, strings.ToLower(cell))
+		return len(cell) < lettersMax && hasWord(vocabulary.AnswerCells, strings.ToLower(cell))
 	}
 	if cell[0] == '#' {
 		return false

@@ -18,9 +18,9 @@ func mayWeigh(name string) bool {
 	if yes, _ := limits(foldName(name), said); yes || isName(vocabulary.BetweenNames, foldName(name)) || isName(vocabulary.AmountNames, foldName(name)) || isName(vocabulary.PointNames, foldName(name)) {
 		return true
 	}
-	parts, begins := strings.Fields(vocabulary.WeighingEnds), strings.Fields(vocabulary.WithoutAccents(vocabulary.UsageBegins))
+	parts, begins := strings.Fields(vocabulary.WeighingEnds), vocabulary.WithoutAccents(vocabulary.UsageBegins)
 	return slices.ContainsFunc(said, func(word string) bool {
 		bare := vocabulary.WithoutAccents(word)
-		return isName(vocabulary.WeighingWords, word) || slices.ContainsFunc(begins, func(begin string) bool { return strings.HasPrefix(bare, begin) }) || slices.ContainsFunc(parts, func(part string) bool { return strings.HasSuffix(word, part) })
+		return isName(vocabulary.WeighingWords, word) || vocabulary.Begins(begins, bare) || slices.ContainsFunc(parts, func(part string) bool { return strings.HasSuffix(word, part) })
 	})
 }

@@ -1,10 +1,10 @@
-// Package vocabulary has the words by which the columns of lists are known, in all languages. They stand in words.txt, which a
+// Package vocabulary has the words by which the columns of lists are known and their cells are read, in all languages. They stand in words.txt, which a
 // translator can read and change without knowing Go; words_gen.go is made of it.
 //
 //   - V1 A name that a release knew keeps its meaning.
 //   - V2 The names of the first release never change: jobs that it began go on by them.
 //
-// It knows nothing of cells, and not what follows from a name.
+// It does not know what follows from a word.
 //
 // # Files
 //

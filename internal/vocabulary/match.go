@@ -37,6 +37,24 @@ func Has(list, word string) bool {
 	}
 }
 
+// Begins reports a word that begins with one of a list.
+func Begins(list, word string) bool {
+	for begin := range strings.FieldsSeq(list) {
+		if strings.HasPrefix(word, begin) {
+			return true
+		}
+	}
+	return false
+}
+
+// Each returns the words of a list, each between two texts.
+func Each(list, before, behind string) (all []string) {
+	for word := range strings.FieldsSeq(list) {
+		all = append(all, before+word+behind)
+	}
+	return all
+}
+
 // Words cuts a name where it is not a letter and where a capital follows a small one.
 func Words(name string) []string {
 	var b strings.Builder

@@ -231,7 +231,118 @@ const OrderCancelled = " cancelled canceled voided void expired fraud suspectedf
 // OrderNever: The row never was an order.
 const OrderNever = " failed failure trash draft autodraft checkoutdraft incomplete blocked requirespaymentmethod requiresconfirmation requiresaction fehlgeschlagen entwurf échoué échouée brouillon fallido borrador fallito bozza mislukt concept "
 
-// Codes are the columns of lists of codes.
+// WorkingStates: Under a status: the code works.
+const WorkingStates = " active enabled publish published available valid on open true yes 1 aktiv actif activo activa attiva attivo actief aktywna aktywny ativo aktif aktivní aktív érvényes "
+
+// InUseStates: It works, and what is left of it stands elsewhere.
+const InUseStates = " live running current ongoing inprogress sold issued delivered inuse unused notused unredeemed notredeemed new laufend offen verkauft ausgegeben neu unbenutzt nichteingelöst vendu vendido sprzedany új felhasználatlan "
+
+// NotYetStates: It will work from its start on.
+const NotYetStates = " scheduled upcoming future notstarted notyetactive notyetstarted planned geplant planifié programmé programado programmato gepland zaplanowany "
+
+// PartlyUsedStates: It has something left, and less than at first.
+const PartlyUsedStates = " partlyused partiallyused partiallyredeemed partlyredeemed partiallyspent partlyspent teilweiseeingelöst teilweiseverbraucht teileingelöst partiellementutilisé parcialmenteusado részbenfelhasznált részbenfelhasználva "
+
+// UsedStates: It may have nothing left.
+const UsedStates = " used redeemed usedup spent exhausted empty eingelöst verbraucht aufgebraucht utilisé utilisée épuisé épuisée usado usada utilizado utilizada agotado agotada esaurito esaurita utilizzato utilizzata wykorzystany wykorzystana felhasznált felhasználva beváltva beváltott "
+
+// EndedStates: It works no more, or not yet.
+const EndedStates = " inactive disabled deactivated draft pending private paused suspended blocked locked cancelled canceled void voided revoked archived expired deleted trash off false no closed entwurf deaktiviert inaktiv gesperrt storniert abgelaufen annulé annulée expiré expirée désactivée bloquée suspendue brouillon inactif anulada cancelado cancelada caducado caducada borrador inactivo annullata scaduta bloccata bozza concept anulowana szkic nieaktywny inativo pasif iptal inaktív letiltva letiltott zárolva zárolt törölve törölt lejárt érvénytelen "
+
+// MovedStates: Another card has its money or its uses.
+const MovedStates = " transferred merged replaced reissued "
+
+// AllCells: A code is for everybody, or for every order.
+const AllCells = " all any every everyone everybody everything allcustomers anycustomer everycustomer allusers allproducts anyproduct allitems allorders anyorder entireorder wholeorder entirestore storewide sitewide allcountries worldwide allcategories allbrands alle alles jeder allekunden alleprodukte alleartikel alleländer tous toutes touslesclients touslesproduits todos todas todoslosclientes todoslosproductos tutti tutte tuttiiclienti tuttiiprodotti alleklanten alleproducten wszyscy wszystkie "
+
+// WithoutWords: In the name of a column they say that it has what a code is not for.
+const WithoutWords = " not without ohne sans sin senza "
+
+// WithoutBegins: The same for words that begin so.
+const WithoutBegins = " exclu exce ausge "
+
+// UnlimitedCells: A code can be used without a limit.
+const UnlimitedCells = " unlimited nolimit infinite unbegrenzt unbeschränkt illimité ilimitado illimitato sınırsız limitsiz korlátlan "
+
+// OnceCells: It can be used once.
+const OnceCells = " once onetime onetimeuse oneuse singleuse single einmal einmalig einmalverwendung usageunique unefois unavez usoúnico "
+
+// OneWords: This section and the next three read limits like "once per customer" and "5 times". These words are 1.
+const OneWords = " one once einmal "
+
+// PerWords: These stand before the person.
+const PerWords = " per pro par por "
+
+// CustomerWords: These are the person.
+const CustomerWords = " customer user person kunde client cliente "
+
+// TimesWords: These stand behind the number.
+const TimesWords = " times time uses use pcs mal stk fois veces volte keer razy szt vezes kez kere krát ks gånger gange ganger alkalommal alkalom db "
+
+// TimesEnds: The same behind a hyphen: 5-ször.
+const TimesEnds = " szer szor ször "
+
+// OfWords: They stand between the uses and their limit: 3 of 100.
+const OfWords = " of von sur de di van z "
+
+// GiftKinds: Under a type: a gift card.
+const GiftKinds = " giftcard giftcertificate storecredit geschenkkarte geschenkgutschein wertgutschein cartecadeau tarjetaregalo cartaregalo cadeaukaart cadeaubon kartapodarunkowa hediyekartı presentkort gavekort ajándékkártya ajándékutalvány "
+
+// CouponKinds: A code that takes something off.
+const CouponKinds = " coupon couponcode discountcode promocode promotioncode rabattgutschein rabattcode codepromo "
+
+// PercentKinds: Words for a discount in per cent.
+const PercentKinds = " pct prozentual prozentuell prozentrabatt prozentsatz pourcent porcentual percentueel procentowy procentowa percentual procentní procento procentuell procentuel prosentvis százalékos " + PercentWords
+
+// MoneyKinds: Words for a discount of an amount.
+const MoneyKinds = " money flat dollar dollars euro euros pound pounds geldbetrag festbetrag kwotowy kwotowa összegű pénz " + AmountNames
+
+// FixedKinds: The same beside one of BesideFixedWords. Alone they may be what the whole order costs.
+const FixedKinds = " fixed fester festes fix fixe fijo fisso vast stały "
+
+// BesideFixedWords: See FixedKinds.
+const BesideFixedWords = " discount off cart order basket rabatt nachlass " + AmountNames
+
+// BesideKindWords: They may stand beside all these and change nothing. Any other word does: of a product, for shipping.
+const BesideKindWords = " discount discounts off of the from in on by value cart order orders basket entire whole total code coupon rabatt nachlass remise réduction descuento sconto korting rabat zniżka desconto indirim sleva kedvezmény árengedmény "
+
+// PercentUnits: The sign % in words.
+const PercentUnits = " percent pct prozent pourcent porciento percento procent porcento yüzde procento százalék "
+
+// OffWords: They stand behind what a code takes off: 10% off.
+const OffWords = " off discount rabatt nachlass de réduction remise descuento di sconto korting rabatu zniżki desconto indirim sleva slevy kedvezmény "
+
+// SumWords: In place of a code they begin the row with the sum.
+const SumWords = " total totals grandtotal subtotal sum zwischensumme summe gesamt gesamtsumme somme totalgénéral suma totale somma totaal razem celkem totalt összesen итого "
+
+// BalanceWords: The same where money stands beside them. A code that takes something off may have such a name.
+const BalanceWords = " balance average saldo durchschnitt mittelwert solde moyenne promedio średnia "
+
+// BesideSumWords: They stand beside these.
+const BesideSumWords = " grand cards card codes code vouchers voucher rows of the open karten karte gutscheine offen offener général générale "
+
+// AnswerCells: Yes and no that refuse a list under any name that is not known, until somebody answers.
+const AnswerCells = " true false yes no ja nein wahr falsch oui non vrai faux si sí verdadero falso vero tak nie sim não evet hayır doğru yanlış "
+
+// NoEndCells: In place of a day: the code never ends.
+const NoEndCells = " never unlimited forever noexpiry noexpiration noexpirydate noexpirationdate doesnotexpire doesntexpire neverexpires noend noenddate open openended ongoing indefinite always notset lifetime kein keine keins ohne unbegrenzt unbefristet keinablauf ohneablauf ohneablaufdatum läuftnichtab nie aucun aucune jamais illimité sansexpiration ninguno ninguna nunca indefinido sincaducidad nessuna nessuno mai senzascadenza geen onbeperkt brak nigdy bezterminowo yok süresiz sınırsız ingen soha nincs korlátlan határozatlan "
+
+// DateWords: They stand between the parts of a date, or before its time.
+const DateWords = " at um à de del kl "
+
+// Weekdays: They may stand before a date.
+const Weekdays = " mon tue wed thu fri sat sun monday tuesday wednesday thursday friday saturday sunday "
+
+// UntilWords: They stand between a first and a last day.
+const UntilWords = " to until bis au al tot do "
+
+// YearFirstBegins: Under a name with a word that begins so, 27.01.31 has the year first. Write them without accents.
+const YearFirstBegins = " lejar erveny kezdet kezdo felhaszn bevalt "
+
+// SheetMonths: The first three letters of what a spreadsheet takes for a month. Exports guard codes like MAR-12.
+const SheetMonths = " jan feb mar apr may jun jul aug sep oct nov dec mär mrz mai okt dez jän fév fev avr jui aoû aou déc ene abr ago dic gen mag giu lug set ott mrt mei sty lut kwi maj cze lip sie wrz paź lis gru "
+
+// Codes are the sections whose names begin with "codes".
 var Codes = []Column{
 	{"code", " vouchercode couponcode promocode discountcode giftcardcode cardcode gutscheincode kuponkodu indirimkodu promosyonkodu hediyekartıkodu hediyeçekikodu códigodocupom códigodocupão códigodedesconto kódkupónu slevovýkód rabattkod presentkortskod rabatkode gavekortkode rabattkode kuponkód kedvezménykód promócióskód ajándékkártyakód ajándékutalványkód utalványkód "},
 	{"voucher_type", " "},
@@ -291,7 +402,7 @@ var Codes = []Column{
 	{"kept", " lastused lastusedat lastredeemedat created createdon creationdate datecreated issued issuedat issuedon issuedate dateissued lastupdate modified modifiedat sold soldat soldon purchased purchasedat purchasedate senton sentat printed printedat printedon postdate postparent menuorder ordernumber orderno invoicenumber invoiceno serial serialnumber serialno batch batchnumber batchno lot shop shopnumber store storenumber branch phone phonenumber telephone zip zipcode postcode year sku ean note notes comment comments remark remarks message title description name firstname lastname order orderid invoice invoiceid receipt receiptnumber no nr number rownumber line row position reference ref referenceno referencenumber employee employeenumber employeeid cashier till department costcenter costcentre seller agent table seat event channel source partner flyer flyernumber page region country city street address postalcode customernumber membernumber email emailaddress customeremail recipient recipientname recipientemail owner sender sendername segment age birthday birthdate dateofbirth date saledate orderdate week month day newsletter sent subscribed pin pincode cardpin securitycode last4 last4digits lastfour lastdigits datesold lastactivity lastactivityat lasttransaction lasttransactiondate lastvisit notiz bemerkung plz filiale kundennummer mitgliedsnummer geburtstag datum erstellt angelegt bestellnr rechnungsnr belegnr auftragsnr auftragsnummer kundennr artikelnr letztebuchung ausstellungsdatum ausgestelltam erstelltam erstellungsdatum verkauftam verkaufsdatum kaufdatum ausgabedatum angelegtam telefon telefonnummer bestellnummer rechnungsnummer belegnummer dernièretransaction datedecréation datecréation datedachat fechadecreación fechacreación fechadecompra datacreazione datadicreazione datadiacquisto aanmaakdatum aankoopdatum datautworzenia datazakupu datadecriação datadecompra oluşturmatarihi oluşturulmatarihi satıştarihi siparişnumarası datumvytvoření skapad oprettet opprettet név leírás megjegyzés megjegyzések létrehozva létrehozásdátuma kiállítva kiállításdátuma eladva eladásdátuma vásárlásdátuma dátum sorszám rendelésszám számlaszám üzlet bolt telefonszám irányítószám "},
 }
 
-// Customers are the columns of lists of customers.
+// Customers are the sections whose names begin with "customers".
 var Customers = []Column{
 	{"source_id", " customerid customernumber customerno clientid userid memberid membernumber externalid customercode customerref customerreference clientcode clientnumber clientno membercode identifier kundennummer kundennr kundenid kundencode kundenkennung kundennum mitgliedsnummer identifikator codeclient numéroclient numérodeclient identifiantclient identifiant códigocliente códigodecliente númerodecliente idcliente identificador codicecliente numerocliente identificativo klantcode klantnummer klantnr klantid kodklienta numerklienta idklienta identyfikator códigodocliente númerodocliente müşterikodu müşterino müşterinumarası kódzákazníka číslozákazníka idzákazníka identifikátor kundkod kundnummer kundnr kundid kundekode kundenummer kundenr kundeid ügyfélszám vásárlóazonosító vevőkód vevőszám vevőazonosító ügyfélkód ügyfélazonosító vásárlókód vásárlószám partnerkód törzsvásárlókód azonosító "},
 	{"name", " fullname customername displayname nomcomplet nometprénom nombrecompleto nomeecognome nominativo naam imięinazwisko nomecompleto adsoyad adısoyadı jménoapříjmení namn navn név teljesnév "},
@@ -308,14 +419,14 @@ var Customers = []Column{
 	{"address.country", " country countrycode billingcountry defaultaddresscountrycode land pays ország "},
 }
 
-// Products are the columns of lists of products.
+// Products are the sections whose names begin with "products".
 var Products = []Column{
 	{"source_id", " productnumber articlenumber itemnumber sku variantsku productcode itemcode articlecode artikelnummer artikelnr produktnummer artikelcode produktcode codeproduit codearticle códigoproducto códigodeproducto codiceprodotto codicearticolo kodproduktu códigodoproduto ürünkodu kódproduktu cikkszám termékkód termékazonosító cikkkód "},
 	{"name", " title productname itemname titel bezeichnung artikelname név megnevezés terméknév "},
 	{"price", " unitprice variantprice regularprice defaultprice preis einzelpreis prix precio prezzo prijs cena ár egységár "},
 }
 
-// Orders are the columns of lists of orders.
+// Orders are the sections whose names begin with "orders".
 var Orders = []Column{
 	{"source_id", " ordersourceid sourceid order ordernumber orderno ordernr orderid orderref orderreference bestellnummer bestellnr bestellung auftragsnummer auftragsnr auftrag commande numérodecommande ndecommande ncommande référencecommande pedido númerodepedido nºdepedido nºpedido ndepedido ordine numeroordine numerodordine nordine bestelnummer ordernummer bestelling zamówienie numerzamówienia nrzamówienia númerodopedido encomenda sipariş siparişno siparişnumarası objednávka čísloobjednávky beställningsnummer ordre ordrenummer ordrenr rendelés rendelésszám rendelésszáma rendelésazonosító "},
 	{"created_at", " createdat orderdate dateoforder orderedat orderedon placedat placedon purchasedate saledate datecreated created bestelldatum auftragsdatum bestelltam kaufdatum erstelltam datedecommande datedelacommande datedachat fechadelpedido fechadepedido fechadecompra dataordine datadellordine besteldatum orderdatum datazamówienia datadopedido sipariştarihi datumobjednávky beställningsdatum ordredato rendelésdátuma "},
@@ -328,4 +439,20 @@ var Orders = []Column{
 	{"items.name", " " + TargetNames},
 	{"items.quantity", " quantity qty menge anzahl stück quantité qté cantidad quantità aantal ilość quantidade adet množství antal antall mennyiség darab "},
 	{"items.amount", " linetotal lineamount rowtotal itemtotal positionssumme zeilensumme totalligne "},
+}
+
+// Months are the sections whose names begin with "months".
+var Months = []Column{
+	{"january", " jan januar ene gen sty oca "},
+	{"february", " feb februar fév lut fev şub sub "},
+	{"march", " mar mär maerz mrt mae marzec már "},
+	{"april", " apr avr abr kwi nis ápr "},
+	{"may", " may mai mag mei maj máj "},
+	{"june", " jun juin giu cze haz jún "},
+	{"july", " jul juil lug lip tem júl "},
+	{"august", " aug aoû aou ago sie ağu agu "},
+	{"september", " sep sept set wrz eyl sze "},
+	{"october", " oct okt ott paź paz out eki "},
+	{"november", " nov lis kas "},
+	{"december", " dec dez déc dic gru ara "},
 }

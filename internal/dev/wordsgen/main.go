@@ -116,7 +116,7 @@ func generate(text string) ([]byte, error) {
 				tables.WriteString("}\n\n")
 			}
 			table = s.table
-			fmt.Fprintf(&tables, "// %s are the columns of lists of %s.\nvar %[1]s = []Column{\n", strings.ToUpper(table[:1])+table[1:], table)
+			fmt.Fprintf(&tables, "// %s are the sections whose names begin with %q.\nvar %[1]s = []Column{\n", strings.ToUpper(table[:1])+table[1:], table)
 		}
 		fmt.Fprintf(&tables, "{%q, %s},\n", s.name, list)
 	}
