@@ -116,7 +116,7 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		q.kind = wire.QuestionState
 		q.add(wire.MeansNote)
 		q.addValues(slices.DeleteFunc(slices.Clone(c.values), func(v *value) bool { return !l.sense.Refuses(c.at, v.text) }))
-	case named || l.rows >= formRowsMin && c.looksLikePINs():
+	case named || l.rows >= formRowsMin && c.looksLikePINs() && !c.says(vocabulary.Target):
 		q.kind = wire.QuestionSecret
 		if !named {
 			q.add(wire.MeansNote)

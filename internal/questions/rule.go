@@ -41,6 +41,9 @@ type Codes struct {
 // doubted are the fields of columns that the reader knows, and whose cells may leave something open.
 const doubted = " code reported status spent valid usable uses_left "
 
+// worthFields say what a code is worth.
+const worthFields = " value discount gift_amount gift_balance loyalty_points loyalty_balance "
+
 // exportedLimit is a column in which an export leaves a cell empty for no limit, and a program for one use.
 const exportedLimit = "redemption_quantity"
 
@@ -139,6 +142,10 @@ func (l *Codes) askCode(t *Talk, all []*column) (rest []*column, open bool) {
 	if len(named) == 1 && len(others) == 0 || len(named)+len(others) == 0 || l.code >= 0 && named == nil {
 		return all, l.code < 0
 	}
+	if named == nil && len(others) == 1 && l.isTheCode(others[0]) {
+		t.mean(wire.ColumnMeaning{Column: others[0].header, Means: "code"})
+		return without(all, others), false
+	}
 	among := append(named, others...)
 	chosen := t.putChoice(whichColumn("code", among, false))
 	switch {
@@ -155,13 +162,20 @@ func (l *Codes) askCode(t *Talk, all []*column) (rest []*column, open bool) {
 	return without(all, among), false
 }
 
+// isTheCode reports that the only column which tells the rows apart needs no question: its cells are long, and its name is not that
+// of an order, a person or a product. The list says what its codes are worth, so it is one of codes.
+func (l *Codes) isTheCode(c *column) bool {
+	return l.rows >= formRowsMin && l.has(worthFields) && c.all(func(v *value) bool { return len(v.key) > shortCodeMax }) &&
+		!c.isHarmless() && !c.says(vocabulary.Target) && !l.sense.NamesPeople(c.at) && !slices.Contains(vocabulary.Words(c.header), "id") && !l.refuses(c)
+}
+
 func without(all, some []*column) []*column {
 	return slices.DeleteFunc(all, func(c *column) bool { return slices.Contains(some, c) })
 }
 
 // askWorth asks which column says what a code is worth, where nothing does.
 func (l *Codes) askWorth(t *Talk, all []*column, kind *gives) (rest []*column, open bool) {
-	if l.campaign || l.has(" value discount gift_amount gift_balance loyalty_points loyalty_balance ") {
+	if l.campaign || l.has(worthFields) {
 		return all, false
 	}
 	among := slices.DeleteFunc(slices.Clone(all), func(c *column) bool {

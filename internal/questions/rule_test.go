@@ -137,9 +137,9 @@ func measure(t *testing.T, file string, rows int) (g figures) {
 			how.Type, how.Discount = wire.VoucherDiscount, wire.DiscountPercent
 		}
 		var list *Codes
+		var talk *Talk
 		var open, answered []wire.ImportQuestion
 		for before := "-"; before != how.Answers; {
-			var talk *Talk
 			before = how.Answers
 			list, talk = asked(t, f.rows(rows), how, nil)
 			open, answered = talk.Questions()
@@ -154,7 +154,11 @@ func measure(t *testing.T, file string, rows int) (g figures) {
 		}
 		g.lists, g.questions, g.most = g.lists+1, g.questions+len(open)+len(answered), max(g.most, len(open)+len(answered))
 		for at, name := range f.header {
-			became := becameOf(name, list.sense.Fields[at] != "reported" && (list.sense.Fields[at] != "" || list.sense.Reads(at)), open, answered)
+			found := slices.ContainsFunc(talk.meanings, func(m wire.ColumnMeaning) bool { return m.Column == name && m.Means == "code" })
+			if found && f.labels[at] != "code" {
+				t.Errorf("%s: %s is taken for the code", f.name, name)
+			}
+			became := becameOf(name, found || list.sense.Fields[at] != "reported" && (list.sense.Fields[at] != "" || list.sense.Reads(at)), open, answered)
 			switch {
 			case f.labels[at] == "-":
 				g.harmless[became]++
@@ -202,4 +206,27 @@ func TestTheRuleOnFormsOfLists(t *testing.T) {
 	f("lists.txt", 2, 3, 4)
 	f("later.txt", 200, 2, 4)
 	f("later.txt", 2, 1, 4)
+}
+
+// Without this people are asked a question with one answer, or the numbers of customers become cards.
+func TestTheOnlyColumnThatCanHaveTheCodes(t *testing.T) {
+	f := func(name, cells, worth string, rows int, asks bool) {
+		t.Helper()
+		list := form{header: []string{name, worth}, cells: []string{cells, "left"}}
+		_, talk := asked(t, list.rows(rows), wire.ImportReading{}, nil)
+		var how wire.ImportReading
+		talk.Read(&how)
+		open, _ := talk.Questions()
+		found := slices.ContainsFunc(how.Meanings, func(m wire.ColumnMeaning) bool { return m.Column == name && m.Means == "code" })
+		if found == asks || asks != (len(open) > 0 && open[0].Kind == wire.QuestionColumn) {
+			t.Errorf("%s, %s, %d rows: %+v, %+v", name, worth, rows, how.Meanings, open)
+		}
+	}
+	f("Korttinumero", "digits 13", "Saldo", 200, false)
+	f("Korttinumero", "digits 13", "Saldo", 5, true)
+	f("Korttinumero", "digits 13", "Hinta", 200, true)
+	f("Korttinumero", "row", "Saldo", 200, true)
+	f("Customer number", "digits 13", "Balance", 200, true)
+	f("Invoice no", "digits 13", "Balance", 200, true)
+	f("SKU", "code", "Value", 200, true)
 }
