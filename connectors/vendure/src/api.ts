@@ -1,0 +1,146 @@
+// What the plugin adds to the GraphQL APIs: all that the page for staff shows, and for storefronts why a code takes nothing off.
+import { Args, Mutation, Parent, Query, ResolveField, Resolver } from '@nestjs/graphql'
+import { DEFAULT_CHANNEL_CODE } from '@vendure/common/lib/shared-constants'
+import {
+  Allow, Channel, Ctx, ForbiddenError, InternalServerError, Order, PermissionDefinition, RequestContext, TransactionalConnection, UserInputError,
+} from '@vendure/core'
+import { parse } from 'graphql'
+import { In } from 'typeorm'
+import { Baskets, hasCode } from './basket'
+import type { Refusal } from './connector'
+import { Follower } from './follower'
+import { History } from './history'
+import { Link } from './link'
+import { ScripStore } from './store'
+
+export const manageScrip = new PermissionDefinition({
+  name: 'ManageScrip',
+  description: 'Use the page of Scrip: the connection, orders that need attention, and bringing history along',
+})
+
+const notices = `
+  "A code of Scrip that the order has, and that takes nothing off at the moment."
+  type ScripNotice { code: String!, key: String!, "A sentence for the shopper." message: String! }
+  extend type Order { scripNotices: [ScripNotice!]! }
+`
+
+export const shopSchema = parse(notices)
+
+export const adminSchema = parse(`${notices}
+  type ScripFinding { level: String!, key: String!, text: String! }
+  type ScripProject { name: String!, currency: String! }
+  type ScripConnection { ok: Boolean!, url: String, consoleUrl: String, millis: Float, project: ScripProject, findings: [ScripFinding!]! }
+  type ScripProblem { orderId: ID, orderCode: String!, waiting: Boolean!, attempts: Int!, problem: String! }
+  type ScripOutbox { waiting: Int!, problems: [ScripProblem!]!, totalProblems: Int! }
+  type ScripSale { id: String!, orderId: ID, orderCode: String!, code: String!, amount: Money!, currency: String!, message: String! }
+  type ScripSales { items: [ScripSale!]!, totalItems: Int! }
+  type ScripCount { sent: Int!, failed: Int!, done: Boolean! }
+  type ScripProgress { done: Boolean!, problem: String, customers: ScripCount!, products: ScripCount!, orders: ScripCount! }
+  extend type Query {
+    scripConnection: ScripConnection!
+    scripOutbox(skip: Int! = 0): ScripOutbox!
+    "The newest that are open."
+    scripSoldBeyondLimit: ScripSales!
+    scripBroughtAlong: ScripProgress!
+  }
+  extend type Mutation {
+    "Sends again what Scrip has refused."
+    retryScripOrder(orderCode: String!): Boolean!
+    bringAlongToScrip: ScripProgress!
+  }
+`)
+
+const PAGE = 50
+const STAFF_WAIT_MILLIS = 5000
+
+interface Sale { id: string; order_source_id: string; code: string; amount: number; currency: string; message: string }
+
+@Resolver('Order')
+export class NoticeResolver {
+  constructor(private readonly link: Link, private readonly store: ScripStore) {}
+
+  @ResolveField()
+  async scripNotices(@Ctx() ctx: RequestContext, @Parent() order: Order): Promise<Refusal[]> {
+    if (this.link.off || order.couponCodes.length === 0) return []
+    return (await this.store.cart(ctx, order))?.quote?.refused.filter(({ code }) => hasCode(order.couponCodes, code)) ?? []
+  }
+}
+
+@Resolver()
+export class AdminResolver {
+  constructor(
+    private readonly connection: TransactionalConnection,
+    private readonly link: Link,
+    private readonly store: ScripStore,
+    private readonly baskets: Baskets,
+    private readonly follower: Follower,
+    private readonly history: History,
+  ) {}
+
+  @Query()
+  @Allow(manageScrip.Permission)
+  async scripConnection(@Ctx() ctx: RequestContext) {
+    if (this.link.off) return { ok: false, findings: [{ level: 'error', key: 'switched_off', text: `The plugin is switched off. ${this.link.off}` }] }
+    this.admit(ctx)
+    const channels = await this.connection.getRepository(ctx, Channel).find()
+    return this.link.scrip.check({ currencies: [...new Set(channels.flatMap((one) => [one.defaultCurrencyCode, ...(one.availableCurrencyCodes ?? [])]))] })
+  }
+
+  @Query()
+  @Allow(manageScrip.Permission)
+  async scripOutbox(@Ctx() ctx: RequestContext, @Args() { skip }: { skip: number }) {
+    this.admit(ctx)
+    const [rows, totalProblems] = await this.store.withProblem(Math.max(skip, 0), PAGE)
+    const ids = await this.idsOf(ctx, rows.map((row) => row.ref))
+    const problems = rows.map(({ ref, marks, done, attempts, problem }) => ({ orderId: ids.get(ref), orderCode: ref, waiting: marks > done, attempts, problem }))
+    return { waiting: await this.store.countWaiting(), problems, totalProblems }
+  }
+
+  @Query()
+  @Allow(manageScrip.Permission)
+  async scripSoldBeyondLimit(@Ctx() ctx: RequestContext) {
+    this.admit(ctx)
+    const { status, body } = await this.link.scrip.send({ method: 'GET', path: `/v1/sold-beyond-limit?status=OPEN&limit=${PAGE}` }, STAFF_WAIT_MILLIS)
+    if (status !== 200) throw new InternalServerError('Scrip does not give the list: {why}', { why: body.message ?? `HTTP ${status}` })
+    const sales = body.data as Sale[]
+    const ids = await this.idsOf(ctx, sales.map((sale) => sale.order_source_id))
+    const items = sales.map((sale) => (
+      { ...sale, orderId: ids.get(sale.order_source_id), orderCode: sale.order_source_id, amount: this.baskets.toShop(sale.amount, sale.currency) }
+    ))
+    return { items, totalItems: body.total }
+  }
+
+  @Query()
+  @Allow(manageScrip.Permission)
+  scripBroughtAlong(@Ctx() ctx: RequestContext) {
+    this.admit(ctx)
+    return this.history.progress()
+  }
+
+  @Mutation()
+  @Allow(manageScrip.Permission)
+  async retryScripOrder(@Ctx() ctx: RequestContext, @Args() { orderCode }: { orderCode: string }) {
+    this.admit(ctx)
+    if (!(await this.store.get(orderCode))) throw new UserInputError('The outbox has no order {orderCode}.', { orderCode })
+    await this.follower.outbox.retry(orderCode)
+    return true
+  }
+
+  @Mutation()
+  @Allow(manageScrip.Permission)
+  bringAlongToScrip(@Ctx() ctx: RequestContext) {
+    this.admit(ctx)
+    return this.history.start()
+  }
+
+  /** The lists are about all channels, so the permission counts in the default one only. */
+  private admit(ctx: RequestContext): void {
+    if (ctx.channel.code !== DEFAULT_CHANNEL_CODE) throw new ForbiddenError()
+    if (this.link.off) throw new UserInputError('The plugin is switched off. {why}', { why: this.link.off })
+  }
+
+  private async idsOf(ctx: RequestContext, codes: string[]) {
+    const orders = await this.connection.getRepository(ctx, Order).find({ select: { id: true, code: true }, where: { code: In(codes) } })
+    return new Map(orders.map((order) => [order.code, order.id]))
+  }
+}

@@ -1,0 +1,153 @@
+// Between Vendure's order and the library's: lines and amounts one way, discounts both ways.
+import { Inject, Injectable } from '@nestjs/common'
+import { type Adjustment, AdjustmentType } from '@vendure/common/lib/generated-types'
+import { ConfigService, type Customer as ShopCustomer, type Order, type OrderLine, type ProductVariant, type ShippingLine } from '@vendure/core'
+import { type Basket, type Customer, digitsOf, type Discount, type Line, rescale, split } from './connector'
+import type { AddedGift, CartState } from './entities'
+import { OPTIONS, type ScripPluginOptions } from './options'
+
+const SOURCE = 'SCRIP:'
+
+/** Vendure ignores the case of coupon codes. */
+export const sameCode = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase()
+export const hasCode = (codes: readonly string[], code: string): boolean => codes.some((one) => sameCode(one, code))
+
+/** Scrip's codes that the order has now. */
+export const codesOf = (order: Order, state?: CartState): string[] => order.couponCodes.filter((code) => hasCode(state?.codes ?? [], code))
+
+export const skuOf = (variant: ProductVariant): string => variant.sku || `variant-${variant.id}`
+
+/** A guest has an id, too: Vendure keeps one customer for each address, and she stays the same when she opens an account. */
+export function customerOf(customer: ShopCustomer): Customer {
+  return { id: String(customer.id), email: customer.emailAddress, name: `${customer.firstName} ${customer.lastName}`.trim() }
+}
+
+@Injectable()
+export class Baskets {
+  constructor(
+    private readonly config: ConfigService,
+    @Inject(OPTIONS) private readonly options: ScripPluginOptions,
+  ) {}
+
+  /** Vendure counts the same fraction of every currency, also of yen. */
+  toScrip(amount: number, currency: string): number {
+    return rescale(amount, this.config.entityOptions.moneyStrategy.precision ?? 2, digitsOf(currency))
+  }
+
+  toShop(amount: number, currency: string): number {
+    return rescale(amount, digitsOf(currency), this.config.entityOptions.moneyStrategy.precision ?? 2)
+  }
+
+  /** The order after the shop's own promotions and before Scrip's, whether or not it has Scrip's discounts already. */
+  read(order: Order, state?: CartState): Basket {
+    const { countryCode, postalCode } = order.shippingAddress ?? {}
+    const shipping = sum(order.shippingLines.map((line) => shippingPrice(withoutScrip(line))))
+    return {
+      currency: order.currencyCode,
+      lines: this.parts(order, state).flatMap(({ parts }) => parts),
+      shipping: order.shippingLines.length ? this.toScrip(shipping, order.currencyCode) : undefined,
+      customer: order.customer ? customerOf(order.customer) : undefined,
+      metadata: { channel: state?.channel, country: countryCode, postal_code: postalCode, ...this.options.orderMetadata?.(order) },
+    }
+  }
+
+  /** What the order's prices really have off for each code. Vendure scales adjustments when a part of a line is cancelled. */
+  discounts(order: Order, state?: CartState): Discount[] {
+    const discounts = codesOf(order, state).map((code): Discount => ({ code, amount: 0, lines: {}, shipping: 0 }))
+    const shares = (line: OrderLine | ShippingLine, off: number) => {
+      const weights = discounts.map(({ code }) => -sum(line.adjustments.filter((a) => a.adjustmentSource === SOURCE + code).map((a) => a.amount)))
+      return sum(weights) > 0 ? split(this.toScrip(off, order.currencyCode), weights) : weights.map(() => 0)
+    }
+    for (const { line, parts } of this.parts(order, state)) {
+      const room = new Map(parts.map((part) => [part, part.amount]))
+      const ofCodes = shares(line, linePrice(withoutScrip(line)) - linePrice(line))
+      // A code's share goes to its own gift first, and the others then share what is left.
+      for (const ownGift of [true, false]) {
+        discounts.forEach((discount, i) => {
+          for (const part of parts.filter((one) => (one.giftOf === discount.code) === ownGift)) {
+            const off = Math.min(ofCodes[i], room.get(part) ?? 0)
+            if (off > 0) discount.lines[part.id] = off
+            room.set(part, (room.get(part) ?? 0) - off)
+            ofCodes[i] -= off
+          }
+        })
+      }
+    }
+    for (const line of order.shippingLines) {
+      shares(line, shippingPrice(withoutScrip(line)) - shippingPrice(line)).forEach((off, i) => (discounts[i].shipping += off))
+    }
+    for (const discount of discounts) discount.amount = discount.shipping + sum(Object.values(discount.lines))
+    return discounts
+  }
+
+  /** Replaces Scrip's adjustments. Vendure then takes the tax from what is left of each line. */
+  write(order: Order, discounts: readonly Discount[]): void {
+    for (const line of [...order.lines, ...order.shippingLines]) line.adjustments = withoutScrip(line).adjustments
+    for (const { code, lines, shipping } of discounts) {
+      const adjustment = (off: number): Adjustment => (
+        { adjustmentSource: SOURCE + code, type: AdjustmentType.PROMOTION, description: code, amount: -off, data: {} }
+      )
+      for (const line of order.lines) {
+        const off = sum(Object.entries(lines).filter(([id]) => id.split('/')[0] === String(line.id)).map(([, share]) => share))
+        const most = Math.min(this.toShop(off, order.currencyCode), linePrice(line))
+        if (most > 0) line.adjustments.push(adjustment(most * stretchOf(line)))
+      }
+      const prices = order.shippingLines.map(shippingPrice)
+      const off = Math.min(this.toShop(shipping, order.currencyCode), sum(prices))
+      if (off > 0) split(off, prices).forEach((share, i) => share > 0 && order.shippingLines[i].addAdjustment(adjustment(share)))
+    }
+  }
+
+  /** Vendure has one line for a variant. For Scrip the units that are gifts are lines of their own, with the ids `7/0`, `7/1`. */
+  private parts(order: Order, state?: CartState): { line: OrderLine; parts: Line[] }[] {
+    const codes = codesOf(order, state)
+    const open = new Map((state?.gifts ?? []).filter((gift) => codes.includes(gift.code)).map((gift) => [gift, gift.quantity]))
+    const lines = order.lines.filter((line) => line.quantity > 0)
+    lines.sort((a, b) => String(a.id).localeCompare(String(b.id), 'en', { numeric: true }))
+    return lines.map((line) => {
+      const units = unitsOf(line, open)
+      const amounts = split(this.toScrip(linePrice(withoutScrip(line)), order.currencyCode), units.map((unit) => unit.quantity))
+      const names = { productId: String(line.productVariant.productId), skuId: skuOf(line.productVariant) }
+      return { line, parts: units.map((unit, i) => ({ ...unit, ...names, amount: amounts[i] })) }
+    })
+  }
+}
+
+/** Takes from `open` the gifts that the line holds. */
+function unitsOf(line: OrderLine, open: Map<AddedGift, number>): Pick<Line, 'id' | 'quantity' | 'giftOf'>[] {
+  const gifts = []
+  let bought = line.quantity
+  for (const [gift, left] of open) {
+    const quantity = gift.variantId === String(line.productVariant.id) ? Math.min(left, bought) : 0
+    if (quantity === 0) continue
+    gifts.push({ id: `${line.id}/${gifts.length}`, quantity, giftOf: gift.code })
+    open.set(gift, left - quantity)
+    bought -= quantity
+  }
+  return bought > 0 ? [{ id: String(line.id), quantity: bought }, ...gifts] : gifts
+}
+
+// Adjustments are in the terms of the list price: with tax if that has it.
+const linePrice = (line: OrderLine) => (line.listPriceIncludesTax ? line.proratedLinePriceWithTax : line.proratedLinePrice)
+const shippingPrice = (line: ShippingLine) => Math.max(0, line.listPriceIncludesTax ? line.discountedPriceWithTax : line.discountedPrice)
+
+/** Vendure 3.7 spreads an adjustment over the units that were placed, also if fewer are left. 3.8 takes those that are left. */
+function stretchOf(line: OrderLine): number {
+  if (!(line.orderPlacedQuantity > line.quantity)) return 1
+  const amount = line.orderPlacedQuantity * 100
+  const probe = copyOf(line, { listPrice: 0, adjustments: [{ type: AdjustmentType.PROMOTION, amount }] })
+  return linePrice(probe) < amount ? line.orderPlacedQuantity / line.quantity : 1
+}
+
+function withoutScrip<T extends OrderLine | ShippingLine>(line: T): T {
+  const adjustments = (line.adjustments ?? []).filter((one) => !one.adjustmentSource.startsWith(SOURCE))
+  return copyOf(line, { adjustments })
+}
+
+/** Vendure's own getters compute the prices of the copy. Those of a line that was loaded are bound to it, and stay behind. */
+function copyOf<T extends OrderLine | ShippingLine>(line: T, changes: object): T {
+  const fields = Object.entries(Object.getOwnPropertyDescriptors(line)).filter(([, field]) => !field.get)
+  return Object.assign(Object.create(Object.getPrototypeOf(line), Object.fromEntries(fields)), changes) as T
+}
+
+export const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0)

@@ -1,0 +1,101 @@
+// The last look at codes and cards before money moves. A shopper is told what no longer holds, and decides. Where a payment
+// provider or staff report money that is taken already, the order stays as it was shown, and Scrip learns of it afterwards.
+import { Injectable } from '@nestjs/common'
+import {
+  type Order, OrderService, OrderStateTransitionError, type RequestContext, TransactionalConnection, UserInputError,
+} from '@vendure/core'
+import { CouponRemovedDuringCheckoutError, PaymentDeclinedError } from '@vendure/core/dist/common/error/generated-graphql-shop-errors'
+import { around, within } from './around'
+import { Baskets, codesOf } from './basket'
+import { type Discount, type Refusal, totals } from './connector'
+import type { CartState } from './entities'
+import { GiftCards } from './gift-cards'
+import { Pricing } from './pricing'
+
+const sentence = (refused: Refusal[]) => refused.map(({ code, message }) => `${code}: ${message}`).join(' ')
+
+/** Two sets of discounts have the same text if they take the same off each line. */
+function textOf(discounts: readonly Discount[]): string {
+  const { lines, shipping } = totals(discounts)
+  return JSON.stringify([shipping, Object.entries(lines).filter(([, off]) => off > 0).map(String).sort()])
+}
+
+@Injectable()
+export class Checkout {
+  constructor(
+    private readonly orders: OrderService,
+    private readonly connection: TransactionalConnection,
+    private readonly pricing: Pricing,
+    private readonly baskets: Baskets,
+    private readonly cards: GiftCards,
+  ) {}
+
+  install(): void {
+    around(this.orders, 'transitionToState', (original, ctx, id, to) => {
+      if (to !== 'ArrangingPayment' && to !== 'AddingItems') return original(ctx, id, to)
+      return this.connection.withTransaction(ctx, (inner) => this.transition(original, inner, id, to))
+    })
+    around(this.orders, 'addPaymentToOrder', (original, ...args) => this.pay(original, ...args))
+    around(this.orders, 'addManualPaymentToOrder', async (original, ctx, input) => {
+      const ours = await this.pricing.loadLocked(ctx, input.orderId)
+      if (!ours) return original(ctx, input)
+      // A manual payment is for all that is open. Without the card that would be more than staff have seen.
+      const [lost] = await this.cards.renew(ctx, ours.order, ours.state, { cancel: false })
+      if (lost) throw new UserInputError('A gift card of this order no longer has its amount. Cancel its payment first.')
+      return within({ vouched: ours.state.codes, frozen: true }, () => original(ctx, input))
+    })
+  }
+
+  private async transition(original: OrderService['transitionToState'], ...[ctx, id, to]: Parameters<typeof original>): ReturnType<typeof original> {
+    const ours = await this.pricing.loadLocked(ctx, id)
+    if (!ours || ours.order.orderPlacedAt) return original(ctx, id, to)
+    const { order, state } = ours
+    if (to === 'AddingItems') {
+      const result = await original(ctx, id, to)
+      if ('errorCode' in result) return result
+      // The cart may become cheaper than a card's payment. And another cart of hers may take the reservations over again.
+      await this.cards.cancelAll(ctx, order, state)
+      await this.pricing.quote(ctx, this.pricing.cart(Object.assign(order, { state: to }), state), state)
+      return result
+    }
+    if (ctx.apiType !== 'shop' && order.state !== 'Draft') return within({ frozen: true }, () => original(ctx, id, to))
+    if (!this.orders.getNextOrderStates(order).includes(to)) return original(ctx, id, to)
+    return within({ paying: true }, async () => {
+      const refused = await this.review(ctx, order, state)
+      if (refused.length === 0) return original(ctx, id, to)
+      return new OrderStateTransitionError({ fromState: order.state, toState: to, transitionError: sentence(refused) })
+    })
+  }
+
+  private async pay(original: OrderService['addPaymentToOrder'], ...[ctx, id, input]: Parameters<typeof original>): ReturnType<typeof original> {
+    const ours = await this.pricing.loadLocked(ctx, id)
+    if (!ours) return original(ctx, id, input)
+    const { state } = ours
+    let { order } = ours
+    const asks = ctx.apiType === 'shop' && order.state !== 'AddingItems' && !order.orderPlacedAt
+    if (asks) {
+      const previousTotalWithTax = order.totalWithTax
+      const refused = await within({ paying: true }, () => this.review(ctx, order, state))
+      order = (await this.pricing.load(ctx, id)) ?? order
+      if (refused.length > 0 || order.totalWithTax > previousTotalWithTax) {
+        const removedCouponCodes = refused.map(({ code }) => code)
+        const error = new CouponRemovedDuringCheckoutError({
+          removedCouponCodes, previousTotalWithTax, newTotalWithTax: order.totalWithTax, currencyCode: order.currencyCode,
+        })
+        return refused.length > 0 ? Object.assign({}, error, { message: sentence(refused) }) : error
+      }
+    }
+    const lost = await this.cards.renew(ctx, order, state, { cancel: true })
+    if (asks && lost.length > 0) return new PaymentDeclinedError({ paymentErrorMessage: sentence(lost) })
+    return within({ vouched: state.codes, frozen: true }, () => original(ctx, id, input))
+  }
+
+  /** Reserves anew, and brings the order up to the answer. Codes that are refused leave it. */
+  private async review(ctx: RequestContext, order: Order, state: CartState): Promise<Refusal[]> {
+    if (codesOf(order, state).length === 0) return []
+    const { refused, discounts } = await this.pricing.quote(ctx, this.pricing.cart(order, state), state)
+    for (const { code } of refused) await this.orders.removeCouponCode(ctx, order.id, code)
+    if (refused.length === 0 && textOf(discounts) !== textOf(this.baskets.discounts(order, state))) await this.pricing.reprice(ctx, order.id)
+    return refused
+  }
+}

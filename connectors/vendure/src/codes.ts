@@ -1,0 +1,118 @@
+// How Scrip's codes come into an order and stay there: typed, carried over at the sign-in, changed by staff.
+import { Injectable } from '@nestjs/common'
+import { CouponCodeInvalidError, type ID, isGraphQlErrorResult, Order, OrderService, Promotion, PromotionService, type RequestContext } from '@vendure/core'
+import { around, step, within } from './around'
+import { codesOf, hasCode, sameCode } from './basket'
+import type { Refusal } from './connector'
+import { emptyCart } from './entities'
+import { Pricing, RefusedInEdit } from './pricing'
+import { ScripStore } from './store'
+
+type Apply = OrderService['applyCouponCode']
+
+/** A plain object: of an instance of its own class Vendure would take the message for the key of a translation. */
+function errorOf({ code, message }: Refusal): CouponCodeInvalidError {
+  return Object.assign({}, new CouponCodeInvalidError({ couponCode: code }), { message })
+}
+
+const isUnknown = (result: object) => '__typename' in result && result.__typename === 'CouponCodeInvalidError'
+
+@Injectable()
+export class Codes {
+  constructor(
+    private readonly orders: OrderService,
+    private readonly promotions: PromotionService,
+    private readonly pricing: Pricing,
+    private readonly store: ScripStore,
+  ) {}
+
+  install(): void {
+    around(this.promotions, 'validateCouponCode', async (original, ctx, code, ...rest) => {
+      const vouched = step().vouched?.find((one) => sameCode(one, code))
+      return vouched ? new Promotion({ couponCode: vouched }) : original(ctx, code, ...rest)
+    })
+    around(this.orders, 'applyCouponCode', (original, ctx, id, code) => this.apply(original, ctx, id, code))
+    around(this.orders, 'addCustomerToOrder', (original, ...args) => this.addCustomer(original, ...args))
+    around(this.orders, 'mergeOrders', (original, ...args) => this.merge(original, ...args))
+    around(this.orders, 'modifyOrder', (original, ...args) => this.modify(original, ...args))
+    // While a request waits for Scrip, the next click of the same shopper must not begin with the cart as it was before.
+    for (const name of ['addItemsToOrder', 'adjustOrderLines', 'removeItemsFromOrder', 'removeCouponCode'] as const) {
+      const service = this.orders as unknown as Record<typeof name, (ctx: RequestContext, id: ID, ...rest: unknown[]) => Promise<unknown>>
+      around(service, name, async (original, ctx, id, ...rest) => {
+        await this.store.lockIfOurs(ctx, id)
+        return original(ctx, id, ...rest)
+      })
+    }
+  }
+
+  /** The shop looks at its own codes first. */
+  private async apply(original: Apply, ctx: RequestContext, id: ID, typed: string): ReturnType<Apply> {
+    await this.store.lockIfOurs(ctx, id)
+    const own = await original(ctx, id, typed)
+    const code = typed.trim()
+    // Vendure stores an order's codes with commas between them.
+    const order = isUnknown(own) && code && !code.includes(',') && (await this.pricing.load(ctx, id))
+    if (!order) return own
+    if (hasCode(order.couponCodes, code)) return original(ctx, id, code)
+    const state = (await this.store.cart(ctx, order)) ?? emptyCart(ctx)
+    const cart = this.pricing.cart(order, state)
+    const quote = await this.pricing.quote(ctx, { ...cart, codes: [...cart.codes, code] }, state)
+    const refusal = quote.refused.find((one) => one.code === code)
+    if (refusal) return errorOf(refusal)
+    await this.store.changeCart(ctx, order, (newest) => Object.assign(newest, { quote, codes: [...newest.codes, code] }))
+    return within({ vouched: [code] }, () => original(ctx, id, code))
+  }
+
+  /** Vendure would drop every code that it does not know. Scrip is asked again, since limits and rules may be about her. */
+  private async addCustomer(original: OrderService['addCustomerToOrder'], ...[ctx, given, customer]: Parameters<typeof original>): Promise<Order> {
+    const ours = await this.pricing.loadLocked(ctx, given instanceof Order ? given.id : given)
+    const vouched = ours ? codesOf(ours.order, ours.state) : []
+    const order = await within({ vouched }, () => original(ctx, given, customer))
+    // At the payment page the total stays: the check before the payment tells her.
+    const open = order.state === 'AddingItems' || order.state === 'Draft'
+    return (vouched.length > 0 && open && (await this.pricing.reprice(ctx, order.id))) || order
+  }
+
+  /** Vendure deletes the guest's cart with its codes if she has an older one. Here they move to the cart that stays. */
+  private async merge(original: OrderService['mergeOrders'], ...[ctx, user, guest, existing]: Parameters<typeof original>) {
+    const ours = guest && !guest.customer ? await this.pricing.loadLocked(ctx, guest.id) : undefined
+    const codes = ours ? codesOf(ours.order, ours.state) : []
+    if (!guest || codes.length === 0) return original(ctx, user, guest, existing)
+    if (existing?.lines.length || guest.lines.length === 0) {
+      // This ends the reservations, and takes the gifts out, which would otherwise be merged as goods to pay for.
+      for (const code of codes) await this.orders.removeCouponCode(ctx, guest.id, code)
+    }
+    const merged = await original(ctx, user, guest, existing)
+    if (!merged) return merged
+    // She is not asked: a code that does not hold now stays without effect, and says why.
+    const missing = codes.filter((code) => !hasCode(merged.couponCodes, code))
+    for (const code of missing) {
+      await this.store.changeCart(ctx, merged, (state) => state.codes.push(code))
+      await within({ vouched: [code] }, () => this.orders.applyCouponCode(ctx, merged.id, code))
+    }
+    return this.pricing.reprice(ctx, merged.id)
+  }
+
+  private async modify(original: OrderService['modifyOrder'], ...[ctx, input]: Parameters<typeof original>): ReturnType<typeof original> {
+    await this.store.lockIfOurs(ctx, input.orderId)
+    const order = await this.pricing.load(ctx, input.orderId)
+    if (order?.state !== 'Modifying') return original(ctx, input)
+    const had = codesOf(order, await this.store.cart(ctx, order))
+    const wanted = input.couponCodes ?? order.couponCodes
+    const added: string[] = []
+    for (const code of wanted.filter((one) => !hasCode(order.couponCodes, one) && !one.includes(','))) {
+      const own = await this.promotions.validateCouponCode(ctx, code)
+      if (isGraphQlErrorResult(own) && isUnknown(own)) added.push(code)
+    }
+    if (added.length) await this.store.changeCart(ctx, order, (state) => state.codes.push(...added))
+    // A new address or a surcharge must not move a discount.
+    const sameCodes = wanted.length === order.couponCodes.length && wanted.every((code) => hasCode(order.couponCodes, code))
+    const frozen = sameCodes && !input.addItems?.length && !input.adjustOrderLines?.length && !input.shippingMethodIds?.length
+    try {
+      return await within({ vouched: [...had, ...added], added, frozen }, () => original(ctx, input))
+    } catch (error) {
+      if (error instanceof RefusedInEdit) return errorOf(error.refusal)
+      throw error
+    }
+  }
+}

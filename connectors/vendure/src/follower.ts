@@ -1,0 +1,59 @@
+// Whatever happens to a placed order marks it in the outbox, in the same transaction. Every process of the shop sends what is marked.
+import { Inject, Injectable } from '@nestjs/common'
+import { OrderType } from '@vendure/common/lib/generated-types'
+import {
+  EventBus, type Order, OrderEvent, OrderLineEvent, OrderPlacedEvent, OrderStateTransitionEvent, PaymentStateTransitionEvent,
+  RefundStateTransitionEvent, type RequestContext,
+} from '@vendure/core'
+import { Outbox } from './connector'
+import { Link } from './link'
+import { askingOf, OPTIONS, type ScripPluginOptions } from './options'
+import { ShopReader } from './reader'
+import { ScripStore } from './store'
+
+const EVENTS = [OrderPlacedEvent, OrderStateTransitionEvent, OrderEvent, OrderLineEvent, PaymentStateTransitionEvent, RefundStateTransitionEvent]
+type Happening = InstanceType<(typeof EVENTS)[number]>
+
+const isPlaced = (order: Order) => Boolean(order.orderPlacedAt) && order.type !== OrderType.Seller
+
+@Injectable()
+export class Follower {
+  readonly outbox: Outbox
+
+  constructor(
+    private readonly events: EventBus,
+    private readonly store: ScripStore,
+    private readonly link: Link,
+    reader: ShopReader,
+    @Inject(OPTIONS) { keepCodesOfCancelled, retryMs, leaseMs }: ScripPluginOptions,
+  ) {
+    this.outbox = new Outbox(link.scrip, store, reader, { keepCodesOfCancelled, retryMs, leaseMs })
+  }
+
+  install(): void {
+    // A blocking handler runs in the publisher's transaction, a subscriber after its commit.
+    this.events.registerBlockingEventHandler<Happening>({ event: EVENTS, id: 'scrip-outbox', handler: (event) => this.note(event) })
+    this.events.filter<Happening>((event) => EVENTS.some((type) => event instanceof type) && isPlaced((event as Happening).order))
+      .subscribe(() => this.outbox.wake())
+    this.outbox.start()
+  }
+
+  private async note(event: Happening): Promise<void> {
+    const { ctx, order } = event
+    if (isPlaced(order)) {
+      await this.store.lock(ctx, order)
+      return this.store.mark(order.code, ctx)
+    }
+    const deleted = event instanceof OrderEvent && event.type === 'deleted'
+    if (deleted || (event instanceof OrderStateTransitionEvent && event.toState === 'Cancelled')) await this.giveUp(ctx, order)
+    if (deleted) await this.store.deleteCart(ctx, order)
+  }
+
+  /** Nothing was taken for a cart. Its reservations would only be in the way of others. */
+  private async giveUp(ctx: RequestContext, order: Order): Promise<void> {
+    const state = await this.store.cart(ctx, order)
+    if (!state) return
+    await this.link.scrip.release({ id: order.code, codes: state.codes }, askingOf(ctx))
+    for (const card of Object.values(state.cards)) await this.link.scrip.releaseCard(card, askingOf(ctx))
+  }
+}

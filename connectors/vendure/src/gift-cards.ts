@@ -1,0 +1,89 @@
+// A gift card as a payment. At the checkout its amount is only reserved. The outbox charges it once the order is placed, so a
+// payment that fails or a process that dies in between takes nothing from the card.
+import { Injectable } from '@nestjs/common'
+import { type CreatePaymentErrorResult, type CreatePaymentResult, type Order, OrderService, type Payment, type RequestContext } from '@vendure/core'
+import { Baskets } from './basket'
+import { reason, type Refusal } from './connector'
+import type { CartState, HeldCard } from './entities'
+import { Link } from './link'
+import { askingOf } from './options'
+import { Pricing } from './pricing'
+import { ScripStore } from './store'
+
+/** The payments that are by gift card and have not been cancelled. */
+export function cardsOf(payments: Payment[], state?: CartState): { payment: Payment; card: HeldCard }[] {
+  return Object.entries(state?.cards ?? {}).flatMap(([id, card]) => {
+    const payment = payments.find((one) => one.transactionId === id)
+    return payment?.state === 'Settled' ? [{ payment, card }] : []
+  })
+}
+
+/** Scrip's default. */
+const RESERVATION_MILLIS = 15 * 60_000
+
+const masked = (code: string) => `…${code.slice(-4)}`
+
+@Injectable()
+export class GiftCards {
+  constructor(
+    private readonly orders: OrderService,
+    private readonly pricing: Pricing,
+    private readonly baskets: Baskets,
+    private readonly store: ScripStore,
+    private readonly link: Link,
+  ) {}
+
+  /** The card pays what it can of `amount`. */
+  async pay(ctx: RequestContext, order: Order, amount: number, typed: Record<string, unknown>): Promise<CreatePaymentResult | CreatePaymentErrorResult> {
+    const declined = (errorMessage: string) => ({ state: 'Declined' as const, amount, errorMessage, metadata: {} })
+    if (this.link.off) return declined(reason('unchecked', ctx.languageCode))
+    const code = typeof typed.code === 'string' ? typed.code.trim() : ''
+    if (!code) return { state: 'Error', amount, errorMessage: 'A payment by gift card needs metadata.code.' }
+    const pin = typeof typed.pin === 'string' && typed.pin ? typed.pin : undefined
+    const state = await this.store.changeCart(ctx, order, () => undefined)
+    // After a request that was rolled back the next has the same id, and so replaces a reservation that would be in its way.
+    const id = `${order.code}-card-${Object.keys(state.cards).length + 1}`
+    const due = this.baskets.toScrip(amount, order.currencyCode)
+    const held = await this.link.scrip.holdCard(this.pricing.cart(order, state), { id, code, pin, due }, askingOf(ctx))
+    if (!held.ok) return declined(held.refusal.message)
+    await this.store.changeCart(ctx, order, (newest) => (newest.cards[id] = { ...held.payment, pinAt: pin ? Date.now() : undefined }))
+    // Vendure's total may have a fraction of a yen, which nobody else could pay.
+    const paid = held.payment.amount === due ? amount : this.baskets.toShop(held.payment.amount, order.currencyCode)
+    return { state: 'Settled', amount: paid, transactionId: id, metadata: { public: { card: masked(code) } } }
+  }
+
+  /** A card that is charged already gets its money back through the outbox. */
+  async release(ctx: RequestContext, order: Order, payment: Payment): Promise<void> {
+    const card = this.link.off ? undefined : (await this.store.cart(ctx, order))?.cards[payment.transactionId]
+    if (card) await this.link.scrip.releaseCard(card, askingOf(ctx))
+  }
+
+  async cancelAll(ctx: RequestContext, order: Order, state: CartState): Promise<void> {
+    for (const { payment } of cardsOf(await this.orders.getOrderPayments(ctx, order.id), state)) await this.orders.cancelPayment(ctx, payment.id)
+  }
+
+  /** Reservations end, and a card may have been spent since. Returns those that can no longer pay their part. */
+  async renew(ctx: RequestContext, order: Order, state: CartState, { cancel }: { cancel: boolean }): Promise<Refusal[]> {
+    if (order.orderPlacedAt) return []
+    const lost = []
+    let open = this.baskets.toScrip(order.totalWithTax, order.currencyCode)
+    for (const { payment, card } of cardsOf(await this.orders.getOrderPayments(ctx, order.id), state)) {
+      const refusal = card.amount > open ? { key: 'no_effect' } : await this.whyNot(ctx, order, state, card)
+      if (!refusal) {
+        open -= card.amount
+        continue
+      }
+      lost.push({ message: reason(refusal.key, ctx.languageCode), passing: false, ...refusal, code: masked(card.code) })
+      if (cancel) await this.orders.cancelPayment(ctx, payment.id)
+    }
+    return lost
+  }
+
+  private async whyNot(ctx: RequestContext, order: Order, state: CartState, card: HeldCard): Promise<Refusal | { key: string } | undefined> {
+    // Without its PIN a card cannot be reserved anew. When the reservation is over she types it again.
+    if (card.pinAt) return Date.now() - card.pinAt < RESERVATION_MILLIS ? undefined : { key: 'pin_required' }
+    const held = await this.link.scrip.holdCard(this.pricing.cart(order, state), { id: card.id, code: card.code, due: card.amount }, askingOf(ctx))
+    if (held.ok) return held.payment.amount < card.amount ? { key: 'gift_amount_exceeded' } : undefined
+    return held.refusal.key === 'unchecked' ? undefined : held.refusal
+  }
+}

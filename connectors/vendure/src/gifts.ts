@@ -1,0 +1,79 @@
+// Puts into the cart what codes give, and takes it out when they no longer do. A gift that the shopper removes stays away.
+import { Injectable } from '@nestjs/common'
+import {
+  idsAreEqual, Logger, type Order, OrderLine, OrderModifier, OrderService, ProductVariant, type RequestContext, TransactionalConnection,
+} from '@vendure/core'
+import { IsNull } from 'typeorm'
+import { around, step } from './around'
+import type { Gift } from './connector'
+import type { AddedGift } from './entities'
+import { LOG } from './options'
+import { ScripStore } from './store'
+
+const same = (a: Gift, b: Gift) => a.code === b.code && a.id === b.id && a.quantity === b.quantity
+
+@Injectable()
+export class Gifts {
+  constructor(
+    private readonly orders: OrderService,
+    private readonly modifier: OrderModifier,
+    private readonly connection: TransactionalConnection,
+    private readonly store: ScripStore,
+  ) {}
+
+  install(): void {
+    around(this.orders, 'applyPriceAdjustments', async (original, ctx, order, updated, ...rest) => {
+      const priced = await original(ctx, order, updated, ...rest)
+      const state = order.orderPlacedAt || step().frozen ? undefined : await this.store.cart(ctx, order)
+      if (!state?.quote) return priced
+      const wanted = state.quote.gifts
+      const gifts = state.gifts.filter((gift) => wanted.some((one) => same(one, gift)))
+      const gone = state.gifts.filter((gift) => !gifts.includes(gift))
+      for (const gift of gone) await this.remove(ctx, order, gift)
+      const lines = []
+      for (const gift of wanted.filter((one) => !gifts.some((has) => same(has, one)))) {
+        const line = await this.add(ctx, order, gift)
+        if (!line) continue
+        lines.push(line)
+        gifts.push({ ...gift, variantId: String(line.productVariant.id) })
+      }
+      if (gone.length === 0 && lines.length === 0) return priced
+      await this.store.changeCart(ctx, order, (newest) => (newest.gifts = gifts))
+      return original(ctx, order, lines, ...rest)
+    })
+  }
+
+  // Both change the very object that the caller has given: some of Vendure's methods save it afterwards.
+  private async add(ctx: RequestContext, order: Order, gift: Gift): Promise<OrderLine | undefined> {
+    const variant = await this.variantOf(ctx, gift.id)
+    const inCart = order.lines.filter((line) => idsAreEqual(line.productVariant.id, variant?.id)).reduce((n, line) => n + line.quantity, 0)
+    if (!variant || (await this.modifier.constrainQuantityToSaleable(ctx, variant, gift.quantity, 0, inCart)) < gift.quantity) {
+      Logger.warn(`Order ${order.code} gets no gift "${gift.id}": ${variant ? 'it is out of stock' : 'no variant has this SKU'}.`, LOG)
+      return undefined
+    }
+    const line = await this.modifier.getOrCreateOrderLine(ctx, order, variant.id)
+    return this.modifier.updateOrderLineQuantity(ctx, line, line.quantity + gift.quantity, order)
+  }
+
+  private async remove(ctx: RequestContext, order: Order, gift: AddedGift): Promise<void> {
+    const line = order.lines.find((one) => String(one.productVariant.id) === gift.variantId)
+    if (!line) return
+    if (line.quantity > gift.quantity) {
+      await this.modifier.updateOrderLineQuantity(ctx, line, line.quantity - gift.quantity, order)
+      return
+    }
+    order.lines = order.lines.filter((one) => one !== line)
+    await this.connection.getRepository(ctx, OrderLine).delete({ id: line.id })
+  }
+
+  /** By its SKU, or else the first variant of the product with this id. */
+  private async variantOf(ctx: RequestContext, id: string): Promise<ProductVariant | null> {
+    const variants = this.connection.getRepository(ctx, ProductVariant)
+    const sold = { enabled: true, deletedAt: IsNull(), channels: { id: ctx.channelId } }
+    const bySku = await variants.findOne({ where: { ...sold, sku: id }, order: { id: 'ASC' } })
+    // PostgreSQL ends the transaction if a text is compared with an id of another kind.
+    const kind = typeof ctx.channelId === 'number' ? /^\d{1,9}$/ : /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/
+    if (bySku || !kind.test(id)) return bySku
+    return variants.findOne({ where: { ...sold, productId: id }, order: { id: 'ASC' } })
+  }
+}

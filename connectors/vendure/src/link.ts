@@ -1,0 +1,26 @@
+import { Inject, Injectable } from '@nestjs/common'
+import { Logger } from '@vendure/core'
+import { optionsFromEnv, Scrip } from './connector'
+import { LOG, OPTIONS, type ScripPluginOptions } from './options'
+
+/** The minor versions whose inner methods the tests have run against. */
+const KNOWN_VERSIONS = ['3.7', '3.8']
+
+export function whyNotFor(version: string): string | undefined {
+  if (KNOWN_VERSIONS.some((known) => version.startsWith(`${known}.`))) return undefined
+  return `This plugin knows Vendure ${KNOWN_VERSIONS.join(' and ')}, and the shop runs ${version}. Install a newer plugin.`
+}
+
+/** The process's one client of Scrip, and whether the plugin works. */
+@Injectable()
+export class Link {
+  readonly scrip: Scrip
+  /** Why the plugin is switched off, if it is. */
+  off: string | undefined = 'The shop has not finished starting.'
+
+  constructor(@Inject(OPTIONS) { url, appId, token, timeoutMs, pauseMs }: ScripPluginOptions) {
+    const env = optionsFromEnv()
+    const log = (level: 'warn' | 'error', text: string) => Logger[level](text, LOG)
+    this.scrip = new Scrip({ url: url ?? env.url, appId: appId ?? env.appId, token: token ?? env.token, timeoutMs, pauseMs, log })
+  }
+}

@@ -1,0 +1,81 @@
+import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common'
+import { Logger, PluginCommonModule, type Type, VENDURE_VERSION, VendurePlugin } from '@vendure/core'
+import { AdminResolver, adminSchema, manageScrip, NoticeResolver, shopSchema } from './api'
+import { Baskets } from './basket'
+import { Checkout } from './checkout'
+import { Codes } from './codes'
+import { ScripCart, ScripOutboxRow, ScripValue } from './entities'
+import { Follower } from './follower'
+import { giftCardHandler } from './gift-card.handler'
+import { GiftCards } from './gift-cards'
+import { Gifts } from './gifts'
+import { History } from './history'
+import { Link, whyNotFor } from './link'
+import { ScripTables1798243200000 } from './migration'
+import { LOG, OPTIONS, type ScripPluginOptions } from './options'
+import { Pricing } from './pricing'
+import { ShopReader } from './reader'
+import { ScripStore } from './store'
+
+/**
+ * Codes, free shipping, gifts and gift cards of Scrip in the checkout.
+ *
+ * @example
+ * plugins: [ScripPlugin.init()]
+ */
+@VendurePlugin({
+  imports: [PluginCommonModule],
+  entities: [ScripCart, ScripOutboxRow, ScripValue],
+  providers: [
+    { provide: OPTIONS, useFactory: () => ScripPlugin.options },
+    Link, ScripStore, Baskets, Pricing, Codes, Gifts, GiftCards, Checkout, ShopReader, Follower, History,
+  ],
+  adminApiExtensions: { schema: adminSchema, resolvers: [AdminResolver, NoticeResolver] },
+  shopApiExtensions: { schema: shopSchema, resolvers: [NoticeResolver] },
+  dashboard: './dashboard/index.tsx',
+  // Outside this range Vendure refuses to start. On a version that the plugin does not know, the shop is to go on without it.
+  compatibility: '>=3.0.0',
+  configuration(config) {
+    const { paymentOptions, authOptions, dbConnectionOptions } = config
+    // Vendure runs this once for the migrations and once more for the start, on the same lists.
+    paymentOptions.paymentMethodHandlers = [...new Set([...paymentOptions.paymentMethodHandlers, giftCardHandler])]
+    authOptions.customPermissions = [...new Set([...authOptions.customPermissions, manageScrip])]
+    const migrations = [...new Set([...Object.values(dbConnectionOptions.migrations ?? []), ScripTables1798243200000])]
+    Object.assign(dbConnectionOptions, { migrations })
+    return config
+  },
+})
+export class ScripPlugin implements OnApplicationBootstrap, OnModuleDestroy {
+  static options: ScripPluginOptions = {}
+
+  static init(options: ScripPluginOptions = {}): Type<ScripPlugin> {
+    ScripPlugin.options = options
+    return ScripPlugin
+  }
+
+  constructor(
+    private readonly link: Link,
+    private readonly store: ScripStore,
+    private readonly pricing: Pricing,
+    private readonly codes: Codes,
+    private readonly gifts: Gifts,
+    private readonly checkout: Checkout,
+    private readonly follower: Follower,
+    private readonly history: History,
+  ) {}
+
+  async onApplicationBootstrap(): Promise<void> {
+    this.link.off = whyNotFor(VENDURE_VERSION)
+    if (!this.link.off && !(await this.store.hasTables())) this.link.off = 'Its tables are missing. Run the migrations, and start the shop again.'
+    if (this.link.off) {
+      Logger.error(`Scrip is switched off, and the shop sells without its codes and cards. ${this.link.off}`, LOG)
+      return
+    }
+    for (const part of [this.pricing, this.codes, this.gifts, this.checkout, this.follower]) part.install()
+    await this.history.install()
+  }
+
+  async onModuleDestroy(): Promise<void> {
+    await this.follower.outbox.stop()
+  }
+}

@@ -1,0 +1,96 @@
+// Scrip's discounts in every calculation of an order. They come after the shop's own promotions, and take off what those left.
+import { Injectable } from '@nestjs/common'
+import { type ID, type Order, OrderCalculator, OrderService, type RequestContext } from '@vendure/core'
+import { around, step, within } from './around'
+import { Baskets, codesOf, hasCode } from './basket'
+import type { Cart, Discount, Quote, Refusal } from './connector'
+import type { CartState } from './entities'
+import { Link } from './link'
+import { askingOf } from './options'
+import { ScripStore } from './store'
+
+/** A private method. It runs before tax is taken anew and before shipping is priced, which may depend on the discounted sum. */
+interface Promoting {
+  applyPromotions: (ctx: RequestContext, order: Order, ...rest: unknown[]) => Promise<void>
+}
+
+/** Ends an edit before Vendure refunds anything. */
+export class RefusedInEdit extends Error {
+  constructor(readonly refusal: Refusal) {
+    super(refusal.message)
+  }
+}
+
+/** What Vendure's calculation needs of an order. */
+const PRICED = ['lines', 'lines.productVariant', 'lines.productVariant.productVariantPrices', 'shippingLines', 'surcharges', 'customer'] as const
+
+@Injectable()
+export class Pricing {
+  /** For each order that is being calculated, what adds Scrip's discounts to it. */
+  private readonly calculating = new WeakMap<Order, () => Promise<unknown>>()
+
+  constructor(
+    private readonly calculator: OrderCalculator,
+    private readonly orders: OrderService,
+    private readonly baskets: Baskets,
+    private readonly store: ScripStore,
+    private readonly link: Link,
+  ) {}
+
+  install(): void {
+    around(this.calculator as unknown as Promoting, 'applyPromotions', async (original, ctx, order, ...rest) => {
+      await original(ctx, order, ...rest)
+      await this.calculating.get(order)?.()
+    })
+    around(this.calculator, 'applyPriceAdjustments', async (original, ctx, order, ...rest) => {
+      // The orders with which staff try shipping methods have no code.
+      const state = order.code ? await this.store.cart(ctx, order) : undefined
+      if (!state) return original(ctx, order, ...rest)
+      const frozen = step().frozen ? this.baskets.discounts(order, state) : undefined
+      const discount = () => this.discount(ctx, order, state, frozen)
+      this.calculating.set(order, discount)
+      await original(ctx, order, ...rest).finally(() => this.calculating.delete(order))
+      // Only now is the price of shipping known. If it is the same, this is the same question, and Scrip is not asked again.
+      const quote = await discount()
+      if (quote) await this.store.changeCart(ctx, order, (newest) => Object.assign(newest, { quote, codes: codesOf(order, newest) }))
+      return order
+    })
+  }
+
+  load(ctx: RequestContext, id: ID): Promise<Order | undefined> {
+    return this.orders.findOne(ctx, id, [...PRICED])
+  }
+
+  /** The order, if the plugin has a part in it. Other requests for it then wait, so none overwrites the totals with older ones. */
+  async loadLocked(ctx: RequestContext, id: ID): Promise<{ order: Order; state: CartState } | undefined> {
+    if (!(await this.store.lockIfOurs(ctx, id))) return undefined
+    const order = await this.load(ctx, id)
+    const state = order && (await this.store.cart(ctx, order))
+    return order && state && { order, state }
+  }
+
+  async reprice(ctx: RequestContext, id: ID): Promise<Order | undefined> {
+    const order = await this.load(ctx, id)
+    return order && within({ frozen: false }, () => this.orders.applyPriceAdjustments(ctx, order))
+  }
+
+  cart(order: Order, state?: CartState): Cart {
+    const paying = step().paying ?? order.state === 'ArrangingPayment'
+    const stage = order.orderPlacedAt ? { placed: true } : { paying }
+    return { ...this.baskets.read(order, state), ...stage, id: order.code, orderId: order.code, codes: codesOf(order, state) }
+  }
+
+  quote(ctx: RequestContext, cart: Cart, state?: CartState): Promise<Quote> {
+    return this.link.scrip.quote(cart, { ...askingOf(ctx), last: state?.quote })
+  }
+
+  private async discount(ctx: RequestContext, order: Order, state: CartState, frozen?: Discount[]): Promise<Quote | undefined> {
+    const cart = this.cart(order, state)
+    const quote = frozen ? undefined : await this.quote(ctx, cart, state)
+    const refusal = quote?.refused.find(({ code }) => hasCode(step().added ?? [], code))
+    if (refusal) throw new RefusedInEdit(refusal)
+    this.baskets.write(order, quote?.discounts ?? frozen?.filter(({ code }) => cart.codes.includes(code)) ?? [])
+    this.calculator.calculateOrderTotals(order)
+    return quote
+  }
+}
