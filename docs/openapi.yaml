@@ -10547,7 +10547,7 @@ components:
       type: object
       properties:
         name: {type: string}
-        role: {type: string, enum: [ADMIN, USER, VIEWER, CHECKOUT, CLIENT, MANAGEMENT], description: 'CHECKOUT validates, reserves, redeems and gives back. CLIENT makes a public key, for /client/v1, and MANAGEMENT one for /management/v1.'}
+        role: {type: string, enum: [ADMIN, USER, VIEWER, CHECKOUT, SHOP, CLIENT, MANAGEMENT], description: 'CHECKOUT validates, reserves, redeems and gives back. SHOP also writes orders, customers and products, and says what it has sold. CLIENT makes a public key, for /client/v1, and MANAGEMENT one for /management/v1.'}
         scopes: {type: array, maxItems: 32, items: {type: string}, description: 'The areas that the key is for, as offers, or offers:read. They take away of what the role may do, and add nothing.'}
         networks: {type: array, maxItems: 32, items: {type: string}, description: 'The networks that the key opens from, as 192.0.2.0/24, or single addresses.'}
         expires_at: {type: string, format: date-time, description: 'When the key ends by itself; absent means never.'}

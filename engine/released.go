@@ -109,6 +109,8 @@ const (
 	RoleAdmin  = core.RoleAdmin
 	// RoleCheckout validates, reserves, redeems and gives back.
 	RoleCheckout = core.RoleCheckout
+	// RoleShop is RoleCheckout for a whole shop: it writes orders, customers and products, too, and says what it has sold.
+	RoleShop = core.RoleShop
 	// RoleClient is that of public keys, which only the methods for them take.
 	RoleClient = core.RoleClient
 	// RoleCustomer is that of a customer on her own page, which only the methods for it take.

@@ -23,7 +23,7 @@ const (
 	accessPublic   access = iota + 1 // anybody
 	accessToken                      // a token request: the handler checks its credentials
 	accessRead                       // every role
-	accessChange                     // USER, ADMIN or CHECKOUT
+	accessChange                     // USER, ADMIN, CHECKOUT or SHOP
 	accessAdmin                      // ADMIN
 	accessClient                     // a public key, and nobody else
 	accessStaff                      // somebody who has signed in, and no key
@@ -35,7 +35,7 @@ func (a access) allows(role string) bool {
 	switch role {
 	case engine.RoleAdmin:
 		return true
-	case engine.RoleUser, engine.RoleCheckout:
+	case engine.RoleUser, engine.RoleCheckout, engine.RoleShop:
 		return a <= accessChange
 	case engine.RoleViewer:
 		return a <= accessRead

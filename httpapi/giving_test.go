@@ -291,7 +291,7 @@ func TestWhoMayGiveMoneyAway(t *testing.T) {
 			scopes = append(scopes, `"`+area.String()+`"`)
 		}
 	}
-	who := []string{n.key(`{"role":"ADMIN","scopes":[` + strings.Join(scopes, ",") + `]}`), n.key(`{"role":"USER","scopes":["offers"]}`), n.key(`{"role":"CHECKOUT"}`)}
+	who := []string{n.key(`{"role":"ADMIN","scopes":[` + strings.Join(scopes, ",") + `]}`), n.key(`{"role":"USER","scopes":["offers"]}`), n.key(`{"role":"CHECKOUT"}`), n.key(`{"role":"SHOP"}`)}
 	for _, role := range staff.Roles() {
 		if !role.May(staff.Balances, staff.Change) {
 			who = append(who, role.String())

@@ -21,7 +21,7 @@ func hiddenFrom(r staff.Role) hides {
 // it, a filter, or the place in a sorted list. Whole codes are found, and the last four
 // characters, which are shown.
 func (x *exchange) guessable() error {
-	if x.hidden == (hides{}) || x.route.area == staff.Offers || x.route.name == "customers.list" {
+	if x.hidden == (hides{}) || x.route.area == staff.Offers || x.route.area == staff.Products || x.route.name == "customers.list" {
 		return nil
 	}
 	args, refused := x.http.QueryArgs(), ""

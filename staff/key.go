@@ -12,14 +12,14 @@ type Limits uint64
 // limited is in all Limits but 0, also in those of a key that may do nothing.
 const limited Limits = 1
 
-// KeyLimits returns the limits of a key. A role of the table (checkout) has rights of its own.
+// KeyLimits returns the limits of a key. A role of the table (checkout, shop) has rights of its own.
 // Scopes, as ParseScope reads them, leave a key only what they name.
 func KeyLimits(role Role, scopes []string) Limits {
 	if role == 0 && len(scopes) == 0 {
 		return 0
 	}
 	l := limited
-	for a := Offers; a <= Nodes; a++ {
+	for a := Offers; int(a) < len(areaNames); a++ {
 		most := Change
 		if a == Access {
 			most = Read // or it would make itself a key without limits
@@ -40,10 +40,10 @@ func (l Limits) May(a Area, right Right) bool {
 	return l == 0 || a != 0 && right != None && Right(l>>(2*a)&3) >= right
 }
 
-// scoped is how far scopes go in an area. Who has the lists of codes has each of them.
+// scoped is how far scopes go in an area. Who has the lists of codes has each of them, and who has offers their products.
 func scoped(scopes []string, in Area) (most Right) {
 	for _, scope := range scopes {
-		if a, right, err := ParseScope(scope); err == nil && (a == in || a == Codes && in == Code) {
+		if a, right, err := ParseScope(scope); err == nil && (a == in || a == Codes && in == Code || a == Offers && in == Products) {
 			most = max(most, right)
 		}
 	}

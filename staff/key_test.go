@@ -32,6 +32,13 @@ func TestKeyLimits(t *testing.T) {
 	f(Checkout, nil, Balances, None)
 	f(Checkout, nil, Exports, None)
 	f(Checkout, nil, Codes, None)
+	f(Checkout, nil, Sold, None)
+	f(Shop, nil, Sold, Change)
+	f(Shop, nil, Products, Change)
+	f(Shop, nil, Offers, Read)
+	f(0, []string{"offers"}, Products, Change) // as before products had a scope
+	f(0, []string{"products"}, Offers, None)
+	f(0, []string{"redeem", "redemptions"}, Sold, None)
 	f(Checkout, []string{"try", "balances"}, Try, Change)
 	f(Checkout, []string{"try", "balances"}, Balances, None)
 	f(Checkout, []string{"try"}, Redeem, None)

@@ -15,13 +15,14 @@ const (
 	Analyst
 	Till
 	Auditor
-	// Checkout is a role of keys, not of people.
+	// Checkout and Shop are roles of keys, not of people.
 	Checkout
+	Shop
 )
 
 var roleNames = [...]string{
 	Owner: "owner", Admin: "admin", Marketer: "marketer", Support: "support",
-	Finance: "finance", Analyst: "analyst", Till: "till", Auditor: "auditor", Checkout: "checkout",
+	Finance: "finance", Analyst: "analyst", Till: "till", Auditor: "auditor", Checkout: "checkout", Shop: "shop",
 }
 
 // Roles returns the roles of people, in the order of the table.
@@ -58,7 +59,7 @@ type Area uint8
 
 // Areas, in the order of the table.
 const (
-	// Offers are campaigns with their codes, rules, promotions, rewards, products and segments.
+	// Offers are campaigns with their codes, rules, promotions, rewards and segments.
 	Offers Area = iota + 1
 	// Codes are the lists of codes, and what is changed of a code.
 	Codes
@@ -90,16 +91,21 @@ const (
 	Audit
 	// Nodes are the servers: how they are, and which of them may be stopped.
 	Nodes
+	// Products are products and their SKUs. A key with the scope of offers has them, too.
+	Products
+	// Sold is to say that a sale is made already, and what was taken off it.
+	Sold
 )
 
 var areaNames = [...]string{
 	Offers: "offers", Codes: "codes", HandOut: "hand_out", Code: "code", Try: "try", Redeem: "redeem", RedeemMany: "redeem_many", RollBack: "roll_back", Redemptions: "redemptions",
 	Balances: "balances", Goodwill: "goodwill", Customers: "customers", Liability: "liability", Exports: "exports", Project: "project", Access: "access", Audit: "audit", Nodes: "nodes",
+	Products: "products", Sold: "sold",
 }
 
 // Areas returns all areas, in the order of the table.
 func Areas() (all []Area) {
-	for a := Offers; a <= Nodes; a++ {
+	for a := Offers; int(a) < len(areaNames); a++ {
 		all = append(all, a)
 	}
 	return all
@@ -124,25 +130,27 @@ func (r Right) String() string { return [...]string{"none", "own", "read", "chan
 
 // rights is the table (ST1): a letter for each role, in their order.
 var rights = [...]string{
-	//             owner admin marketer support finance analyst till auditor checkout
-	Offers:      "w w w r r r - r -",
-	Codes:       "w w r r r - - - -",
-	HandOut:     "w w - w - - - - -",
-	Code:        "w w w r r - r - r",
-	Try:         "w w w w - - w - w",
-	Redeem:      "w w - - - - w - w",
-	RedeemMany:  "w w - - - - - - w",
-	RollBack:    "w w - w - - w - w",
-	Redemptions: "w w r r r r - r -",
-	Balances:    "w w - r r - - r -",
-	Goodwill:    "w w - w - - - - -",
-	Customers:   "w w - r - - - - -",
-	Liability:   "r r - - r r - r -",
-	Exports:     "w w - - - - - - -",
-	Project:     "w w r r r r r r r",
-	Access:      "w w - - - - - r -",
-	Audit:       "r r o o r - o r -",
-	Nodes:       "r r - - - - - r -",
+	//             owner admin marketer support finance analyst till auditor checkout shop
+	Offers:      "w w w r r r - r - r",
+	Codes:       "w w r r r - - - - -",
+	HandOut:     "w w - w - - - - - -",
+	Code:        "w w w r r - r - r r",
+	Try:         "w w w w - - w - w w",
+	Redeem:      "w w - - - - w - w w",
+	RedeemMany:  "w w - - - - - - w -",
+	RollBack:    "w w - w - - w - w w",
+	Redemptions: "w w r r r r - r - w",
+	Balances:    "w w - r r - - r - -",
+	Goodwill:    "w w - w - - - - - -",
+	Customers:   "w w - r - - - - - w",
+	Liability:   "r r - - r r - r - -",
+	Exports:     "w w - - - - - - - -",
+	Project:     "w w r r r r r r r r",
+	Access:      "w w - - - - - r - -",
+	Audit:       "r r o o r - o r - -",
+	Nodes:       "r r - - - - - r - -",
+	Products:    "w w w r r r - r - w",
+	Sold:        "w w - - - - - - - w",
 }
 
 // Right returns how far the role may go in an area.

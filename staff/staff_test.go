@@ -8,8 +8,8 @@ import (
 // Without it a right could be lost in the table by a letter too few.
 func TestTheTableIsWhole(t *testing.T) {
 	for _, a := range Areas() {
-		if len(rights[a]) != 2*int(Checkout)-1 {
-			t.Errorf("%s: %q has not a letter for each of %d roles", a, rights[a], Checkout)
+		if len(rights[a]) != 2*int(Shop)-1 {
+			t.Errorf("%s: %q has not a letter for each of %d roles", a, rights[a], Shop)
 		}
 		if !Owner.May(a, Read) || Owner.Right(a) < Admin.Right(a) {
 			t.Errorf("%s: an owner may less than an admin", a)

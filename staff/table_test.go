@@ -34,24 +34,24 @@ func TestThePageShowsTheTable(t *testing.T) {
 }
 
 var titles = map[Area]string{
-	Offers: "campaigns and their codes, rules, promotions, products, segments", Codes: "codes: lists, changes", HandOut: "hand out a code of a campaign", Code: "a code that somebody names",
+	Offers: "campaigns and their codes, rules, promotions, segments", Codes: "codes: lists, changes", HandOut: "hand out a code of a campaign", Code: "a code that somebody names",
 	Try: "try a code", Redeem: "redeem", RedeemMany: "redeem many with one request", RollBack: "roll back, take goods back", Redemptions: "redemptions, orders, refusals, events", Balances: "balances of cards, and new cards", Goodwill: "goodwill on a gift card, support within a daily limit",
 	Customers: "customers", Liability: "liability", Exports: "exports", Project: "settings of the project", Access: "keys, team, who guesses codes",
-	Audit: "who has changed what", Nodes: "the servers",
+	Audit: "who has changed what", Nodes: "the servers", Products: "products", Sold: "say that a sale is made already",
 }
 
 func table() string {
 	var b strings.Builder
 	row := func(first string, cell func(Role) string) {
 		b.WriteString("| " + first + " |")
-		for _, r := range append(Roles(), Checkout) {
+		for _, r := range append(Roles(), Checkout, Shop) {
 			b.WriteString(" " + cell(r) + " |")
 		}
 		b.WriteByte('\n')
 	}
 	row("", func(r Role) string {
-		if r == Checkout {
-			return "key `CHECKOUT`"
+		if r >= Checkout {
+			return "key `" + strings.ToUpper(r.String()) + "`"
 		}
 		return r.String()
 	})

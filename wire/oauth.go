@@ -69,7 +69,7 @@ func Elements[T any](list *[]T) []T {
 // APIKeyCreate is the body of POST /v1/keys.
 type APIKeyCreate struct {
 	Name string `json:"name,omitempty"`
-	Role string `json:"role,omitempty" enum:"ADMIN,USER,VIEWER,CHECKOUT,CLIENT,MANAGEMENT"`
+	Role string `json:"role,omitempty" enum:"ADMIN,USER,VIEWER,CHECKOUT,SHOP,CLIENT,MANAGEMENT"`
 	// Scopes are the areas that the key is for, each as "offers" or "offers:read"; absent means all.
 	Scopes *[]string `json:"scopes,omitempty" most:"32"`
 	// Networks are those that the key opens from, as 192.0.2.0/24; absent means everywhere.

@@ -18,20 +18,31 @@ const (
 // client returns a client for the server and the key that were given, else for
 // those of the data directory. The caller closes it.
 func (c *connection) client(a *app) (*client.Client, error) {
+	given, err := c.credentials(a)
+	if err != nil {
+		return nil, err
+	}
+	return c.clientOf(a, given)
+}
+
+// credentials are the server and the key that client asks with.
+func (c *connection) credentials(a *app) (credentials, error) {
 	token, err := c.AppToken.reveal("app-token")
 	if err != nil {
-		return nil, usage(err)
+		return credentials{}, usage(err)
 	}
 	if (c.AppID == "") != (token == "") {
-		return nil, usage(errors.New("--app-id and --app-token come together"))
+		return credentials{}, usage(errors.New("--app-id and --app-token come together"))
 	}
 	warnOfToken(a, c.AppToken, "app-token")
 	given := credentials{AppID: c.AppID, AppToken: token, URL: c.Server}
 	if given.AppID == "" || given.URL == "" {
-		if given, err = c.complete(given); err != nil {
-			return nil, err
-		}
+		return c.complete(given)
 	}
+	return given, nil
+}
+
+func (c *connection) clientOf(a *app, given credentials) (*client.Client, error) {
 	cl, err := client.New(client.Config{
 		URL: given.URL, AppID: given.AppID, AppToken: given.AppToken, UserAgent: "scrip-cli/" + version,
 		Retry: retryFor(c.Timeout, a.parsed != nil && onCommandLine(a.parsed, "timeout")),

@@ -90,7 +90,7 @@
 //	refusals.go            refused requests
 //	guessers.go            who guesses codes
 //	liability.go           what is owed on gift cards
-//	keys.go                access keys; keys_offline.go for who has none that works
+//	keys.go                access keys; keys_offline.go for who has none that works; keys_shop.go one to paste into a shop
 //	staff.go               links for the team
 //	projects.go            projects
 //

@@ -11,6 +11,7 @@ import (
 
 type keysCmd struct {
 	Create keysCreateCmd `cmd:"" help:"Make a server key, or with the role CLIENT a public key. Its token is printed once."`
+	Shop   keysShopCmd   `cmd:"" help:"Make a key for a shop, and print it with the address, to paste into the environment of the shop."`
 	Ls     keysListCmd   `cmd:"" help:"List the keys."`
 	Rotate keysRotateCmd `cmd:"" help:"Give a key a second token beside the first, to change over without a gap."`
 	Revoke keysRevokeCmd `cmd:"" help:"End a key at once."`
@@ -21,7 +22,7 @@ type keysCmd struct {
 type keysCreateCmd struct {
 	connection
 	Name string `help:"What the key is for."`
-	Role string `help:"What it may do (${enum}). CHECKOUT validates, reserves, redeems and gives back." enum:"ADMIN,USER,VIEWER,CHECKOUT,CLIENT,MANAGEMENT" default:"USER"`
+	Role string `help:"What it may do (${enum}). CHECKOUT validates, reserves, redeems and gives back; SHOP also writes orders, customers and products." enum:"ADMIN,USER,VIEWER,CHECKOUT,SHOP,CLIENT,MANAGEMENT" default:"USER"`
 	Key  string `help:"Idempotency key." placeholder:"KEY"`
 
 	Scope   []string `help:"An area that the key is for, as offers, or offers:read; may be given several times. Without it, all that the role may do." placeholder:"AREA"`

@@ -13,7 +13,7 @@ import (
 type Caller struct {
 	Project uint32 // catalog ordinal
 	Key     uint32 // catalog ordinal of the key; 0 is the embedding program
-	Role    string // ADMIN, USER, VIEWER, CHECKOUT, CLIENT
+	Role    string // ADMIN, USER, VIEWER, CHECKOUT, SHOP, CLIENT
 	// Staff is the role of a person who has signed in; 0 is a key.
 	Staff staff.Role
 	// Limits are those of a key; 0 is a key without any.
@@ -110,6 +110,8 @@ const (
 	RoleViewer = "VIEWER"
 	// RoleCheckout validates, reserves, redeems and gives back.
 	RoleCheckout = "CHECKOUT"
+	// RoleShop is RoleCheckout for a whole shop: it writes orders, customers and products, too, and says what it has sold.
+	RoleShop = "SHOP"
 	// RoleManagement is that of management keys, which open /management/v1 of all projects, and nothing else.
 	RoleManagement = "MANAGEMENT"
 	// RoleClient is that of public keys, which only the methods for them take.
@@ -123,7 +125,7 @@ func RoleRank(role string) int {
 	switch role {
 	case RoleAdmin:
 		return 3
-	case RoleUser, RoleCheckout:
+	case RoleUser, RoleCheckout, RoleShop:
 		return 2
 	case RoleViewer:
 		return 1

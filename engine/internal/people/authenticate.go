@@ -71,7 +71,7 @@ func (e *People) caller(v catalog.View, k *catalog.Key, token *catalog.Digest256
 	}
 	caller := core.Caller{Project: k.Project, Key: k.Ordinal, Role: k.Role}
 	core.Proof(&caller).Token = token.Mark()
-	if k.Role == core.RoleCheckout || len(k.Scopes)+len(k.Networks) > 0 {
+	if tableRole(k.Role) != 0 || len(k.Scopes)+len(k.Networks) > 0 {
 		caller.Limits, caller.Bound = limitsOf(k), len(k.Networks) > 0
 	}
 	if class == catalog.ManagementKey {
@@ -96,12 +96,17 @@ func (e *People) ActsAs(project uint32, key string) (core.Caller, bool) {
 	return caller, ok
 }
 
-func limitsOf(k *catalog.Key) staff.Limits {
-	role := staff.Role(0)
-	if k.Role == core.RoleCheckout {
-		role = staff.Checkout
+func limitsOf(k *catalog.Key) staff.Limits { return staff.KeyLimits(tableRole(k.Role), k.Scopes) }
+
+// tableRole is the role of a key in the table of rights; 0 for one that is not there.
+func tableRole(role string) staff.Role {
+	switch role {
+	case core.RoleCheckout:
+		return staff.Checkout
+	case core.RoleShop:
+		return staff.Shop
 	}
-	return staff.KeyLimits(role, k.Scopes)
+	return 0
 }
 
 // OpensFrom reports whether the key of a caller that is Bound opens from an address.

@@ -16,6 +16,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
+// shopsSince is the version of the log whose nodes know the role SHOP. Older ones would refuse such a key everything.
+const shopsSince = 3
+
 // CreateKey makes a server key, or with the role CLIENT a public key. Its secret is in the answer and nowhere else.
 func (e *People) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCreate) (*wire.APIKey, error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
@@ -37,6 +40,10 @@ func (e *People) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCre
 		class = catalog.ClientKey
 	case core.RoleManagement:
 		class = catalog.ManagementKey
+	case core.RoleShop:
+		if err := e.core.VersionFor(ctx, shopsSince); err != nil {
+			return nil, core.Replication(&c, err)
+		}
 	}
 	networks, err := networksOf(&c, wire.Elements(req.Networks))
 	body := &catalog.CreateKey{Project: c.Caller.Project, Name: req.Name, Class: class, Role: role,
