@@ -7131,6 +7131,7 @@ components:
         object: {type: string, const: order}
         redemptions: {type: object, additionalProperties: {$ref: '#/components/schemas/OrderRedemption'}, description: 'Those of a stack, by their ids.'}
         notice: {type: string, description: 'An addition to the Voucherify API. That a card which paid for an order stays charged after the order was cancelled, or that writing the order down has changed none of its codes.'}
+        applied_payment_amount: {type: integer, minimum: 1, description: 'An addition to the Voucherify API. The part of total_applied_discount_amount that gift cards and points have paid, which lowers no tax. Absent is 0.'}
     EarlierOrders:
       description: 'EarlierOrders is what a customer ordered before the shop moved here.'
       type: object
@@ -7307,6 +7308,7 @@ components:
         total_applied_discount_amount: {type: integer}
         subtotal_amount: {type: integer}
         object: {type: string, const: order_item}
+        applied_payment_amount: {type: integer, minimum: 1, description: 'An addition to the Voucherify API. The part of total_applied_discount_amount that gift cards and points have paid, which lowers no tax. Absent is 0.'}
     Rollback:
       description: 'Rollback is the return of a redemption, whole or in part. It is the answer of POST /v1/redemptions/{id}/rollback and an entry of redemption lists.'
       type: object

@@ -35,6 +35,8 @@ type OrderCalculated struct {
 	Redemptions map[string]OrderRedemption `json:"redemptions,omitempty"`
 	// Notice is ours: that a card which paid for an order stays charged after the order was cancelled.
 	Notice string `json:"notice,omitempty"`
+	// AppliedPaymentAmount is ours: the part of TotalAppliedDiscountAmount that gift cards and points have paid. It lowers no tax.
+	AppliedPaymentAmount Opt[int64] `json:"applied_payment_amount,omitzero"`
 }
 
 // OrderCustomer names the customer of an order.
@@ -63,6 +65,8 @@ type OrderItemCalculated struct {
 	TotalAppliedDiscountAmount Opt[int64] `json:"total_applied_discount_amount,omitzero"`
 	SubtotalAmount             Opt[int64] `json:"subtotal_amount,omitzero"`
 	Object                     string     `json:"object"` // order_item
+	// AppliedPaymentAmount is ours: as that of the order.
+	AppliedPaymentAmount Opt[int64] `json:"applied_payment_amount,omitzero"`
 }
 
 func (o *OrderCalculated) appendMinimal(w *writer) {
@@ -84,4 +88,5 @@ func (o *OrderCalculated) appendAmounts(w *writer) {
 	w.optInt("applied_discount_amount", o.AppliedDiscountAmount)
 	w.optInt("items_applied_discount_amount", o.ItemsAppliedDiscountAmount)
 	w.int("total_applied_discount_amount", o.TotalAppliedDiscountAmount)
+	w.optInt("applied_payment_amount", o.AppliedPaymentAmount)
 }

@@ -31,7 +31,7 @@
 //	command.go                what is written to the log
 //	answer.go                 the answer, from what the log has; answer_several.go that for several codes
 //	left_out.go               what an answer says of codes that were left out, also to a retry
-//	steps.go                  what an order cost after each of its codes
+//	steps.go                  what an order cost after each of its codes, and which of them paid
 //	details.go                what is kept of the request and its order
 //	buffers.go                the memory that one redemption leaves to the next
 //
@@ -184,7 +184,7 @@
 //	order_bought.go           what was bought, if several requests redeemed on one order
 //	order_paid.go             what a customer has paid, and what that is after a rollback
 //	order_returned.go         what came back of an order
-//	order_shares.go           what a discount took off each line of an order that was written down
+//	order_shares.go           what was taken off each line of an order that is read
 //	order_gifts.go            free units that codes have added to an order
 //	order_currency.go         in which currency an order is
 //	order_copy.go             an older copy of an order that would undo what was said since

@@ -42,6 +42,7 @@ type RedeemedOn struct {
 	Replaced bool
 	read     bool   // redeemedOnOrder has looked
 	Until    Moment // as of which it is; zero: now
+	paid     int64  // what stands of its gift cards and points, as redeemedOnOrder found
 }
 
 // Order reads an order by its id or source id.
@@ -254,6 +255,11 @@ func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool)
 	out.DiscountAmount, out.AppliedDiscountAmount = wire.Some(off), wire.Some(off)
 	out.ItemsDiscountAmount, out.ItemsAppliedDiscountAmount = wire.Opt[int64]{}, wire.Opt[int64]{}
 	out.TotalDiscountAmount, out.TotalAppliedDiscountAmount, out.TotalAmount = off, off, out.Amount-off
+	paid := int64(0)
+	for i := range o.Redemptions {
+		paid += o.Redemptions[i].paid
+	}
+	out.AppliedPaymentAmount = shownPayment(min(paid, off))
 	return nil
 }
 
@@ -265,7 +271,7 @@ func undiscount(out *wire.OrderCalculated, nothingStands bool) {
 		if nothingStands && l.InitialQuantity.Set {
 			l.Quantity, l.Amount = l.InitialQuantity, l.InitialAmount
 		}
-		l.DiscountQuantity, l.DiscountAmount = absent, absent
+		l.DiscountQuantity, l.DiscountAmount, l.AppliedPaymentAmount = absent, absent, absent
 		if l.InitialQuantity.Or(l.Quantity.Value) >= l.Quantity.Value { // else a copy of the order says what was added
 			l.InitialQuantity, l.InitialAmount = absent, absent
 		}
@@ -314,7 +320,7 @@ func (e *Offers) redeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, left 
 	if r.Rec.Kind == shard.KindOrder {
 		codes = shard.Children(nil, &r.Rec)
 	}
-	r.read = true
+	r.read, r.paid = true, 0
 	back, ended, over := shard.Record{}, 0, Moment{}
 	for _, id := range codes {
 		var one shard.Record
@@ -340,7 +346,9 @@ func (e *Offers) redeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, left 
 				ended, over = ended+1, latest(over, MomentOf(&back))
 			}
 		}
-		left += took
+		if left += took; one.Flags&shard.RecordIsGift != 0 {
+			r.paid += took
+		}
 		if r.Rec.Kind != shard.KindOrder {
 			if out.RollbackDate != 0 {
 				out.RollbackID = e.core.Secret.FormatID(coupon.PrefixRollback, back.ID)

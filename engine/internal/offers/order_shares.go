@@ -1,28 +1,86 @@
 package offers
 
 import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// An order that the shop has written down says of each line what a discount took off it, as the redemption did: an invoice and its
-// taxes need that. Where several requests redeemed, something was given back, or the lines are others by now, only the sum is known.
+// An order says of each line what was taken off it, as its redemptions did: an invoice and its taxes need that. Where a part of
+// a redemption was given back, or the lines are others by now, only the sum is known.
 
-// sharesOf writes the discount into the order as its one redemption has it. off is what stands of all discounts. False: none has.
-func (o *ShopOrder) sharesOf(out *wire.OrderCalculated, off int64) (bool, error) {
-	var one *RedeemedOn
-	for i := range o.Redemptions {
-		switch r := &o.Redemptions[i]; {
-		case r.Over != (Moment{}):
-		case one != nil:
-			return false, nil
-		default:
-			one = r
+// asRedeemed is the order as the redemptions that stand have left it; nil where they are no one order.
+func (o *ShopOrder) asRedeemed() (*wire.OrderCalculated, error) {
+	standing := slices.DeleteFunc(slices.Clone(o.Redemptions), func(r RedeemedOn) bool { return r.Over != Moment{} })
+	switch len(standing) {
+	case 0:
+		return nil, nil
+	case 1:
+		then, _, err := orderFor(standing[0].G, &standing[0].Rec)
+		return then, err
+	}
+	var base *soldOnOrder
+	var with, cards []paidUse
+	for i := range standing {
+		on := &standing[i]
+		s, err := SaleOf(on.G, on.Rec.ID, on.Rec.Project)
+		if err != nil || s == nil || !s.has || on.Reversed || on.G != standing[0].G {
+			return nil, err
+		}
+		if one := (&soldOnOrder{storedOrder: s}); base == nil || compareSales(one, base) > 0 {
+			base = one
+		}
+		for k, use := range s.uses() {
+			if s.children[k].IsDiscount() {
+				with = append(with, use)
+			} else {
+				cards = append(cards, use)
+			}
 		}
 	}
-	if one == nil || off == 0 || o.Sale == nil {
+	if len(with)+len(cards) > coupon.RedeemablesMax {
+		return nil, nil
+	}
+	whole, err := joinSales(standing[0].G, base.storedOrder, with)
+	if err != nil {
+		return nil, err
+	}
+	whole.before = 0 // the earlier requests are among its steps
+	if !whole.payLast(cards) {
+		return nil, nil
+	}
+	return whole.Whole()
+}
+
+// payLast has cards pay what the steps have left of each line, in coins that people can pay. False: that is too little.
+func (s *orderSteps) payLast(cards []paidUse) bool {
+	if currency, err := coupon.ParseCurrency(s.head.Currency); err == nil {
+		s.Order.Coin, s.Order.CardsInCoins = currency.Coin(), true
+	}
+	var again promo.Stack
+	again.Start(&s.Order)
+	for i := range s.Steps {
+		again.Repeat(&s.Steps[i], true)
+	}
+	for _, card := range cards {
+		s.pays |= 1 << len(again.Steps())
+		if again.Gift(promo.Gift{Balance: card.took, Credits: card.took, HasCredits: true}) != coupon.OK {
+			return false
+		}
+	}
+	s.Steps = again.Steps()
+	return true
+}
+
+// sharesOf writes into the order what was taken off each line. off is what stands of all discounts and cards. False: that is
+// not known.
+func (o *ShopOrder) sharesOf(out *wire.OrderCalculated, off int64) (bool, error) {
+	if off == 0 {
 		return false, nil
 	}
-	then, _, err := orderFor(one.G, &one.Rec)
+	then, err := o.asRedeemed()
 	if err != nil || then == nil {
 		return false, err
 	}
@@ -37,10 +95,10 @@ func (o *ShopOrder) sharesOf(out *wire.OrderCalculated, off int64) (bool, error)
 	}
 	for i := range out.Items {
 		was, is := &then.Items[i], &out.Items[i]
-		is.DiscountQuantity, is.DiscountAmount = was.DiscountQuantity, was.DiscountAmount
+		is.DiscountQuantity, is.DiscountAmount, is.AppliedPaymentAmount = was.DiscountQuantity, was.DiscountAmount, was.AppliedPaymentAmount
 		is.AppliedDiscountAmount, is.TotalAppliedDiscountAmount, is.SubtotalAmount = was.AppliedDiscountAmount, was.TotalAppliedDiscountAmount, was.SubtotalAmount
 	}
-	out.DiscountAmount, out.AppliedDiscountAmount = then.DiscountAmount, then.AppliedDiscountAmount
+	out.DiscountAmount, out.AppliedDiscountAmount, out.AppliedPaymentAmount = then.DiscountAmount, then.AppliedDiscountAmount, then.AppliedPaymentAmount
 	out.ItemsDiscountAmount, out.ItemsAppliedDiscountAmount = then.ItemsDiscountAmount, then.ItemsAppliedDiscountAmount
 	out.TotalDiscountAmount, out.TotalAppliedDiscountAmount, out.TotalAmount = off, off, out.Amount-off
 	return true, nil

@@ -170,6 +170,12 @@ func OrderOf(rec *shard.Record) (*wire.OrderCalculated, error) {
 	for i := range items {
 		out.Items = append(out.Items, calculatedItem(&items[i], &res.Lines[i]))
 	}
+	if rec.Flags&shard.RecordIsGift != 0 {
+		out.AppliedPaymentAmount = shownPayment(out.TotalAppliedDiscountAmount)
+		for i := range out.Items {
+			out.Items[i].AppliedPaymentAmount = shownPayment(out.Items[i].TotalAppliedDiscountAmount.Value)
+		}
+	}
 	return &out, nil
 }
 

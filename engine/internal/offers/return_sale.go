@@ -41,7 +41,7 @@ func SaleOf(g *core.ShardGroup, id coupon.ID, project uint32) (*storedOrder, err
 // record that it left: what readSteps does for several.
 func ReadAlone(rec *shard.Record) (s orderSteps, err error) {
 	s.head, s.has = orderHead(rec)
-	s.before = takenBefore(rec)
+	s.before, s.pays = takenBefore(rec), paymentsOf([]shard.Record{*rec})
 	if s.items, err = storedItems(rec); err != nil {
 		return s, err
 	}

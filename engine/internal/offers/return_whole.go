@@ -209,7 +209,7 @@ func joinSales(g *core.ShardGroup, base *storedOrder, with []paidUse) (*storedOr
 		}
 		out.children = append(out.children, *red)
 	}
-	out.Steps, out.paid = again.Steps(), with
+	out.Steps, out.paid, out.pays = again.Steps(), with, paymentsOf(out.children)
 	return out, nil
 }
 

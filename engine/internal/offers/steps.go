@@ -15,8 +15,50 @@ type orderSteps struct {
 	items  []wire.OrderItem
 	Steps  []promo.Step
 	before int64                // taken off by earlier requests
+	pays   payments
 	head   wire.OrderCalculated // what does not depend on the codes
 }
+
+// payments has a bit for each step that is a payment, by a gift card or by points, and no discount. An order has at most
+// coupon.RedeemablesMax steps.
+type payments uint64
+
+// paymentsOf are those among redemptions.
+func paymentsOf(redemptions []shard.Record) (pays payments) {
+	for i := range redemptions {
+		if redemptions[i].Flags&shard.RecordIsGift != 0 {
+			pays |= 1 << i
+		}
+	}
+	return pays
+}
+
+// showPayments says what of the steps from first to end was paid, of the order and of each line.
+func (s *orderSteps) showPayments(out *wire.OrderCalculated, first, end int) {
+	if s.pays == 0 {
+		return
+	}
+	sum := func(of func(*promo.Step) int64) (paid int64) {
+		for i := first; i < end; i++ {
+			if s.pays&(1<<i) != 0 {
+				paid += of(&s.Steps[i])
+			}
+		}
+		return paid
+	}
+	out.AppliedPaymentAmount = shownPayment(sum((*promo.Step).Taken))
+	for line := range out.Items {
+		out.Items[line].AppliedPaymentAmount = shownPayment(sum(func(step *promo.Step) int64 {
+			if line >= len(step.Lines) { // a later code has added it
+				return 0
+			}
+			return step.Lines[line]
+		}))
+	}
+}
+
+// shownPayment is an amount that was paid, as answers have it: not at all if it is nothing.
+func shownPayment(amount int64) wire.Opt[int64] { return wire.Opt[int64]{Value: amount, Set: amount != 0} }
 
 // after renders the order as it was after n codes. What was applied is what the last of
 // them did.
@@ -42,6 +84,7 @@ func (s *orderSteps) after(n int) (*wire.OrderCalculated, error) {
 		}
 		out.Items[i].AppliedDiscountAmount, out.Items[i].TotalAppliedDiscountAmount = wire.Some(own), wire.Some(off)
 	}
+	s.showPayments(out, n-1, n)
 	return out, nil
 }
 
@@ -63,6 +106,7 @@ func (s *orderSteps) show(n int) (*wire.OrderCalculated, error) {
 	for i := range items {
 		out.Items = append(out.Items, calculatedItem(&items[i], &res.Lines[i]))
 	}
+	s.showPayments(&out, 0, n)
 	return &out, nil
 }
 
@@ -77,7 +121,7 @@ func readSteps(parent *shard.Record, children []shard.Record) (s orderSteps, err
 		s.Steps = append(s.Steps, step)
 	}
 	s.head, s.has = orderHead(parent)
-	s.before = takenBefore(parent)
+	s.before, s.pays = takenBefore(parent), paymentsOf(children)
 	if s.items, err = storedItems(parent); err != nil {
 		return s, err
 	}

@@ -213,6 +213,11 @@ func (r *Redemption) noted(p *part, why *wire.Error) *wire.Error {
 // steps is the order as it was evaluated.
 func (r *Redemption) steps() *orderSteps {
 	s := &orderSteps{has: r.cart.has && r.priced == coupon.OK, Order: r.cart.order, Steps: r.ownSteps(), before: r.takenBefore()}
+	for i, p := range r.chosen {
+		if p.Look.View.IsGift {
+			s.pays |= 1 << i
+		}
+	}
 	if asked := r.order; asked != nil {
 		s.items, s.head = asked.Items, r.cart.headOf(asked)
 	}
