@@ -6862,6 +6862,7 @@ components:
         limit_measure: {type: string, enum: [redemptions, discount_amount, gift_amount, order_amount], description: 'What the limit is a number of; absent for one of uses.'}
         validation_rule_id: {type: string, description: 'An addition to the Voucherify API. The validation rule that refused.'}
         rule_key: {type: string, description: 'An addition to the Voucherify API. The key of the rule within it.'}
+        shopper_message: {type: string, description: 'An addition to the Voucherify API. Why the code is not applied, for a shopper, in a language of Accept-Language. A request without that header gets none.'}
     LimitScope:
       description: 'An addition to the Voucherify API. What the limit that is reached counts: all uses of one code, those of one customer of one code or of a campaign, all uses of a campaign, those under one value of an identifier, or the open sessions of a customer.'
       type: string
@@ -7468,6 +7469,7 @@ components:
       properties:
         key: {type: string}
         message: {type: string}
+        shopper_message: {type: string, description: 'An addition to the Voucherify API. Why the code is not applied, for a shopper, in a language of Accept-Language. A request without that header gets none.'}
     GiftOffer:
       description: 'GiftOffer is how much of a gift card would be taken, and what it holds.'
       type: object
@@ -9816,6 +9818,7 @@ components:
         limit_measure: {type: string}
         validation_rule_id: {type: string}
         rule_key: {type: string}
+        shopper_message: {type: string}
     APIKey:
       description: 'APIKey is a server key. app_token is shown once, by the answer that made it.'
       type: object

@@ -52,6 +52,7 @@ type RuleRequest struct {
 	same       Interval // see Same; zero is always
 	unanswered bool
 	broken     string // see Broken
+	demand     Demand // see Demand
 }
 
 // RuleContext knows of a request what stands elsewhere. It is asked by the rules that need it,
@@ -89,6 +90,34 @@ func (q *RuleRequest) Unanswered() bool { return q.unanswered }
 
 // Broken is the key of the rule that refused.
 func (q *RuleRequest) Broken() string { return q.broken }
+
+// Demand is what a shopper may hear of the rule that refused.
+type Demand struct {
+	Message string // the rule's own; "" for none
+	Least   int64  // the smallest amount of an order that meets it; 0 where it wants something else
+}
+
+// Demand is that of the rule that refused.
+func (q *RuleRequest) Demand() Demand { return q.demand }
+
+// least is the smallest amount that meets a condition on the amount, if the order costs less; else 0.
+func (c *condition) least(q *RuleRequest) (least int64) {
+	if c.subject > orderTotalAmount || c.unknown(q) != coupon.OK {
+		return 0
+	}
+	for i := range c.tests {
+		switch t := &c.tests[i]; t.operator {
+		case opAtLeast:
+			least = max(least, t.numbers[0])
+		case opMore:
+			least = max(least, t.numbers[0]+1)
+		}
+	}
+	if c.amount(q) >= least {
+		return 0
+	}
+	return least
+}
 
 func (q *RuleRequest) narrow(same Interval) { q.same = q.Same().Intersect(same) }
 
@@ -198,9 +227,8 @@ func (r *Rules) Check(q *RuleRequest) (refusal coupon.Outcome, details string) {
 	default:
 		refusal = coupon.OrderRules
 	}
-	q.broken = c.key
-	if said := c.message.For(q.Languages); said != "" {
-		return refusal, said
+	if q.broken, q.demand = c.key, (Demand{c.message.For(q.Languages), c.least(q)}); q.demand.Message != "" {
+		return refusal, q.demand.Message
 	}
 	if said := c.plainly(q); said != "" {
 		return refusal, said

@@ -45,6 +45,9 @@ type Error struct {
 	// RetryAfter is the header Retry-After in seconds, where the server knows how long the
 	// refusal lasts; 0 leaves it to the server's usual one.
 	RetryAfter int64 `json:"-"`
+	// ShopperMessage says to a shopper why her code is refused, in a language of Accept-Language. A request without that
+	// header gets none.
+	ShopperMessage string `json:"shopper_message,omitempty"`
 }
 
 // NewError returns the Error of a key with its status, message and outcome from

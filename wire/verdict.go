@@ -58,6 +58,8 @@ type ResultDetails struct {
 type ResultReason struct {
 	Key     string `json:"key"`
 	Message string `json:"message"`
+	// ShopperMessage is ours: as that of Error.
+	ShopperMessage string `json:"shopper_message,omitempty"`
 }
 
 // GiftOffer is how much of a gift card would be taken, and what it holds.
@@ -102,13 +104,13 @@ func SkippedFor(id, key string) RedeemableResult {
 		message = "A redeemable before this one is refused, and all or none are applied."
 	}
 	return RedeemableResult{Status: Skipped, ID: id, Object: ObjectVoucher,
-		Result: ResultDetails{Details: &ResultReason{key, message}}}
+		Result: ResultDetails{Details: &ResultReason{Key: key, Message: message}}}
 }
 
 // RefusedWith is the verdict on a voucher that was refused.
 func RefusedWith(id string, why *Error) RedeemableResult {
 	return RedeemableResult{Status: Inapplicable, ID: id, Object: ObjectVoucher,
-		Result: ResultDetails{Error: why, Details: &ResultReason{why.Key, why.Message}}}
+		Result: ResultDetails{Error: why, Details: &ResultReason{why.Key, why.Message, why.ShopperMessage}}}
 }
 
 // Of returns the same verdict on another kind of redeemable.

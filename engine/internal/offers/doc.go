@@ -49,6 +49,7 @@
 //	past.go                   what a customer ordered before, for rules such as "first order"
 //	schema_check.go           whether the metadata of a request are allowed
 //	refuse.go                 what a refusal says: which limit, which date, which currency
+//	shopper.go                what a shopper reads of a refusal; shopper_languages.go the sentences, in each language
 //
 // The same request again, and the same order again:
 //

@@ -53,7 +53,7 @@ func (r *Redemption) appendLeftOut(details []byte) []byte {
 }
 
 // leftOutOf reads what appendLeftOut wrote.
-func leftOutOf(c *core.Call, rec *shard.Record) (inapplicable, skipped []wire.RedeemableResult, err error) {
+func leftOutOf(c *core.Call, rec *shard.Record) (inapplicable, untried []wire.RedeemableResult, err error) {
 	text := shard.DetailOf(rec.Details, shard.TagLeftOut)
 	if text == nil {
 		return nil, nil, nil
@@ -67,15 +67,16 @@ func leftOutOf(c *core.Call, rec *shard.Record) (inapplicable, skipped []wire.Re
 		l := &list[i]
 		object := cmp.Or(l.Object, wire.ObjectVoucher)
 		if _, refused := wire.Lookup(l.Key); !refused || l.Key == wire.SkipNoEffect {
-			all = append(all, wire.SkippedFor(l.ID, l.Key).Of(object))
+			all = append(all, Skipped(c, l.ID, l.Key, object))
 			continue
 		}
 		e := core.Fail(c, l.Key, l.Details)
 		e.ResourceID, e.ResourceType, e.Field = l.ID, object, l.Field
 		e.LimitScope, e.LimitPeriod, e.LimitMeasure = l.Scope, l.Period, l.Measure
 		e.ValidationRuleID, e.RuleKey = l.Rule, l.RuleKey
+		e.ShopperMessage = shopperSentence(c, e)
 		all = append(all, wire.RefusedWith(l.ID, e).Of(object))
 	}
-	inapplicable, skipped = wire.LeftOut(all)
-	return inapplicable, skipped, nil
+	inapplicable, untried = wire.LeftOut(all)
+	return inapplicable, untried, nil
 }

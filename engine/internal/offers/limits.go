@@ -189,6 +189,7 @@ func (r *Redemption) refusalOf(p *part, c *shard.Check) *wire.Error {
 			e.Details = strconv.FormatInt(c.Actual, 10) + " of " + strconv.FormatInt(c.Wanted, 10) + takenWords(l)
 		}
 	}
+	e.ShopperMessage = r.forShopper(p, c, e)
 	return e
 }
 

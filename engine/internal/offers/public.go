@@ -131,7 +131,9 @@ func (r *Redemption) told(p *part, why *wire.Error) *wire.Error {
 	if r.E.typos.of(r.View, r.project, p.asked.ID) {
 		details = typingError
 	}
-	return core.Fail(r.C, wire.KeyNotApplicable, details)
+	hidden := core.Fail(r.C, wire.KeyNotApplicable, details)
+	hidden.ShopperMessage = shopperSentence(r.C, hidden)
+	return hidden
 }
 
 // toldAtEnd is told for the error that ends a redemption.

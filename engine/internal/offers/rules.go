@@ -51,6 +51,7 @@ type brokenRule struct {
 	details string
 	rule    *catalog.ValidationRule // nil: it is gone
 	key     string                  // of the rule within it
+	demand  promo.Demand
 }
 
 // orderAmounts are those of the order as rules see it.
@@ -115,7 +116,7 @@ func (r *Redemption) followRules(p *part) {
 		same := q.Same()
 		p.from, p.until = max(p.from, same.From), min(p.until, same.Until)
 		if refusal != coupon.OK {
-			if p.broken = (brokenRule{refusal, details, one.ValidationRule, q.Broken()}); q.Unanswered() {
+			if p.broken = (brokenRule{refusal, details, one.ValidationRule, q.Broken(), q.Demand()}); q.Unanswered() {
 				r.E.Metrics.RulesUnanswered.Inc()
 			}
 			return

@@ -14,7 +14,7 @@ type orderSteps struct {
 	Order  promo.Order
 	items  []wire.OrderItem
 	Steps  []promo.Step
-	before int64                // taken off by earlier requests
+	before int64 // taken off by earlier requests
 	pays   payments
 	head   wire.OrderCalculated // what does not depend on the codes
 }

@@ -146,9 +146,9 @@ func (r *Redemption) fillValidation(out *wire.ValidationResponse) error {
 			out.Redeemables = append(out.Redeemables, wire.RefusedWith(p.asked.ID, r.told(p, r.noted(p, r.refusalOf(p, why)))).Of(p.object()))
 			failed = !r.partial
 		case p.skip != "":
-			out.Redeemables = append(out.Redeemables, wire.SkippedFor(p.asked.ID, p.skip).Of(p.object()))
+			out.Redeemables = append(out.Redeemables, Skipped(r.C, p.asked.ID, p.skip, p.object()))
 		case failed:
-			out.Redeemables = append(out.Redeemables, wire.SkippedFor(p.asked.ID, wire.SkipAfterRefusal).Of(p.object()))
+			out.Redeemables = append(out.Redeemables, Skipped(r.C, p.asked.ID, wire.SkipAfterRefusal, p.object()))
 		default:
 			applied++
 			order, err := s.after(applied)

@@ -1,0 +1,123 @@
+package offers
+
+import (
+	"strings"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// The message and the details of a refusal are for the shop's staff. A shopper gets one sentence that says what she can do, and
+// nothing of other customers: a code that is somebody else's reads like one that does not exist. Only a request that names a
+// language gets it, so the others pay nothing for it.
+
+// sentence is one thing that a shopper is told.
+type sentence uint8
+
+const (
+	sayInvalid sentence = iota
+	sayNotYet
+	sayExpired
+	sayNotNow
+	saySignIn
+	sayNotForYou
+	sayOwnReferral
+	sayEmptyCart
+	sayCurrency
+	sayNotThisOrder
+	sayFromAmount // with an amount
+	sayUsedUp
+	sayUsedByYou
+	sayUsedForNow
+	sayCardEmpty
+	sayCardHas // with an amount
+	sayFewPoints
+	sayNoEffect
+	sayLocked
+	sayEnterPIN
+	sayWrongPIN
+	sayPINWait
+	sayNotTogether
+	sayOtherFirst
+	sentenceCount
+)
+
+// sentenceOfKey has the keys of refusals, and of codes that are skipped. Others get sayInvalid.
+var sentenceOfKey = map[string]sentence{
+	wire.KeyVoucherNotActive: sayNotYet, wire.KeyVoucherExpired: sayExpired, coupon.VoucherNotActiveNow.Key(): sayNotNow,
+	coupon.MissingCustomer.Key(): saySignIn, coupon.ReferrerRedeems.Key(): sayOwnReferral,
+	coupon.MissingOrder.Key(): sayEmptyCart, coupon.MissingAmount.Key(): sayEmptyCart, coupon.CurrencyMismatch.Key(): sayCurrency,
+	coupon.OrderRules.Key(): sayNotThisOrder, coupon.RedemptionRules.Key(): sayNotThisOrder,
+	wire.KeyQuantityExceeded: sayUsedUp, wire.KeyBudgetExceeded: sayUsedUp,
+	wire.KeyGiftAmountExceeded: sayCardEmpty, coupon.PointsExceeded.Key(): sayFewPoints,
+	wire.KeyNoEffect: sayNoEffect, wire.KeyLockedBySession: sayLocked,
+	coupon.PINRequired.Key(): sayEnterPIN, wire.KeyWrongPIN: sayWrongPIN, coupon.PINWait.Key(): sayPINWait,
+	wire.SkipLimit: sayNotTogether, wire.SkipCategoryLimit: sayNotTogether, wire.SkipExclusiveLimit: sayNotTogether,
+	wire.SkipExclusiveCategoryLimit: sayNotTogether, wire.SkipExclusion: sayNotTogether, wire.SkipAfterRefusal: sayOtherFirst,
+}
+
+// forShopper is the sentence for a code that was just refused, with what the look has seen.
+func (r *Redemption) forShopper(p *part, c *shard.Check, e *wire.Error) string {
+	if r.C.Languages == "" {
+		return ""
+	}
+	in, v := languageOf(r.C), &p.Look.View
+	byRule := c.Outcome == p.broken.refusal && e.Field == ""
+	switch {
+	case byRule && p.broken.demand.Message != "":
+		return p.broken.demand.Message
+	case byRule && p.broken.demand.Least > 0:
+		return in.withAmount(sayFromAmount, p.broken.demand.Least, r.cart.currency)
+	case byRule && c.Outcome == coupon.CustomerRules:
+		return in.says[sayNotForYou]
+	case c.Outcome == coupon.GiftAmountExceeded && c.Actual > 0:
+		return in.withAmount(sayCardHas, c.Actual, coupon.Currency(v.Currency))
+	}
+	return in.says[sentenceOf(e)]
+}
+
+// shopperSentence is the sentence for a refusal of which no more is known than it says itself.
+func shopperSentence(c *core.Call, e *wire.Error) string {
+	if c.Languages == "" {
+		return ""
+	}
+	return languageOf(c).says[sentenceOf(e)]
+}
+
+func sentenceOf(e *wire.Error) sentence {
+	said := sentenceOfKey[e.Key]
+	switch {
+	case said != sayUsedUp:
+		return said
+	case e.LimitPeriod != "":
+		return sayUsedForNow
+	case e.LimitScope == wire.ScopePerCustomerPerCode, e.LimitScope == wire.ScopePerCustomerPerCampaign:
+		return sayUsedByYou
+	}
+	return said
+}
+
+// Skipped is the verdict on a code that was not tried.
+func Skipped(c *core.Call, id, key, object string) wire.RedeemableResult {
+	verdict := wire.SkippedFor(id, key).Of(object)
+	verdict.Result.Details.ShopperMessage = shopperSentence(c, &wire.Error{Key: key})
+	return verdict
+}
+
+// languageOf is the first of the caller's languages that there are sentences in, whatever its region; else English.
+func languageOf(c *core.Call) *shopperLanguage {
+	for _, tag := range Languages(c) {
+		name, _, _ := strings.Cut(strings.ReplaceAll(tag, "_", "-"), "-")
+		if known := shopperLanguages[strings.ToLower(name)]; known != nil {
+			return known
+		}
+	}
+	return shopperLanguages["en"]
+}
+
+func (l *shopperLanguage) withAmount(said sentence, amount int64, in coupon.Currency) string {
+	money := strings.Replace(in.Decimal(amount), ".", l.decimal, 1) + " " + in.String()
+	return strings.Replace(l.says[said], amountPlace, money, 1)
+}
