@@ -78,6 +78,8 @@ type Project struct {
 	CardSalesADay int64 `json:"card_sales_a_day,omitempty" since:"3"`
 	// QuestionsStop: a list with open questions is not imported.
 	QuestionsStop bool `json:"questions_stop_imports,omitempty" since:"3"`
+	// SessionsTakeOver: a session takes over what others of the same customer have reserved.
+	SessionsTakeOver bool `json:"sessions_take_over,omitempty" since:"3"`
 	// Evaluation is by which rules new discounts are computed, where they do not say it; 0 is 1.
 	Evaluation uint8 `json:"evaluation,omitempty" since:"3"`
 	// Defaults says whose defaults hold where a request says nothing, in the API's word; empty is Scrip's.

@@ -25,6 +25,7 @@ type CreateProject struct {
 	Evaluation        uint8  `json:"evaluation,omitempty" since:"3"` // see Project
 	GiftCards         string `json:"gift_cards,omitempty" since:"3"` // see StackingRules
 	Defaults          string `json:"defaults,omitempty" since:"3"`   // see Project
+	SessionsTakeOver  bool   `json:"sessions_take_over,omitempty" since:"3"`
 }
 
 // UpdateProject changes settings of a project, or switches it. Every update
@@ -49,6 +50,7 @@ type UpdateProject struct {
 	CardSalesADay       Patch[int64]    `json:"card_sales_a_day,omitzero" since:"3"`
 	Defaults            Patch[string]   `json:"defaults,omitzero" since:"3"`
 	QuestionsStop       Patch[bool]     `json:"questions_stop_imports,omitzero" since:"3"`
+	SessionsTakeOver    Patch[bool]     `json:"sessions_take_over,omitzero" since:"3"`
 }
 
 func (*Init) kind() Kind          { return KindInit }
@@ -135,7 +137,7 @@ func (b *CreateProject) apply(x *txn) Reply {
 		ID: x.mint(coupon.PrefixProject), Ordinal: uint32(x.next.projects.size()) + 1, Name: b.Name,
 		Currency: b.Currency, CaseSensitive: b.CaseSensitive, CodeVersion: b.CodeVersion,
 		IdempotencySource: b.IdempotencySource, RollbackWindow: b.RollbackWindow, Active: true, WholeDays: b.WholeDays,
-		Stacking: StackingRules{NoEffect: b.NoEffect, GiftCards: b.GiftCards}, Evaluation: b.Evaluation, Defaults: b.Defaults,
+		Stacking: StackingRules{NoEffect: b.NoEffect, GiftCards: b.GiftCards}, Evaluation: b.Evaluation, Defaults: b.Defaults, SessionsTakeOver: b.SessionsTakeOver,
 		Created: x.next.now, Updated: x.next.now, Version: x.next.index,
 	}
 	x.next.putProject(nil, p)
@@ -166,6 +168,7 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	b.GoodwillADay.onto(&p.GoodwillADay, "goodwill_a_day", &changed)
 	b.CardSalesADay.onto(&p.CardSalesADay, "card_sales_a_day", &changed)
 	b.QuestionsStop.onto(&p.QuestionsStop, "questions_stop_imports", &changed)
+	b.SessionsTakeOver.onto(&p.SessionsTakeOver, "sessions_take_over", &changed)
 	b.Evaluation.onto(&p.Evaluation, "evaluation", &changed)
 	b.Defaults.onto(&p.Defaults, "defaults", &changed)
 	switches := len(changed)

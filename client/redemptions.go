@@ -116,6 +116,11 @@ func (c *Client) ReleaseSession(ctx context.Context, code, session string) error
 	return c.do(ctx, changing(http.MethodDelete, nil, "vouchers", code, "sessions", session), nil)
 }
 
+// EndSession lets go all that a session has reserved. It succeeds also when that was nothing.
+func (c *Client) EndSession(ctx context.Context, session string) error {
+	return c.do(ctx, changing(http.MethodDelete, nil, "sessions", session), nil)
+}
+
 // Redemption reads a redemption, a rollback or a return.
 func (c *Client) Redemption(ctx context.Context, id string) (*wire.RedemptionEntry, error) {
 	return get[wire.RedemptionEntry](ctx, c, reading("redemptions", id))

@@ -325,6 +325,17 @@ paths:
       responses:
         '204': {description: The session holds nothing of the voucher.}
         default: {$ref: '#/components/responses/Error'}
+  /v1/sessions/{sessionKey}:
+    delete:
+      operationId: endSession
+      tags: [validations]
+      summary: Let go all that a session has reserved
+      description: 'Codes, cards and promotion tiers. Succeeds also when the session had reserved nothing, or its time was over.'
+      parameters:
+        - {name: sessionKey, in: path, required: true, schema: {type: string}}
+      responses:
+        '204': {description: The session holds nothing.}
+        default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/{code}/transactions:
     get:
       operationId: listVoucherTransactions
@@ -6978,6 +6989,7 @@ components:
         type: {type: string, enum: [LOCK]}
         ttl: {type: integer, minimum: 0, description: 'How long it lasts, in ttl_unit; 0 and absent mean as long as the campaign allows by default. What is longer than the campaign allows is cut.'}
         ttl_unit: {type: string, enum: [DAYS, HOURS, MINUTES, SECONDS, MILLISECONDS, MICROSECONDS, NANOSECONDS]}
+        paying: {type: boolean, description: 'An addition to the Voucherify API. The customer is paying for this cart, so no other cart of hers takes the reservation over.'}
     SessionGranted:
       description: 'What was reserved, and for how long.'
       type: object
@@ -9839,7 +9851,7 @@ components:
     Project:
       description: 'Project is the tenant that a key belongs to.'
       type: object
-      required: [cancel_rolls_back, card_sales_a_day, case_sensitive, created_at, currency, defaults, email_identity, evaluation, goodwill_a_day, id, idempotency_source, name, not_goods, object, public_keys, questions_stop_imports, rollback_window_seconds, sessions_per_customer, stacking_rules, time_zone]
+      required: [cancel_rolls_back, card_sales_a_day, case_sensitive, created_at, currency, defaults, email_identity, evaluation, goodwill_a_day, id, idempotency_source, name, not_goods, object, public_keys, questions_stop_imports, rollback_window_seconds, sessions_per_customer, sessions_take_over, stacking_rules, time_zone]
       properties:
         id: {type: string}
         name: {type: string}
@@ -9862,6 +9874,7 @@ components:
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: project}
+        sessions_take_over: {type: boolean, description: 'A session takes over what others of the same customer have reserved, unless these are being paid.'}
     NotGoods:
       description: 'An addition to the Voucherify API. NotGoods are lines of orders that no discount of goods touches, by the name that the shop gives them as product, SKU or source id.'
       type: object
@@ -9893,6 +9906,7 @@ components:
         not_goods: {oneOf: [{$ref: '#/components/schemas/NotGoodsUpdate'}, {type: 'null'}]}
         stacking_rules: {oneOf: [{$ref: '#/components/schemas/StackingRulesUpdate'}, {type: 'null'}]}
         public_keys: {oneOf: [{$ref: '#/components/schemas/PublicKeysUpdate'}, {type: 'null'}]}
+        sessions_take_over: {type: [boolean, 'null']}
     PublicKeys:
       description: 'PublicKeys is what a project lets pages in shoppers'' browsers do with public keys. An addition to the Voucherify API.'
       type: object

@@ -169,7 +169,7 @@ func TestReservedOnceForEachCustomer(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		w.shop().Create("EACH", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null,"per_customer":1}}`)
 		ann := `,"customer":{"source_id":"ann"}`
-		if v := w.shop().Validate("EACH", lock("one", 60)+ann); !v.Valid {
+		if v := w.shop().Validate("EACH", strings.Replace(lock("one", 60), `"type"`, `"paying":true,"type"`, 1)+ann); !v.Valid {
 			t.Fatalf("%s", v.AppendJSON(nil))
 		}
 		w.shop().Refused("EACH", lock("two", 60)+ann, wire.KeyLockedBySession)

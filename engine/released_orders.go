@@ -159,6 +159,11 @@ func (e *Engine) ReleaseSession(ctx context.Context, c Call, code string, key st
 	return e.offers.ReleaseSession(ctx, c, code, key)
 }
 
+// EndSession lets go all that a session holds. It is done also where that is nothing.
+func (e *Engine) EndSession(ctx context.Context, c Call, key string) error {
+	return e.offers.EndSession(ctx, c, key)
+}
+
 // ChangeOrder changes an order that codes were redeemed on: other lines, another amount, other codes. What the order has
 // taken is its own, and nobody else can take it in between. ref is its id or source id; out is filled on success.
 func (e *Engine) ChangeOrder(ctx context.Context, c Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error {

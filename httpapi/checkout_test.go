@@ -23,6 +23,7 @@ var checkoutCases = []givingCase{
 	{"validations.create", post, "/v1/validations", `{"redeemables":[{"object":"voucher","id":"SAVE"}],"order":{"amount":2000},` + annSent + `}`},
 	{"validations.create", post, "/v1/validations", `{"redeemables":[{"object":"voucher","id":"SAVE"}],"session":{"type":"LOCK","key":"s1"},"order":{"amount":2000},` + annSent + `}`},
 	{"vouchers.release_session", del, "/v1/vouchers/SAVE/sessions/s1", ``},
+	{"sessions.end", del, "/v1/sessions/s1", ``},
 	{"explain", post, "/v1/explain", `{"redeemables":[{"object":"voucher","id":"SAVE"},{"object":"voucher","id":"RULED"}],"order":{"amount":2000},` + annSent + `}`},
 	{"find", post, "/v1/find", `{"text":"told@shop.example"}`},
 	{"find", post, "/v1/find", `{"text":"{USED}"}`},

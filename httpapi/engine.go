@@ -99,6 +99,7 @@ type voucherKeeper interface {
 	SetVoucherEnabled(ctx context.Context, c engine.Call, code string, on bool) (*wire.Voucher, error)
 	// ReleaseSession succeeds also when the session held nothing of the voucher.
 	ReleaseSession(ctx context.Context, c engine.Call, code, session string) error
+	EndSession(ctx context.Context, c engine.Call, session string) error
 	ChangeBalance(ctx context.Context, c engine.Call, code string, req *wire.BalanceChange) (*wire.BalanceResponse, error)
 	// Timeline lists the events of a voucher.
 	Timeline(ctx context.Context, c engine.Call, code string, p engine.Page) (*wire.List[wire.Event], error)

@@ -209,6 +209,10 @@ func (f *fake) Return(_ context.Context, c engine.Call, id string, req *wire.Ret
 	return &wire.Return{ID: "rr_1", Object: "return", Redemption: id, Dry: req.Dry}, f.saw(c, "Return", id, req.Items[0].ProductID, req.Policy)
 }
 
+func (f *fake) EndSession(_ context.Context, c engine.Call, session string) error {
+	return f.saw(c, "EndSession", session)
+}
+
 func (f *fake) ReleaseSession(_ context.Context, c engine.Call, code, session string) error {
 	return f.saw(c, "ReleaseSession", code, session)
 }

@@ -86,6 +86,7 @@ func keyRoutes() []route {
 		{method: post, path: "/v1/redemptions/{redemptionId}/rollbacks", name: "redemptions.rollbacks", access: accessChange, area: staff.RollBack, body: bodyJSON, handle: rollBackAll},
 		{method: post, path: "/v1/redemptions/{redemptionId}/returns", name: "redemptions.returns", access: accessChange, area: staff.RollBack, body: bodyJSON, handle: returnGoods},
 		{method: post, path: "/v1/validations", name: "validations.create", access: accessRead, area: staff.Try, body: bodyJSON, handle: validate, minimal: true, fast: true},
+		{method: del, path: "/v1/sessions/{sessionKey}", name: "sessions.end", access: accessChange, area: staff.Redeem, body: bodyNone, handle: endSession},
 		{method: post, path: "/v1/explain", name: "explain", access: accessRead, area: staff.Try, body: bodyJSON, handle: explain},
 		{method: post, path: "/v1/find", name: "find", access: accessRead, area: staff.Project, body: bodyJSON, handle: find},
 

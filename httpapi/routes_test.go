@@ -60,6 +60,7 @@ var calls = map[string]struct {
 	"vouchers.enable":          {"/v1/vouchers/MINE/enable", "", "SetVoucherEnabled MINE true", 200},
 	"vouchers.disable":         {"/v1/vouchers/MINE/disable", "{}", "SetVoucherEnabled MINE false", 200},
 	"vouchers.release_session": {"/v1/vouchers/A%2FB/sessions/cart%207", "", "ReleaseSession A/B cart 7", 204},
+	"sessions.end":             {"/v1/sessions/cart%207", "", "EndSession cart 7", 204},
 	"vouchers.balance":         {"/v1/vouchers/MINE/balance", `{"amount":-5}`, "ChangeBalance MINE -5", 200},
 	"vouchers.transactions":    {"/v1/vouchers/MINE/transactions?starting_after_id=vtx_1", "", "Transactions MINE vtx_1 0", 200},
 	"vouchers.timeline":        {"/v1/vouchers/MINE/timeline?limit=3", "", "Timeline MINE 3", 200},

@@ -115,6 +115,9 @@ func releaseSession(x *exchange) error {
 	return x.done(x.server.engine.ReleaseSession(x.ctx, x.call, code, session))
 }
 
+// endSession is DELETE /v1/sessions/{sessionKey}.
+func endSession(x *exchange) error { return deleteOne(x, x.server.engine.EndSession) }
+
 // changeBalance is POST /v1/vouchers/{code}/balance.
 func changeBalance(x *exchange) error { return putOne(x, x.server.engine.ChangeBalance) }
 

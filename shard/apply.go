@@ -88,6 +88,8 @@ func (s *Shard) decide(h *Header, body []byte, r *Reply) error {
 		return s.applyTransfer(h, body, r)
 	case KindTryPIN:
 		return s.applyTryPIN(h, body, r)
+	case KindTakeOver:
+		return s.applyTakeOver(h, body, r)
 	case KindMessage:
 		return s.applyMessage(h, body, r)
 	}

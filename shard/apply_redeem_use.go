@@ -12,7 +12,7 @@ import (
 
 // reserve makes the order the reservation of its session, in the place of the one before.
 func (s *Shard) reserve(h *Header, o *redemption, r *Reply) {
-	made := &reservation{name: o.Session, until: min(o.ReserveUntil, s.now+coupon.SessionSecondsMax*1000), customer: o.customer}
+	made := &reservation{name: o.Session, until: min(o.ReserveUntil, s.now+coupon.SessionSecondsMax*1000), customer: o.customer, paying: o.Paying}
 	for i := range o.Parts {
 		p, v := &o.Parts[i], &o.codes[i].view
 		part := reservedPart{slot: p.Slot, ordinal: p.Ordinal, campaign: v.Campaign, applied: p.counted(), gift: p.Gift, order: p.countedOrder(),

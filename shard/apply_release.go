@@ -62,7 +62,7 @@ func (s *Shard) applyRelease(h *Header, body []byte, r *Reply) error {
 	var rest *reservation
 	if q.OneCode && old != nil {
 		found := false
-		if rest, found = old.without(h.Slot, q.Ordinal); !found {
+		if rest, found = old.without(func(p reservedPart) bool { return p.slot == h.Slot && p.ordinal == q.Ordinal }); !found {
 			old = nil
 		}
 	}
@@ -106,7 +106,7 @@ func (s *Shard) fillReserved(v *CodeView, customer coupon.ID, own *reservation) 
 // goroutine, or under meta.
 func (s *Shard) reservationsOf(customer coupon.ID, own *reservation) (n int64) {
 	for _, person := range s.persons(customer) {
-		n += s.reservations.sessions[person]
+		n += int64(len(s.reservations.sessions[person]))
 	}
 	if own != nil && own.customer != (coupon.ID{}) && s.isPerson(customer, own.customer) {
 		n--

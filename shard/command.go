@@ -44,6 +44,7 @@ const (
 	KindMessage       Kind = 29 // a command that came from a queue, with what it is known by
 	KindTransfer      Kind = 30 // points move between two cards of one customer; its records are two KindBalance
 	KindTryPIN        Kind = 31 // somebody gives the PIN of a card
+	KindTakeOver      Kind = 32 // a session gets what other sessions of its customer have reserved
 )
 
 // String is the kind's name in logs and events; unique and never changed.
@@ -64,7 +65,7 @@ var kindNames = [...]string{
 	KindPublish: "publish",
 	KindSale:    "sale", KindHappening: "happening", KindExpire: "expire", KindPending: "pending",
 	KindWithdraw: "withdraw", KindReplace: "replace", KindPast: "past", KindMessage: "message", KindTransfer: "transfer",
-	KindTryPIN: "try_pin",
+	KindTryPIN: "try_pin", KindTakeOver: "take_over",
 }
 
 // Command flags.

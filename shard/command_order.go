@@ -49,6 +49,8 @@ type Order struct {
 	// Shared has the order count under a limit as long as one of its codes stands that counts it there. Commands from
 	// before there was such a flag give it back with the first of those codes (S1).
 	Shared bool
+	// Paying: nobody takes the reservation over, see TakeOver.
+	Paying bool
 }
 
 // NoCode stands for the ordinal of a code that does not exist.
@@ -92,14 +94,15 @@ const (
 	orderNamed   = 1 << 1
 	orderKept    = 1 << 2
 	orderShared  = 1 << 3
-	orderFlags   = orderCreates | orderNamed | orderKept | orderShared
+	orderPaying  = 1 << 4
+	orderFlags   = orderCreates | orderNamed | orderKept | orderShared | orderPaying
 )
 
 // AppendOrder appends the body to dst.
 func AppendOrder(dst []byte, r *Order) []byte {
 	le := binary.LittleEndian
 	dst = append(dst, boolByte(r.NewCustomer != nil)*orderCreates|boolByte(r.Name != 0)*orderNamed|boolByte(r.Kept)*orderKept|
-		boolByte(r.Shared)*orderShared)
+		boolByte(r.Shared)*orderShared|boolByte(r.Paying)*orderPaying)
 	dst = le.AppendUint32(dst, r.Project)
 	dst = le.AppendUint16(dst, r.Currency)
 	dst = le.AppendUint32(dst, r.Anchor)
@@ -163,7 +166,7 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, fewest int) error {
 	if flags&orderNamed != 0 {
 		r.Name = c.U64()
 	}
-	r.Kept, r.Shared = flags&orderKept != 0, flags&orderShared != 0
+	r.Kept, r.Shared, r.Paying = flags&orderKept != 0, flags&orderShared != 0, flags&orderPaying != 0
 	n := c.Count(coupon.RedeemablesMax)
 	for range n {
 		if len(parts) < cap(parts) {

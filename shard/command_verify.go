@@ -26,14 +26,7 @@ func verifyBody(kind Kind, body []byte) error {
 	case KindRollback:
 		return decodeRollback(body, new(Rollback))
 	case KindCreate:
-		q := new(Create)
-		if err := q.fields(reading(body)).end(); err != nil {
-			return err
-		}
-		if _, err := q.Rules.AppendFolded(nil, q.Code.Issued); err != nil { // as Apply will do
-			return fmt.Errorf("text of a code: %w", ErrFormat)
-		}
-		return nil
+		return verifyCreate(body)
 	case KindImport:
 		return verifyImport(body)
 	case KindEnable:
@@ -82,10 +75,23 @@ func verifyBody(kind Kind, body []byte) error {
 		return new(Transfer).fields(reading(body)).end()
 	case KindTryPIN:
 		return new(TryPIN).fields(reading(body)).end()
+	case KindTakeOver:
+		return new(TakeOver).fields(reading(body)).end()
 	case KindMessage:
 		return verifyMessage(body)
 	case KindCampaign:
 		return new(Campaign).fields(reading(body)).end()
 	}
 	return fmt.Errorf("kind %d: %w", kind, ErrFormat)
+}
+
+func verifyCreate(body []byte) error {
+	q := new(Create)
+	if err := q.fields(reading(body)).end(); err != nil {
+		return err
+	}
+	if _, err := q.Rules.AppendFolded(nil, q.Code.Issued); err != nil { // as Apply will do
+		return fmt.Errorf("text of a code: %w", ErrFormat)
+	}
+	return nil
 }

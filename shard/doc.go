@@ -33,6 +33,7 @@
 //	apply_return.go           gives an order back, or goods of it
 //	apply_replace.go          an order that changes: has it redeem anew
 //	apply_release.go          when a reservation ends, and what lets it go
+//	apply_take_over.go        a newer cart of a customer gets what her older ones have reserved
 //	apply_issue.go            makes codes, one or many; when a text is taken
 //	apply_claim.go            binds a key to its request before the first of several changes
 //	apply_message.go          a message of a queue is carried out once

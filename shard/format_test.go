@@ -81,7 +81,9 @@ func formatCommands() []*command {
 		&command{formatHeader(KindTransfer), &Transfer{1, 2, 0x124, 3, 250}},
 		&command{formatHeader(KindTryPIN), &TryPIN{1, 2, coupon.PIN{Hash: 3, Salt: 4}}},
 		&command{formatHeader(KindUpdate), &Update{Ordinal: 1, Project: 2, Set: Spec{PIN: coupon.PIN{Hash: 3, Salt: 4}}, Details: details}},
-		&command{formatHeader(KindUpdate), &Update{Ordinal: 1, Project: 2, Details: details, DropsPIN: true, EndsPINWait: true}})
+		&command{formatHeader(KindUpdate), &Update{Ordinal: 1, Project: 2, Details: details, DropsPIN: true, EndsPINWait: true}},
+		&command{formatHeader(KindTakeOver), &TakeOver{2, 1, 3, source, full.Holder}},
+		&command{formatHeader(KindOrder), &Order{Project: 1, Session: source, ReserveUntil: 5_000, Paying: true, Parts: []Part{{Slot: 0x123, Details: details}}, Details: details}})
 }
 
 func formatOrder(customer coupon.ID, creation *Customer, details []byte) *command {
@@ -90,7 +92,7 @@ func formatOrder(customer coupon.ID, creation *Customer, details []byte) *comman
 		{0x123, 2, 3, 4, 5, 90, 100, 50, 77, 50, []int64{60, 40}, []Take{
 			{Measure: MeasureDiscount, Scope: ScopeCampaign, Limit: 10_000, Until: AlwaysUntil},
 			{meter, MeasureUses, ScopeCustomerCampaign, true, 3, 9_000, false}}, details, false, 0, false},
-		{Slot: 0x124, Lines: []int64{1}, Takes: []Take{{meter, MeasureCredits, ScopeIdentifier, false, 5, 9_000, false}}, Details: details}}, details, 0, false, false}}
+		{Slot: 0x124, Lines: []int64{1}, Takes: []Take{{meter, MeasureCredits, ScopeIdentifier, false, 5, 9_000, false}}, Details: details}}, details, 0, false, false, false}}
 }
 
 func formatReversal(kind Kind, details []byte) *command {
@@ -361,6 +363,8 @@ func decodeBody(kind Kind, b []byte, into any) error {
 	case *Happening:
 		return q.fields(reading(b)).end()
 	case *Expire:
+		return q.fields(reading(b)).end()
+	case *TakeOver:
 		return q.fields(reading(b)).end()
 	case *TryPIN:
 		return q.fields(reading(b)).end()

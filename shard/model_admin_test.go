@@ -61,6 +61,8 @@ func (c *command) encode() []byte {
 		return AppendChangePending(b, q)
 	case *Withdraw:
 		return AppendWithdraw(b, q)
+	case *TakeOver:
+		return AppendTakeOver(b, q)
 	case *TryPIN:
 		return AppendTryPIN(b, q)
 	case *Transfer:

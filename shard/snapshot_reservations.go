@@ -8,6 +8,12 @@ import (
 
 // Reservations and meters in a snapshot.
 
+// The switches of a part. That of its reservation stands in each, where older snapshots have a 0.
+const (
+	reservedByCustomer = 1 << 0
+	reservedPaying     = 1 << 1
+)
+
 // writeReservations writes all reservations in the order in which they end. They never change, so no
 // lock is held.
 func (f *Snapshot) writeReservations(w *snapshotWriter) {
@@ -22,7 +28,7 @@ func (f *Snapshot) writeReservations(w *snapshotWriter) {
 			p := &h.parts[i]
 			w.u32(p.place())
 			w.u32(p.campaign)
-			w.u8(boolByte(p.byCustomer))
+			w.u8(boolByte(p.byCustomer)*reservedByCustomer | boolByte(h.paying)*reservedPaying)
 			w.i64(p.applied)
 			w.i64(p.gift)
 			w.u8(byte(len(p.takes)))
@@ -42,7 +48,7 @@ func (s *Shard) readReservations(r *snapshotReader) {
 	for n := r.u32(); n > 0 && r.err == nil; n-- {
 		h := &reservation{name: hashAt(r.raw(16)), until: r.i64(), customer: unpackID(r.u64())}
 		for k := r.u8(); k > 0 && r.err == nil; k-- {
-			h.parts = append(h.parts, s.readReservedPart(r))
+			h.parts = append(h.parts, s.readReservedPart(r, h))
 		}
 		if r.err != nil {
 			return
@@ -60,10 +66,13 @@ func (s *Shard) readReservations(r *snapshotReader) {
 	}
 }
 
-func (s *Shard) readReservedPart(r *snapshotReader) reservedPart {
+func (s *Shard) readReservedPart(r *snapshotReader, of *reservation) reservedPart {
 	var p reservedPart
 	p.slot, p.ordinal = unpackPlace(r.u32())
-	p.campaign, p.byCustomer, p.applied, p.gift = r.u32(), r.u8() != 0, r.i64(), r.i64()
+	p.campaign = r.u32()
+	switches := r.u8()
+	p.byCustomer, of.paying = switches&reservedByCustomer != 0, switches&reservedPaying != 0
+	p.applied, p.gift = r.i64(), r.i64()
 	n := r.u8()
 	if s.codeRow(p.slot, p.ordinal) == nil || p.campaign != 0 && s.campaignOf(p.campaign) == nil ||
 		coupon.CheckAmount(p.applied) != nil || coupon.CheckAmount(p.gift) != nil || n > TakesMax {

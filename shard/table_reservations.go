@@ -16,6 +16,7 @@ type reservation struct {
 	name     coupon.Hash
 	until    int64
 	customer coupon.ID
+	paying   bool // see Order.Paying
 	parts    []reservedPart
 	at       int // place in the queue; Apply's alone
 }
@@ -66,9 +67,9 @@ type reservations struct {
 	uses     map[uint32]int64 // of a code, by its place
 	credits  map[uint32]int64 // of a card, by its place
 	byPerson map[personUse]int64
-	meters   map[coupon.Hash]int64 // and campaigns' own counters, see campaignMeter and addMeter
-	carried  map[coupon.Hash]int64 // what a sum of meters has beyond 63 bits
-	sessions map[coupon.ID]int64   // open, by customer
+	meters   map[coupon.Hash]int64        // and campaigns' own counters, see campaignMeter and addMeter
+	carried  map[coupon.Hash]int64        // what a sum of meters has beyond 63 bits
+	sessions map[coupon.ID][]*reservation // open, by customer, in no order that means anything
 }
 
 type personUse struct {
@@ -78,7 +79,7 @@ type personUse struct {
 
 func newReservations() reservations {
 	return reservations{byName: map[coupon.Hash]*reservation{}, uses: map[uint32]int64{}, credits: map[uint32]int64{},
-		byPerson: map[personUse]int64{}, meters: map[coupon.Hash]int64{}, carried: map[coupon.Hash]int64{}, sessions: map[coupon.ID]int64{}}
+		byPerson: map[personUse]int64{}, meters: map[coupon.Hash]int64{}, carried: map[coupon.Hash]int64{}, sessions: map[coupon.ID][]*reservation{}}
 }
 
 // add makes h the reservation of its name. There is none of that name.
@@ -87,6 +88,9 @@ func (x *reservations) add(h *reservation) {
 	heap.Push(&x.queue, h)
 	x.units += h.units()
 	x.count(h, 1)
+	if h.customer != (coupon.ID{}) {
+		x.sessions[h.customer] = append(x.sessions[h.customer], h)
+	}
 }
 
 func (x *reservations) remove(h *reservation) {
@@ -94,6 +98,11 @@ func (x *reservations) remove(h *reservation) {
 	heap.Remove(&x.queue, h.at)
 	x.units -= h.units()
 	x.count(h, -1)
+	if left := slices.DeleteFunc(x.sessions[h.customer], func(other *reservation) bool { return other == h }); len(left) > 0 {
+		x.sessions[h.customer] = left
+	} else {
+		delete(x.sessions, h.customer)
+	}
 }
 
 // next is when the first reservation ends.
@@ -106,9 +115,6 @@ func (x *reservations) next() int64 {
 
 // count adds a reservation to the sums, or takes it away.
 func (x *reservations) count(h *reservation, sign int64) {
-	if h.customer != (coupon.ID{}) {
-		addTo(x.sessions, h.customer, sign)
-	}
 	for i := range h.parts {
 		p := &h.parts[i]
 		addTo(x.uses, p.place(), sign)
@@ -186,18 +192,13 @@ func addTo[K comparable](m map[K]int64, k K, by int64) {
 	}
 }
 
-// without is the reservation less one code; nil when the code is not in it, or nothing else is.
-func (h *reservation) without(slot uint16, ordinal uint32) (rest *reservation, found bool) {
-	i := slices.IndexFunc(h.parts, func(p reservedPart) bool { return p.slot == slot && p.ordinal == ordinal })
-	switch {
-	case i < 0:
-		return nil, false
-	case len(h.parts) == 1:
-		return nil, true
+// without is the reservation less some of its parts; nil when none of them is in it, or nothing else is.
+func (h *reservation) without(goes func(reservedPart) bool) (rest *reservation, found bool) {
+	parts := slices.DeleteFunc(slices.Clone(h.parts), goes)
+	if found = len(parts) < len(h.parts); !found || len(parts) == 0 {
+		return nil, found
 	}
-	rest = &reservation{name: h.name, until: h.until, customer: h.customer}
-	rest.parts = append(append(rest.parts, h.parts[:i]...), h.parts[i+1:]...)
-	return rest, true
+	return &reservation{name: h.name, until: h.until, customer: h.customer, paying: h.paying, parts: parts}, true
 }
 
 // reservationQueue is a heap: the first reservation ends first. The order is total, so that the reservations

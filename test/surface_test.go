@@ -209,6 +209,12 @@ func tellSession(s *surface) {
 	locked(1)
 	s.ok(s.c.ReleaseSession(s.ctx, "V-1", "cart 7"))
 	locked(0)
+	held.Session.Paying = true
+	_, err = s.c.Validate(s.ctx, held)
+	s.ok(err)
+	locked(1)
+	s.ok(s.c.EndSession(s.ctx, "cart 7"))
+	locked(0)
 }
 
 func tellGiftCard(s *surface) {

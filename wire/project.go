@@ -45,6 +45,8 @@ type Project struct {
 	CreatedAt  Time       `json:"created_at"`
 	UpdatedAt  Time       `json:"updated_at,omitzero"`
 	Object     string     `json:"object"` // project
+	// SessionsTakeOver: a session takes over what others of the same customer have reserved, unless these are being paid.
+	SessionsTakeOver bool `json:"sessions_take_over"`
 }
 
 // ProjectUpdate changes settings of a project; absent stays, and null makes a
@@ -64,6 +66,7 @@ type ProjectUpdate struct {
 	PublicKeys            Opt[PublicKeysUpdate]    `json:"public_keys,omitzero" null:"keep"`
 	Evaluation            Opt[int64]               `json:"evaluation,omitzero"`
 	NotGoods              Opt[NotGoodsUpdate]      `json:"not_goods,omitzero" null:"keep"`
+	SessionsTakeOver      Opt[bool]                `json:"sessions_take_over,omitzero" null:"keep"`
 }
 
 // NotGoods are lines of orders, by the name that the shop gives them as product, SKU or source id.

@@ -16,6 +16,8 @@ type Session struct {
 	// allows by default.
 	TTL     Opt[int64] `json:"ttl,omitzero"`
 	TTLUnit string     `json:"ttl_unit,omitempty" enum:"DAYS,HOURS,MINUTES,SECONDS,MILLISECONDS,MICROSECONDS,NANOSECONDS"`
+	// Paying is ours: the customer is paying for this cart, so no other cart of hers takes the reservation over.
+	Paying bool `json:"paying,omitempty"`
 }
 
 // SessionGranted is the session of an answer: what was reserved, and for how long.
@@ -40,7 +42,7 @@ const (
 )
 
 var (
-	sessionFields = fieldNames{"key", "type", "ttl", "ttl_unit"}
+	sessionFields = fieldNames{"key", "type", "ttl", "ttl_unit", "paying"}
 	sessionTypes  = []string{SessionLock}
 	sessionUnits  = []string{unitDays, unitHours, unitMinutes, unitSeconds, unitMilliseconds,
 		unitMicroseconds, unitNanoseconds}
@@ -61,6 +63,8 @@ func (s *Session) decode(r *reader) *FieldError {
 			f.done(r.amount(&s.TTL))
 		case 3:
 			f.done(r.enum(&s.TTLUnit, sessionUnits))
+		case 4:
+			f.done(r.bool(&s.Paying))
 		}
 	}
 	if f.err == nil && s.TTL.Value > 0 && s.TTLUnit == "" {

@@ -81,7 +81,7 @@ func (r *Redemption) proposal() (*shard.Order, error) {
 	*q = shard.Order{Project: r.project.Ordinal, Anchor: r.anchor.ordinal(), Name: r.anchor.name,
 		Customer: r.customer.ID, NewCustomer: r.customer.Create, Session: r.session.name, Shared: r.shares, Parts: q.Parts[:0]}
 	if r.session.reserves() {
-		q.ReserveUntil, q.SessionsMax = r.Now+r.lasts(), uint32(r.session.most)
+		q.ReserveUntil, q.SessionsMax, q.Paying = r.Now+r.lasts(), uint32(r.session.most), r.session.paying
 	}
 	result, err := r.ownResult()
 	if err != nil {

@@ -33,6 +33,7 @@ func (e *Offers) NewProject(ctx context.Context, p *catalog.CreateProject) error
 	known, err := e.sparesOrders(ctx)
 	if known {
 		p.IdempotencySource, p.Evaluation, p.GiftCards = core.SourceOrder, wire.EvaluationOfGoods, wire.CardsLast
+		p.SessionsTakeOver = true
 	}
 	return err
 }

@@ -73,6 +73,7 @@
 //	batch.go                  many redemptions in one request; batch_customers.go their new customers
 //	async.go                  redemptions that do not wait for the disk: the callback that answers
 //	reservation.go            how long a session reserves codes, and for which request
+//	reservation_take_over.go  when a customer's newer cart gets what her older one has reserved
 //	reservation_end.go        what lets go of reserved codes before their time: a deleted code, a deleted campaign
 //	reserved_period.go        reservations that began before midnight: in which period they count
 //

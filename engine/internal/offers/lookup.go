@@ -142,6 +142,9 @@ func (r *Redemption) readKnown(ctx context.Context) error {
 
 // judge says what an evaluation means. steady: all of it was read from one state.
 func (r *Redemption) judge(ctx context.Context, steady bool) (Verdict, error) {
+	if asked, err := r.takeOver(ctx); asked || err != nil {
+		return MustLookAgain, err
+	}
 	check, _ := r.refused()
 	reads := r.Reads || r.validates && !slices.ContainsFunc(r.chosen, (*part).takesMore)
 	if check == nil && !r.someLeftOut() && !reads {

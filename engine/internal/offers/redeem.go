@@ -245,6 +245,9 @@ func (r *Redemption) ready(ctx context.Context) error {
 	if err := r.E.core.MayChange(r.C); err != nil {
 		return err
 	}
+	if err := r.notePaying(ctx); err != nil {
+		return err
+	}
 	if err := r.shareOrder(ctx); err != nil {
 		return err
 	}

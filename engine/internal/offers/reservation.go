@@ -22,6 +22,10 @@ type session struct {
 	ask  *wire.Session
 	// until is when it ends, once it is made; replicated time.
 	until int64
+	// paying: the reservation is not to be taken over, and all nodes can read that.
+	paying bool
+	// tookOver has a bit for each code that the request has asked other sessions for.
+	tookOver uint32
 }
 
 // reserves reports a validation that is to make the session, not a redemption that
@@ -108,4 +112,24 @@ func (e *Offers) ReleaseSession(ctx context.Context, c core.Call, code, key stri
 		return err
 	}
 	return core.Refused(&c, reply.Outcome, "")
+}
+
+// EndSession lets go all that a session holds. It is done also where that is nothing.
+func (e *Offers) EndSession(ctx context.Context, c core.Call, key string) error {
+	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
+		return err
+	}
+	q := shard.Release{Session: e.SessionName(c.Caller.Project, key)}
+	for _, g := range e.core.Shards {
+		reply, err := e.ProposeChange(ctx, &c, g, nil, func(index uint64) []byte {
+			return shard.AppendRelease(e.core.Command(&c, shard.KindRelease, e.core.SlotIn(g, q.Session.Lo), core.Identity{}, index), &q)
+		})
+		if err != nil {
+			return err
+		}
+		if reply.Outcome != coupon.OK && reply.Outcome != coupon.NotFound {
+			return core.Refused(&c, reply.Outcome, "")
+		}
+	}
+	return nil
 }

@@ -87,6 +87,9 @@ func (e *People) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cata
 	body.TimeZone, body.SessionsPerCustomer = offers.PatchOf(req.TimeZone), offers.PatchOf(req.SessionsPerCustomer)
 	body.QuestionsStop = offers.PatchOf(req.QuestionsStopImports)
 	body.CancelRollsBack = offers.PatchOf(req.CancelRollsBack)
+	if on, _ := req.SessionsTakeOver.Get(); on || req.SessionsTakeOver != (wire.Opt[bool]{}) && offers.ProjectOf(c, e.core.Catalog.View()).SessionsTakeOver {
+		body.SessionsTakeOver = catalog.Set(on) // not where it stays off: clients send back what they have read, and older nodes do not know it
+	}
 	if body.PublicKeys, err = patchPublicKeys(c, req.PublicKeys); err != nil {
 		return err
 	}
@@ -129,7 +132,7 @@ func renderProject(p *catalog.Project) *wire.Project {
 		PublicKeys: renderPublicKeys(&p.PublicKeys), Evaluation: offers.EvaluationOf(p),
 		NotGoods:  wire.NotGoods{Shipping: orEmpty(p.Shipping), Fees: orEmpty(p.Fees)},
 		CreatedAt: wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
-	out.QuestionsStopImports = p.QuestionsStop
+	out.QuestionsStopImports, out.SessionsTakeOver = p.QuestionsStop, p.SessionsTakeOver
 	if p.GoodwillADay != 0 {
 		out.GoodwillADay = wire.Some(p.GoodwillADay)
 	}
