@@ -77,6 +77,7 @@ const (
 	DocumentAutomations  DocumentKind = 39 // what happens by itself in a project
 	DocumentLoyaltyTier  DocumentKind = 40 // of a loyalty program
 	DocumentImportAnswer DocumentKind = 41 // what somebody has said of a column of a list
+	DocumentBeyondLimit  DocumentKind = 42 // what a shop has given for a code that could not be redeemed
 )
 
 // documentKinds has the prefix of the ids, and the name in the catalog's journal. quiet is the active
@@ -127,6 +128,7 @@ var documentKinds = [...]struct {
 	DocumentAutomations:  {prefix: coupon.PrefixDue, name: "automations"},
 	DocumentLoyaltyTier:  {prefix: coupon.PrefixLoyaltyTier, name: "loyalty_tier"},
 	DocumentImportAnswer: {prefix: coupon.PrefixImportAnswer, name: "import_answer"},
+	DocumentBeyondLimit:  {prefix: coupon.PrefixBeyondLimit, name: "sold_beyond_limit", quiet: 1},
 }
 
 func (k DocumentKind) known() bool { return int(k) < len(documentKinds) && documentKinds[k].name != "" }

@@ -50,6 +50,26 @@ func (c *Client) Orders(ctx context.Context, q OrderQuery) (*wire.List[wire.Orde
 	return get[wire.List[wire.OrderCalculated]](ctx, c, reading("orders").ask(q.values()))
 }
 
+// BeyondLimitQuery filters what was sold beyond the limit. Empty fields filter nothing.
+type BeyondLimitQuery struct {
+	Page
+	Status string // wire.BeyondOpen or wire.BeyondDone
+	Order  string // its source id
+}
+
+// BeyondLimit lists what shops have given for sales that were made already, and what could not be redeemed.
+func (c *Client) BeyondLimit(ctx context.Context, q BeyondLimitQuery) (*wire.List[wire.BeyondLimit], error) {
+	v := q.Page.values()
+	set(v, "status", q.Status)
+	set(v, "order_id", q.Order)
+	return get[wire.List[wire.BeyondLimit]](ctx, c, reading("sold-beyond-limit").ask(v))
+}
+
+// UpdateBeyondLimit says whether somebody has dealt with an entry of that list.
+func (c *Client) UpdateBeyondLimit(ctx context.Context, id string, req *wire.BeyondLimitUpdate) (*wire.BeyondLimit, error) {
+	return send[wire.BeyondLimit](ctx, c, changing(http.MethodPut, nil, "sold-beyond-limit", id), req)
+}
+
 // TrackEvent keeps something that a customer did. Options: Key.
 func (c *Client) TrackEvent(ctx context.Context, req *wire.CustomEvent, opts ...Option) (*wire.CustomEventAnswer, error) {
 	return send[wire.CustomEventAnswer](ctx, c, changing(http.MethodPost, opts, "events"), req)

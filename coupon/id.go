@@ -88,6 +88,7 @@ const (
 	PrefixDeadLetter       = "dead_"
 	PrefixDue              = "due_"
 	PrefixImportAnswer     = "ians_"
+	PrefixBeyondLimit      = "sbl_"
 )
 
 const (

@@ -2924,6 +2924,48 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/OrderCalculated'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/sold-beyond-limit:
+    get:
+      operationId: listBeyondLimit
+      tags: [redemptions]
+      summary: List what shops have given and what could not be redeemed
+      parameters:
+        - {name: status, in: query, schema: {type: string, enum: [OPEN, DONE]}}
+        - {name: order_id, in: query, schema: {type: string}, description: 'The source id of an order.'}
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Page'
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/Order'
+        - $ref: '#/components/parameters/Filters'
+        - $ref: '#/components/parameters/Search'
+        - $ref: '#/components/parameters/UpdatedAfter'
+        - $ref: '#/components/parameters/UpdatedBefore'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BeyondLimitList'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/sold-beyond-limit/{entryId}:
+    put:
+      operationId: updateBeyondLimit
+      tags: [redemptions]
+      summary: Say whether somebody has dealt with it
+      parameters:
+        - {name: entryId, in: path, required: true, schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BeyondLimitUpdate'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BeyondLimit'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/import-answers:
     get:
       operationId: listImportAnswers
@@ -6893,6 +6935,7 @@ components:
         reward: {$ref: '#/components/schemas/RewardUse'}
         pin: {type: string, description: 'An addition to the Voucherify API. The PIN of a card that has one.'}
         scanned: {type: boolean, description: 'An addition to the Voucherify API. The card was read and not typed, so it needs no PIN unless its campaign always asks. Public keys cannot say so.'}
+        given: {$ref: '#/components/schemas/Given', description: 'An addition to the Voucherify API. With sold: what the code took off. A gift card says that in gift.credits.'}
     ShownKey:
       description: 'An addition to the Voucherify API. The key of the request, in the answer to the POST that carried it: the header Idempotency-Key, or idempotency_key of the item of a batch. Absent everywhere else, also where the key was taken from a field of the body: the server keeps a hash of it.'
       type: string
@@ -7020,8 +7063,9 @@ components:
         identifiers: {$ref: '#/components/schemas/Identifiers'}
         dry: {type: boolean, description: 'An addition to the Voucherify API. The answer is what would happen, and nothing does.'}
         past: {type: boolean, description: 'An addition to the Voucherify API. It is from before you moved here: it counts for its customer, and takes nothing else. order.discount_amount says what the code took off, and gift.credits or reward.points what a card paid. Validations and explain refuse it.'}
-        created_at: {type: string, format: date-time, description: 'An addition to the Voucherify API. With past: when it was. Else it is ignored.'}
+        created_at: {type: string, format: date-time, description: 'An addition to the Voucherify API. With past or sold: when it was. Else it is ignored.'}
         now: {type: string, format: date-time, description: 'An addition to the Voucherify API. The instant to decide for, where nothing is changed; absent for the present.'}
+        sold: {type: boolean, description: 'An addition to the Voucherify API. The shop has made the sale already, and each redeemable says what it gave. What is refused stands in beyond_limit of the answer. It needs order.source_id and the scope sold.'}
     Identifiers:
       description: 'An addition to the Voucherify API. What limits with the scope per_identifier count by, such as {"device": "a81f"}. An empty value says nothing.'
       type: object
@@ -7110,6 +7154,7 @@ components:
         credits_due: {type: integer, description: 'An addition to the Voucherify API. The same for gift cards, which have moved already.'}
         rolled_back_due: {type: integer, description: 'An addition to the Voucherify API. The part of both that rollbacks had given back since the customer paid.'}
         spent_of_cards: {type: integer, description: 'An addition to the Voucherify API. What their holders have spent of the sold gift cards that the change ends. difference_due does not count it.'}
+        beyond_limit: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}, description: 'An addition to the Voucherify API. With sold: what is no redemption. If that is all, redemptions is empty and there is no order.'}
     LeftOut:
       description: 'Redeemables that were not applied, with the reason for each. Absent when there are none.'
       type: array
@@ -7182,6 +7227,7 @@ components:
         tracking_id: {type: string, maxLength: 255}
         metadata: {type: object}
         dry: {type: boolean, description: 'The answer is what would happen, and nothing does.'}
+        sold: {type: boolean, description: 'The shop has made the change already, and each of redeemables says what it gives now, as in a redemption.'}
     OrderList:
       description: One page of a list.
       type: object
@@ -9599,6 +9645,50 @@ components:
         several: {type: boolean, description: 'It can be given together with others that say so.'}
         rows: {type: integer, description: 'Those whose codes work by it.'}
         money: {type: string, description: 'What is left on their gift cards, where that is known.'}
+    Given:
+      description: 'Given is what a shop has taken off an order for one code, in minor units.'
+      type: object
+      required: [amount]
+      properties:
+        amount: {type: integer, minimum: 0}
+        items: {type: array, maxItems: 500, items: {type: integer, minimum: 0}, description: 'The part of amount for each item of the order, in their order. The rest is off what no item names. Without it amount is shared as a discount is.'}
+    BeyondLimit:
+      description: 'BeyondLimit is what a shop has given for a code, and what could not be redeemed afterwards.'
+      type: object
+      required: [amount, code, created_at, currency, given_amount, id, key, message, object, order_source_id, related_object_type, status, updated_at]
+      properties:
+        id: {type: string}
+        object: {type: string, const: sold_beyond_limit}
+        order_source_id: {type: string}
+        code: {type: string, description: 'As the shop has named it: a code, or the id of a promotion tier.'}
+        related_object_type: {type: string, enum: [voucher, promotion_tier]}
+        currency: {type: string}
+        given_amount: {type: integer, minimum: 0, description: 'All that the shop gave.'}
+        amount: {type: integer, minimum: 0, description: 'The part of it that is no redemption.'}
+        key: {type: string, description: 'Of the refusal, or of why the code was skipped.'}
+        message: {type: string}
+        details: {type: string}
+        status: {type: string, enum: [OPEN, DONE], description: 'DONE once somebody has dealt with it.'}
+        sold_at: {type: string, format: date-time}
+        created_at: {type: string, format: date-time}
+        updated_at: {type: string, format: date-time}
+    BeyondLimitUpdate:
+      description: 'BeyondLimitUpdate is the body of PUT /v1/sold-beyond-limit/{entryId}.'
+      type: object
+      required: [status]
+      properties:
+        status: {type: string, enum: [OPEN, DONE]}
+    BeyondLimitList:
+      description: One page of a list.
+      type: object
+      required: [object, data_ref, data, total, has_more]
+      properties:
+        object: {type: string, const: list}
+        data_ref: {type: string, const: data}
+        data: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}}
+        total: {type: integer, minimum: 0}
+        has_more: {type: boolean}
+        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
     ImportAnswer:
       description: 'ImportAnswer is an answer that a project remembers, so that the next list is not asked again.'
       type: object

@@ -3,6 +3,7 @@ package engine
 import (
 	"context"
 
+	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -162,6 +163,19 @@ func (e *Engine) ReleaseSession(ctx context.Context, c Call, code string, key st
 // EndSession lets go all that a session holds. It is done also where that is nothing.
 func (e *Engine) EndSession(ctx context.Context, c Call, key string) error {
 	return e.offers.EndSession(ctx, c, key)
+}
+
+// BeyondLimitQuery asks for what was sold beyond the limit.
+type BeyondLimitQuery = offers.BeyondLimitQuery
+
+// BeyondLimit lists what shops have given, and what could not be redeemed.
+func (e *Engine) BeyondLimit(ctx context.Context, c Call, q BeyondLimitQuery) (*wire.List[wire.BeyondLimit], error) {
+	return e.offers.BeyondLimit(ctx, c, q)
+}
+
+// UpdateBeyondLimit says whether somebody has dealt with an entry.
+func (e *Engine) UpdateBeyondLimit(ctx context.Context, c Call, id string, req *wire.BeyondLimitUpdate) (*wire.BeyondLimit, error) {
+	return e.offers.UpdateBeyondLimit(ctx, c, id, req)
 }
 
 // ChangeOrder changes an order that codes were redeemed on: other lines, another amount, other codes. What the order has

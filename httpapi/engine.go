@@ -81,6 +81,8 @@ type redeemer interface {
 	Rollbacks(ctx context.Context, c engine.Call, redemptionID string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error)
 	// ChangeOrder changes an order that codes were redeemed on.
 	ChangeOrder(ctx context.Context, c engine.Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error
+	BeyondLimit(ctx context.Context, c engine.Call, q engine.BeyondLimitQuery) (*wire.List[wire.BeyondLimit], error)
+	UpdateBeyondLimit(ctx context.Context, c engine.Call, id string, req *wire.BeyondLimitUpdate) (*wire.BeyondLimit, error)
 	// Return records that goods of an order come back. Its codes stay used.
 	Return(ctx context.Context, c engine.Call, redemptionID string, req *wire.ReturnRequest) (*wire.Return, error)
 	Find(ctx context.Context, c engine.Call, text string) (*wire.List[wire.Found], error)

@@ -166,6 +166,14 @@ func (f *fake) RevokeToken(_ context.Context, c engine.Call, token string) error
 	return f.saw(c, "RevokeToken", token)
 }
 
+func (f *fake) BeyondLimit(_ context.Context, c engine.Call, q engine.BeyondLimitQuery) (*wire.List[wire.BeyondLimit], error) {
+	return new(wire.List[wire.BeyondLimit]), f.saw(c, "BeyondLimit", q.Status, q.Order)
+}
+
+func (f *fake) UpdateBeyondLimit(_ context.Context, c engine.Call, id string, req *wire.BeyondLimitUpdate) (*wire.BeyondLimit, error) {
+	return new(wire.BeyondLimit), f.saw(c, "UpdateBeyondLimit", id, req.Status)
+}
+
 func (f *fake) ImportAnswers(_ context.Context, c engine.Call, _ engine.Page) (*wire.List[wire.ImportAnswer], error) {
 	return new(wire.List[wire.ImportAnswer]), f.saw(c, "ImportAnswers")
 }

@@ -71,6 +71,16 @@ func listOrders(x *exchange) error {
 	return found(x, q, find, x.server.engine.Orders)
 }
 
+// listBeyondLimit is GET /v1/sold-beyond-limit.
+func listBeyondLimit(x *exchange) error {
+	q := x.query()
+	find := engine.BeyondLimitQuery{Page: q.page(), Status: q.oneOf("status", wire.BeyondOpen, wire.BeyondDone), Order: q.text("order_id")}
+	return found(x, q, find, x.server.engine.BeyondLimit)
+}
+
+// updateBeyondLimit is PUT /v1/sold-beyond-limit/{entryId}.
+func updateBeyondLimit(x *exchange) error { return putOne(x, x.server.engine.UpdateBeyondLimit) }
+
 // setEarlierOrders is PUT /v1/customers/{customerId}/earlier-orders.
 func setEarlierOrders(x *exchange) error { return putOne(x, x.server.engine.SetEarlierOrders) }
 

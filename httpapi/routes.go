@@ -185,6 +185,8 @@ func keyRoutes() []route {
 		{method: get, path: "/v1/orders", name: "orders.list", access: accessRead, area: staff.Redemptions, body: bodyNone, handle: listOrders},
 		{method: get, path: "/v1/orders/{orderId}", name: "orders.get", access: accessRead, area: staff.Redemptions, body: bodyNone, handle: getOrder},
 		{method: put, path: "/v1/orders/{orderId}", name: "orders.update", access: accessChange, area: staff.Redemptions, body: bodyJSON, handle: updateOrder},
+		{method: get, path: "/v1/sold-beyond-limit", name: "beyond_limit.list", access: accessRead, area: staff.Redemptions, body: bodyNone, handle: listBeyondLimit},
+		{method: put, path: "/v1/sold-beyond-limit/{entryId}", name: "beyond_limit.update", access: accessChange, area: staff.Redemptions, body: bodyJSON, handle: updateBeyondLimit},
 
 		{method: post, path: "/v1/exports", name: "exports.create", access: accessChange, area: staff.Exports, body: bodyJSON, handle: createExport},
 		{method: get, path: "/v1/exports", name: "exports.list", access: accessRead, area: staff.Exports, body: bodyNone, handle: listExports},

@@ -26,6 +26,8 @@ var calls = map[string]struct {
 	"gift_cards.page":       {"/gift-cards/a_1_b", "", "CardPage a_1_b", 200},
 	"import_answers.list":   {"/v1/import-answers", "", "ImportAnswers", 200},
 	"import_answers.delete": {"/v1/import-answers/ians_1", "", "DeleteImportAnswer ians_1", 204},
+	"beyond_limit.list":     {"/v1/sold-beyond-limit?status=OPEN&order_id=17", "", "BeyondLimit OPEN 17", 200},
+	"beyond_limit.update":   {"/v1/sold-beyond-limit/sbl_1", `{"status":"DONE"}`, "UpdateBeyondLimit sbl_1 DONE", 200},
 	"automations.get":       {"/v1/automations", "", "Automations", 200},
 	"automations.update":    {"/v1/automations", `{"consent":"offers"}`, "UpdateAutomations offers", 200},
 	"stop.page":             {"/stop/a_b", "", "StopPage a_b false", 200},

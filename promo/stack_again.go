@@ -1,8 +1,12 @@
 package promo
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"slices"
 
-// An order that changes is computed again, with codes that it has had before.
+	"github.com/scrip-engine/scrip/coupon"
+)
+
+// An order that changes is computed again, with codes that it has had before. One that is sold already has what the shop gave.
 
 // DiscountAtMost is Discount for a code that may take no more than most. had is what the code took off each line before:
 // that goes first to the same lines, so that others, added at the full price, are refunded at it; what is more than that is
@@ -55,6 +59,42 @@ func (r *Result) shareAtMost(step *Step, most int64, had []int64) []int64 {
 		r.split(most - before)
 	}
 	return r.shares()[:len(step.Lines)]
+}
+
+// AsGiven has the last discount take off what a shop has given for it: amount, and of that lines[i] off line i. Without lines
+// it is shared as the discount was, or over the goods where it is more. It adds nothing to the order. False: less is left of
+// the order or of a line, and the discount is undone.
+func (s *Stack) AsGiven(amount int64, lines []int64) bool {
+	was := s.steps[len(s.steps)-1]
+	adds := slices.ContainsFunc(was.Units, func(u StepUnits) bool { return u.Added > 0 })
+	if !adds && was.Taken() == amount && (len(lines) == 0 || slices.Equal(was.Lines, lines)) {
+		return true
+	}
+	s.Undo()
+	r, step := &s.result, Step{Discount: was.Discount, Order: amount, Lines: lines}
+	switch {
+	case amount > r.TotalAmount:
+		return false
+	case len(lines) > 0:
+	case adds || amount > was.Taken():
+		s.Repeat(&step, false)
+		return true
+	default:
+		step.Lines = r.shareAtMost(&was, amount, nil)
+	}
+	rest := amount
+	for _, off := range step.Lines {
+		rest -= off
+	}
+	if rest == 0 && was.Items != 0 {
+		step.Order, step.Items = 0, amount
+	}
+	before := s.begin()
+	if rest > r.unnamed() || !step.replay(r) {
+		s.takeBack(&before)
+		return false
+	}
+	return s.end(step.Discount, &before, coupon.OK) == coupon.OK
 }
 
 // Undo takes back what the last code did.

@@ -83,6 +83,7 @@
 //	order_amounts.go      amounts as text, in major units, with tax: what they mean
 //	order_put.go          an order as the shop writes it, and events that a shop sends
 //	order_change.go       a redeemed order that changes
+//	beyond_limit.go       what a shop has given for a sale that is made already, and what of it is no redemption
 //	order_calculated.go   an order as discounts left it
 //	refusal.go            refused requests
 //

@@ -110,6 +110,14 @@ func (v *RedeemResponse) append(w *writer) {
 	w.optInt("credits_due", v.CreditsDue)
 	w.optInt("rolled_back_due", v.RolledBackDue)
 	w.optInt("spent_of_cards", v.SpentOfCards)
+	if len(v.BeyondLimit) > 0 {
+		w.openList("beyond_limit")
+		for i := range v.BeyondLimit {
+			w.comma()
+			v.BeyondLimit[i].append(w)
+		}
+		w.closeList()
+	}
 	w.close()
 }
 
@@ -518,6 +526,7 @@ func (v *Error) append(w *writer) {
 	w.optStr("limit_measure", v.LimitMeasure)
 	w.optStr("validation_rule_id", v.ValidationRuleID)
 	w.optStr("rule_key", v.RuleKey)
+	w.optStr("shopper_message", v.ShopperMessage)
 	w.close()
 }
 
@@ -575,6 +584,7 @@ func (v *RedeemRequest) append(w *writer) {
 	w.ifTrue("past", v.Past)
 	w.optTime("created_at", v.CreatedAt)
 	w.optTime("now", v.Now)
+	w.ifTrue("sold", v.Sold)
 	w.close()
 }
 
@@ -676,6 +686,7 @@ func (v *OrderCalculated) append(w *writer) {
 		w.close()
 	}
 	w.optStr("notice", v.Notice)
+	w.optInt("applied_payment_amount", v.AppliedPaymentAmount)
 	w.close()
 }
 
@@ -744,6 +755,26 @@ func (v *RedeemableResult) append(w *writer) {
 	}
 	w.optRaw("metadata", v.Metadata)
 	w.optStr("notice", v.Notice)
+	w.close()
+}
+
+func (v *BeyondLimit) append(w *writer) {
+	w.open()
+	w.str("id", v.ID)
+	w.str("object", v.Object)
+	w.str("order_source_id", v.OrderSourceID)
+	w.str("code", v.Code)
+	w.str("related_object_type", v.RelatedObjectType)
+	w.str("currency", v.Currency)
+	w.int("given_amount", v.GivenAmount)
+	w.int("amount", v.Amount)
+	w.str("key", v.Key)
+	w.str("message", v.Message)
+	w.optStr("details", v.Details)
+	w.str("status", v.Status)
+	w.optTime("sold_at", v.SoldAt)
+	w.time("created_at", v.CreatedAt)
+	w.time("updated_at", v.UpdatedAt)
 	w.close()
 }
 
@@ -1002,6 +1033,10 @@ func (v *Redeemable) append(w *writer) {
 	}
 	w.optStr("pin", v.PIN)
 	w.ifTrue("scanned", v.Scanned)
+	if v.Given != nil {
+		w.name("given")
+		v.Given.append(w)
+	}
 	w.close()
 }
 
@@ -1050,6 +1085,7 @@ func (v *Session) append(w *writer) {
 	w.optStr("type", v.Type)
 	w.optInt("ttl", v.TTL)
 	w.optStr("ttl_unit", v.TTLUnit)
+	w.ifTrue("paying", v.Paying)
 	w.close()
 }
 
@@ -1106,6 +1142,7 @@ func (v *OrderItemCalculated) append(w *writer) {
 	w.optInt("total_applied_discount_amount", v.TotalAppliedDiscountAmount)
 	w.optInt("subtotal_amount", v.SubtotalAmount)
 	w.str("object", v.Object)
+	w.optInt("applied_payment_amount", v.AppliedPaymentAmount)
 	w.close()
 }
 
@@ -1189,6 +1226,13 @@ func (v *DailyHours) append(w *writer) {
 	w.close()
 }
 
+func (v *Given) append(w *writer) {
+	w.open()
+	w.int("amount", v.Amount)
+	w.optInts("items", v.Items)
+	w.close()
+}
+
 func (v *Address) append(w *writer) {
 	w.open()
 	w.optStr("city", v.City)
@@ -1212,5 +1256,6 @@ func (v *ResultReason) append(w *writer) {
 	w.open()
 	w.str("key", v.Key)
 	w.str("message", v.Message)
+	w.optStr("shopper_message", v.ShopperMessage)
 	w.close()
 }

@@ -13,5 +13,6 @@ type OrderChange struct {
 	Reason        string     `json:"reason,omitempty"`
 	TrackingID    string     `json:"tracking_id,omitempty" max:"255"`
 	Metadata      Raw        `json:"metadata,omitempty"`
-	Dry           bool       `json:"dry,omitempty"` // as in RedeemRequest
+	Dry           bool       `json:"dry,omitempty"`  // as in RedeemRequest
+	Sold          bool       `json:"sold,omitempty"` // as in RedeemRequest
 }

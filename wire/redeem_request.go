@@ -31,12 +31,14 @@ type RedeemRequest struct {
 	// Dry is ours: the answer is what would happen, and nothing does.
 	Dry bool `json:"dry,omitempty"`
 	// Past is ours: it is from before the shop moved here, and counts for its customer alone. CreatedAt says when it was;
-	// without Past it is ignored.
+	// without Past or Sold it is ignored.
 	Past      bool `json:"past,omitempty"`
 	CreatedAt Time `json:"created_at,omitzero"`
 	// Now is ours: the instant to decide for, where nothing is changed. Absent for the
 	// present.
 	Now Time `json:"now,omitzero"`
+	// Sold is ours: the shop has made the sale already, and each redeemable says what it gave. CreatedAt says when.
+	Sold bool `json:"sold,omitempty"`
 
 	order    Order
 	customer Customer
@@ -53,7 +55,7 @@ type (
 )
 
 var requestFields = fieldNames{"redeemables", "order", "customer", "tracking_id", "metadata", "options",
-	"gift", "idempotency_key", "session", "identifiers", "dry", "now", "reward", "customer_id", "past", "created_at", "pin", "scanned"}
+	"gift", "idempotency_key", "session", "identifiers", "dry", "now", "reward", "customer_id", "past", "created_at", "pin", "scanned", "sold"}
 
 // Reset empties r and keeps its memory. The next Decode overwrites
 // everything that was decoded before.
@@ -142,6 +144,9 @@ func (r *RedeemRequest) DecodeForA(object, id string, body []byte) error {
 	if len(r.Redeemables) > 0 {
 		return fieldErr(KeyInvalidPayload, "redeemables", "must be absent: the path names what is redeemed")
 	}
+	if r.Sold {
+		return fieldErr(KeyNotSupported, "sold", "is for POST /v1/redemptions")
+	}
 	r.Redeemables = append(r.Redeemables, Redeemable{Object: object, ID: id, Gift: r.Gift, Reward: r.Reward, PIN: r.PIN, Scanned: r.Scanned})
 	r.Gift, r.Reward, r.PIN, r.Scanned = GiftUse{}, RewardUse{}, "", false
 	return nil
@@ -217,9 +222,11 @@ func (r *RedeemRequest) decode(in *reader) *FieldError {
 			f.done(in.text(&r.PIN, TextBytesMax))
 		case 17:
 			f.done(in.bool(&r.Scanned))
+		case 18:
+			f.done(in.bool(&r.Sold))
 		}
 	}
-	if r.CreatedAt = placed.Value; r.Past && dated && !placed.Set && f.err == nil {
+	if r.CreatedAt = placed.Value; (r.Past || r.Sold) && dated && !placed.Set && f.err == nil {
 		return fieldErr(KeyInvalidPayload, "created_at", "%v", errTime)
 	}
 	if r.customer.called(who) {
@@ -247,6 +254,8 @@ type Redeemable struct {
 	// Neither is part of what makes a request the same.
 	PIN     string `json:"pin,omitempty"`
 	Scanned bool   `json:"scanned,omitempty"`
+	// Given is ours: what the code took off in a sale that is made already. A gift card says that in Gift.
+	Given *Given `json:"given,omitempty"`
 }
 
 // GiftUse asks for a part of a gift card's balance. Without Credits the order's
@@ -258,7 +267,7 @@ type GiftUse struct {
 }
 
 var (
-	redeemableFields = fieldNames{"object", "id", "gift", "reward", "pin", "scanned"}
+	redeemableFields = fieldNames{"object", "id", "gift", "reward", "pin", "scanned", "given"}
 	giftUseFields    = fieldNames{"credits", "currency"}
 )
 
@@ -279,6 +288,9 @@ func (v *Redeemable) decode(r *reader) *FieldError {
 			f.done(r.text(&v.PIN, TextBytesMax))
 		case 5:
 			f.done(r.bool(&v.Scanned))
+		case 6:
+			v.Given = new(Given)
+			f.done(v.Given.decode(r))
 		}
 	}
 	switch {

@@ -98,6 +98,8 @@ type RedeemResponse struct {
 	RolledBackDue Opt[int64] `json:"rolled_back_due,omitzero"`
 	// SpentOfCards is what their holders have spent of the sold gift cards that the change ends. DifferenceDue does not count it.
 	SpentOfCards Opt[int64] `json:"spent_of_cards,omitzero"`
+	// BeyondLimit is ours: what of a sale that is made already is no redemption.
+	BeyondLimit []BeyondLimit `json:"beyond_limit,omitempty"`
 }
 
 // Replayed reports that nothing was redeemed now: the answer repeats that to an earlier request with the
@@ -170,6 +172,14 @@ func (a *RedeemResponse) AppendMinimal(dst []byte) []byte {
 		a.Parent.appendMinimal(&w)
 	}
 	w.leftOut(a.Inapplicable, a.Skipped)
+	if len(a.BeyondLimit) > 0 {
+		w.openList("beyond_limit")
+		for i := range a.BeyondLimit {
+			w.comma()
+			a.BeyondLimit[i].append(&w)
+		}
+		w.closeList()
+	}
 	w.close()
 	return w.buf
 }

@@ -85,6 +85,7 @@ const (
 	OpAutomations  Operation = 68
 	OpLoyaltyTier  Operation = 75
 	OpImportAnswer Operation = 69
+	OpBeyondLimit  Operation = 76
 )
 
 // KeyHash hashes (project, operation, key). The anchor is not part of it: the

@@ -44,6 +44,9 @@ func (e *Offers) RedeemLater(ctx context.Context, c core.Call, req *wire.RedeemR
 	if req.Dry || req.Now != 0 {
 		return false, e.dryRun(ctx, &c, req, out)
 	}
+	if req.Sold {
+		return false, e.redeemSold(ctx, &c, req, out)
+	}
 	r := e.NewRedemption(&c, req)
 	r.began = time.Now()
 	if err := r.Begin(ctx); err != nil {

@@ -108,6 +108,9 @@ func (b *batch) find(it *batchItem, p *catalog.Project, item *wire.BatchItem) {
 	case item.Dry || item.Now != 0:
 		it.err = core.Field(&it.call, wire.KeyNotSupported, "dry", "An item of a batch is redeemed; POST /v1/redemptions tries one out")
 		return
+	case item.Sold:
+		it.err = core.Field(&it.call, wire.KeyNotSupported, "sold", "is for POST /v1/redemptions")
+		return
 	case len(item.Redeemables) > 0 && item.Redeemables[0].Object == wire.ObjectPromotionStack:
 		it.err = core.Field(&it.call, wire.KeyNotSupported, "redeemables[0].object", "An item of a batch redeems one voucher or promotion tier")
 		return

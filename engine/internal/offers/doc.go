@@ -192,6 +192,8 @@
 //	order_copy.go             an older copy of an order that would undo what was said since
 //	order_past.go             orders from before the shop moved here: they earn nothing
 //	redeem_past.go            redemptions from before the shop moved here: they take nothing
+//	redeem_sold.go            a sale that the shop has made already: it is written as given, within the limits
+//	beyond_limit.go           the list of what such sales gave beyond the limits
 //	sold_product.go           products that are gift cards; discounts leave them out
 //	sold_cards.go             which gift cards an order sells, and which of them have ended
 //	sold_wish.go              who gets such a card, when, and with which words

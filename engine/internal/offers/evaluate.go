@@ -26,6 +26,7 @@ func (r *Redemption) evaluate() {
 	for i := range r.Parts {
 		r.Parts[i].check = shard.Check{}
 	}
+	r.keepBeyond()
 	r.sort()
 	for !r.pass(false) {
 	}
@@ -157,6 +158,9 @@ func (r *Redemption) isIdle(p *part) bool {
 	if r.rules.NoEffectRule != wire.NoEffectSkip || r.AnyOrder || !r.cart.has || r.priced != coupon.OK || p.Look.View.InPoints() {
 		return false
 	}
+	if r.isSold && !p.Look.View.IsGift {
+		return false // the shop says that it was used
+	}
 	d, ok := r.discountOf(p)
 	return !ok || d.Kind != promo.Unit || r.lacksShipping(p, r.lastStep()) && !r.validates
 }
@@ -188,6 +192,9 @@ func (r *Redemption) discount(p *part) coupon.Outcome {
 		}
 	}
 	refusal := r.stack.Discount(d)
+	if refusal == coupon.OK && r.isSold {
+		refusal = r.asGiven(p)
+	}
 	if refusal == coupon.OK {
 		step := r.lastStep()
 		p.use.Discount, p.use.Applied = step.Order, step.Taken()
@@ -223,6 +230,9 @@ func (r *Redemption) payCredits(p *part) coupon.Outcome {
 	}
 	g := promo.Gift{Balance: v.Balance - v.ReservedBalance}
 	g.Credits, g.HasCredits = p.asked.Gift.Credits.Get()
+	if r.isSold {
+		g.Credits, g.HasCredits = p.soldCredits(), true
+	}
 	asked := g.Credits
 	if coupon.CheckAmount(asked) == nil {
 		g.Credits = min(asked, r.stack.GiftMaximum(g)) // the rest need not be free, see shard.Facts.Needs
@@ -275,6 +285,11 @@ func (r *Redemption) lastStep() *promo.Step {
 // does. A refusal that only other sessions cause is told when there is no other: else the
 // caller would wait for what never comes (P6).
 func (r *Redemption) refused() (*shard.Check, *part) {
+	if r.isSold {
+		if check, p := r.stopsSale(); check != nil || r.replaces != nil { // a change may leave the order without codes
+			return check, p
+		}
+	}
 	var worst, idle *part
 	for _, p := range r.sorted {
 		switch {

@@ -18,7 +18,7 @@ func onlyPriced(it *wire.OrderItem) bool { return it.Price.Set && !it.Quantity.S
 
 // countGiftLines leaves the units that were bought in lines that one of the codes gives something of.
 func (r *Redemption) countGiftLines() {
-	if r.order == nil {
+	if r.order == nil || r.isSold { // a sale has the lines that the shop says
 		return
 	}
 	said, cart := r.orderSaid().Items, &r.cart.order

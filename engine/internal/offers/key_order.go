@@ -35,7 +35,7 @@ func (r *Redemption) orderFingerprint() uint64 {
 	for i := range r.req.Redeemables {
 		q := &r.req.Redeemables[i]
 		if len(r.req.Redeemables) > 1 { // one alone is where the request is looked for
-			f.AddString(r.foldedCode(q.ID))
+			f.AddString(foldedCode(r.project, q.ID))
 		}
 		f.AddInt(q.Gift.Credits.Or(0))
 		f.AddInt(q.Reward.Points.Or(0))
@@ -54,8 +54,8 @@ func (r *Redemption) orderFingerprint() uint64 {
 }
 
 // foldedCode is a code without the differences that its project knows none of.
-func (r *Redemption) foldedCode(text string) string {
-	folded, err := RulesOf(r.project).AppendFolded(nil, []byte(text))
+func foldedCode(p *catalog.Project, text string) string {
+	folded, err := RulesOf(p).AppendFolded(nil, []byte(text))
 	if err != nil {
 		return text
 	}
@@ -207,7 +207,7 @@ func (e *Offers) identifyRedemption(c *core.Call, p *catalog.Project, req *wire.
 		id := e.core.Identify(c, core.OpRedeem, 0)
 		id.Flags |= shard.FlagOrder | shard.FlagOnce
 		return id
-	case c.Key == "" && byOrder:
+	case c.Key == "" && byOrder, req.Sold && named:
 		return core.Identity{Key: e.core.OrderKey(c.Caller.Project, req.Order.SourceID), Flags: shard.FlagDerived | shard.FlagOrder}
 	case c.Key == "" && p.IdempotencySource == core.SourceTracking && !wire.Unnamed(req.TrackingID):
 		return core.Identity{Key: e.core.KeyHash(c.Caller.Project, core.OpRedeem, "\x00"+core.SourceTracking+"\x00"+req.TrackingID), Flags: shard.FlagDerived}

@@ -219,7 +219,7 @@ func takenWords(l *limit) (text string) {
 // refuse ends a request that is refused as a whole. Who asks for an offer is told of each
 // code.
 func (r *Redemption) refuse() error {
-	if r.validates {
+	if r.validates || r.isAllBeyond() {
 		return nil
 	}
 	return r.Refusal()

@@ -58,12 +58,18 @@ func (e *Offers) ChangeOrder(ctx context.Context, c core.Call, ref string, req *
 	if err := core.StillAllowed(&c, e.core.Catalog.View()); err != nil {
 		return err
 	}
+	if err := e.mayChangeSold(ctx, &c, req); err != nil {
+		return err
+	}
 	for range AttemptsMax {
 		x, err := e.beginReplacement(ctx, &c, ref, req)
 		if err != nil {
 			return err
 		}
 		done, err := x.run(ctx, e, &c, out)
+		if done && err == nil && req.Sold {
+			_, err = e.noteBeyond(ctx, &c, &madeSale{number: string(x.order.Name), named: req.Redeemables.Value, isChange: true}, out)
+		}
 		if done || err != nil {
 			return err
 		}
@@ -237,7 +243,7 @@ func (x *replacement) mayChange(e *Offers, c *core.Call) error {
 
 // redemption is the request by which the order redeems anew.
 func (x *replacement) redemption(ctx context.Context, e *Offers, c *core.Call) (*Redemption, error) {
-	req := &wire.RedeemRequest{Order: x.now, Redeemables: x.redeemables(e), Session: x.req.Session, TrackingID: x.req.TrackingID, Metadata: x.req.Metadata}
+	req := &wire.RedeemRequest{Order: x.now, Redeemables: x.redeemables(e), Session: x.req.Session, TrackingID: x.req.TrackingID, Metadata: x.req.Metadata, Sold: x.req.Sold}
 	if who := x.customer(e); who != (coupon.ID{}) {
 		req.Customer = &wire.Customer{ID: e.CustomerID(who)}
 	}
@@ -248,8 +254,10 @@ func (x *replacement) redemption(ctx context.Context, e *Offers, c *core.Call) (
 	}
 	r := e.NewRedemption(c, req)
 	r.replaces, r.View, r.project, r.Proved, r.Reads = x, e.core.Catalog.View(), x.p, true, x.req.Dry
-	r.readRules()
-	err := r.findCodes()
+	err := r.checkSold()
+	if r.readRules(); err == nil {
+		err = r.findCodes()
+	}
 	if err == nil && r.group != nil && r.group != x.g {
 		err = core.Field(c, wire.KeyNotSupported, "redeemables", "lives on another shard than what the order has redeemed, and this version uses only what is on one shard together")
 	}
@@ -273,6 +281,9 @@ func (x *replacement) redemption(ctx context.Context, e *Offers, c *core.Call) (
 func (x *replacement) decide(ctx context.Context, r *Redemption) (known bool, err error) {
 	if len(r.Parts) > 0 {
 		_, known, err := r.Decide(ctx)
+		if !known && len(r.chosen) == 0 && x.sale == nil { // all codes of a sale went beyond their limits
+			err = x.composeSale(r.E, r.C)
+		}
 		return known && !r.Reads, err
 	}
 	r.Now = max(r.E.core.Clock.UnixMilli(), x.g.State.Now())

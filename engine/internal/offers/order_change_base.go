@@ -161,6 +161,9 @@ func (x *replacement) compose(e *Offers, c *core.Call) error {
 		}
 	}
 	x.keepGifts(gifts)
+	if x.order.Sale == nil && len(x.redeemables(e)) > 0 {
+		return nil
+	}
 	return x.composeSale(e, c)
 }
 
@@ -340,9 +343,6 @@ func (x *replacement) edit(e *Offers, c *core.Call, said *wire.Order) error {
 // composeSale has what the shop has written down of the order follow. Where nothing is redeemed any more, that is all
 // there is of it.
 func (x *replacement) composeSale(e *Offers, c *core.Call) error {
-	if x.order.Sale == nil && len(x.redeemables(e)) > 0 {
-		return nil
-	}
 	ch := &OrderChange{Ref: string(x.order.Name), Req: &wire.OrderPut{Order: wire.Order{Status: x.now.Status, Items: x.now.Items, Amount: x.now.Amount, Metadata: x.now.Metadata}}, ID: x.id, anew: true}
 	var err error
 	if x.sale, err = e.ComposeSale(c, x.p, ch, x.order); err != nil {

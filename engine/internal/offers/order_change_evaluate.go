@@ -80,7 +80,7 @@ func (r *Redemption) applyAgain(p *part) {
 	} else {
 		r.discountAgain(p)
 	}
-	if o := p.facts.Evaluated; len(r.stack.Steps()) == steps && (aboutOrder(o) || r.priced != coupon.OK) {
+	if o := p.facts.Evaluated; len(r.stack.Steps()) == steps && (aboutOrder(o) || r.isSold && o == coupon.InvalidAmount || r.priced != coupon.OK) {
 		p.check = shard.Check{Outcome: o, Refuses: true} // nobody can say what the order costs
 		return
 	}
@@ -106,6 +106,11 @@ func (r *Redemption) discountAgain(p *part) {
 	}
 	if !ok || !r.meetsAgain(p) || r.stack.DiscountAtMost(d, most, r.offBefore(p)) != coupon.OK {
 		r.stack.Nothing(p.discount)
+	}
+	if r.isSold {
+		if p.facts.Evaluated = r.asGiven(p); p.facts.Evaluated != coupon.OK {
+			return
+		}
 	}
 	p.fillStep(r.lastStep())
 }
@@ -233,6 +238,9 @@ func (r *Redemption) keepOrTakeMore(p *part, steps int) {
 	} else {
 		if r.stack.DiscountAtMost(p.discount, p.was.left, r.offBefore(p)) != coupon.OK {
 			r.stack.Nothing(p.discount)
+		}
+		if r.isSold && !r.stack.AsGiven(min(p.was.left, p.use.Applied), nil) {
+			panic("M7: less than what was given does not fit the order")
 		}
 		p.fillStep(r.lastStep())
 	}

@@ -49,7 +49,7 @@ func (r *Redemption) needsPIN(p *part) bool {
 	case r.offering || r.listed() != nil: // nobody has typed the code
 		return false
 	case ask == wire.AskPINTyped:
-		return !p.asked.Scanned || core.AsShopper(r.C) != nil // a page could only claim it
+		return !p.asked.Scanned && !r.isSold || core.AsShopper(r.C) != nil // a page could only claim it
 	}
 	return ask == wire.AskPINAlways
 }

@@ -54,6 +54,7 @@ type Redemption struct {
 	Reads     bool // it stops before the log: nothing is used nor reserved
 	validates bool // it asks for an offer: a refusal is its answer, no error
 	isPast    bool // it has happened before the shop moved here: redeem_past.go
+	isSold    bool // the shop has made the sale already: redeem_sold.go
 	offering  bool // the server picks the codes, to show what somebody could use: offered.go
 	// What rules ask of the order, or of the customer, is left out: qualify.go.
 	AnyOrder, anyCustomer bool
@@ -121,6 +122,9 @@ func (e *Offers) Redeem(ctx context.Context, c core.Call, req *wire.RedeemReques
 	if req.Dry || req.Now != 0 {
 		return e.dryRun(ctx, &c, req, out)
 	}
+	if req.Sold {
+		return e.redeemSold(ctx, &c, req, out)
+	}
 	r := e.NewRedemption(&c, req)
 	r.began = time.Now()
 	defer r.Release()
@@ -171,6 +175,9 @@ func (r *Redemption) start(ctx context.Context) error {
 
 // identify finds whose redemption it is and under which key: steps 3 and 4.
 func (r *Redemption) identify() error {
+	if err := r.checkSold(); err != nil {
+		return err
+	}
 	if r.isPast = r.req.Past; r.isPast {
 		if err := r.mayTellPast(); err != nil {
 			return err

@@ -42,6 +42,10 @@ func (r *Redemption) refusalOfCode(p *part, c *shard.Check) *wire.Error {
 		details = r.pinDetails(p, c.Outcome)
 	case coupon.MissingAmount:
 		field, details = r.lacksAmount()
+	case coupon.InvalidAmount:
+		if r.isSold && r.priced == coupon.OK {
+			field, details = r.misfit(p)
+		}
 	case coupon.NotTheHolder:
 		details = holderDetails(&p.Look.View)
 	case coupon.VoucherNotActiveNow:

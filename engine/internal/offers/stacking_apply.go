@@ -18,7 +18,7 @@ func (r *Redemption) readRules() {
 	if r.rulesOf != r.project {
 		r.rules, r.rulesOf = StackingRules(r.project), r.project
 	}
-	r.partial = IsPartial(r.req, &r.rules)
+	r.partial = r.isSold || IsPartial(r.req, &r.rules)
 }
 
 // sort puts the codes into the order in which they are applied.
@@ -37,7 +37,7 @@ func (r *Redemption) sort() {
 	for i, p := range r.sorted {
 		p.place = i
 	}
-	if rules.GiftCards == wire.CardsLast {
+	if rules.GiftCards == wire.CardsLast || r.isSold {
 		slices.SortStableFunc(r.sorted, func(a, b *part) int { return cmp.Compare(a.paysOnOrder(), b.paysOnOrder()) })
 	}
 }

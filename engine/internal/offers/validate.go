@@ -78,6 +78,9 @@ func (r *Redemption) assess(ctx context.Context) error {
 	if r.req.Past {
 		return r.mayTellPast()
 	}
+	if err := r.checkSold(); err != nil {
+		return err
+	}
 	if err := r.beginReading(ctx); err != nil {
 		if !r.E.core.KnowsMore(ctx, r.View) {
 			return err

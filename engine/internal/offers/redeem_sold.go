@@ -1,0 +1,240 @@
+package offers
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A shop sells on while Scrip is away, and says afterwards what each code gave. The steps, the checks and the command are those of
+// any redemption in the mode PARTIAL, so nothing is redeemed beyond a limit (P2). Three things differ: a discount takes off what
+// was given, a card pays what is on it if that is less, and what is left out goes into a list (beyond_limit.go).
+
+// soldSince is the version of the log whose nodes know that list.
+const soldSince = 3
+
+// redeemSold is Redeem for such a sale.
+func (e *Offers) redeemSold(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
+	again, err := e.tellSold(ctx, c, req, out, true)
+	if again {
+		_, err = e.tellSold(ctx, c, req, out, false)
+	}
+	return err
+}
+
+// tellSold redeems what can be, and lists the rest. again: nothing was redeemed, and the list has new entries. The same request may
+// have redeemed at the same time without seeing them, which a second look finds.
+func (e *Offers) tellSold(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse, first bool) (again bool, err error) {
+	r := e.NewRedemption(c, req)
+	defer r.Release()
+	reply, err := r.runSold(ctx)
+	if err != nil || reply.Outcome == coupon.OK {
+		err = r.conclude(&reply, err, out)
+	} else {
+		if first {
+			_ = r.failed(r.Refusal()) // it is counted, and the caller gets no error
+		}
+		*out = wire.RedeemResponse{Redemptions: []wire.Redemption{}}
+		out.Inapplicable, out.Skipped, err = leftOutOf(c, &shard.Record{Details: r.appendLeftOut(nil)})
+	}
+	if err != nil {
+		return false, err
+	}
+	sale := madeSale{number: req.Order.SourceID, currency: r.orderCurrencyNamed(), named: req.Redeemables, at: req.CreatedAt}
+	added, err := e.noteBeyond(ctx, c, &sale, out)
+	return added && err == nil && len(out.Redemptions) == 0, err
+}
+
+// runSold decides it. A refusal in the reply without an error says that no code could be redeemed.
+func (r *Redemption) runSold(ctx context.Context) (reply shard.Reply, err error) {
+	r.began = time.Now()
+	if err := r.Begin(ctx); err != nil {
+		return reply, err
+	}
+	if err := r.E.core.VersionFor(ctx, soldSince); err != nil {
+		return reply, core.Replication(r.C, err)
+	}
+	if err := r.prove(ctx); err != nil { // the list is as new as the request
+		return reply, err
+	}
+	return r.Run(ctx)
+}
+
+// mayChangeSold is asked before a change may get the answer of an earlier one.
+func (e *Offers) mayChangeSold(ctx context.Context, c *core.Call, req *wire.OrderChange) error {
+	switch {
+	case !req.Sold:
+		return nil
+	case !req.Redeemables.Set:
+		return core.Field(c, wire.KeyInvalidPayload, "redeemables", "must say what each code gives after a change that is made already")
+	case req.Dry:
+		return errSoldIsNoQuestion(c)
+	}
+	if err := maySaySold(c); err != nil {
+		return err
+	}
+	if err := e.core.VersionFor(ctx, soldSince); err != nil {
+		return core.Replication(c, err)
+	}
+	return nil
+}
+
+func maySaySold(c *core.Call) error {
+	if core.AsShopper(c) != nil || !c.Caller.May(staff.Sold, staff.Change) {
+		return core.Field(c, wire.KeyForbidden, "sold", c.Caller.Staff.Named()+" does not say what a code gave: that needs the scope "+staff.Sold.String())
+	}
+	return nil
+}
+
+func errSoldIsNoQuestion(c *core.Call) error {
+	return core.Field(c, wire.KeyNotSupported, "sold", "A sale that is made is written down as it was, and there is nothing to ask. Leave sold out to try a redemption")
+}
+
+// checkSold refuses a request that may not say that it is sold, or does not say what was given.
+func (r *Redemption) checkSold() error {
+	c, req := r.C, r.req
+	if r.isSold = req.Sold; !r.isSold {
+		if i := slices.IndexFunc(req.Redeemables, func(one wire.Redeemable) bool { return one.Given != nil }); i >= 0 {
+			return core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("redeemables[%d].given", i), "goes with sold: else Scrip computes what a code gives")
+		}
+		return nil
+	}
+	switch {
+	case r.Reads || r.validates || r.simulated():
+		return errSoldIsNoQuestion(c)
+	case req.Past:
+		return core.Field(c, wire.KeyInvalidPayload, "sold", "does not go with past, which takes nothing from a code")
+	case req.Order == nil || wire.Unnamed(req.Order.SourceID):
+		return core.Field(c, wire.KeyInvalidPayload, "order.source_id", "must say which order was sold: by that it is known again")
+	}
+	if err := maySaySold(c); err != nil {
+		return err
+	}
+	for i := range req.Redeemables {
+		if err := checkGiven(c, fmt.Sprintf("redeemables[%d].", i), &req.Redeemables[i], len(req.Order.Items)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkGiven is about one code of a sale, whose order has so many lines. field is its path.
+func checkGiven(c *core.Call, field string, one *wire.Redeemable, lines int) error {
+	given := one.Given
+	switch {
+	case one.Object == wire.ObjectPromotionStack:
+		return core.Field(c, wire.KeyNotSupported, field+"object", "A sale that is made names each tier of a stack, with what it gave")
+	case one.Reward != (wire.RewardUse{}):
+		return core.Field(c, wire.KeyNotSupported, field+"reward", "Points are spent by a redemption of their own, without sold")
+	case given == nil && !one.Gift.Credits.Set:
+		return core.Field(c, wire.KeyInvalidPayload, field+"given", "must say what the code took off, or gift.credits what the card paid")
+	case coupon.CheckAmount(givenFor(one)) != nil || one.Gift.Credits == wire.Some[int64](0):
+		return core.Field(c, wire.KeyInvalidPayload, field+"given", "is outside what an amount may be; a card that paid nothing is left out")
+	case given == nil:
+		return nil
+	case given.Amount != givenFor(one):
+		return core.Field(c, wire.KeyInvalidPayload, field+"given.amount", "is not what gift.credits says")
+	case len(given.Items) != 0 && len(given.Items) != lines:
+		return core.Field(c, wire.KeyInvalidPayload, field+"given.items", fmt.Sprintf("must have a number for each of the %d items of the order", lines))
+	}
+	rest := given.Amount
+	for _, off := range given.Items {
+		if rest -= off; off < 0 || rest < 0 {
+			return core.Field(c, wire.KeyInvalidPayload, field+"given.items", "must be parts of given.amount")
+		}
+	}
+	return nil
+}
+
+// givenFor is what the shop says that a code took off, or a card paid.
+func givenFor(one *wire.Redeemable) int64 {
+	if credits, ok := one.Gift.Credits.Get(); ok {
+		return credits
+	}
+	return one.Given.Amount
+}
+
+// asGiven puts what the shop gave in the place of what the discount of the code would take off.
+func (r *Redemption) asGiven(p *part) coupon.Outcome {
+	var lines []int64
+	if p.asked.Given != nil {
+		lines = p.asked.Given.Items
+	}
+	if !r.stack.AsGiven(givenFor(p.asked), lines) {
+		return coupon.InvalidAmount
+	}
+	return coupon.OK
+}
+
+// misfit says which code gave more than there was.
+func (r *Redemption) misfit(p *part) (field, details string) {
+	i := 0
+	for &r.Parts[i] != p {
+		i++
+	}
+	return r.place(i) + ".given", "It is more than the codes before it leave of the order, of an item, or of what no item names"
+}
+
+// soldCredits are asked of a card: what it paid in the shop, or all that is on it. An empty one is refused.
+func (p *part) soldCredits() int64 {
+	given := givenFor(p.asked)
+	return min(given, cmp.Or(p.Look.View.Balance, given))
+}
+
+// stopsSale returns what refuses the sale as a whole, and of which code: the order is over or makes no sense, or reservations
+// of others are in the way, which are used or end before long. nil for nothing.
+func (r *Redemption) stopsSale() (*shard.Check, *part) {
+	switch {
+	case r.priced != coupon.OK:
+		return &shard.Check{Outcome: r.priced, Refuses: true}, r.sorted[0]
+	case r.isCancelled() || r.paid.isLess:
+		return &shard.Check{Outcome: coupon.OrderRules, Refuses: true}, r.sorted[0]
+	}
+	for _, stops := range [...]coupon.Outcome{coupon.InvalidAmount, coupon.LockedBySession} {
+		for _, p := range r.sorted {
+			if p.check.Refuses && p.check.Outcome == stops {
+				return &p.check, p
+			}
+		}
+	}
+	return nil, nil
+}
+
+// isAllBeyond reports of a sale that is refused that each of its codes is, and nothing else is wrong.
+func (r *Redemption) isAllBeyond() bool {
+	if !r.isSold {
+		return false
+	}
+	check, _ := r.stopsSale()
+	return check == nil
+}
+
+// keepBeyond refuses again what the list has for this order, though the code may be free by now: the merchant has been told, and
+// may have dealt with it. Points are refused, too: the request does not say how many.
+func (r *Redemption) keepBeyond() {
+	if !r.isSold {
+		return
+	}
+	for i := range r.Parts {
+		p := &r.Parts[i]
+		why, known := coupon.RedemptionRules, p.there && p.Look.View.InPoints()
+		if d, ok := r.E.findBeyond(r.View, r.project, r.req.Order.SourceID, p.asked); ok && p.was == nil {
+			entry, _ := beyondOf(d) // one that a later version wrote is there all the same
+			if outcome, refused := coupon.RefusalOf(entry.Key); refused {
+				why = outcome
+			}
+			known = known || !entry.InPart
+		}
+		if known {
+			p.check, p.take, p.skip = shard.Check{Outcome: why, Refuses: true}, 0, ""
+		}
+	}
+}
