@@ -55,6 +55,7 @@ const routes = top.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/gift-cards', component: lazyRouteComponent(() => import('./pages/service/gift-cards'), 'GiftCards'), validateSearch: texts('from', 'until', 'campaign') }),
     createRoute({ getParentRoute: () => inside, path: '/orders', component: lazyRouteComponent(() => import('./pages/service/orders'), 'Orders'), validateSearch: texts('customer', 'status', 'cursor') }),
     createRoute({ getParentRoute: () => inside, path: '/orders/$id', component: lazyRouteComponent(() => import('./pages/service/order'), 'Order') }),
+    createRoute({ getParentRoute: () => inside, path: '/sold-beyond-limit', component: lazyRouteComponent(() => import('./pages/service/beyond-limit'), 'BeyondLimit'), validateSearch: texts('show', 'cursor') }),
     createRoute({ getParentRoute: () => inside, path: '/jobs', component: lazyRouteComponent(() => import('./pages/jobs/jobs'), 'Jobs'), validateSearch: texts('cursor') }),
     createRoute({ getParentRoute: () => inside, path: '/jobs/import', component: lazyRouteComponent(() => import('./pages/jobs/import'), 'MoveIn'), validateSearch: texts('campaign') }),
     createRoute({ getParentRoute: () => inside, path: '/jobs/$id', component: lazyRouteComponent(() => import('./pages/jobs/job'), 'OneJob'), validateSearch: (s): { undoes?: string } => (text(s['undoes']) ? { undoes: text(s['undoes']) } : {}) }),

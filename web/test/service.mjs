@@ -140,6 +140,14 @@ await test(async () => {
   await olga.locator('main:focus').waitFor()
   expect(`the way to the page leads to ${olga.url()}`, /gift-cards.*from=2025-10-10/.test(olga.url()))
 
+  // What a shop gave for a code that nobody knows is listed until somebody has dealt with it.
+  await asks(olga, 'POST', '/v1/redemptions', { sold: true, redeemables: [{ object: 'voucher', id: 'NEVER-MADE', given: { amount: 600 } }], order: { source_id: 'away-1', amount: 6000 } })
+  await olga.getByRole('link', { name: 'Sold beyond the limit' }).click()
+  await olga.getByRole('row', { name: /away-1.*There is no such code.*6\.00/ }).waitFor()
+  await examine(olga, 'beyond-limit')
+  await olga.getByRole('button', { name: 'Mark as dealt with' }).click()
+  await olga.getByText('Nothing is open').waitFor()
+
   // What breaks a page is no silence of the server, and leaves the others.
   const broken = await olga.context().newPage() // its console may complain
   await broken.route('**/v1/liability*', (route) => route.fulfill({ json: { data: null } }))

@@ -9,6 +9,7 @@ import { de as products } from './products'
 import { de as running } from './running'
 import { de as webhooks } from './webhooks'
 import { de as sinks } from './sinks'
+import { de as beyond } from './beyond'
 import { de as due } from './due'
 import { de as pins } from './pins'
 import { plural } from './plural'
@@ -28,6 +29,7 @@ export const de: Text = {
   ...sinks,
   ...products,
   ...promotions,
+  ...beyond,
   ...due,
   ...pins,
   o: offersText,

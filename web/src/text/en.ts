@@ -9,6 +9,7 @@ import { en as products } from './products'
 import { en as running } from './running'
 import { en as webhooks } from './webhooks'
 import { en as sinks } from './sinks'
+import { en as beyond } from './beyond'
 import { en as due } from './due'
 import { en as pins } from './pins'
 import { plural } from './plural'
@@ -27,6 +28,7 @@ export const en = {
   ...sinks,
   ...products,
   ...promotions,
+  ...beyond,
   ...due,
   ...pins,
   o: offersText,

@@ -11,7 +11,7 @@ import { useMay } from '../../session'
 import { useText } from '../../text'
 import { Shown } from './shown'
 
-type Role = 'ADMIN' | 'USER' | 'VIEWER' | 'CHECKOUT' | 'CLIENT'
+type Role = 'ADMIN' | 'USER' | 'VIEWER' | 'CHECKOUT' | 'SHOP' | 'CLIENT'
 
 const day = 86_400_000
 const ended = (k: Key) => !!k.revoked_at || (!!k.expires_at && Date.parse(k.expires_at) <= Date.now())
@@ -73,7 +73,7 @@ function NewKey({ open, close, made }: { open: boolean; close: () => void; made:
   const [networks, setNetworks] = useState<string[]>([])
   const [days, setDays] = useState('0')
   const narrow = role !== 'CLIENT'
-  const areas = narrow && role !== 'CHECKOUT'
+  const areas = narrow && role !== 'CHECKOUT' && role !== 'SHOP'
   const create = useMutation({
     ...keys.make,
     onSuccess: (key) => {

@@ -22,7 +22,7 @@ const allowed: Allowed[] = ['redeem', 'reserve', 'publish', 'track', 'update_cus
 
 const formOf = (p: Project) => ({
   defaults: p.defaults, zone: p.time_zone || 'UTC', email: p.email_identity, twice: p.idempotency_source, cancels: p.cancel_rolls_back ? 'back' : 'not',
-  questions: p.questions_stop_imports ? 'stop' : 'go',
+  questions: p.questions_stop_imports ? 'stop' : 'go', carts: p.sessions_take_over ? 'newer' : 'older',
   window: p.rollback_window_seconds === null ? 'ever' : 'days', days: p.rollback_window_seconds === null ? '' : String(p.rollback_window_seconds / daySeconds), sessions: String(p.sessions_per_customer),
   goodwill: p.goodwill_a_day ? 'some' : 'none', aDay: p.goodwill_a_day ? decimal(p.goodwill_a_day, p.currency) : '',
   sales: p.card_sales_a_day ? 'some' : 'none', sold: p.card_sales_a_day ? decimal(p.card_sales_a_day, p.currency) : '',
@@ -45,6 +45,7 @@ function changesOf(was: Form, now: Form, amount: Amount): Update {
     ...(!same('cancels') && { cancel_rolls_back: now.cancels === 'back' }),
     ...((!same('window') || !same('days')) && { rollback_window_seconds: now.window === 'ever' ? null : (readCount(now.days) ?? 1) * daySeconds }),
     ...(!same('sessions') && { sessions_per_customer: readCount(now.sessions) ?? null }),
+    ...(!same('carts') && { sessions_take_over: now.carts === 'newer' }),
     ...((!same('goodwill') || !same('aDay')) && { goodwill_a_day: now.goodwill === 'some' ? (amount(now.aDay) ?? null) : null }),
     ...((!same('sales') || !same('sold')) && { card_sales_a_day: now.sales === 'some' ? (amount(now.sold) ?? null) : null }),
     ...(Object.keys(keys).length > 0 && { public_keys: keys }),
@@ -117,6 +118,7 @@ function Edit({ project }: { project: Project }) {
           <Choice label={t.u.window} value={form.window} onChange={(window) => set({ window })}
             options={[{ value: 'ever', label: t.u.windowEver }, { value: 'days', label: t.u.windowDays, more: <TextInput label={t.u.days} value={form.days} error={wrong.days} inputMode="numeric" onChange={(e) => set({ days: e.currentTarget.value })} /> }]} />
           <TextInput label={t.u.sessions} value={form.sessions} error={wrong.sessions} inputMode="numeric" onChange={(e) => set({ sessions: e.currentTarget.value })} />
+          <Choice label={t.u.carts} value={form.carts} onChange={(carts) => set({ carts })} options={[{ value: 'newer', label: t.u.cartsNewer }, { value: 'older', label: t.u.cartsOlder }]} />
           <Choice label={t.u.goodwill} value={form.goodwill} onChange={(goodwill) => set({ goodwill })}
             options={[{ value: 'none', label: t.u.goodwillNone }, { value: 'some', label: t.u.goodwillSome, more: <TextInput label={t.u.goodwillADay} description={t.u.goodwillHelp} value={form.aDay} error={wrong.aDay} inputMode="decimal" autoComplete="off" rightSection={<span className="unit">{f.currency}</span>} rightSectionWidth={48} onChange={(e) => set({ aDay: e.currentTarget.value })} /> }]} />
           <Choice label={t.sold.mayDay} value={form.sales} onChange={(sales) => set({ sales })}

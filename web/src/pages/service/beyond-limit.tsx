@@ -1,0 +1,56 @@
+import { Select } from '@mantine/core'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { Link, useNavigate, useSearch } from '@tanstack/react-router'
+import * as beyond from '../../api/beyond-limit'
+import { ActButton } from '../../confirm'
+import { useFormat } from '../../format'
+import { Blank, Failed, PageHead, Waiting } from '../../parts'
+import { useMay } from '../../session'
+import { useText } from '../../text'
+import { More } from './parts'
+
+/** What shops gave while they could not ask, and what could not be redeemed afterwards. */
+export function BeyondLimit() {
+  const { t } = useText()
+  const { show, cursor } = useSearch({ from: '/in/sold-beyond-limit' })
+  const status = show === 'DONE' ? 'DONE' : 'OPEN'
+  const navigate = useNavigate({ from: '/sold-beyond-limit' })
+  const list = useQuery({ ...beyond.list({ limit: 25, cursor, status }), placeholderData: keepPreviousData })
+  const data = list.data
+  return (
+    <>
+      <PageHead title={t.beyondLimit} lead={t.beyond.lead} />
+      <div className="filters">
+        <Select label={t.state} value={status} onChange={(next) => void navigate({ search: { show: next ?? '', cursor: '' } })} allowDeselect={false}
+          data={Object.entries(t.beyond.states).map(([value, label]) => ({ value, label }))} />
+      </div>
+      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
+      {data?.data.length === 0 ? <Blank title={t.beyond.none[status]} /> : !list.error && (
+        <table className="stack">
+          <thead><tr><th>{t.desk.order}</th><th>{t.when}</th><th>{t.beyond.why}</th><th className="num">{t.beyond.amount}</th><th><span className="hidden">{t.state}</span></th></tr></thead>
+          <tbody aria-busy={!data}>{data ? data.data.map((entry) => <Row key={entry.id} entry={entry} />) : <Waiting columns={5} />}</tbody>
+        </table>
+      )}
+      <More cursor={cursor} next={data?.next_cursor} go={(next) => void navigate({ search: { show, cursor: next } })} />
+    </>
+  )
+}
+
+function Row({ entry }: { entry: beyond.Entry }) {
+  const { t } = useText()
+  const f = useFormat()
+  const may = useMay()('redemptions', 'change')
+  const open = entry.status === 'OPEN'
+  return (
+    <tr>
+      <td className="a1"><Link to="/orders/$id" params={{ id: entry.order_source_id }}>{entry.order_source_id}</Link><span className="sub mono">{entry.code}</span></td>
+      <td className="nowrap a3">{f.time(entry.sold_at ?? entry.created_at)}</td>
+      <td className="a4">{t.refusals[entry.key] ?? t.beyond.notTogether}</td>
+      <td className="num a2">
+        {f.money(entry.amount, entry.currency)}
+        {entry.amount < entry.given_amount && <span className="sub">{t.beyond.of(f.money(entry.given_amount, entry.currency))}</span>}
+      </td>
+      <td className="a5">{may && <div className="acts end"><ActButton label={open ? t.beyond.done : t.beyond.again} change={beyond.mark(entry.id, open ? 'DONE' : 'OPEN')} /></div>}</td>
+    </tr>
+  )
+}
