@@ -125,7 +125,8 @@ func when(cell string, morning bool) string {
 	if strings.HasPrefix(cell, "0000-00-00") || cell == "0" {
 		return ""
 	}
-	for _, form := range []string{"2006-01-02 15:04:05 -0700", "2006-01-02 15:04:05 -07:00", "2006-01-02 15:04:05 UTC", "2006-01-02T15:04:05-0700"} {
+	for _, form := range []string{"2006-01-02 15:04:05 -0700", "2006-01-02 15:04:05 -07:00", "2006-01-02 15:04:05 UTC", "2006-01-02T15:04:05-0700",
+		"2006-01-02 15:04:05-07", "2006-01-02 15:04:05-07:00"} {
 		if at, err := time.Parse(form, cell); err == nil {
 			return at.Format(time.RFC3339)
 		}

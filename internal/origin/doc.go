@@ -29,6 +29,8 @@
 //	woocommerce.go  WooCommerce; woocommerce_cards.go plugins for gift cards
 //	magento.go      Magento and Adobe Commerce; magento_rules.go their rules
 //	prestashop.go   PrestaShop
+//	vendure.go      Vendure
+//	medusa.go       Medusa
 //	voucherify.go   Voucherify
 //	shops.go        Odoo, Shopware, BigCommerce
 //	others.go       Talon.One, Stripe, Square, Lightspeed

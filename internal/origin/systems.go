@@ -7,5 +7,5 @@ var systems = []system{
 	woocommerceCoupons, woocommerceCards, yithCards, pwCards,
 	magentoCodes, magentoRules, magentoCoupons, mageworxCards, adobeCards, prestashop, shopwareCodes, shopwareDiscounts,
 	talonOne, stripeCodes, stripeCoupons, squareCards, lightspeedCards, odooCards,
-	bigcommerceCoupons, bigcommerceCodes, bigcommerceCards,
+	bigcommerceCoupons, bigcommerceCodes, bigcommerceCards, vendure, medusa,
 }
