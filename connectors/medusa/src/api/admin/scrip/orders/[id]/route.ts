@@ -1,0 +1,16 @@
+import type { MedusaRequest, MedusaResponse } from '@medusajs/framework/http'
+import { theOutbox } from '../../../../../lib/outbox'
+import { orderView } from '../../../../../lib/staff'
+
+export async function GET(req: MedusaRequest, res: MedusaResponse): Promise<void> {
+  res.json(await orderView(req.scope, String(req.params.id)))
+}
+
+/** Sends the order now, also what Scrip has refused before. */
+export async function POST(req: MedusaRequest, res: MedusaResponse): Promise<void> {
+  const id = String(req.params.id)
+  // Refuses an order that does not exist, before it gets a row.
+  await orderView(req.scope, id)
+  await theOutbox().retry(id)
+  res.json(await orderView(req.scope, id))
+}

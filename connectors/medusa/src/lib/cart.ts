@@ -1,0 +1,82 @@
+// A cart as the plugin reads it, what its codes give, and what the shopper is told.
+
+import type { BigNumberInput, MedusaContainer } from '@medusajs/framework/types'
+import { MedusaError, Modules } from '@medusajs/framework/utils'
+import type { Discount, Gift, Quote } from '../connector'
+import type { Held } from '../modules/scrip/tables'
+import { basketOf, count, giftCodeOf, type Item, lineOf, type Priced, pricedFields, sum } from './basket'
+import { askingOf, find, scripOf } from './plugin'
+
+export interface CreditLine {
+  id: string
+  reference: string | null
+  reference_id: string | null
+  amount: BigNumberInput
+}
+
+export interface Cart extends Priced {
+  total: BigNumberInput
+  metadata: Record<string, unknown> | null
+  credit_lines: CreditLine[]
+}
+
+export interface Notice {
+  code: string
+  key: string
+  message: string
+}
+
+export interface Offer {
+  quote: Quote
+  /** Those of the quote, and the lines of gifts for nothing. */
+  discounts: Discount[]
+  /** Gifts that have no line yet. */
+  missing: Gift[]
+  /** Lines that say that they are gifts, and are none. Shoppers can write the metadata of a line. */
+  stale: Item[]
+}
+
+export async function readCart(container: MedusaContainer, id: string): Promise<Cart> {
+  const [cart] = await find<Cart>(container, 'cart', [...pricedFields, 'total', 'metadata', 'credit_lines.*'], { id })
+  if (!cart) throw new MedusaError(MedusaError.Types.NOT_FOUND, `Cart id not found: ${id}`)
+  return cart
+}
+
+/** Asks Scrip, which reserves the codes. `cart` is without their adjustments. */
+export async function offerFor(container: MedusaContainer, cart: Priced, held: Held, paying = false): Promise<Offer> {
+  const question = { ...basketOf(cart), id: cart.id, codes: held.codes, paying }
+  const quote = await scripOf(container).client.quote(question, { ...askingOf(container, cart.locale), last: held.quote })
+  const discounts = quote.discounts.map((discount) => ({ ...discount, lines: { ...discount.lines } }))
+  const missing = [...quote.gifts]
+  const stale: Item[] = []
+  for (const item of cart.items.filter(giftCodeOf)) {
+    const at = missing.findIndex((gift) => isLineOf(gift, item))
+    const discount = discounts.find(({ code }) => code === giftCodeOf(item))
+    if (at < 0 || !discount) {
+      stale.push(item)
+      continue
+    }
+    missing.splice(at, 1)
+    const { amount } = lineOf(item, cart.currency_code)
+    if (amount > 0) discount.lines[item.id] = amount
+    discount.amount = sum(Object.values(discount.lines)) + discount.shipping
+  }
+  return { quote, discounts, missing, stale }
+}
+
+export function noticesOf(cart: Cart): Notice[] {
+  const notices = cart.metadata?.scrip_notices
+  return Array.isArray(notices) ? (notices as Notice[]).filter((notice) => typeof notice?.message === 'string') : []
+}
+
+/** Into the cart's metadata, which each answer to a storefront has. */
+export async function tell(container: MedusaContainer, cart: Cart, notices: Notice[]): Promise<void> {
+  const latest = [...new Map(notices.map(({ code, key, message }) => [code, { code, key, message }])).values()]
+  if (latest.length === 0 && noticesOf(cart).length === 0) return
+  await container.resolve(Modules.CART).updateCarts(cart.id, { metadata: { ...cart.metadata, scrip_notices: latest } })
+}
+
+function isLineOf(gift: Gift, item: Item): boolean {
+  const names = [item.variant_sku, item.variant_id, item.product_id, item.product_handle]
+  return gift.code === giftCodeOf(item) && names.includes(gift.id) && count(item.quantity) === gift.quantity
+}

@@ -1,0 +1,52 @@
+// The outbox of the library, and how it reads this shop. Events only hurry: changed orders are looked through every minute.
+
+import { container } from '@medusajs/framework'
+import { Modules, OrderStatus } from '@medusajs/framework/utils'
+import { type Order, Outbox, type Page } from '../connector'
+import { heldIdOf, numberOf, orderOf, readOrder } from './order'
+import { refundCards } from './order-refund'
+import { find, scripOf } from './plugin'
+
+const pageRows = 200
+// Medusa makes the order first, and deletes it again if the payment fails. Its lock of the cart lasts this long.
+const completingMillisMax = 120_000
+
+let outbox: Outbox | undefined
+
+export function theOutbox(): Outbox {
+  const { client, tables, settings: { keepCodesOfCancelled, retryMs } } = scripOf(container)
+  outbox ??= new Outbox(client, tables, { readOrder: read, changedSince }, { keepCodesOfCancelled, retryMs })
+  return outbox
+}
+
+async function read(id: string, refunded = false): Promise<Order | undefined> {
+  const found = await readOrder(container, id)
+  if (!found || found.order.status === OrderStatus.DRAFT) return undefined
+  const { held } = found
+  if (held.cards.some(({ pin }) => pin)) {
+    await scripOf(container).tables.hold(heldIdOf(found.order), { ...held, cards: held.cards.map(({ code, payment }) => ({ code, payment })) })
+  }
+  const order = orderOf(numberOf(container, found.order), found.order, held)
+  if (refunded || order.status === 'cancelled' || !order.cards?.length) return order
+  return await refundCards(container, found.order, order.cards, held.total ?? order.total) ? read(id, true) : order
+}
+
+/** First the orders that changed, then those that got or refunded money, which does not change an order. */
+async function changedSince(since: Date, cursor = 'orders:'): Promise<Page<string>> {
+  const [part, after = ''] = cursor.split(':')
+  const changed = { id: { $gt: after }, updated_at: { $gte: since.toISOString() } }
+  const [entity, fields] = part === 'orders' ? ['order', ['id']] : ['order_transaction', ['id', 'order_id']]
+  const rows = await find<{ id: string; order_id?: string }>(container, entity, fields, changed, { take: pageRows, skip: 0, order: { id: 'ASC' } })
+  const last = rows[pageRows - 1]
+  const next = last ? `${part}:${last.id}` : part === 'orders' ? 'transactions:' : undefined
+  return { items: await placed([...new Set(rows.map((row) => row.order_id ?? row.id))]), next }
+}
+
+/** One that is too young to be sure of is found by a later look, since looks overlap. */
+async function placed(ids: string[]): Promise<string[]> {
+  if (ids.length === 0) return []
+  const known = await scripOf(container).tables.known(ids)
+  const orders = await container.resolve(Modules.ORDER).listOrders({ id: ids }, { select: ['id', 'status', 'created_at'] })
+  const old = (created: Date | string) => Date.now() - new Date(created).getTime() > completingMillisMax
+  return orders.filter(({ id, status, created_at }) => status !== OrderStatus.DRAFT && (known.includes(id) || old(created_at))).map(({ id }) => id)
+}

@@ -1,0 +1,16 @@
+// What shoppers are told of things that Scrip and the library have no sentence for.
+
+const sentences = {
+  total_changed: {
+    en: 'Your total has changed. Please look at it again before you pay.',
+    de: 'Ihr Gesamtbetrag hat sich geändert. Bitte prüfen Sie ihn, bevor Sie bezahlen.',
+  },
+  gift_unavailable: {
+    en: 'The gift for this code is not available at the moment.',
+    de: 'Das Geschenk zu diesem Code ist zurzeit nicht verfügbar.',
+  },
+}
+
+export function sentence(key: keyof typeof sentences, language = ''): { key: string; message: string } {
+  return { key, message: sentences[key][/^de\b/i.test(language) ? 'de' : 'en'] }
+}

@@ -1,0 +1,78 @@
+// What the routes for staff answer.
+
+import type { MedusaContainer } from '@medusajs/framework/types'
+import { MedusaError, Modules } from '@medusajs/framework/utils'
+import { describe, toMajor } from '../connector'
+import { type Body, explain, type Request, succeeded } from '../connector/wire'
+import { progressOf } from './history'
+import { numberOf } from './order'
+import { find, scripOf, whyOff } from './plugin'
+import type { BeyondLimit, OrderView, Overview } from './views'
+
+const listRows = 50
+const requestMillisMax = 5000
+
+export async function overview(container: MedusaContainer): Promise<Overview> {
+  const off = await whyOff(container)
+  if (off) return { off }
+  const { client, tables } = scripOf(container)
+  const regions = await find<{ currency_code: string }>(container, 'region', ['currency_code'], {})
+  const connection = await client.check({ currencies: [...new Set(regions.map((region) => region.currency_code))] })
+  const { rows, ...counts } = await tables.overview(listRows)
+  const orders = await container.resolve(Modules.ORDER).listOrders({ id: rows.map(({ ref }) => ref) }, { select: ['id', 'display_id'] })
+  const problems = rows.map((row) => {
+    const order = orders.find(({ id }) => id === row.ref)
+    return { id: row.ref, number: order ? numberOf(container, order) : row.ref, state: describe(row).state, problem: row.problem ?? '' }
+  })
+  return { connection, outbox: { ...counts, orders: problems }, history: await progressOf(container) }
+}
+
+export async function orderView(container: MedusaContainer, id: string): Promise<OrderView> {
+  await demandOn(container)
+  const { currency_code: currency } = await container.resolve(Modules.ORDER).retrieveOrder(id, { select: ['id', 'currency_code'] })
+  const row = await scripOf(container).tables.get(id)
+  if (!row) return { state: 'unknown', problem: null, currency, codes: [], cards: [] }
+  const { state, problem, codes, cards } = describe(row)
+  return {
+    state,
+    problem,
+    currency,
+    codes: codes.map((code) => ({ ...code, amount: toMajor(code.amount, currency) })),
+    cards: cards.map((card) => ({ ...card, charged: toMajor(card.charged, currency) })),
+  }
+}
+
+interface Entry {
+  id: string
+  order_source_id: string
+  code: string
+  currency: string
+  amount: number
+  key: string
+  message: string
+  sold_at: string
+}
+
+export async function beyondLimit(container: MedusaContainer): Promise<BeyondLimit> {
+  const { data, total } = await ask(container, { method: 'GET', path: `/v1/sold-beyond-limit?status=OPEN&limit=${listRows}` }) as { data: Entry[]; total: number }
+  const entries = data.map(({ id, order_source_id, code, currency, amount, message, sold_at }) => (
+    // The code may be that of a gift card, which is money.
+    { id, order: order_source_id, code: code.length > 4 ? `…${code.slice(-4)}` : code, currency, amount: toMajor(amount, currency), message, soldAt: sold_at }))
+  return { total, entries }
+}
+
+export async function closeBeyondLimit(container: MedusaContainer, id: string): Promise<void> {
+  await ask(container, { method: 'PUT' as Request['method'], path: `/v1/sold-beyond-limit/${encodeURIComponent(id)}`, body: { status: 'DONE' } })
+}
+
+export async function demandOn(container: MedusaContainer): Promise<void> {
+  const off = await whyOff(container)
+  if (off) throw new MedusaError(MedusaError.Types.NOT_ALLOWED, `The plugin for Scrip is switched off. ${off}`)
+}
+
+async function ask(container: MedusaContainer, request: Request): Promise<Body> {
+  await demandOn(container)
+  const answer = await scripOf(container).client.send(request, requestMillisMax)
+  if (succeeded(answer)) return answer.body
+  throw new MedusaError(answer.status === 404 ? MedusaError.Types.NOT_FOUND : MedusaError.Types.UNEXPECTED_STATE, explain(answer))
+}

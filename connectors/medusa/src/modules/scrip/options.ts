@@ -1,0 +1,27 @@
+import { MedusaError } from '@medusajs/framework/utils'
+import { z } from '@medusajs/framework/zod'
+
+// Not strict: Medusa adds options of its own.
+const schema = z.object({
+  url: z.string().optional(),
+  appId: z.string().optional(),
+  token: z.string().optional(),
+  // Medusa's lock of a cart lasts ten seconds.
+  timeoutMs: z.number().positive().max(5000).optional(),
+  pauseMs: z.number().nonnegative().optional(),
+  retryMs: z.number().positive().optional(),
+  language: z.string().optional(),
+  orderPrefix: z.string().default(''),
+  keepCodesOfCancelled: z.boolean().optional(),
+})
+
+/** What a shop may say in its configuration. README.md explains each. */
+export type ScripOptions = z.input<typeof schema>
+export type Settings = z.output<typeof schema>
+
+export function settingsOf(options: unknown): Settings {
+  const read = schema.safeParse(options ?? {})
+  if (read.success) return read.data
+  const faults = read.error.issues.map((issue) => [...issue.path, issue.message].join(': '))
+  throw new MedusaError(MedusaError.Types.INVALID_ARGUMENT, `The options of @scrip/medusa are wrong. ${faults.join('. ')}.`)
+}

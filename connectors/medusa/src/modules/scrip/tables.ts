@@ -1,0 +1,96 @@
+// The module's tables. They are written in SQL, because the generated methods can neither count up nor compare and set in one step.
+
+import type { Knex } from '@medusajs/framework/mikro-orm/knex'
+import type { CardPayment, Minor, Quote, Row, Store } from '../../connector'
+
+/** What a cart or a draft order has of Scrip. */
+export interface Held {
+  codes: string[]
+  cards: HeldCard[]
+  quote?: Quote
+  /** What the cart cost when its cards were reserved, before they paid. */
+  total?: Minor
+}
+
+export interface HeldCard {
+  code: string
+  /** Each new reservation needs it. It is forgotten when the cart has become an order. */
+  pin?: string
+  /** Absent while nothing is left for this card to pay. */
+  payment?: CardPayment
+}
+
+interface OutboxRecord extends Omit<Row, 'ref' | 'notBefore'> {
+  id: string
+  not_before: Date
+}
+
+export class Tables implements Store {
+  constructor(private readonly db: Knex) {}
+
+  async exist(): Promise<boolean> {
+    const { rows } = await this.db.raw<{ rows: { name: string | null }[] }>("select to_regclass('scrip_outbox') as name")
+    return Boolean(rows[0]?.name)
+  }
+
+  async held(id: string): Promise<Held | undefined> {
+    const found = await this.db<{ id: string; held: Held }>('scrip_cart').where({ id }).first('held')
+    return found?.held
+  }
+
+  async hold(id: string, held: Held): Promise<void> {
+    await this.db('scrip_cart').insert({ id, held: JSON.stringify(held), updated_at: new Date() }).onConflict('id').merge()
+  }
+
+  async mark(ref: string): Promise<void> {
+    await this.outbox().insert({ id: ref, not_before: new Date(0) }).onConflict('id').merge({ marks: this.db.raw('scrip_outbox.marks + 1') })
+  }
+
+  async due(now: number, limit: number): Promise<Row[]> {
+    return (await this.waiting().where('not_before', '<=', new Date(now)).orderBy(['not_before', 'id']).limit(limit)).map(rowOf)
+  }
+
+  async get(ref: string): Promise<Row | undefined> {
+    const found = await this.outbox().where({ id: ref }).first()
+    return found && rowOf(found)
+  }
+
+  async save({ ref, version, done, notBefore, attempts, problem, note }: Row): Promise<boolean> {
+    const change = { version: version + 1, done, not_before: new Date(notBefore), attempts, problem, note, updated_at: new Date() }
+    return (await this.db('scrip_outbox').where({ id: ref, version }).update(change)) === 1
+  }
+
+  /** Those of the orders that have a row. */
+  known(refs: string[]): Promise<string[]> {
+    return this.outbox().whereIn('id', refs).pluck('id')
+  }
+
+  /** For staff: how many orders wait, and the newest of those with a problem. */
+  async overview(limit: number): Promise<{ waiting: number; problems: number; rows: Row[] }> {
+    const problems = () => this.outbox().whereNotNull('problem').whereNull('deleted_at')
+    const count = async (rows: Knex.QueryBuilder) => Number((await rows.count().first() as { count: string }).count)
+    const rows = await problems().orderBy('id', 'desc').limit(limit)
+    return { waiting: await count(this.waiting()), problems: await count(problems()), rows: rows.map(rowOf) }
+  }
+
+  async readValue(name: string): Promise<string | undefined> {
+    const found = await this.db<{ id: string; value: string }>('scrip_value').where({ id: name }).first('value')
+    return found?.value
+  }
+
+  async writeValue(name: string, value: string): Promise<void> {
+    await this.db('scrip_value').insert({ id: name, value, updated_at: new Date() }).onConflict('id').merge()
+  }
+
+  private outbox() {
+    return this.db<OutboxRecord>('scrip_outbox')
+  }
+
+  private waiting() {
+    return this.outbox().whereRaw('marks > done').whereNull('deleted_at')
+  }
+}
+
+function rowOf({ id, marks, done, version, not_before, attempts, problem, note }: OutboxRecord): Row {
+  return { ref: id, marks, done, version, notBefore: not_before.getTime(), attempts, problem, note }
+}
