@@ -2,6 +2,7 @@ package wire
 
 import (
 	"fmt"
+	"math/bits"
 	"slices"
 	"time"
 )
@@ -22,12 +23,13 @@ func ParseDates(cells []string, zone *time.Location) (times []Time, unclear stri
 		}
 	}
 	times = make([]Time, len(cells))
-	if open != "" && orders&(orders-1) != 0 {
+	if open != "" && bits.OnesCount(uint(orders)) != 1 {
 		return times, fmt.Sprintf("%q may be two days", open)
 	}
 	for i, cell := range cells {
 		if w, none, wrong := parseDate(cell); cell != "" && !none && wrong == "" {
-			times[i] = w.at(orders, zone, false)
+			fit := orders & w.orders // if there are several, they give the same day
+			times[i] = w.at(fit&-fit, zone, false)
 		}
 	}
 	return times, ""
