@@ -1,0 +1,12 @@
+<?xml version="1.0"?>
+<ruleset name="Scrip">
+  <rule ref="rulesets/unusedcode.xml"/>
+  <rule ref="rulesets/design.xml"/>
+  <rule ref="rulesets/cleancode.xml/UndefinedVariable"/>
+  <rule ref="rulesets/cleancode.xml/DuplicatedArrayKey"/>
+  <rule ref="rulesets/codesize.xml/ExcessiveMethodLength">
+    <properties>
+      <property name="minimum" value="70"/>
+    </properties>
+  </rule>
+</ruleset>

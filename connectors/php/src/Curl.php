@@ -1,0 +1,68 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Scrip\Connector;
+
+use CurlHandle;
+
+/** One connection, which stays open for the next request. */
+final class Curl implements Transport
+{
+    private ?CurlHandle $handle = null;
+
+    public function __construct(private readonly string $url, private readonly string $appId, private readonly string $token)
+    {
+    }
+
+    /** Reads what `scrip keys shop` prints. If something is missing, Scrip counts as away. */
+    public static function fromEnv(): self
+    {
+        $read = static fn (string $name): string => trim((string) getenv($name));
+        return new self($read('SCRIP_SERVER'), $read('SCRIP_APP_ID'), $read('SCRIP_APP_TOKEN'));
+    }
+
+    public function send(array $request, int $timeoutMs): Answer
+    {
+        $body = isset($request['body']) ? json_encode($request['body'], JSON_INVALID_UTF8_SUBSTITUTE) : '';
+        if ($body === false) {
+            return Answer::silence('The request is no JSON: ' . json_last_error_msg() . '.', 'not_done');
+        }
+        if (!preg_match('~^https?://[!-\~]+$~iD', $this->url) || !preg_match('/^[!-~]+ [!-~]+$/D', "$this->appId $this->token")) {
+            return Answer::silence('The address or the key of Scrip is missing, or is none.', 'not_done');
+        }
+        $this->handle ??= curl_init();
+        curl_reset($this->handle);
+        curl_setopt_array($this->handle, ($body === '' ? [] : [CURLOPT_POSTFIELDS => $body]) + [
+            CURLOPT_URL => rtrim($this->url, '/') . $request['path'],
+            CURLOPT_CUSTOMREQUEST => $request['method'],
+            CURLOPT_HTTPHEADER => $this->headers($request),
+            CURLOPT_RETURNTRANSFER => true,
+            CURLOPT_TIMEOUT_MS => max(1, $timeoutMs),
+            // With signals, some builds of curl give up at once when the timeout is less than a second.
+            CURLOPT_NOSIGNAL => true,
+        ]);
+        $text = curl_exec($this->handle);
+        if (!is_string($text)) {
+            $neverSent = in_array(curl_errno($this->handle), [CURLE_COULDNT_RESOLVE_HOST, CURLE_COULDNT_CONNECT], true)
+                && curl_getinfo($this->handle, CURLINFO_REQUEST_SIZE) === 0;
+            return Answer::silence('No answer: ' . curl_error($this->handle) . '.', $neverSent ? 'not_done' : 'unknown');
+        }
+        $status = curl_getinfo($this->handle, CURLINFO_RESPONSE_CODE);
+        $answer = $status === 204 ? [] : json_decode($text, true);
+        return is_array($answer) ? new Answer($status, $answer) : Answer::silence("The answer is not one of Scrip (HTTP $status).");
+    }
+
+    /** @return list<string> */
+    private function headers(array $request): array
+    {
+        // Without the empty Expect, curl waits for a word of the server before it sends a large body.
+        $headers = ["X-App-Id: $this->appId", "X-App-Token: $this->token", 'User-Agent: scrip-connector-php', 'Expect:'];
+        return array_merge(
+            $headers,
+            isset($request['body']) ? ['Content-Type: application/json'] : [],
+            isset($request['key']) ? ["Idempotency-Key: {$request['key']}"] : [],
+            isset($request['language']) ? ["Accept-Language: {$request['language']}"] : [],
+        );
+    }
+}

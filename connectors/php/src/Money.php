@@ -1,0 +1,129 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Scrip\Connector;
+
+use RangeException;
+
+/** Amounts are whole numbers of a currency's smallest unit, and each is rounded once. */
+final class Money
+{
+    /** The largest number that every reader of JSON takes as it is. */
+    public const MAX = 9007199254740991;
+
+    /** As the server counts them. */
+    private const UNUSUAL_DIGITS = [
+        'BHD' => 3, 'BIF' => 0, 'CLF' => 4, 'CLP' => 0, 'DJF' => 0, 'GNF' => 0, 'IQD' => 3, 'ISK' => 0, 'JOD' => 3,
+        'JPY' => 0, 'KMF' => 0, 'KRW' => 0, 'KWD' => 3, 'LYD' => 3, 'OMR' => 3, 'PYG' => 0, 'RWF' => 0, 'TND' => 3,
+        'UGX' => 0, 'UYI' => 0, 'UYW' => 4, 'VND' => 0, 'VUV' => 0, 'XAF' => 0, 'XOF' => 0, 'XPF' => 0,
+    ];
+
+    public static function digitsOf(string $currency): int
+    {
+        return self::UNUSUAL_DIGITS[strtoupper($currency)] ?? 2;
+    }
+
+    /** Rounds half away from zero, by the decimal digits: 1.005 is 101 cents. */
+    public static function toMinor(int|float|string $major, string $currency): int
+    {
+        // A float has 15 sure digits. This way no setting and no locale has a say.
+        $text = is_float($major) ? sprintf('%.14e', $major) : trim((string) $major);
+        if (!preg_match('/^([+-]?)(?=\.?\d)(\d*)(?:\.(\d*))?(?:e([+-]?\d{1,3}))?$/iD', $text, $parts)) {
+            throw new RangeException("\"$text\" is no amount");
+        }
+        $point = strlen($parts[2]) + (int) ($parts[4] ?? 0) + self::digitsOf($currency);
+        if ($point < 0) {
+            return 0;
+        }
+        $digits = str_pad($parts[2] . ($parts[3] ?? ''), $point + 1, '0');
+        $whole = ltrim(substr($digits, 0, $point), '0');
+        $rounded = strlen($whole) > 16 ? PHP_INT_MAX : (int) $whole + ((int) $digits[$point] >= 5 ? 1 : 0);
+        if ($rounded > self::MAX) {
+            throw new RangeException("$text is too large for an amount");
+        }
+        return $parts[1] === '-' ? -$rounded : $rounded;
+    }
+
+    /** As a decimal text, such as "28.98". */
+    public static function toMajor(int $amount, string $currency): string
+    {
+        $digits = self::digitsOf($currency);
+        $text = str_pad((string) abs($amount), $digits + 1, '0', STR_PAD_LEFT);
+        return ($amount < 0 ? '-' : '') . ($digits === 0 ? $text : substr_replace($text, '.', -$digits, 0));
+    }
+
+    /**
+     * Shares in proportion to the weights, which add up to the amount. What remains goes to the largest remainders, and
+     * among equals to the first, as in Scrip. Weights that are all 0 count as equal.
+     *
+     * @param list<int> $weights
+     * @return list<int>
+     */
+    public static function split(int $amount, array $weights): array
+    {
+        if ($amount < 0) {
+            return array_map(static fn (int $share): int => -$share, self::split(-$amount, $weights));
+        }
+        if ($weights === [] ? $amount > 0 : min($weights) < 0) {
+            throw new RangeException("$amount cannot be split over the weights [" . implode(', ', $weights) . ']');
+        }
+        $parts = array_sum($weights) > 0 ? $weights : array_fill(0, count($weights), 1);
+        $all = array_sum($parts);
+        $divided = array_map(static fn (int $part): array => self::timesOver($amount, $part, $all), $parts);
+        $shares = array_column($divided, 0);
+        $rests = array_column($divided, 1);
+        arsort($rests);
+        foreach (array_slice(array_keys($rests), 0, $amount - array_sum($shares)) as $at) {
+            $shares[$at]++;
+        }
+        return $shares;
+    }
+
+    /** What $some of $all units are worth, if all are worth $amount. Never more than the amount. */
+    public static function portion(int $amount, int $some, int $all): int
+    {
+        return $some >= $all ? $amount : self::split($amount, [$some, $all - $some])[0];
+    }
+
+    /**
+     * What each card is to get of a refund, by the id of its payment: in proportion to what cards and money have paid and
+     * not got back.
+     *
+     * @param array{total: int, cards?: list<array{id: string, amount: int, refunded?: int}>} $order
+     * @return array<string, int>
+     */
+    public static function cardShares(array $order, int $refund, int $refundedInMoney = 0): array
+    {
+        $cards = $order['cards'] ?? [];
+        $paid = array_map(static fn (array $card): int => max(0, $card['amount'] - ($card['refunded'] ?? 0)), $cards);
+        $paid[] = max(0, $order['total'] - array_sum(array_column($cards, 'amount')) - $refundedInMoney);
+        $shares = self::split(max(0, min($refund, array_sum($paid))), $paid);
+        return array_combine(array_column($cards, 'id'), array_slice($shares, 0, -1));
+    }
+
+    public static function whole(mixed $amount, string $what): int
+    {
+        if (!is_int($amount)) {
+            throw new RangeException("$what must be a whole number, and is " . var_export($amount, true));
+        }
+        return $amount;
+    }
+
+    /**
+     * Quotient and remainder of $amount * $part / $all, bit by bit: the product may not fit into an integer.
+     *
+     * @return array{int, int}
+     */
+    private static function timesOver(int $amount, int $part, int $all): array
+    {
+        $quotient = 0;
+        $rest = 0;
+        foreach (str_split(decbin($amount)) as $bit) {
+            $rest = 2 * $rest + (int) $bit * $part;
+            $quotient = 2 * $quotient + intdiv($rest, $all);
+            $rest %= $all;
+        }
+        return [$quotient, $rest];
+    }
+}

@@ -1,0 +1,125 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Scrip\Connector;
+
+use UnexpectedValueException;
+
+/** What Scrip knows of an order, by the answers that it gave. connectors/node/src/note.ts explains the fields. */
+final class Note
+{
+    public string $orderId = '';
+    public int $steps = 0;
+    public bool $placed = false;
+    public bool $named = false;
+    public bool $cancelled = false;
+    public ?string $written = null;
+    /** @var ?array{digest: string, lineIds: list<string>, places: int, returned: array<string, int>, restReturned: bool} */
+    public ?array $basket = null;
+    public string $given = '';
+    /** @var list<array{code: string, said: int, amount: int, redemption: ?string}> */
+    public array $codes = [];
+    /** @var list<array{code: string, said: int, amount: int, redemption: ?string}> */
+    public array $cards = [];
+    /** @var list<string> */
+    public array $sessions = [];
+    /** @var list<string> */
+    public array $beyond = [];
+    /** @var array<string, string> */
+    public array $refusals = [];
+    /** @var ?array{request: array<string, mixed>, effect: array<string, mixed>, since: int, before: ?string} */
+    public ?array $pending = null;
+
+    public static function read(?string $text): self
+    {
+        $note = new self();
+        foreach (json_decode($text ?? '{}', true, flags: JSON_THROW_ON_ERROR) as $field => $value) {
+            $note->$field = $value;
+        }
+        return $note;
+    }
+
+    public function text(): string
+    {
+        return Wire::json(get_object_vars($this));
+    }
+
+    /** Of codes or cards, those that have a redemption. */
+    public static function live(array $list): array
+    {
+        return array_values(array_filter($list, static fn (array $taken): bool => isset($taken['redemption'])));
+    }
+
+    public function hasRedemptions(): bool
+    {
+        return self::live([...$this->codes, ...$this->cards]) !== [];
+    }
+
+    /** Takes in that a step was done. Throws if the answer is not that of the step. */
+    public function done(array $effect, array $body): void
+    {
+        match ($effect['kind']) {
+            'redeem', 'change' => $this->redeemed($effect, $body),
+            'refund' => $this->refunded($effect['code'], $effect['left']),
+            'roll back' => $this->rolledBack($effect['redemption']),
+            'return' => $this->basket = ['returned' => $effect['returned'], 'restReturned' => $effect['restReturned'], 'hasReturns' => true] + $this->basket,
+            'write' => $this->written = $effect['digest'],
+            'cancel' => $this->cancelled = true,
+            'release' => $this->sessions[] = $effect['session'],
+        };
+        $this->named = $this->named || ($effect['kind'] === 'write' && $effect['named']);
+        $this->steps++;
+        $this->pending = null;
+    }
+
+    private function refunded(string $code, int $left): void
+    {
+        $lowered = static fn (array $card): array => $card['code'] === $code ? ['said' => $left, 'amount' => $left] + $card : $card;
+        $this->cards = array_map($lowered, $this->cards);
+    }
+
+    private function rolledBack(string $redemption): void
+    {
+        $stays = static fn (array $taken): bool => $taken['redemption'] !== $redemption;
+        $codes = array_values(array_filter($this->codes, $stays));
+        $this->given = $codes === $this->codes ? $this->given : '';
+        $this->codes = $codes;
+        $this->cards = array_values(array_filter($this->cards, $stays));
+    }
+
+    private function redeemed(array $effect, array $body): void
+    {
+        $redemptions = $body['redemptions'] ?? throw new UnexpectedValueException('the answer to a redemption has no redemptions');
+        $beyond = $body['beyond_limit'] ?? [];
+        $taken = self::taken([...$effect['codes'], ...$effect['cards']], $redemptions, $beyond);
+        $stays = static fn (array $old): bool => !($effect['kind'] === 'change' && isset($old['redemption'])) && !Wire::withCode($taken, $old['code']);
+        $this->codes = [...array_filter($this->codes, $stays), ...array_slice($taken, 0, count($effect['codes']))];
+        $this->cards = [...array_filter($this->cards, $stays), ...array_slice($taken, count($effect['codes']))];
+        $this->given = $effect['given'] ?? $this->given;
+        foreach ($beyond as $entry) {
+            $what = Wire::withCode($effect['cards'], $entry['code']) ? 'The gift card …' . mb_substr($entry['code'], -4) : "The code {$entry['code']}";
+            $this->beyond = array_values(array_unique([...$this->beyond, "$what was sold beyond its limit: {$entry['message']}"]));
+        }
+        // If all went beyond, Scrip has not written the order, and the reservation is not used.
+        if ($redemptions !== []) {
+            $this->basket = $effect['basket'];
+            $this->named = $this->named || $effect['named'];
+            $this->sessions = array_values(array_unique(array_filter([...$this->sessions, $effect['session']])));
+        }
+    }
+
+    private static function taken(array $said, array $redemptions, array $beyond): array
+    {
+        $redemptions = array_map(static fn (array $redemption): array => ['code' => $redemption['voucher']['code'] ?? ''] + $redemption, $redemptions);
+        // A voucher that was named by its id comes back with its code. Answers have the order of the request.
+        $unnamed = array_filter($redemptions, static fn (array $redemption): bool => !Wire::withCode($said, $redemption['code']));
+        $taken = [];
+        foreach ($said as ['code' => $code, 'amount' => $amount]) {
+            $redemption = Wire::withCode($redemptions, $code) ?? (Wire::withCode($beyond, $code) ? null : array_shift($unnamed));
+            $charged = $redemption ? $redemption['gift']['amount'] ?? $amount : 0;
+            $taken[] = ['code' => $code, 'said' => $amount, 'amount' => $charged, 'redemption' => $redemption['id'] ?? null];
+        }
+        return $taken;
+    }
+}

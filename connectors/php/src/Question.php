@@ -1,0 +1,184 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Scrip\Connector;
+
+use UnexpectedValueException;
+
+/** A cart becomes a question, and Scrip's answer becomes discounts by line. */
+final class Question
+{
+    /** The server's bounds. With more codes it refuses the whole request, and with it the good ones. */
+    private const CODES_MAX = 30;
+    private const CODE_POINTS_MAX = 128;
+
+    /** @var list<string> the codes that are worth asking about */
+    public readonly array $codes;
+    /** @var list<array<string, mixed>> the refusals of the others */
+    public readonly array $unasked;
+
+    public function __construct(public readonly array $cart, public readonly string $language)
+    {
+        $codes = [];
+        $unasked = [];
+        foreach (array_map('strval', $cart['codes'] ?? []) as $code) {
+            $key = match (true) {
+                !self::mayBeCode($code) => 'not_found',
+                in_array(Wire::folded($code), array_map(Wire::folded(...), $codes), true) => 'duplicate',
+                count($codes) === self::CODES_MAX => 'not_applicable',
+                default => null,
+            };
+            if ($key === null) {
+                $codes[] = $code;
+            } else {
+                $unasked[] = Reasons::refusal($code, ['key' => $key], $language);
+            }
+        }
+        $this->codes = $codes;
+        $this->unasked = $unasked;
+    }
+
+    public static function mayBeCode(string $code): bool
+    {
+        return mb_check_encoding($code, 'UTF-8') && preg_match('/^\P{Cc}{1,' . self::CODE_POINTS_MAX . '}$/uD', Wire::folded($code)) === 1;
+    }
+
+    public function placed(): bool
+    {
+        return $this->cart['placed'] ?? false;
+    }
+
+    public function validation(): array
+    {
+        return $this->post('/v1/validations', [
+            'options' => ['application_mode' => 'PARTIAL'],
+            'redeemables' => array_map(Wire::voucher(...), $this->codes),
+            'customer' => Wire::customer($this->cart),
+            'session' => $this->placed() ? null : Wire::session($this->cart['id'], $this->cart['paying'] ?? null),
+            'order' => Wire::said(['source_id' => $this->cart['orderId'] ?? null]) + $this->order(),
+        ]);
+    }
+
+    /** What a change of a placed order would give. Unlike a validation it knows the terms of the day of the sale. */
+    public function dryChange(): array
+    {
+        $body = ['dry' => true, 'redeemables' => array_map(Wire::voucher(...), $this->codes), 'order' => $this->order()];
+        return $this->post('/v1/orders/' . rawurlencode($this->cart['orderId']) . '/changes', $body);
+    }
+
+    /** Without the order's number, and with what is due as its amount: the shop knows best what is left to pay. */
+    public function hold(array $card, string $session): array
+    {
+        return $this->post('/v1/validations', [
+            'redeemables' => [Wire::voucher($card['code'], ['pin' => Wire::text($card['pin'] ?? null)])],
+            'customer' => Wire::customer($this->cart),
+            'session' => Wire::session($session, $this->cart['paying'] ?? true),
+            'order' => $this->order() + ['amount' => $card['due']],
+        ]);
+    }
+
+    /** Throws if the answer does not fit the cart. */
+    public function read(array $body, int $now): array
+    {
+        $quote = ['source' => 'scrip', 'discounts' => [], 'gifts' => [], 'refused' => [], 'basis' => Kept::basis($this->cart, $now)];
+        $open = array_combine(array_map(Wire::folded(...), $this->codes), $this->codes);
+        $added = [];
+        // In the order in which Scrip has applied them: each order in the answer has the lines that the codes before it added.
+        foreach (self::verdicts($body) as $verdict) {
+            $code = $open[Wire::folded($verdict['id'])] ?? null;
+            unset($open[Wire::folded($verdict['id'])]);
+            if ($code !== null) {
+                $quote = $this->withVerdict($quote, $code, $verdict, $added);
+            }
+        }
+        if ($open !== []) {
+            throw new UnexpectedValueException('it says nothing about a code');
+        }
+        return $quote;
+    }
+
+    public static function verdicts(array $body): array
+    {
+        $redeemed = array_map(static fn (array $redemption): array => [
+            'id' => $redemption['voucher']['code'] ?? '',
+            'status' => 'APPLICABLE',
+            'order' => $redemption['order'] ?? [],
+            'result' => ['discount' => $redemption['voucher']['discount'] ?? null],
+        ], $body['redemptions'] ?? []);
+        return array_merge($redeemed, $body['redeemables'] ?? [], $body['inapplicable_redeemables'] ?? [], $body['skipped_redeemables'] ?? []);
+    }
+
+    public function refusal(string $code, array $verdict): array
+    {
+        return Reasons::refusal($code, $verdict['result']['error'] ?? $verdict['result']['details'] ?? [], $this->language);
+    }
+
+    /** @param array<int, int> $added the free units of each added line so far */
+    private function withVerdict(array $quote, string $code, array $verdict, array &$added): array
+    {
+        if ($verdict['status'] !== 'APPLICABLE') {
+            $quote['refused'][] = $this->refusal($code, $verdict);
+            return $quote;
+        }
+        if (!$this->placed()) {
+            $quote['basis']['reserved'][] = $code;
+        }
+        if (!isset($verdict['result']['discount'])) {
+            $quote['refused'][] = Reasons::refusal($code, ['key' => isset($verdict['result']['gift']) ? 'gift_card' : 'not_supported'], $this->language);
+            return $quote;
+        }
+        $items = $verdict['order']['items'] ?? [];
+        $gifts = self::gifts($code, array_slice($items, count($this->order()['items'])), $added);
+        array_push($quote['gifts'], ...$gifts);
+        $quote['discounts'][] = Kept::withGifts($this->cart, $this->discount($code, $verdict['result']['discount'], $items), $gifts);
+        return $quote;
+    }
+
+    private function discount(string $code, array $terms, array $items): array
+    {
+        $share = static function (int $at, int $most) use ($items): int {
+            $share = Money::whole($items[$at]['total_applied_discount_amount'] ?? 0, 'a share');
+            return isset($items[$at]) && $share >= 0 && $share <= $most ? $share : throw new UnexpectedValueException("its line $at is not that of the cart");
+        };
+        $lines = [];
+        foreach ($this->bought() as $at => $line) {
+            $lines[$line['id']] = $share($at, $line['amount']);
+        }
+        $shipping = $this->cart['shipping'] ?? 0;
+        $free = in_array(Wire::SHIPPING, array_column([$terms, ...$terms['units'] ?? []], 'unit_type'), true);
+        return ['code' => $code, 'lines' => $lines, 'shipping' => $shipping ? $share(count($this->bought()), $shipping) : 0]
+            + ($free ? ['freeShipping' => true] : []);
+    }
+
+    private static function gifts(string $code, array $items, array &$added): array
+    {
+        $gifts = [];
+        foreach ($items as $at => $item) {
+            $quantity = ($item['discount_quantity'] ?? 0) - ($added[$at] ?? 0);
+            $id = $item['sku']['source_id'] ?? $item['product']['source_id'] ?? $item['source_id'] ?? $item['sku_id'] ?? $item['product_id'] ?? null;
+            if ($quantity > 0 && $id !== null && ($item['product_id'] ?? null) !== Wire::SHIPPING) {
+                $added[$at] = $item['discount_quantity'];
+                $gifts[] = ['code' => $code, 'id' => $id, 'quantity' => $quantity];
+            }
+        }
+        return $gifts;
+    }
+
+    private function order(): array
+    {
+        $items = [...array_map(Wire::item(...), $this->bought()), ...Wire::shipping($this->cart['shipping'] ?? 0)];
+        return Wire::said(['currency' => strtoupper($this->cart['currency']), 'items' => $items, 'metadata' => Wire::metadata($this->cart)]);
+    }
+
+    /** Gifts stay here. A code that adds a new item each time would add another beside the one that it was sent. */
+    private function bought(): array
+    {
+        return array_values(array_filter($this->cart['lines'], static fn (array $line): bool => !isset($line['giftOf']) && $line['quantity'] > 0));
+    }
+
+    private function post(string $path, array $body): array
+    {
+        return Wire::post($path, $body, ['language' => Reasons::tagOf($this->language)]);
+    }
+}

@@ -1,0 +1,168 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Scrip\Connector;
+
+/** The steps that make the redemptions of an order those that the shop has given. */
+final class Redemptions
+{
+    public readonly Sale $sale;
+    private readonly Steps $steps;
+    /** @var list<array{code: string, amount: int, session: ?string}> what each card is to have paid by now */
+    private readonly array $cards;
+    private readonly int $amount;
+    private readonly array $basket;
+    /** The digest of what the codes take off. */
+    private readonly string $given;
+
+    public function __construct(private readonly array $order, private readonly Note $note)
+    {
+        $this->steps = new Steps($note);
+        $this->sale = Sale::kept($order);
+        $this->cards = self::cardsOf($order);
+        // Goods may come back before the card has its refund. Until then the order is worth what cards have paid.
+        $this->amount = max($this->sale->amount, $this->sale->discount() + array_sum(array_column($this->cards, 'amount')));
+        $sold = Sale::sold($order);
+        $lines = array_map(static fn (array $item): array => array_diff_key($item, ['product' => 0, 'metadata' => 0]), $sold->items);
+        $this->basket = [
+            'digest' => Wire::digest([$sold->lineIds, $lines, $sold->amount, $this->amount - $this->sale->amount]),
+            'lineIds' => $this->sale->lineIds,
+            'places' => count($this->sale->items),
+            'returned' => array_filter(array_column(array_map(static fn (array $line): array => $line + ['returned' => 0], $order['lines']), 'returned', 'id')),
+            'restReturned' => $order['restReturned'] ?? false,
+            'hasReturns' => false,
+        ];
+        $this->given = $note->placed && $sold->given !== [] ? Wire::digest($sold->given) : '';
+    }
+
+    public function refunds(): iterable
+    {
+        foreach (Note::live($this->note->cards) as $card) {
+            $left = Wire::withCode($this->cards, $card['code'])['amount'] ?? 0;
+            if ($left === 0) {
+                yield from $this->steps->rollBacks([$card]);
+            } elseif ($left < $card['amount']) {
+                $request = $this->steps->keyed("/v1/redemptions/{$card['redemption']}/rollback", ['amount' => $card['amount'] - $left, 'reason' => 'Refunded in the shop']);
+                yield ['request' => $request, 'effect' => ['kind' => 'refund', 'code' => $card['code'], 'left' => $left]];
+            }
+        }
+    }
+
+    public function sales(): iterable
+    {
+        $codes = $this->note->placed ? $this->sale->given : [];
+        $taken = fn (array $card): ?array => Wire::withCode($this->note->cards, $card['code']);
+        $more = array_filter($this->cards, static fn (array $card): bool => $card['amount'] > ($taken($card)['said'] ?? 0));
+        $topUp = current(array_filter($more, static fn (array $card): bool => isset($taken($card)['redemption']))) ?: null;
+        $codesDiffer = Note::live($this->note->codes) !== [] && $this->given !== $this->note->given;
+        if ($this->note->hasRedemptions() && ($this->needsChange($this->cards !== []) || $topUp || $codesDiffer)) {
+            yield $this->change($codes, $topUp);
+            return;
+        }
+        // Cards first: while a code waits for the reservations of others, that of a card would end.
+        foreach ($more as $card) {
+            yield $this->tell('redeem', [], [$card], $card['session']);
+        }
+        // A code that went beyond its limit stays so for this order, whatever becomes of its lines.
+        $fresh = array_values(array_filter($codes, fn (array $given): bool => !Wire::withCode($this->note->codes, $given['code'])));
+        if ($fresh !== []) {
+            yield $this->tell('redeem', $fresh, [], $this->order['cartId'] ?? null);
+        }
+    }
+
+    public function returns(): iterable
+    {
+        $code = Note::live($this->note->codes)[0] ?? null;
+        if ($code === null || $this->needsChange([...$this->cards, ...Note::live($this->note->cards)] !== [])) {
+            return;
+        }
+        $known = $this->note->basket;
+        $quantities = array_map($this->newlyReturned(...), $known['lineIds']);
+        $rest = $this->basket['restReturned'] && !$known['restReturned'];
+        $quantities = array_filter($rest ? array_pad($quantities, $known['places'], 1) : $quantities);
+        if ($quantities !== [] || $rest) {
+            $items = array_map(static fn (int $line, int $quantity): array => ['line' => $line, 'quantity' => $quantity], array_keys($quantities), $quantities);
+            $request = $this->steps->keyed("/v1/redemptions/{$code['redemption']}/returns", ['items' => $items, 'rest' => $rest, 'policy' => 'KEEP']);
+            yield ['request' => $request, 'effect' => ['kind' => 'return', 'returned' => $this->basket['returned'], 'restReturned' => $this->basket['restReturned']]];
+        }
+    }
+
+    public function orderBody(): array
+    {
+        return Wire::said([
+            'source_id' => $this->note->orderId,
+            'currency' => strtoupper($this->order['currency']),
+            'amount' => $this->sale->amount,
+            'items' => $this->sale->items,
+            'metadata' => Wire::metadata($this->order),
+        ]);
+    }
+
+    /** An order that had no codes gets them afterwards, with their reservation. */
+    private function change(array $codes, ?array $topUp): array
+    {
+        $paying = array_map(
+            static fn (array $card): array => $topUp && Wire::sameCode($topUp['code'], $card['code']) ? $topUp : $card,
+            Note::live($this->note->cards),
+        );
+        // Its returns would stay with an order whose last code is rolled back. So they leave it first, by a change in which it takes nothing.
+        $nothing = ['amount' => 0, 'items' => array_fill(0, count($this->sale->items), 0)];
+        $leaving = array_map(static fn (array $taken): array => ['code' => $taken['code']] + $nothing, Note::live($this->note->codes));
+        return $this->tell('change', $leaving !== [] && [...$codes, ...$paying] !== [] ? $codes : $leaving, $paying, $topUp['session'] ?? null);
+    }
+
+    private function tell(string $kind, array $discounts, array $payments, ?string $session): array
+    {
+        $discount = static fn (array $given): array => Wire::voucher($given['code'], ['given' => ['amount' => $given['amount'], 'items' => $given['items']]]);
+        $payment = static fn (array $card): array => Wire::voucher($card['code'], ['gift' => ['credits' => $card['amount']]]);
+        $body = [
+            'sold' => true,
+            'redeemables' => [...array_map($discount, $discounts), ...array_map($payment, $payments)],
+            'session' => Wire::session($session),
+            'order' => ['amount' => $this->amount] + $this->orderBody(),
+        ];
+        $customer = $kind === 'redeem' ? Wire::customer($this->order) : null;
+        $request = $kind === 'redeem'
+            ? Wire::post('/v1/redemptions', $body + ['customer' => $customer, 'created_at' => $this->order['placedAt'] ?? null])
+            : $this->steps->keyed('/v1/orders/' . rawurlencode($this->note->orderId) . '/changes', $body);
+        $tellsCodes = $discounts !== [] || ($kind === 'change' && Note::live($this->note->codes) !== []);
+        $effect = ['kind' => $kind, 'basket' => $this->basket, 'given' => $tellsCodes ? $this->given : null, 'named' => $customer !== null];
+        return ['request' => $request, 'effect' => $effect + ['codes' => $discounts, 'cards' => $payments, 'session' => $session]];
+    }
+
+    /**
+     * A return would credit a gift card by Scrip's own split, and the shop has its own. So where a card has paid, goods that
+     * came back leave the order by a change.
+     */
+    private function needsChange(bool $withCards): bool
+    {
+        $known = $this->note->basket;
+        if ($known['digest'] !== $this->basket['digest'] || ($withCards && $known['hasReturns'])) {
+            return true;
+        }
+        $grown = array_map($this->newlyReturned(...), array_keys($this->basket['returned'] + $known['returned']));
+        $grown[] = (int) $this->basket['restReturned'] - (int) $known['restReturned'];
+        return min($grown) < 0 || ($withCards && max($grown) > 0);
+    }
+
+    private function newlyReturned(int|string $lineId): int
+    {
+        return ($this->basket['returned'][$lineId] ?? 0) - ($this->note->basket['returned'][$lineId] ?? 0);
+    }
+
+    /** Scrip takes two payments of one card for the same, so they are added up. */
+    private static function cardsOf(array $order): array
+    {
+        $cards = [];
+        foreach ($order['cards'] ?? [] as $payment) {
+            $amount = $payment['amount'] - ($payment['refunded'] ?? 0);
+            $name = Wire::folded($payment['code']);
+            if ($amount > 0) {
+                $before = $cards[$name] ?? ['code' => $payment['code'], 'amount' => 0];
+                $cards[$name] = ['amount' => $before['amount'] + $amount, 'session' => $payment['session'] ?? null] + $before;
+            }
+        }
+        return array_values($cards);
+    }
+}

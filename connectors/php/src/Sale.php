@@ -1,0 +1,97 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Scrip\Connector;
+
+use RangeException;
+
+/** An order in Scrip's terms: lines at their full price, and beside them what each code took off. */
+final class Sale
+{
+    /**
+     * @param list<string> $lineIds the lines that $items begins with. Shipping follows them
+     * @param int $amount before codes and cards. It has what no line names, such as fees
+     * @param list<array{code: string, amount: int, items: list<int>}> $given
+     */
+    private function __construct(
+        public readonly array $lineIds,
+        public readonly array $items,
+        public readonly int $amount,
+        public readonly array $given,
+    ) {
+    }
+
+    /** The order as it was sold, whatever came back. */
+    public static function sold(array $order): self
+    {
+        $lines = array_map(static fn (array $line): array => ['returned' => 0] + $line, $order['lines']);
+        return self::kept(['restReturned' => false, 'lines' => $lines] + $order);
+    }
+
+    /** What the customer still has. Throws if a figure of the order cannot be true. */
+    public static function kept(array $order): self
+    {
+        $off = Kept::totals($order['discounts']);
+        $all = array_filter($order['lines'], static fn (array $line): bool => $line['quantity'] !== 0);
+        self::checkFigures($order, $all, $off);
+        // Databases return lines in any order, and another order would look like an edit.
+        usort($all, static fn (array $one, array $other): int => strcmp((string) $one['id'], (string) $other['id']));
+        $units = static fn (array $line): int => $line['quantity'] - ($line['returned'] ?? 0);
+        $lines = array_values(array_filter($all, $units));
+        $kept = static fn (array $line, int $amount): int => Money::portion($amount, $units($line), $line['quantity']);
+        $restReturned = $order['restReturned'] ?? false;
+        // Scrip takes an order without lines to mean that they stay as they are.
+        $shipping = Wire::shipping($restReturned ? 0 : $order['shipping'] ?? 0) ?: ($lines === [] ? [Wire::NO_SHIPPING] : []);
+        $given = [];
+        foreach ($order['discounts'] as $discount) {
+            $shares = array_map(static fn (array $line): int => $kept($line, $discount['lines'][$line['id']] ?? 0), $lines);
+            $shares = $shipping ? [...$shares, min($discount['shipping'], $shipping[0]['amount'])] : $shares;
+            $given[] = ['code' => $discount['code'], 'amount' => array_sum($shares), 'items' => $shares];
+        }
+        // What she paid is rounded, and the shares are added to it. Rounded by themselves, they could be more than the line.
+        $paid = static fn (array $line): int => $line['amount'] + ($line['tax'] ?? 0) - ($off['lines'][$line['id']] ?? 0);
+        $rest = $order['total'] - array_sum(array_map($paid, $all));
+        $total = $restReturned ? min($rest, 0) : $rest;
+        $items = [];
+        foreach ($lines as $at => $line) {
+            $total += $kept($line, $paid($line));
+            $amount = $kept($line, $paid($line)) + array_sum(array_column(array_column($given, 'items'), $at));
+            $items[] = Wire::item(['quantity' => $units($line), 'amount' => $amount] + $line);
+        }
+        $lineIds = array_map('strval', array_column($lines, 'id'));
+        return new self($lineIds, [...$items, ...$shipping], max($total, 0) + array_sum(array_column($given, 'amount')), $given);
+    }
+
+    public function discount(): int
+    {
+        return array_sum(array_column($this->given, 'amount'));
+    }
+
+    private static function checkFigures(array $order, array $lines, array $off): void
+    {
+        self::within($order['total'], Money::MAX, 'the total');
+        self::within($off['shipping'], $order['shipping'] ?? 0, 'the discount on shipping');
+        foreach ($lines as $line) {
+            self::within($line['amount'], Money::MAX, "the amount of line {$line['id']}");
+            self::within($line['returned'] ?? 0, $line['quantity'], "what came back of line {$line['id']}");
+            self::within($off['lines'][$line['id']] ?? 0, $line['amount'], "the discount on line {$line['id']}");
+        }
+        foreach ($order['discounts'] as $discount) {
+            $parts = array_sum(array_intersect_key($discount['lines'], array_column($order['lines'], null, 'id'))) + $discount['shipping'];
+            if ($parts !== $discount['amount']) {
+                throw new RangeException("a code takes off {$discount['amount']}, but its lines and shipping have $parts");
+            }
+        }
+        foreach ($order['cards'] ?? [] as $card) {
+            self::within($card['refunded'] ?? 0, Money::whole($card['amount'], 'a card payment'), "the refund of card payment {$card['id']}");
+        }
+    }
+
+    private static function within(mixed $value, int $most, string $what): void
+    {
+        if (Money::whole($value, $what) < 0 || $value > $most) {
+            throw new RangeException("$what is $value, and must be from 0 to $most");
+        }
+    }
+}

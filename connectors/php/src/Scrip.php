@@ -1,0 +1,167 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Scrip\Connector;
+
+use Closure;
+use Throwable;
+use UnexpectedValueException;
+
+/**
+ * What a checkout asks. Make one for each request of the shop: it asks the same question once, and all its questions share
+ * one timeout. No method throws: whatever goes wrong, the sale goes on.
+ *
+ * Carts, quotes and orders are arrays with the fields of connectors/node/src/shapes.ts.
+ */
+final class Scrip
+{
+    /** @var Closure(string, string): void gets a level of PSR-3 and a text */
+    public readonly Closure $log;
+    /** @var Closure(): int milliseconds since 1970 */
+    public readonly Closure $now;
+    private readonly Patience $patience;
+
+    /** @param Values $values counts failures across requests: after three in a row nothing is asked for $pauseMs */
+    public function __construct(
+        public readonly Transport $transport,
+        Values $values,
+        int $timeoutMs = 300,
+        int $pauseMs = 30_000,
+        ?Closure $log = null,
+        ?Closure $now = null,
+    ) {
+        $this->log = $log ?? static fn (string $level, string $text): bool => error_log("$level: $text");
+        $this->now = $now ?? static fn (): int => (int) (microtime(true) * 1000);
+        $this->patience = new Patience($transport, $values, $timeoutMs, $pauseMs, $this->log, $this->now);
+    }
+
+    /** Says what the codes take off, and reserves them. Store the quote, and hand it back as $last. */
+    public function quote(array $cart, ?array $last = null, string $language = 'en'): array
+    {
+        $question = new Question($cart, $language);
+        $quote = $this->guarded('a cart', fn (): ?array => $this->answered($question, $last)) ?? $this->kept($question, $last);
+        array_push($quote['refused'], ...$question->unasked);
+        return $quote;
+    }
+
+    /** Ends the reservations of a cart that was merged, deleted or given up, or the "session" of a card's payment. */
+    public function release(string $id): void
+    {
+        $this->guarded('a cart', fn (): array => $this->patience->ask(Wire::endSession($id), $id)->body);
+    }
+
+    /**
+     * Reserves what the card can pay of what is due. The outbox charges it once an order has the payment, so that a shop
+     * which stops in between has taken nothing. Again with the same id it replaces the hold.
+     *
+     * @param array{code: string, due: int, pin?: string, id?: string} $card
+     * @return array{ok: true, payment: array<string, mixed>, balance: int}|array{ok: false, refusal: array<string, mixed>}
+     */
+    public function holdCard(array $cart, array $card, string $language = 'en'): array
+    {
+        $hold = $this->guarded('a gift card', fn (): array|string => $this->held(new Question($cart, $language), $card)) ?? 'unchecked';
+        return is_array($hold) ? $hold : ['ok' => false, 'refusal' => Reasons::refusal((string) $card['code'], ['key' => $hold], $language)];
+    }
+
+    private function answered(Question $question, ?array $last): ?array
+    {
+        $body = $question->codes === [] ? [] : $this->usable($this->answerTo($question));
+        if ($body === null) {
+            return null;
+        }
+        $quote = $question->read($body, ($this->now)());
+        return $question->placed() ? $this->asSold($question, $quote, $last) : $this->released($question, $quote, $last['basis']['reserved'] ?? []);
+    }
+
+    private function answerTo(Question $question): Answer
+    {
+        $id = $question->cart['id'];
+        $answer = $question->placed() && isset($question->cart['orderId']) ? $this->patience->ask($question->dryChange(), "$id:change") : null;
+        // An order without redemptions cannot be changed, and a change names one refused code only.
+        return $answer === null || $answer->refused() || $answer->status === 423 ? $this->patience->ask($question->validation(), $id) : $answer;
+    }
+
+    /** A validation that passes replaces the reservation. Otherwise the old one would stay. */
+    private function released(Question $question, array $quote, array $before): array
+    {
+        $id = $question->cart['id'];
+        $reserved = array_values(array_unique([...$before, ...$quote['basis']['reserved']]));
+        if ($quote['discounts'] === [] && $reserved !== []) {
+            $ended = $this->patience->ask(Wire::endSession($id), $question->codes === [] ? $id : "$id:end")->succeeded();
+            $quote['basis']['reserved'] = $ended ? [] : $reserved;
+            return $quote;
+        }
+        foreach (array_intersect($quote['basis']['reserved'], array_column($quote['refused'], 'code')) as $code) {
+            $path = '/v1/vouchers/' . rawurlencode($code) . '/sessions/' . rawurlencode($id);
+            $this->patience->ask(['method' => 'DELETE', 'path' => $path], "$id:end:$code");
+        }
+        return $quote;
+    }
+
+    /** A placed order never loses a code that it was sold with, such as one that went beyond its limit. */
+    private function asSold(Question $question, array $quote, ?array $last): array
+    {
+        if (!array_filter($quote['refused'], static fn (array $refusal): bool => Wire::withCode($last['discounts'] ?? [], $refusal['code']) !== null)) {
+            return $quote;
+        }
+        $kept = $this->kept($question, $last);
+        $said = static fn (array $refusal): array => Wire::withCode($quote['refused'], $refusal['code']) ?? $refusal;
+        return ['refused' => array_map($said, $kept['refused'])] + $kept;
+    }
+
+    private function kept(Question $question, ?array $last): array
+    {
+        $cart = ['codes' => $question->codes] + $question->cart;
+        return $this->guarded('the last answer', fn (): array => Kept::quote($cart, $last, $question->language, ($this->now)()))
+            ?? Kept::quote(['codes' => $question->codes, 'lines' => [], 'currency' => ''], null, $question->language);
+    }
+
+    /** The hold, or the key of a refusal of the library's own. */
+    private function held(Question $question, array $card): array|string
+    {
+        if (!Question::mayBeCode($card['code']) || Money::whole($card['due'], 'what is due') <= 0) {
+            return Question::mayBeCode($card['code']) ? 'no_effect' : 'not_found';
+        }
+        $id = $card['id'] ?? Wire::digest($question->cart['id'] . ':' . Wire::folded($card['code']));
+        $session = "{$question->cart['id']}:card:$id";
+        $answer = $this->patience->ask($question->hold($card, $session), $session);
+        if ($answer->refused() && str_ends_with($answer->body['field'] ?? '', 'pin')) {
+            return 'wrong_pin';
+        }
+        $body = $this->usable($answer);
+        return $body === null ? 'unchecked' : $this->holdOf($question, $body, ['id' => $id, 'code' => $card['code'], 'amount' => $card['due'], 'session' => $session]);
+    }
+
+    private function holdOf(Question $question, array $body, array $payment): array|string
+    {
+        $verdict = Question::verdicts($body)[0] ?? throw new UnexpectedValueException('it says nothing about the card');
+        if ($verdict['status'] !== 'APPLICABLE') {
+            return ['ok' => false, 'refusal' => $question->refusal($payment['code'], $verdict)];
+        }
+        $gift = $verdict['result']['gift'] ?? null;
+        if ($gift !== null && Money::whole($gift['credits'], 'what the card pays') > 0) {
+            return ['ok' => true, 'payment' => ['amount' => min($gift['credits'], $payment['amount'])] + $payment, 'balance' => $gift['balance']];
+        }
+        $this->release($payment['session']);
+        return $gift === null ? 'no_gift_card' : 'gift_amount_exceeded';
+    }
+
+    private function usable(Answer $answer): ?array
+    {
+        if ($answer->refused()) {
+            ($this->log)('error', "Scrip has refused a question of the shop: {$answer->explain()}");
+        }
+        return $answer->succeeded() ? $answer->body : null;
+    }
+
+    private function guarded(string $what, Closure $work): array|string|null
+    {
+        try {
+            return $work();
+        } catch (Throwable $error) {
+            ($this->log)('error', "Scrip: the question about $what, or the answer to it, is wrong: {$error->getMessage()}.");
+            return null;
+        }
+    }
+}

@@ -1,0 +1,35 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Scrip\Connector;
+
+/** Requests that more than one state of an order needs. A step is a request with its effect on the note. */
+final class Steps
+{
+    public function __construct(private readonly Note $note)
+    {
+    }
+
+    /** With a key of its own. Sales and orders need none: the order's number is their key, for good. */
+    public function keyed(string $path, array $body): array
+    {
+        return Wire::post($path, $body, ['key' => 'shop-' . Wire::digest($this->note->orderId) . "-{$this->note->steps}"]);
+    }
+
+    public function rollBacks(array $list): iterable
+    {
+        foreach (Note::live($list) as ['redemption' => $id]) {
+            $request = $this->keyed("/v1/redemptions/$id/rollback", ['reason' => 'Given back by the shop']);
+            yield ['request' => $request, 'effect' => ['kind' => 'roll back', 'redemption' => $id]];
+        }
+    }
+
+    /** @param list<?string> $sessions */
+    public function releases(array $sessions): iterable
+    {
+        foreach (array_diff(array_filter($sessions), $this->note->sessions) as $session) {
+            yield ['request' => Wire::endSession($session), 'effect' => ['kind' => 'release', 'session' => $session]];
+        }
+    }
+}

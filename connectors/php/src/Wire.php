@@ -1,0 +1,113 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Scrip\Connector;
+
+/** The parts of requests. docs/openapi.yaml has all of the API. */
+final class Wire
+{
+    /** The product that every project knows as shipping. */
+    public const SHIPPING = 'prod_5h1pp1ng';
+    public const NO_SHIPPING = ['product_id' => self::SHIPPING, 'quantity' => 1, 'amount' => 0];
+
+    /** The line's own id stays here: as a source_id Scrip would take it for a product's. */
+    public static function item(array $line): array
+    {
+        return self::said([
+            'product_id' => (string) $line['productId'],
+            'sku_id' => self::text($line['skuId'] ?? null),
+            'product' => self::said(['name' => self::text($line['name'] ?? null)]) ?: null,
+            'quantity' => Money::whole($line['quantity'], "the quantity of line {$line['id']}"),
+            'amount' => Money::whole($line['amount'], "the amount of line {$line['id']}"),
+            'metadata' => self::metadata($line),
+        ]);
+    }
+
+    /** @return list<array<string, mixed>> one line, or none if shipping costs nothing */
+    public static function shipping(mixed $amount): array
+    {
+        return $amount ? [['amount' => Money::whole($amount, 'shipping')] + self::NO_SHIPPING] : [];
+    }
+
+    /** A name alone says nothing about who it is. */
+    public static function customer(array $basket): ?array
+    {
+        $customer = $basket['customer'] ?? [];
+        $names = self::said([
+            'source_id' => self::text($customer['id'] ?? null),
+            'email' => self::text($customer['email'] ?? null),
+            'phone' => self::text($customer['phone'] ?? null),
+        ]);
+        return $names ? $names + self::said(['name' => self::text($customer['name'] ?? null), 'metadata' => self::metadata($customer)]) : null;
+    }
+
+    /** An empty array would become a list in JSON. */
+    public static function metadata(array $of): ?array
+    {
+        return ($of['metadata'] ?? null) ?: null;
+    }
+
+    public static function voucher(string $code, array $more = []): array
+    {
+        return ['object' => 'voucher', 'id' => $code] + self::said($more);
+    }
+
+    public static function session(?string $key, ?bool $paying = null): ?array
+    {
+        return self::text($key) === null ? null : self::said(['type' => 'LOCK', 'key' => $key, 'paying' => $paying ?: null]);
+    }
+
+    public static function post(string $path, array $body, array $more = []): array
+    {
+        return ['method' => 'POST', 'path' => $path, 'body' => self::said($body)] + $more;
+    }
+
+    public static function endSession(string $key): array
+    {
+        return ['method' => 'DELETE', 'path' => '/v1/sessions/' . rawurlencode($key)];
+    }
+
+    /** Scrip answers with its own spelling of a code. Shoppers type capitals, and blanks around it, as they like. */
+    public static function sameCode(string $one, string $other): bool
+    {
+        return self::folded($one) === self::folded($other);
+    }
+
+    public static function folded(string $code): string
+    {
+        return mb_strtoupper(mb_strtolower(preg_replace('/^[\s\p{Z}]+|[\s\p{Z}]+$/uD', '', $code) ?? $code, 'UTF-8'), 'UTF-8');
+    }
+
+    /** The entry of a list that has this code. */
+    public static function withCode(array $list, string $code): ?array
+    {
+        foreach ($list as $entry) {
+            if (self::sameCode($entry['code'], $code)) {
+                return $entry;
+            }
+        }
+        return null;
+    }
+
+    public static function digest(string|array $value): string
+    {
+        return substr(hash('sha256', is_string($value) ? $value : self::json($value)), 0, 24);
+    }
+
+    public static function json(array $value): string
+    {
+        return json_encode($value, JSON_THROW_ON_ERROR | JSON_INVALID_UTF8_SUBSTITUTE);
+    }
+
+    /** Without the fields that are null, which Scrip would read as "remove it". */
+    public static function said(array $fields): array
+    {
+        return array_filter($fields, static fn (mixed $field): bool => $field !== null);
+    }
+
+    public static function text(int|string|null $value): ?string
+    {
+        return $value === null || $value === '' ? null : (string) $value;
+    }
+}
