@@ -31,7 +31,7 @@ HTTP_ADDR ?= 127.0.0.1:8080
 
 .PHONY: help
 help: ## print this list
-	@awk 'BEGIN {FS = ":.*## "} /^[a-z-]+:.*## / {printf "  make %-12s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk 'BEGIN {FS = ":.*## "} /^[a-z-]+:.*## / {printf "  make %-15s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: build
 build: ## build bin/scrip
@@ -42,6 +42,10 @@ ARCHS ?= amd64 arm64
 .PHONY: dist
 dist: ## make archives, Debian packages, checksums and the folder of a container image, in dist/ (ARCHS)
 	@scripts/dist.sh '$(VERSION)' '$(BUILD_FLAGS)' $(ARCHS)
+
+.PHONY: connectors
+connectors: ## pack the plugins and libraries for shops into dist/; ONLY=vendure packs that one
+	@scripts/connectors.sh pack $(ONLY)
 
 .PHONY: web
 web: ## check and build the console, whose built files are committed (web/dist)
@@ -79,6 +83,14 @@ test-shards: ## run all tests with one shard of memory everywhere, and again wit
 .PHONY: test-measure
 test-measure: build ## run the tests of what compares Scrip with other databases
 	cd bench/measure && CGO_ENABLED=1 ../../scripts/gotest.sh -race -tags pebblegozstd -timeout $(TEST_TIMEOUT) ./...
+
+.PHONY: test-connectors
+test-connectors: build ## test the libraries for shops, and a whole Vendure shop, with a real Scrip
+	@scripts/connectors.sh test
+
+.PHONY: test-medusa
+test-medusa: build ## test a whole Medusa shop with a real Scrip
+	@connectors/medusa/test/run.sh
 
 .PHONY: test-system
 test-system: build bin/scrip-wrongclock bin/first-cluster/scrip ## tests with small disks, limits and clocks of their own, and with a browser; needs Linux and root

@@ -1,0 +1,80 @@
+#!/usr/bin/env bash
+# connectors.sh pack | test | changed FOLDER: make connectors, make test-connectors, and what .ci/run asks about Medusa.
+# npm packages go into the repository. PHP is installed system-wide, and only on Debian as root.
+set -euo pipefail
+cd "$(dirname "$0")/../connectors"
+
+fail() { echo "connectors: $1" >&2; exit 1; }
+
+# npm writes node_modules/.package-lock.json last. Older than the lock file means an install that is out of date or was interrupted.
+need_packages() {
+	command -v npm >/dev/null || fail "connectors/$1 needs Node.js 20 or later, with npm"
+	! grep -q '"resolved": "http' "$1/package-lock.json" ||
+		fail "connectors/$1/package-lock.json names a registry: its .npmrc must say omit-lockfile-registry-resolved=true"
+	[ "$1/node_modules/.package-lock.json" -nt "$1/package-lock.json" ] && return
+	echo "connectors: npm packages of $1"
+	(cd "$1" && npm ci --no-audit --no-fund --loglevel=error)
+	touch "$1/node_modules/.package-lock.json"
+}
+
+has_php() {
+	command -v php phpcs phpmd | wc -l | grep -qx 3 &&
+		php -r 'exit(count(array_filter(["curl", "mbstring", "pcntl"], "extension_loaded")) === 3 ? 0 : 1);'
+}
+
+need_php() {
+	local packages=(php-cli php-curl php-mbstring php-xml php-codesniffer phpmd)
+	has_php && return
+	if [ "$(id -u)" = 0 ] && [ -f /etc/debian_version ]; then
+		echo "connectors: installing PHP"
+		apt-get update -qq
+		DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${packages[@]}" >/dev/null
+	fi
+	has_php || fail "the tests of connectors/php need PHP 8.1 or later, phpcs and phpmd (Debian: ${packages[*]})"
+}
+
+# pack NAME...: all of them without a name.
+pack() {
+	[ $# -gt 0 ] || set -- $(dirname ./*/package.json | cut -c3-) php
+	mkdir -p ../dist
+	for name in "$@"; do
+		if [ "$name" = php ]; then
+			local file
+			file=scrip-connector-php-$(sed -n 's/.*"version": "\(.*\)".*/\1/p' php/composer.json).tar.gz
+			tar --sort=name --owner=0 --group=0 --numeric-owner --transform 's|^|scrip-connector/|' -czf "../dist/$file" \
+				-C php composer.json autoload.php README.md src -C ../.. LICENSE
+			echo "dist/$file"
+			continue
+		fi
+		[ -f "$name/package.json" ] || fail "there is no connector $name"
+		need_packages "$name"
+		local output
+		output=$(cd "$name" && npm pack --loglevel=error --pack-destination ../../dist) || fail "connectors/$name does not build: $output"
+		echo "dist/${output##*$'\n'}"
+	done
+}
+
+test_all() {
+	need_packages node
+	npm --prefix node test
+	need_php
+	(cd php && phpcs -q && phpmd src text phpmd.xml && php test/run.php)
+	if [ -f vendure/package.json ]; then
+		need_packages vendure
+		npm --prefix vendure test
+	fi
+}
+
+# Since CI_BASE, else since this branch left main, else in the last commit. Without that much history, everything has changed.
+changed() {
+	local base=${CI_BASE:-$(git merge-base HEAD main 2>/dev/null || git merge-base HEAD origin/main 2>/dev/null || git rev-parse HEAD)}
+	[ -n "${CI_BASE:-}" ] || [ "$base" != "$(git rev-parse HEAD)" ] || base=HEAD~
+	[ -d "$1" ] && ! git diff --quiet "$base" -- "$1" 2>/dev/null
+}
+
+case ${1:-} in
+pack) pack "${@:2}" ;;
+test) test_all ;;
+changed) changed "$2" ;;
+*) fail "say pack, test or changed FOLDER" ;;
+esac
