@@ -63,7 +63,7 @@ function* stepsOf(order: Order | undefined, note: Note, policy: Policy): Generat
   const placed = order.status !== 'open' || note.placed === true
   // Money goes back first: what a card no longer pays must not be in the way of what takes its place.
   yield* refunds(cards, note)
-  if (order.discounts.length === 0 && live(note.cards).length === 0 && !note.basket?.hasReturns) yield* live(note.codes).map((code) => rollBack(code, note))
+  if (!note.basket?.hasReturns) yield* leaving(order, note).map((code) => rollBack(code, note))
   // A redemption does not change the lines of an order that is paid.
   if (note.written !== undefined && !hasRedemptions(note)) yield* write(order, note, policy)
   yield* redemptions(order, placed, cards, note)
@@ -120,10 +120,10 @@ function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], 
   const hasCodes = live(note.codes).length > 0
   if (hasRedemptions(note) && (needsChange(basket, note, cards.length > 0) || topUp || (hasCodes && given !== note.given))) {
     const paying = live(note.cards).map((card) => (topUp && sameCode(topUp.code, card.code) ? topUp : card))
-    // Its returns would stay with an order whose last code is rolled back. So they leave it first, by a change in which it takes nothing.
-    const leaving = live(note.codes).map(({ code }) => ({ code, amount: 0, items: sale.items.map(() => 0) }))
+    // Returns would stay with an order whose last code is rolled back. So they leave it first, by a change in which that code takes nothing.
+    const idle = leaving(order, note).map(({ code }) => ({ code, amount: 0, items: sale.items.map(() => 0) }))
     // An order that had no codes gets them below, with their reservation.
-    yield tell('change', hasCodes && codes.length + paying.length > 0 ? codes : leaving, paying, topUp?.session)
+    yield tell('change', hasCodes ? [...codes, ...idle] : [], paying, topUp?.session)
     return
   }
   // Cards first: while a code waits for the reservations of others, that of a card would end.
@@ -217,6 +217,11 @@ function orderBody(order: Order, sale: Sale): object {
 
 function isPast(order: Order, note: Note, { historyBefore = -Infinity }: Policy): boolean {
   return Date.parse(order.placedAt ?? '') < historyBefore && !note.basket && order.discounts.length === 0 && !order.cards?.length
+}
+
+/** They leave by a rollback. After a change that took one off, Scrip would answer its next sale with that of the first. */
+function leaving(order: Order, note: Note): (Taken & { redemption: string })[] {
+  return live(note.codes).filter(({ code }) => !withCode(order.discounts, code))
 }
 
 function hasRedemptions(note: Note): boolean {

@@ -78,7 +78,8 @@ export async function live(story: Story, server: Server): Promise<Story> {
     const got = await play(step, async (request) => {
       const answer = step.fault === 'away' ? null : await send(request, patientMs)
       const heard = step.fault === 'lost' && request.method !== 'GET' ? null : answer
-      exchanges.push({ request, answer: heard && { status: heard.status, body: essential(heard.body) as Answer['body'] } })
+      const sold = typeof request.body === 'object' && request.body !== null && 'sold' in request.body
+      exchanges.push({ request, answer: heard && { status: heard.status, body: essential(heard.body, !sold) as Answer['body'] } })
       return heard ?? silence('No answer.')
     })
     assert.deepEqual(got, step.want, `${story.name}, step ${steps.length + 1}: ${JSON.stringify(got)}\n${JSON.stringify(exchanges)}`)
@@ -125,12 +126,13 @@ const read = new Set([
   'total_discount_amount', 'returned_amount',
 ])
 
-function essential(value: unknown, name = ''): unknown {
-  if (Array.isArray(value)) return value.map((entry) => essential(entry, name))
+/** `shares`: the order behind each code is kept. Of a sale the shop knows the shares itself. */
+function essential(value: unknown, shares: boolean, name = ''): unknown {
+  if (Array.isArray(value)) return value.map((entry) => essential(entry, shares, name))
   if (typeof value !== 'object' || value === null) return value
   const varies = (key: string, field: unknown) => (key === 'id' && /^(?!r_)[a-z]+_[0-9a-z]{16,}$/.test(String(field)))
-    || (key === 'details' && typeof field === 'string') || (key === 'redemptions' && !Array.isArray(field)) || (key === 'order' && name === '')
-  return Object.fromEntries(Object.entries(value).filter(([key, field]) => read.has(key) && !varies(key, field)).map(([key, field]) => [key, essential(field, key)]))
+    || (key === 'details' && typeof field === 'string') || (key === 'redemptions' && !Array.isArray(field)) || (key === 'order' && (name === '' || !shares))
+  return Object.fromEntries(Object.entries(value).filter(([key, field]) => read.has(key) && !varies(key, field)).map(([key, field]) => [key, essential(field, shares, key)]))
 }
 
 /** Of `value`, the fields that `like` has. */

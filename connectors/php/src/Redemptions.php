@@ -88,6 +88,12 @@ final class Redemptions
         }
     }
 
+    /** They leave by a rollback. After a change that took one off, Scrip would answer its next sale with that of the first. */
+    public function leaving(): array
+    {
+        return Note::live(array_filter($this->note->codes, fn (array $taken): bool => !Wire::withCode($this->sale->given, $taken['code'])));
+    }
+
     public function orderBody(): array
     {
         return Wire::said([
@@ -106,10 +112,10 @@ final class Redemptions
             static fn (array $card): array => $topUp && Wire::sameCode($topUp['code'], $card['code']) ? $topUp : $card,
             Note::live($this->note->cards),
         );
-        // Its returns would stay with an order whose last code is rolled back. So they leave it first, by a change in which it takes nothing.
+        // Returns would stay with an order whose last code is rolled back. So they leave it first, by a change in which that code takes nothing.
         $nothing = ['amount' => 0, 'items' => array_fill(0, count($this->sale->items), 0)];
-        $leaving = array_map(static fn (array $taken): array => ['code' => $taken['code']] + $nothing, Note::live($this->note->codes));
-        return $this->tell('change', $leaving !== [] && [...$codes, ...$paying] !== [] ? $codes : $leaving, $paying, $topUp['session'] ?? null);
+        $idle = array_map(static fn (array $taken): array => ['code' => $taken['code']] + $nothing, $this->leaving());
+        return $this->tell('change', Note::live($this->note->codes) === [] ? [] : [...$codes, ...$idle], $paying, $topUp['session'] ?? null);
     }
 
     private function tell(string $kind, array $discounts, array $payments, ?string $session): array

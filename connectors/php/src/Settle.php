@@ -53,8 +53,8 @@ final class Settle
         $redemptions = new Redemptions($order, $note);
         // Money goes back first: what a card no longer pays must not be in the way of what takes its place.
         yield from $redemptions->refunds();
-        if ($order['discounts'] === [] && Note::live($note->cards) === [] && !($note->basket['hasReturns'] ?? false)) {
-            yield from $steps->rollBacks($note->codes);
+        if (!($note->basket['hasReturns'] ?? false)) {
+            yield from $steps->rollBacks($redemptions->leaving());
         }
         // A redemption does not change the lines of an order that is paid.
         $writeFirst = $note->written !== null && !$note->hasRedemptions();
