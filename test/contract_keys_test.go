@@ -24,6 +24,7 @@ func checkKeys(x *exchange) error {
 	case x.method != http.MethodPost:
 	case strings.HasSuffix(x.path, "/batch"):
 		return checkBatchKeys(x)
+	case strings.HasPrefix(string(x.resBody), `{"redemptions":[],`): // a sale of which all went beyond the limits has no redemption to show it
 	case key != "":
 		want = []string{key}
 	}
