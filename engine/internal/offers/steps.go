@@ -58,7 +58,9 @@ func (s *orderSteps) showPayments(out *wire.OrderCalculated, first, end int) {
 }
 
 // shownPayment is an amount that was paid, as answers have it: not at all if it is nothing.
-func shownPayment(amount int64) wire.Opt[int64] { return wire.Opt[int64]{Value: amount, Set: amount != 0} }
+func shownPayment(amount int64) wire.Opt[int64] {
+	return wire.Opt[int64]{Value: amount, Set: amount != 0}
+}
 
 // after renders the order as it was after n codes. What was applied is what the last of
 // them did.
