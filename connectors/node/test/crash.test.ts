@@ -25,7 +25,7 @@ test('after any life of an order, and kills anywhere, both sides have the same c
   const server = await Server.open()
   t.after(() => server.close())
   let run = 0
-  const seed = process.env.SCRIP_SEED ? { seed: Number(process.env.SCRIP_SEED) } : {}
+  const seed = Number(process.env.SCRIP_SEED ?? 1)
   await fc.assert(fc.asyncProperty(fc.array(event, { minLength: 1, maxLength: 10, size: 'max' }), async (events) => {
     const order = await newOrder(server, `R${run++}`)
     const shop = mortalShop(server, order)
@@ -36,7 +36,7 @@ test('after any life of an order, and kills anywhere, both sides have the same c
     const row = describe(await shop.drain(Infinity, 0))
     assert.deepEqual([row.state, row.problem], ['settled', null])
     await compare(server, order, events)
-  }), { numRuns: runs, ...seed })
+  }), { numRuns: runs, seed })
 })
 
 async function newOrder(server: Server, id: string): Promise<Order> {
