@@ -9982,6 +9982,8 @@ components:
       description: 'ProjectUpdate is the body of PUT /v1/project. null makes a setting what it is by default.'
       type: object
       properties:
+        currency: {type: string, description: 'Cannot change: another one than the project has is refused.'}
+        case_sensitive: {type: boolean, description: 'Cannot change either.'}
         defaults: {type: string, enum: [scrip, voucherify], description: 'A change also sets redeemables_no_effect_rule, unless the request names it.'}
         email_identity: {type: string, enum: [address, mailbox]}
         idempotency_source: {type: string, enum: [header, tracking_id, order.source_id, order]}

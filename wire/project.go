@@ -67,6 +67,9 @@ type ProjectUpdate struct {
 	Evaluation            Opt[int64]               `json:"evaluation,omitzero"`
 	NotGoods              Opt[NotGoodsUpdate]      `json:"not_goods,omitzero" null:"keep"`
 	SessionsTakeOver      Opt[bool]                `json:"sessions_take_over,omitzero" null:"keep"`
+	// Currency and CaseSensitive cannot change. They are here for who sends back what was read.
+	Currency      string    `json:"currency,omitempty"`
+	CaseSensitive Opt[bool] `json:"case_sensitive,omitzero"`
 }
 
 // NotGoods are lines of orders, by the name that the shop gives them as product, SKU or source id.

@@ -104,7 +104,7 @@ var exportShown = fieldNames{"id", "object", "created_at", "status", "channel", 
 // settingsShown are the objects with settings of a project, and what answers show beside them. A setting that nobody
 // knows is refused: whoever writes one relies on it.
 var settingsShown = map[string]fieldNames{
-	"ProjectUpdate":       {"id", "object", "name", "currency", "case_sensitive", "created_at", "updated_at"},
+	"ProjectUpdate":       {"id", "object", "name", "created_at", "updated_at"},
 	"StackingRulesUpdate": nil,
 	"PublicKeysUpdate":    nil,
 }

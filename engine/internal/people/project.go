@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -28,6 +29,9 @@ func (e *People) Project(ctx context.Context, c core.Call) (*wire.Project, error
 // follow.
 func (e *People) UpdateProject(ctx context.Context, c core.Call, req *wire.ProjectUpdate) (*wire.Project, error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+		return nil, err
+	}
+	if err := checkFixed(&c, offers.ProjectOf(&c, e.core.Catalog.View()), req); err != nil {
 		return nil, err
 	}
 	body := &catalog.UpdateProject{Project: c.Caller.Project}
@@ -65,6 +69,18 @@ func (e *People) UpdateProject(ctx context.Context, c core.Call, req *wire.Proje
 		return nil, err
 	}
 	return renderProject(e.core.Catalog.View().Project(c.Caller.Project)), nil
+}
+
+// checkFixed refuses another value for what a project was made with: who sends it would rely on it.
+func checkFixed(c *core.Call, p *catalog.Project, req *wire.ProjectUpdate) error {
+	const fixed = "is fixed when a project is made: make a new one, with scrip projects create"
+	switch {
+	case req.Currency != "" && !strings.EqualFold(req.Currency, p.Currency):
+		return core.Field(c, wire.KeyNotSupported, "currency", "is "+p.Currency+", and "+fixed)
+	case req.CaseSensitive.Or(p.CaseSensitive) != p.CaseSensitive:
+		return core.Field(c, wire.KeyNotSupported, "case_sensitive", fixed)
+	}
+	return nil
 }
 
 // patchSettings adds to body what the request says of limits, reservations and stacks.

@@ -192,6 +192,7 @@ func TestWhoIsOfferedCodesOfNobody(t *testing.T) {
 	w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500}}`)
 	w.Add(w.TenPercent("Spring", "", "").ID, "SPRING", `{}`)
 	w.OK(w.Offers.DeleteVoucher(t.Context(), w.Call, "GONE"))
+	w.OK(w.Offers.AwaitViews(t.Context())) // codes are offered as lists know them
 	f := func(c core.Call, more string, want ...string) {
 		t.Helper()
 		var req wire.QualificationRequest
@@ -216,4 +217,15 @@ func TestWhoIsOfferedCodesOfNobody(t *testing.T) {
 	till := w.Call
 	till.Caller.Limits = staff.KeyLimits(staff.Checkout, nil)
 	f(till, "")
+}
+
+// Without this a shop believes that its project counts in euros now, and its amounts are taken for dollars.
+func TestWhatAProjectWasMadeWithStays(t *testing.T) {
+	w := newWorld(t, 1)
+	was := w.setProject(`{}`)
+	w.setProject(`{"currency":"` + was.Currency + `","case_sensitive":false}`)
+	for _, body := range []string{`{"currency":"HUF"}`, `{"case_sensitive":true}`} {
+		_, err := w.people.UpdateProject(w.Context(), w.Call, basetest.Decode[wire.ProjectUpdate](w, body))
+		w.Wants(err, wire.KeyNotSupported)
+	}
 }
