@@ -199,7 +199,8 @@ func (r *Redemption) meetsAgain(p *part) bool {
 // Its use is counted where it was in both cases. steps are those before its own, which a card that is refused does not have.
 func (r *Redemption) keepOrTakeMore(p *part, steps int) {
 	ofOrder := p.countsOrder(false) || p.was.ofOrder
-	if took := p.use.Applied + p.use.Gift; took <= p.was.left && !ofOrder && p.facts.Evaluated == coupon.OK {
+	hasStep := len(r.stack.Steps()) > steps
+	if took := p.use.Applied + p.use.Gift; hasStep && took <= p.was.left && !ofOrder && p.facts.Evaluated == coupon.OK {
 		p.keep()
 		return
 	}
@@ -230,7 +231,7 @@ func (r *Redemption) keepOrTakeMore(p *part, steps int) {
 		return
 	}
 	p.facts.Evaluated = coupon.OK
-	if len(r.stack.Steps()) > steps {
+	if hasStep {
 		r.stack.Undo()
 	}
 	if p.was.isCard() {
