@@ -83,3 +83,14 @@ func (r *Redemption) InCollection(collection string, line int) (in, known bool) 
 }
 func (r *Redemption) InSegment(segment string) (in, known bool)  { return r.inSegment(segment) }
 func (r *Redemption) ProductOf(line int) (wire.Raw, int64, bool) { return r.productOf(line) }
+
+// BeginChange reads the order as ChangeOrder does, and finds no answer for the request. finish does the rest.
+func (e *Offers) BeginChange(ctx context.Context, c core.Call, ref string, req *wire.OrderChange) (finish func(*wire.RedeemResponse) error, err error) {
+	x, err := e.beginReplacement(ctx, &c, ref, req)
+	return func(out *wire.RedeemResponse) error {
+		if done, err := x.runUntold(ctx, e, &c, out); done || err != nil {
+			return err
+		}
+		return e.ChangeOrder(ctx, c, ref, req, out)
+	}, err
+}

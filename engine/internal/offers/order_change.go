@@ -47,6 +47,8 @@ type replacement struct {
 	sale   *shard.Sale  // as the shop has written the order down; nil where it has not
 	slot   uint16       // of that
 	writes *OrderChange // that
+
+	proposed bool // the log has the last word
 }
 
 // ChangeOrder changes an order that codes were redeemed on: other lines, another amount, other codes. What the order has
@@ -123,6 +125,28 @@ func (x *replacement) run(ctx context.Context, e *Offers, c *core.Call, out *wir
 		}
 		return true, e.answerChange(c, x.g, told, true, out)
 	}
+	return x.runUntold(ctx, e, c, out)
+}
+
+// runUntold is run for a change that had no answer when it looked. The order was read before its codes, so what the log
+// has not decided holds only if nothing happened to the order in between: a first attempt that lands there has taken what
+// its retry is refused for (P3).
+func (x *replacement) runUntold(ctx context.Context, e *Offers, c *core.Call, out *wire.RedeemResponse) (done bool, err error) {
+	if done, err = x.attempt(ctx, e, c, out); x.proposed {
+		return done, err
+	}
+	switch overtaken, failed := x.isOvertaken(ctx, e, c); {
+	case failed != nil:
+		return true, failed
+	case overtaken:
+		*out = wire.RedeemResponse{}
+		return false, nil
+	}
+	return done, err
+}
+
+// attempt evaluates the order as it was read, and proposes the change unless it is refused or dry.
+func (x *replacement) attempt(ctx context.Context, e *Offers, c *core.Call, out *wire.RedeemResponse) (done bool, err error) {
 	if err := x.mayChange(e, c); err != nil {
 		return true, err
 	}
@@ -152,6 +176,7 @@ func (x *replacement) run(ctx context.Context, e *Offers, c *core.Call, out *wir
 			return true, err
 		}
 	}
+	x.proposed = true
 	reply, err := r.Propose(ctx)
 	if err != nil {
 		return true, err

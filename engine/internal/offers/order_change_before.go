@@ -158,3 +158,26 @@ func (e *Offers) rollbackPoints(ctx context.Context, c *core.Call, g *core.Shard
 	}
 	return back, nil
 }
+
+// isOvertaken reports that something was redeemed on the order, or given back, since the change began to read it. Another
+// change gives back all that it had.
+func (x *replacement) isOvertaken(ctx context.Context, e *Offers, c *core.Call) (bool, error) {
+	if _, err := x.g.Log.ReadIndex(ctx); err != nil { // an entry that was seen in part is applied as a whole
+		return false, core.Replication(c, err)
+	}
+	if x.g.State.LastSeq() == x.seen {
+		return false, nil
+	}
+	for _, s := range x.sold {
+		for k := range s.children {
+			var back shard.Record
+			if found, err := NewestRollback(x.g, &s.children[k], &back); err != nil {
+				return false, HistoryError(c, err)
+			} else if found && back.Seq > x.seen {
+				return true, nil
+			}
+		}
+	}
+	now, err := e.FindOrder(ctx, c, x.p, e.core.Secret.FormatID(coupon.PrefixOrder, x.order.ID))
+	return err == nil && len(now.Redemptions) > len(x.order.Redemptions), err
+}
