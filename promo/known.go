@@ -115,3 +115,50 @@ func (d *Discount) AlsoFor(it *Item) *Discount {
 	own.ApplicableTo = append(slices.Clip(d.ApplicableTo), targetOf(it))
 	return &own
 }
+
+// ByLine returns a recorded discount as it is for the lines of its order after a change. The record names what a collection
+// had, so that it stays discounted when it leaves the collection. Where the collection has one line of such a name and not
+// the other, the lines decide by what they say, and the name goes. today is the discount as the shop has it, whose own names
+// stay; it may be nil.
+func (d *Discount) ByLine(items []Item, today *Discount) *Discount {
+	if !d.OfGoods {
+		return d
+	}
+	own := *d
+	own.ApplicableTo, own.Buy.Of, own.Scopes = byLine(d.ApplicableTo, items, today), byLine(d.Buy.Of, items, today), slices.Clone(d.Scopes)
+	for i := range own.Scopes {
+		s := &own.Scopes[i]
+		s.Included, s.Excluded = slices.Clone(s.Included), byLine(s.Excluded, items, today)
+		for k := range s.Included {
+			s.Included[k].Of = byLine(s.Included[k].Of, items, today)
+		}
+	}
+	return &own
+}
+
+func byLine(targets []Target, items []Item, today *Discount) []Target {
+	collections := slices.DeleteFunc(slices.Clone(targets), func(t Target) bool { return !t.Collection })
+	if len(collections) == 0 {
+		return targets
+	}
+	return slices.DeleteFunc(slices.Clone(targets), func(t Target) bool {
+		if t.Collection || today != nil && today.hasTarget(t) {
+			return false
+		}
+		var inside, outside bool
+		for i := range items {
+			if t.matches(&items[i]) {
+				in := anyMatches(collections, &items[i])
+				inside, outside = inside || in, outside || !in
+			}
+		}
+		return inside && outside
+	})
+}
+
+// hasTarget reports a target that the discount or one of its scopes names.
+func (d *Discount) hasTarget(t Target) bool {
+	return slices.Contains(d.ApplicableTo, t) || slices.Contains(d.Buy.Of, t) || slices.ContainsFunc(d.Scopes, func(s Scope) bool {
+		return slices.Contains(s.Excluded, t) || slices.ContainsFunc(s.Included, func(one Selection) bool { return slices.Contains(one.Of, t) })
+	})
+}

@@ -201,8 +201,9 @@
 //	sold_returned.go          cards that come back as goods do; what was spent of those that end
 //	order_change.go           a redeemed order that changes: other lines, another amount, other codes
 //	order_change_base.go      how the order was before the change
-//	order_change_before.go    retries of returns and rollbacks after a change, and points that were spent before it
+//	order_change_before.go    retries that meet a change, and points that were spent before it
 //	order_change_evaluate.go  which discounts stay after the change, and how much they are then
+//	order_change_lines.go     which lines of the changed order have these discounts
 //	order_change_next.go      what the customer and her gift cards pay or get back for the change
 //	cart.go                   the order of a request, as discounts read it
 //	gift_line.go              free items that a shop sends back as lines of the order

@@ -48,6 +48,7 @@ type replacement struct {
 	slot   uint16       // of that
 	writes *OrderChange // that
 
+	returned []returnedUnits
 	proposed bool // the log has the last word
 }
 

@@ -146,6 +146,9 @@ func (x *replacement) compose(e *Offers, c *core.Call) error {
 	if err != nil {
 		return HistoryError(c, err)
 	}
+	if x.returned, _, err = returnedLines(x.order); err != nil {
+		return HistoryError(c, err)
+	}
 	x.paid = max(shown.TotalAmount-shown.ReturnedAmount.Or(0)-rolledBack, 0)
 	was, err := x.base(shown.ReturnedAmount.Or(0) + saidAmount(&wire.Order{Items: gifts}))
 	if err != nil {

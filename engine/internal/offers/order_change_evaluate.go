@@ -96,6 +96,7 @@ func (r *Redemption) applyAgain(p *part) {
 // discountAgain takes off what the code gives the order as it is now.
 func (r *Redemption) discountAgain(p *part) {
 	r.followExchanges(p)
+	r.spareAdded(p)
 	d, ok := r.discountOf(p)
 	if ok && d.Currency != coupon.NoCurrency {
 		d, ok = d.In(r.cart.currency, r.cart.home)
@@ -113,52 +114,6 @@ func (r *Redemption) discountAgain(p *part) {
 		}
 	}
 	p.fillStep(r.lastStep())
-}
-
-// followExchanges has the code be for another size of what it was for, at the same price, though the product has left its
-// collection since. What she buys in addition, or had at its full price already, is no exchange.
-func (r *Redemption) followExchanges(p *part) {
-	for i := 0; p.was.discount != nil && i < len(r.cart.order.Items); i++ {
-		it := &r.cart.order.Items[i]
-		if it.ProductID != "" && slices.ContainsFunc(p.was.lines, func(had lineOff) bool {
-			return had.of.SKUID != it.SKUID && had.of.IsAtPriceOf(it) && (had.of.ProductID == it.ProductID || it.Known != nil && it.Known.Is(false, had.of.ProductID)) &&
-				unitsOf(had.of, r.cart.order.Items) < had.of.Quantity
-		}) && !slices.ContainsFunc(r.replaces.sold, func(s *soldOnOrder) bool { return s.stands() && unitsOf(it, s.Order.Items) > 0 }) {
-			p.discount = p.discount.AlsoFor(it)
-		}
-	}
-}
-
-// unitsOf is how many of a thing the lines have.
-func unitsOf(thing *promo.Item, lines []promo.Item) (units int64) {
-	for i := range lines {
-		if lines[i].IsSame(thing) {
-			units += lines[i].Quantity
-		}
-	}
-	return units
-}
-
-// offBefore is what the code took off the lines before the change, where they are there still.
-func (r *Redemption) offBefore(p *part) []int64 {
-	o := r.cart.orNil()
-	if o == nil {
-		return nil
-	}
-	had := make([]int64, len(o.Items))
-	taken := make([]bool, len(o.Items)) // by another line of then
-	for _, line := range p.was.lines {
-		i, ok := lineLike(line.of, len(o.Items), func(i int) promo.Item {
-			if taken[i] {
-				return promo.Item{}
-			}
-			return o.Items[i]
-		})
-		if ok {
-			had[i], taken[i] = line.off, true
-		}
-	}
-	return had
 }
 
 func (p *part) fillStep(step *promo.Step) { p.use.Discount, p.use.Applied = step.Order, step.Taken() }

@@ -2,6 +2,7 @@ package offers_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
@@ -83,4 +84,74 @@ func TestAChangeThatIsOvertakenLooksAgain(t *testing.T) {
 	f(once, "d", "another", ``, "0 0", false)
 	f(once, "e", "", `,"dry":true`, "0 0", false)
 	f(once, "redeems", "f", ``, "0 0", false)
+}
+
+// wearing is an order with lines such as "jeans-M 2 10000". What follows is the metadata of the line.
+func wearing(number string, lines ...string) string {
+	var items []string
+	for _, line := range lines {
+		f := append(strings.Fields(line), "{}")
+		product, _, _ := strings.Cut(f[0], "-")
+		items = append(items, fmt.Sprintf(`{"product_id":%q,"sku_id":%q,"quantity":%s,"price":%s,"metadata":%s}`, product, f[0], f[1], f[2], f[3]))
+	}
+	return fmt.Sprintf(`"order":{"source_id":%q,"items":[%s]}`, number, strings.Join(items, ","))
+}
+
+// Without this an exchange moves a discount that has ended to a coat that she paid in full, and a return of that refunds too little.
+func TestACappedDiscountStaysWithWhatItWasGivenFor(t *testing.T) {
+	w := newWorld(t, 1)
+	const coat = "coat-M 1 30000"
+	for _, effect := range []string{"APPLY_TO_ITEMS", "APPLY_TO_ORDER"} {
+		n := 0
+		f := func(returned int, want string, lines ...string) {
+			t.Helper()
+			n++
+			code := fmt.Sprint(effect, n)
+			w.Create(code, `{"discount":{"type":"PERCENT","percent_off":20,"effect":"`+effect+`"}}`)
+			sold := w.mustRedeem(naming(code), wearing(code, "jeans-M 2 10000", "top-M 1 5000"))
+			_, err := w.update(code, `{"active":false}`)
+			w.OK(err)
+			w.due("30000 0", code, wearing(code, coat, "jeans-M 2 10000", "top-M 1 5000"))
+			if returned > 0 {
+				_, err = w.Offers.Return(t.Context(), w.Call, sold.Redemptions[0].ID,
+					basetest.Decode[wire.ReturnRequest](t, fmt.Sprintf(`{"items":[{"sku_id":"jeans-M","quantity":%d}]}`, returned)))
+				w.OK(err)
+			}
+			out, err := w.changeOrder(code, wearing(code, append([]string{coat}, lines...)...))
+			w.OK(err)
+			w.shares(out.Order, want)
+		}
+		f(0, "0+0 4000+0 1000+0", "jeans-L 2 10000", "top-M 1 5000")
+		f(0, "0+0 2000+0 2000+0 1000+0", "jeans-L 1 10000", "jeans-M 1 10000", "top-M 1 5000")
+		f(0, "0+0 4000+0 1000+0", "jeans-L 2 12000", "top-M 1 5000")
+		f(0, "0+0 1000+0 0+0 4000+0", "top-L 1 5000", "belt-M 1 10000", "jeans-L 2 10000")
+		f(0, "0+0 4000+0 1000+0", "skirt-M 2 10000", "top-M 1 5000")
+		f(1, "0+0 2000+0 1000+0", "jeans-L 1 10000", "top-M 1 5000")
+		f(2, "0+0 0+0 1000+0", "jeans-L 2 10000", "top-M 1 5000")
+	}
+}
+
+// Without this a line that says that it is on sale gets the discount for what is not, if the order had its SKU before.
+func TestALineThatAChangeAddsDecidesByItsOwnMetadata(t *testing.T) {
+	w := newWorld(t, 1)
+	full, err := w.Collection(`{"name":"Full","type":"AUTO_UPDATE","filter":{"metadata.sale":{"conditions":{"$is":["no"]}}}}`)
+	w.OK(err)
+	collection := `{"object":"products_collection","id":"` + full.ID + `"}`
+	rule, err := w.Offers.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](t, `{"applicable_to":{"included":[`+collection+`]}}`))
+	w.OK(err)
+	const fifth, bought, onSale = `{"discount":{"type":"PERCENT","percent_off":20,"effect":"APPLY_TO_ITEMS"`, `jeans-M 1 10000 {"sale":"no"}`, `jeans-M 1 6000 {"sale":"yes"}`
+	f := func(code, voucher, want string, lines ...string) {
+		t.Helper()
+		w.Create(code, fifth+voucher)
+		w.mustRedeem(naming(code), wearing(code, bought))
+		for _, more := range []string{`"reason":"first"`, `"reason":"from the record of the first"`} {
+			out, err := w.changeOrder(code, more, wearing(code, lines...))
+			w.OK(err)
+			w.shares(out.Order, want)
+		}
+	}
+	f("ADDED", `,"applicable_to":[`+collection+`]}}`, "0+0 2000+0", onSale, bought)
+	f("BY-RULE", `},"validation_rules":["`+rule.ID+`"]}`, "2000+0 0+0", bought, onSale)
+	f("NAMED", `,"applicable_to":[`+collection+`,{"object":"sku","id":"jeans-M"}]}}`, "2000+0 1200+0", bought, onSale)
+	f("LEFT", `,"applicable_to":[`+collection+`]}}`, "2000+0", `jeans-M 1 10000 {"sale":"yes"}`)
 }
