@@ -3,6 +3,7 @@ package offers
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -314,6 +315,12 @@ func (x *replacement) edit(e *Offers, c *core.Call, said *wire.Order) error {
 		return core.Field(c, wire.KeyInvalidOrder, "order.source_id", "The order has another number or none, and keeps it")
 	case said.Currency != "" && said.Currency != o.Currency && (o.Currency != "" || said.Currency != x.p.Currency):
 		return core.Refused(c, coupon.CurrencyMismatch, "The order is in "+o.Currency)
+	}
+	for i := range said.Items {
+		it := &said.Items[i]
+		if back, most := it.ReturnedQuantity.Or(0), max(it.Quantity.Or(1), 1); back < 0 || back > most {
+			return core.Field(c, wire.KeyInvalidOrder, fmt.Sprintf("order.items[%d].returned_quantity", i), fmt.Sprintf("must be from 0 to %d, the quantity of the line", most))
+		}
 	}
 	if said.Status != "" {
 		o.Status = said.Status

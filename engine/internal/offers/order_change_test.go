@@ -155,3 +155,16 @@ func TestALineThatAChangeAddsDecidesByItsOwnMetadata(t *testing.T) {
 	f("NAMED", `,"applicable_to":[`+collection+`,{"object":"sku","id":"jeans-M"}]}}`, "2000+0 1200+0", bought, onSale)
 	f("LEFT", `,"applicable_to":[`+collection+`]}}`, "2000+0", `jeans-M 1 10000 {"sale":"yes"}`)
 }
+
+// Without this a slip in returned_quantity takes a line out of the order, and refunds it.
+func TestAChangeRefusesMoreReturnedThanBought(t *testing.T) {
+	w := newWorld(t, 1)
+	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+	w.mustRedeem(naming("TEN"), wearing("1", "coat-M 2 5000"))
+	back := func(n int) string {
+		return fmt.Sprintf(`"order":{"items":[{"product_id":"coat","sku_id":"coat-M","quantity":2,"price":5000,"returned_quantity":%d}]}`, n)
+	}
+	w.due(wire.KeyInvalidOrder, "1", back(3))
+	w.due("-9000 0", "1", `"dry":true`, back(2))
+	w.due("-4500 0", "1", back(1))
+}
