@@ -168,3 +168,28 @@ func TestAChangeRefusesMoreReturnedThanBought(t *testing.T) {
 	w.due("-9000 0", "1", `"dry":true`, back(2))
 	w.due("-4500 0", "1", back(1))
 }
+
+// Without this a free gift leaves the lines and the amount of an order when a card pays for it by a second request.
+func TestASecondRequestLeavesTheFreeGiftInTheOrder(t *testing.T) {
+	w := newWorld(t, 1)
+	w.Product(`{"source_id":"tote","price":1200}`)
+	w.Create("TOTE", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"tote","effect":"ADD_MISSING_ITEMS"}}`)
+	w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":100}}`)
+	sold := w.mustRedeem(naming("TOTE"), cartOf("1", 6000, 4000))
+	f := func(want string) {
+		t.Helper()
+		o := w.order("1")
+		if got := fmt.Sprint(len(o.Items), o.Amount, o.TotalAmount-o.ReturnedAmount.Value); got != want {
+			t.Errorf("%s, want %s: %s", got, want, jsonOf(t, o))
+		}
+	}
+	f("3 11200 10000")
+	w.mustRedeem(naming("CARD"), `"order":{"source_id":"1"}`)
+	f("3 11200 9900")
+	w.shares(w.order("1"), "0+60 0+40 1200+0")
+	_, err := w.Offers.Return(t.Context(), w.Call, sold.Redemptions[0].ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":1}]}`))
+	w.OK(err)
+	f("3 11200 5940")
+	w.due("1000 0", "1", cartOf("1", 6000, 1000))
+	f("3 8200 6940")
+}

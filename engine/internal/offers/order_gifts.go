@@ -2,6 +2,7 @@ package offers
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -60,6 +61,52 @@ func (s *storedOrder) costOfAdded(step int, lines []wire.OrderItemCalculated, be
 		}
 	}
 	return cost
+}
+
+// showAdded puts into the order of one request the units that codes of the other requests have added: a second request
+// leaves the order as it was. Discounts of v1.1.0 know nothing of other requests.
+func (o *ShopOrder) showAdded(out *wire.OrderCalculated, shown *RedeemedOn) error {
+	own := slices.Clone(out.Items)
+	for i := range o.Redemptions {
+		on := &o.Redemptions[i]
+		if on == shown || on.Over != (Moment{}) {
+			continue
+		}
+		s, err := SaleOf(on.G, on.Rec.ID, on.Rec.Project)
+		if err != nil || s == nil {
+			return errors.Join(node.ErrHistory, err)
+		}
+		for k := range s.Steps {
+			if d := s.Steps[k].Discount; d == nil || !d.OfGoods || s.costOfAdded(k, own, true) == 0 {
+				continue
+			}
+			then, _, err := orderFor(on.G, &on.Rec)
+			if err != nil || then == nil {
+				return errors.Join(node.ErrHistory, err)
+			}
+			for _, one := range s.addedBy(k) {
+				if one.isBeside(own) && one.line < len(then.Items) {
+					one.addTo(out, then.Items[one.line])
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// addTo puts the units into an order. line is theirs in the answer to their own request.
+func (a *addedUnits) addTo(out *wire.OrderCalculated, line wire.OrderItemCalculated) {
+	at := slices.IndexFunc(out.Items, func(l wire.OrderItemCalculated) bool { it := toItem(&l.OrderItem); return it.IsSame(&a.of) })
+	if at < 0 {
+		line.Quantity, line.Amount, line.InitialQuantity, line.InitialAmount = wire.Some[int64](0), wire.Some[int64](0), wire.Opt[int64]{}, wire.Opt[int64]{}
+		at, out.Items = len(out.Items), append(out.Items, line)
+	}
+	l := &out.Items[at]
+	if !l.InitialQuantity.Set {
+		l.InitialQuantity, l.InitialAmount = wire.Some(l.Quantity.Or(1)), l.Amount
+	}
+	l.Quantity, l.Amount = wire.Some(l.Quantity.Or(1)+a.units), wire.Some(l.Amount.Value+a.cost)
+	out.Amount += a.cost
 }
 
 // takenBeside is what codes take off units that the lines of an order do not have.

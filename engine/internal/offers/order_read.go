@@ -218,6 +218,9 @@ func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool)
 			return fmt.Errorf("a redemption without an order: %w", node.ErrHistory)
 		}
 		*out = *order
+		if err := o.showAdded(out, b.on); err != nil {
+			return err
+		}
 	} else {
 		head, _ := orderHead(o.Sale)
 		*out = head
