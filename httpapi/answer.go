@@ -31,6 +31,7 @@ func (x *exchange) answer(out any, err error) error {
 	if err != nil {
 		return err
 	}
+	x.tellReplayed(out)
 	switch out := out.(type) {
 	case appender:
 		return x.write(out)
@@ -40,6 +41,36 @@ func (x *exchange) answer(out any, err error) error {
 		x.locate(out)
 	}
 	return x.json(out)
+}
+
+// tellReplayed says in a header, too, that nothing was done now: who pays an order in two parts without keys
+// would take the second answer for another success.
+func (x *exchange) tellReplayed(out any) {
+	if isReplayed(out) {
+		x.http.Response.Header.Set("Idempotent-Replayed", "true")
+	}
+}
+
+func isReplayed(out any) bool {
+	switch out := out.(type) {
+	case *wire.RedeemResponse:
+		return out.Replayed()
+	case *wire.Return:
+		return out.Replayed
+	case *wire.Rollback:
+		return out.Replayed
+	case *wire.RollbacksResponse:
+		return out.Parent != nil && out.Parent.Replayed || out.Parent == nil && len(out.Rollbacks) > 0 && out.Rollbacks[0].Replayed
+	case *wire.BalanceResponse:
+		return out.Replayed
+	case *wire.PointsChanged:
+		return out.Replayed
+	case *wire.Publication:
+		return out.Replayed
+	case *wire.Accepted:
+		return out.Replayed
+	}
+	return false
 }
 
 // done answers 204, if a method of the engine did what was asked.

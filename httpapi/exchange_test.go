@@ -137,6 +137,28 @@ func TestARepeatedAnswerSaysSoInItsHeader(t *testing.T) {
 	}
 }
 
+// Without this a shop that goes by the header refunds a return twice.
+func TestWhatFollowsARedemptionHasTheHeaderToo(t *testing.T) {
+	n := startReal(t)
+	twice := func(key, path, body string) {
+		t.Helper()
+		for _, want := range []string{"", "true"} {
+			if a := n.as("first", "POST", path, body, "Idempotency-Key", key); a.status != 200 || a.header.Get("Idempotent-Replayed") != want {
+				t.Errorf("%s: %d, %v, want %q: %s", path, a.status, a.header, want, a.body)
+			}
+		}
+	}
+	n.must("", "", "POST", "/v1/vouchers/CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":9000}}`)
+	for _, number := range []string{"1", "2", "3"} {
+		n.must(number, "id", "POST", "/v1/vouchers/CARD/redemption", `{"order":{"source_id":"`+number+`","items":[{"product_id":"cup","price":500}]}}`)
+	}
+	twice("a", "/v1/redemptions/"+n.ids["1"]+"/returns", `{"items":[{"line":0}]}`)
+	twice("b", "/v1/redemptions/"+n.ids["1"]+"/rollback", `{}`)
+	twice("c", "/v1/redemptions/"+n.ids["2"]+"/rollbacks", `{}`)
+	twice("d", "/v1/orders/3/changes", `{"redeemables":[]}`)
+	twice("e", "/v1/vouchers/CARD/balance", `{"amount":100}`)
+}
+
 // Without this a client that asked for little gets much, or is not told that it
 // got little.
 func TestPreferMinimal(t *testing.T) {

@@ -50,14 +50,6 @@ func (x *exchange) redeemed(err error) error {
 	return err
 }
 
-// tellReplayed says in a header, too, that nothing was redeemed now: who pays an order in two parts without keys
-// would take the second answer for another success.
-func (x *exchange) tellReplayed(out *wire.RedeemResponse) {
-	if out.Replayed() {
-		x.http.Response.Header.Set("Idempotent-Replayed", "true")
-	}
-}
-
 // showKey puts the idempotency key into the answer. Later answers do not have it: the engine
 // keeps only a hash. In a stack the key is the parent's.
 func (p *redeemPair) showKey(key string) {
@@ -256,6 +248,7 @@ func rollBackOne(x *exchange) error {
 	}
 	done.IdempotencyKey = x.call.Key
 	x.repeatNothing(done)
+	x.tellReplayed(done)
 	return x.write(done)
 }
 
@@ -279,6 +272,7 @@ func rollBackAll(x *exchange) error {
 		x.repeatNothing(&done.Rollbacks[i])
 	}
 	x.repeatNothing(done.Parent)
+	x.tellReplayed(done)
 	return x.write(done)
 }
 
@@ -305,6 +299,7 @@ func returnGoods(x *exchange) error {
 		return err
 	}
 	done.IdempotencyKey = x.call.Key
+	x.tellReplayed(done)
 	return x.json(done)
 }
 

@@ -104,7 +104,12 @@ type RedeemResponse struct {
 
 // Replayed reports that nothing was redeemed now: the answer repeats that to an earlier request with the
 // same key, or where the project knows orders by their number, for the same order.
-func (v *RedeemResponse) Replayed() bool { return len(v.Redemptions) > 0 && v.Redemptions[0].Replayed }
+func (v *RedeemResponse) Replayed() bool {
+	if len(v.Redemptions) == 0 { // a change has taken all codes off its order
+		return v.Parent != nil && v.Parent.Replayed
+	}
+	return v.Redemptions[0].Replayed
+}
 
 // AppendMinimal appends what "Prefer: return=minimal" asks for: the same shape
 // with only ids, code, result, status, amounts and key.
