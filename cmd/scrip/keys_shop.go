@@ -49,7 +49,7 @@ func (c *keysShopCmd) Run(a *app) error {
 	}
 	a.say("scrip: the key %s is for the project %s, which counts in %s. Its token is not shown again", key.ID, project.Name, project.Currency)
 	if !project.CancelRollsBack {
-		a.say("scrip: a cancelled order keeps its codes used, until you switch on cancel_rolls_back in the settings of the project")
+		a.say("scrip: the connectors give back what a cancelled order has taken. A checkout of your own rolls it back, or you switch on cancel_rolls_back in the settings of the project")
 	}
 	first, _, _ := strings.Cut(asked.URL, ",")
 	env := shopEnvironment{strings.TrimSuffix(cmp.Or(c.URL, first), "/"), key.AppID, key.Secret}

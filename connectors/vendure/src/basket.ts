@@ -55,7 +55,8 @@ export class Baskets {
   discounts(order: Order, state?: CartState): Discount[] {
     const discounts = codesOf(order, state).map((code): Discount => ({ code, amount: 0, lines: {}, shipping: 0 }))
     const shares = (line: OrderLine | ShippingLine, off: number) => {
-      const weights = discounts.map(({ code }) => -sum(line.adjustments.filter((a) => a.adjustmentSource === SOURCE + code).map((a) => a.amount)))
+      // An adjustment that was stretched may have a fraction.
+      const weights = discounts.map(({ code }) => Math.ceil(-sum(line.adjustments.filter((a) => a.adjustmentSource === SOURCE + code).map((a) => a.amount))))
       return sum(weights) > 0 ? split(this.toScrip(off, order.currencyCode), weights) : weights.map(() => 0)
     }
     for (const { line, parts } of this.parts(order, state)) {

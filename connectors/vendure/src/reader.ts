@@ -16,8 +16,14 @@ const WHOLE = { type: Not(OrderType.Seller) }
 const after = (cursor?: string) => (cursor ? { id: MoreThan<ID>(cursor) } : {})
 const nextOf = (rows: { id: ID }[]) => (rows.length === PAGE ? String(rows[PAGE - 1].id) : undefined)
 
+/** Vendure calls an order cancelled when its last item has come back, also if the shop keeps what was paid for sending it. */
+function keepsShipping(order: Order): boolean {
+  const sent = order.fulfillments.some(({ state }) => state === 'Shipped' || state === 'Delivered')
+  return sent && order.totalWithTax > 0 && order.lines.every((line) => line.quantity === 0)
+}
+
 function statusOf(order: Order): library.Order['status'] {
-  if (order.state === 'Cancelled') return 'cancelled'
+  if (order.state === 'Cancelled') return keepsShipping(order) ? 'fulfilled' : 'cancelled'
   if (order.state === 'Shipped' || order.state === 'Delivered') return 'fulfilled'
   const states = order.payments.map((payment) => payment.state)
   return order.state !== 'PaymentAuthorized' && states.includes('Settled') && !states.includes('Authorized') ? 'paid' : 'placed'
@@ -134,7 +140,7 @@ export class ShopReader implements library.Shop, library.History {
   private find(where: FindOptionsWhere<Order>): Promise<Order[]> {
     return this.connection.rawConnection.getRepository(Order).find({
       where: { ...WHOLE, ...where },
-      relations: { lines: { productVariant: true }, shippingLines: true, surcharges: true, customer: true, payments: { refunds: { lines: true } } },
+      relations: { lines: { productVariant: true }, shippingLines: true, surcharges: true, customer: true, fulfillments: true, payments: { refunds: { lines: true } } },
       relationLoadStrategy: 'join',
       loadEagerRelations: false,
     })

@@ -6,6 +6,7 @@ import { scrip, settled, world } from './rig/world.mjs'
 
 const sum = (numbers) => numbers.reduce((a, b) => a + b, 0)
 const inScrip = (order, amount) => (order.currencyCode === 'JPY' ? Math.round(amount / 100) : amount)
+const isOver = (order) => order.state === 'Cancelled' && (order.fulfillments.length === 0 || order.totalWithTax === 0)
 const cardsOf = (order) => order.payments.filter(({ method, state }) => method === 'gift-card' && state === 'Settled')
 const paidBy = (payments) => sum(payments.map(({ amount, refunds }) => amount - sum(refunds.map(({ total }) => total))))
 
@@ -13,10 +14,10 @@ export function audit() {
   let all, sold, beyond
   before(async () => {
     await settled()
-    const { items, totalItems } = await staff.ask(`{ orders(options: { take: 200 }) { totalItems items { ${ORDER} orderPlacedAt } } }`)
+    const { items, totalItems } = await staff.ask(`{ orders(options: { take: 200 }) { totalItems items { ${ORDER} orderPlacedAt fulfillments { state } } } }`)
     assert.equal(items.length, totalItems)
     all = items
-    sold = all.filter((order) => order.orderPlacedAt && order.state !== 'Cancelled')
+    sold = all.filter((order) => order.orderPlacedAt && !isOver(order))
     beyond = (await scrip.api('sold-beyond-limit?limit=100')).data
   })
 
@@ -26,7 +27,7 @@ export function audit() {
     assert.ok(sold.length >= 25)
     assert.deepEqual(
       states(orders.map((order) => [order.source_id, order.status === 'CANCELED'])),
-      states(all.filter((order) => order.orderPlacedAt).map((order) => [order.code, order.state === 'Cancelled'])),
+      states(all.filter((order) => order.orderPlacedAt).map((order) => [order.code, isOver(order)])),
     )
   })
 

@@ -57,6 +57,23 @@ export function cards() {
     assert.deepEqual([await merchant.balance('CARD-0071'), await merchant.balance('CARD-0072')], [799, 0])
   })
 
+  it('staff lower a quantity whose discount has odd cents: the card gets its refund', async () => {
+    await merchant.card('CARD-LESS', 5000)
+    const order = await (await cartWith({ TEA: 3 }, 'HELLO')).checkOut('CARD-LESS')
+    const edited = await staff.edit(order, { adjustOrderLines: unitsOf(order, 'TEA', 2) })
+    assert.ok(edited.totalWithTax < order.totalWithTax)
+    assert.equal(await merchant.balance('CARD-LESS'), 5000 - edited.totalWithTax)
+  })
+
+  it('the only item comes back, and the shop keeps the shipping: the card gets the item', async () => {
+    await merchant.card('CARD-SENT', 5000)
+    const order = await (await cartWith({ POT: 1 }, 'HELLO')).checkOut('CARD-SENT')
+    await staff.ship(order)
+    assert.equal((await staff.cancel(order, unitsOf(order, 'POT', 1))).state, 'Cancelled')
+    await staff.refund(order.payments[0], order.subTotalWithTax)
+    assert.equal(await merchant.balance('CARD-SENT'), 5000 - order.shippingWithTax)
+  })
+
   it('5: cancelled by staff, by the provider and in Scrip, and refunded: the card is credited once', async () => {
     await merchant.card('CARD-0005', 1500)
     const order = await (await cartWith({ POT: 1 }, 'HELLO')).checkOut('CARD-0005')

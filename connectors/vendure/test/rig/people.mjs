@@ -161,6 +161,14 @@ class Staff extends Client {
     return this.must(`addManualPaymentToOrder(input: ${literal({ orderId: id, method: 'provider', transactionId: 'by hand', metadata: {} })})`)
   }
 
+  async ship(order) {
+    const lines = order.lines.map(({ id, quantity }) => ({ orderLineId: id, quantity }))
+    const handler = { code: 'manual-fulfillment', arguments: [{ name: 'method', value: 'post' }, { name: 'trackingCode', value: '1' }] }
+    const { id } = await this.ask(`mutation { addFulfillmentToOrder(input: ${literal({ lines, handler })}) { ... on Fulfillment { id } } }`)
+    const { state } = await this.ask(`mutation { transitionFulfillmentToState(id: ${id}, state: "Shipped") { ... on Fulfillment { state } } }`)
+    assert.equal(state, 'Shipped')
+  }
+
   cancel({ id }, lines) {
     return this.change(`cancelOrder(input: ${literal({ orderId: id, lines, cancelShipping: !lines })})`)
   }
