@@ -23,6 +23,7 @@ func TestEveryMethodAsksWhoCalls(t *testing.T) {
 	said := map[string]any{
 		"AssignValidationRule": basetest.Decode[wire.ValidationRuleAssign](t, `{"campaign":"x"}`),
 		"CreateReward":         basetest.Decode[wire.RewardPut](t, `{"name":"x","parameters":{"campaign":{"id":"x"}}}`),
+		"UpdateBeyondLimit":    &wire.BeyondLimitUpdate{Status: wire.BeyondDone},
 	}
 	engine := reflect.ValueOf(w.Engine)
 	for i := range engine.NumMethod() {

@@ -62,7 +62,10 @@ func TestErasedHoldersAreLookedAtOnce(t *testing.T) {
 	await.Until(t, "the card of the erased customer", func() bool { return w.shop().Voucher("CARD").HolderID == "" })
 	looked := func(w *world, want uint32) bool {
 		done, in := w.offers.HoldersDone()
-		return in != nil && done[0]+done[1]+done[2]+done[3] == want
+		for _, inLog := range done {
+			want -= inLog
+		}
+		return in != nil && want == 0
 	}
 	w.advance(30_000)
 	if looked(w.world, 1) {
