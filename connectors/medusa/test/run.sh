@@ -59,7 +59,9 @@ install_shop() {
 	fi
 }
 
-for version in ${MEDUSA_VERSIONS:-2.23.1 2.21.2}; do
+newest=2.23.1
+versions=${MEDUSA_VERSIONS:-newest 2.21.2}
+for version in ${versions/newest/$newest}; do
 	echo "Medusa $version"
 	mkdir -p "$work/$version"
 	(cd "$work/$version" && install_shop "$version")
