@@ -56,6 +56,7 @@ func TestANodeThatHoldsSomethingElseIsNamedAndReplaced(t *testing.T) {
 		t.Errorf("the alert sees %v", n)
 	}
 	c.stop(2)
+	c.until("the others go on", func() bool { return a.node.SafeToStop(c.ctx, "c") == nil }) // it may have led
 	a.ok(a.node.ChangeCluster(c.ctx, ClusterChange{Do: ClusterRemove, Node: "c"}))
 	c.until("it is gone", func() bool { return a.node.Nodes.IsGone("c") })
 	c.add()
