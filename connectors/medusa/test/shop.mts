@@ -147,11 +147,14 @@ export const lineOf = (read: Json, sku: string): Json => read.items.find((item: 
 /** What the order still shows as outstanding. Below zero the customer gets it. */
 export const outstanding = async (id: string) => cents((await order(id)).summary.pending_difference)
 
+/** In Medusa 2.21 a line that an edit has added requires no shipping, and needs a fulfillment of its own. */
 export async function ship(id: string): Promise<void> {
-  const items = (await order(id)).items.map((item: Json) => ({ id: item.id, quantity: item.quantity }))
-  await staff('POST', `orders/${id}/fulfillments`, { items, location_id: known.location })
-  const [fulfillment] = (await staff('GET', `orders/${id}?fields=*fulfillments`)).order.fulfillments
-  await staff('POST', `orders/${id}/fulfillments/${fulfillment.id}/shipments`, { items })
+  for (const lines of Map.groupBy<boolean, Json>((await order(id)).items, (item) => item.requires_shipping).values()) {
+    const items = lines.map((item) => ({ id: item.id, quantity: item.quantity }))
+    await staff('POST', `orders/${id}/fulfillments`, { items, location_id: known.location })
+    const fulfillment = (await staff('GET', `orders/${id}?fields=*fulfillments`)).order.fulfillments.find((one: Json) => !one.shipped_at)
+    await staff('POST', `orders/${id}/fulfillments/${fulfillment.id}/shipments`, { items })
+  }
 }
 
 export async function returnGoods(id: string, goods: Goods): Promise<void> {
