@@ -10,7 +10,7 @@ import { cardLines, holdCards, replaceCardLines, totalBeforeCards, writeCards } 
 import { addGifts } from './cart-gifts'
 import { askingOf, refuse, scripOf } from './plugin'
 import { sentence } from './sentences'
-import { cardLabel, foreignCodes, standIns } from './stand-ins'
+import { cardLabel, foreignCodes, promotions, standIns } from './stand-ins'
 import type { Extension, Step } from './steps'
 
 interface Input {
@@ -32,6 +32,8 @@ interface Visit {
 interface Undo {
   held: Held
   lines: CreditLine[]
+  /** What may stand in for the codes that were typed. */
+  typed: string[]
 }
 
 // By the cart's id. Medusa's lock lets one workflow at a time change a cart.
@@ -79,13 +81,16 @@ async function remember({ container, input }: Step<Input>): Promise<Undo | undef
   const visit = visits.get(cartIdOf(input))
   if (!visit) return undefined
   const lines = visit.before.cards.length > 0 ? cardLines((await readCart(container, cartIdOf(input))).credit_lines) : []
-  return { held: visit.before, lines }
+  const had = visit.before.cards.map(({ code }) => cardLabel(code))
+  return { held: visit.before, lines, typed: visit.typed.flatMap((code) => [code, cardLabel(code)]).filter((shown) => !had.includes(shown)) }
 }
 
-/** Medusa takes back the adjustments. */
-async function restore({ container, input }: Step<Input>, { held, lines }: Undo): Promise<void> {
-  const id = cartIdOf(input)
-  // A visit that has not come to its end has written nothing.
+/** Medusa takes back the adjustments. Version 2.21 leaves new promotions in the cart, where they would count as typed again. */
+async function restore(step: Step<Input>, { held, lines, typed }: Undo): Promise<void> {
+  const { container } = step
+  const id = cartIdOf(step.input)
+  await unlist(step, id, typed)
+  // A visit that has not come to its end has written nothing else.
   if (visits.delete(id)) return
   await scripOf(container).tables.hold(id, held)
   await replaceCardLines(container, await readCart(container, id), lines)
@@ -141,8 +146,8 @@ function note(visit: Visit, refused: Refusal[], shown = (code: string) => code):
   visit.notices.push(...refused.map((refusal) => ({ ...refusal, code: shown(refusal.code) })))
 }
 
-async function unlist({ container }: Step<Input>, cartId: string, labels: string[]): Promise<void> {
-  for (const id of (await standIns(container, labels)).values()) {
+async function unlist({ container }: Step<Input>, cartId: string, shown: string[]): Promise<void> {
+  for (const { id } of await promotions(container, shown)) {
     await container.resolve(ContainerRegistrationKeys.LINK).dismiss({ [Modules.CART]: { cart_id: cartId }, [Modules.PROMOTION]: { promotion_id: id } })
   }
 }

@@ -4,7 +4,7 @@
 import type { MedusaContainer } from '@medusajs/framework/types'
 import { Modules } from '@medusajs/framework/utils'
 
-interface Promotion {
+export interface Promotion {
   id: string
   code: string
   metadata?: Record<string, unknown> | null
@@ -48,7 +48,7 @@ async function create(container: MedusaContainer, code: string): Promise<string>
   }
 }
 
-async function promotions(container: MedusaContainer, codes: string[]): Promise<Promotion[]> {
+export async function promotions(container: MedusaContainer, codes: string[]): Promise<Promotion[]> {
   if (codes.length === 0) return []
   return await container.resolve(Modules.PROMOTION).listPromotions({ code: codes }, { select: ['id', 'code', 'metadata'] }) as Promotion[]
 }
