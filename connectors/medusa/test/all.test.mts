@@ -6,7 +6,7 @@ import { carts } from './carts.mts'
 import { orders } from './orders.mts'
 import { outages } from './outages.mts'
 import { pages } from './pages.mts'
-import { scrip, startServers, stopServers } from './servers.mts'
+import { scrip, startServers, stopServers, until } from './servers.mts'
 import { agreed, compared, figures, openShop, order, staff } from './shop.mts'
 import { situations } from './situations.mts'
 
@@ -33,5 +33,6 @@ it('in the end nothing waits, and both sides are still equal', async () => {
     const { written } = await figures(id)
     assert.deepEqual([written.status, written.total_discount_amount ?? 0], ['CANCELED', 0])
   }
-  assert.equal((await staff('GET', 'scrip')).outbox.waiting, 0)
+  // The scheduled job may have marked them again just now.
+  await until('an empty outbox', async () => (await staff('GET', 'scrip')).outbox.waiting === 0, 150)
 })

@@ -94,7 +94,7 @@ export function outages(): void {
     await medusa.stop()
 
     await medusa.start()
-    await until('the scheduled job', async () => await balance(money) < 5000, 150)
+    await until('the scheduled job', async () => (await staff('GET', `scrip/orders/${id}`)).state !== 'waiting', 150)
     await agreed(id)
     assert.deepEqual([await uses(name), await balance(money)], [1, 5000 - 2289])
   })
