@@ -9614,7 +9614,7 @@ components:
       required: [answers, id, kind, text]
       properties:
         id: {type: string, description: 'Four digits. They follow from the column and the answers, and stay when the counts change.'}
-        kind: {type: string, enum: [column, worth, secret, state, filled, person, day, number, limit, common, amounts, dates]}
+        kind: {type: string, enum: [column, worth, secret, state, filled, person, day, number, limit, type, remarks, common, amounts, dates]}
         column: {type: string}
         text: {type: string}
         values: {type: array, items: {$ref: '#/components/schemas/ImportValue'}, description: 'All that the column has, or some samples. Those of a secret are never told.'}
@@ -9630,6 +9630,7 @@ components:
         value: {type: string}
         rows: {type: integer}
         line: {type: integer, description: 'Of the first of them.'}
+        code: {type: string, description: 'Of that row, beside a remark.'}
         new: {type: boolean, description: 'The answer that is remembered does not cover it.'}
     ImportChoice:
       description: 'ImportChoice is an answer that can be given.'
@@ -9638,7 +9639,7 @@ components:
       properties:
         id: {type: string, description: 'A letter.'}
         text: {type: string}
-        means: {type: string, description: 'note, nothing, pin, values, filled, empty, percent_off, amount_off, once, unlimited, ask, a unit of money, an order of dates, or the name of a column in the docs.'}
+        means: {type: string, description: 'note, nothing, pin, values, filled, empty, skip, percent_off, amount_off, once, unlimited, ask, a unit of money, an order of dates, or the name of a column in the docs.'}
         column: {type: string, description: 'The column that it chooses.'}
         value: {type: string, description: 'The value that it chooses, or what the sample is by it.'}
         samples: {type: array, items: {type: string}}

@@ -27,7 +27,12 @@ func csvMoneyIn(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError 
 		if row.how == nil {
 			return early(row, cell)
 		}
-		if isPlaceholder(cell) {
+		zero := isZeroAsDash(cell) || isZeroInCurrency(cell)
+		if zero && row.column.name == "gift_balance" {
+			*at(row), row.dashed = Some[int64](0), true
+			return nil
+		}
+		if zero || isPlaceholder(cell) || hasWord(bounds, row.column.name) && isNoBound(cell) {
 			return nil
 		}
 		f, wrong := parseFigure(cell)
@@ -197,7 +202,7 @@ func (row *csvRow) settleValue(currency string) *FieldError {
 		return under(row.valued.header, says(row.value, wrong))
 	}
 	u, kind := row.how, row.out.Type
-	if kind == "" && row.discountType == "" && row.gift.Balance.Set && !f.percent {
+	if kind == "" && row.discountType == "" && row.gift.Balance.Set && !f.percent && !(row.dashed && row.calledDiscount()) {
 		kind = VoucherGift // whose first amount it is
 	}
 	if kind == "" && row.discountType == "" {
@@ -206,6 +211,7 @@ func (row *csvRow) settleValue(currency string) *FieldError {
 		}
 	}
 	if kind == VoucherDiscount || kind == "" {
+		row.supposed = kind == "" && row.discountType == "" && f.currency != ""
 		row.implyDiscount(&f)
 	}
 	if f.currency == "" && !f.percent && row.valued.unit != "%" {

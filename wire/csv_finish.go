@@ -113,6 +113,11 @@ func (v *VoucherCSV) noBalance(row *csvRow, cells []string) string {
 	if has || kind == VoucherDiscount || kind == "" && coupon {
 		return ""
 	}
+	return v.lacksBalance(column, cells)
+}
+
+// lacksBalance says what stands in a column of balances instead of one; "" for a file without it.
+func (v *VoucherCSV) lacksBalance(column string, cells []string) string {
 	at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return c.name == column })
 	if at < 0 {
 		return ""

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"unicode"
@@ -22,11 +23,8 @@ func csvVoucherType(row *csvRow, cell string) *FieldError {
 	if kind == "" {
 		kind = voucherKinds[foldName(cell)]
 	}
-	if kind == "" && row.how != nil && isName(vocabulary.GiftKinds, foldName(cell)) {
-		kind = VoucherGift
-	}
-	if kind == "" && row.how != nil && isName(vocabulary.CouponKinds, foldName(cell)) {
-		kind = VoucherDiscount
+	if kind == "" && row.how != nil {
+		kind = kindOfCode(cell)
 	}
 	if kind == "" {
 		return unknownValue(cell, []string{VoucherDiscount, VoucherGift, VoucherLoyalty})
@@ -36,6 +34,21 @@ func csvVoucherType(row *csvRow, cell string) *FieldError {
 	}
 	row.out.Type = kind
 	return nil
+}
+
+// kindOfCode reads a gift card or a discount as people call them; "" for any other cell.
+func kindOfCode(cell string) string {
+	const bytesMax = 40 // a sentence is none
+	if len(cell) > bytesMax || strings.ContainsAny(cell, digits) {
+		return ""
+	}
+	switch folded := foldName(cell); {
+	case isName(vocabulary.GiftKinds, folded):
+		return VoucherGift
+	case isName(vocabulary.CouponKinds, folded), voucherKinds[folded] == VoucherDiscount:
+		return VoucherDiscount
+	}
+	return ""
 }
 
 // csvType reads a column that some fill with the kind of the voucher and others with that
@@ -139,4 +152,44 @@ func csvUnit(row *csvRow, cell string) *FieldError {
 // paysByCard reports money in a list whose column of codes is called a card. A discount of it would be gone with the first order.
 func (row *csvRow) paysByCard(f *numeral) bool {
 	return row.how.ofCards && row.how.Discount == "" && !f.percent && row.valued.unit != "%" && (f.currency != "" || row.valued.unit != "" || row.unit != "")
+}
+
+// calledCard returns the note that calls the code a gift card. What somebody has declared a note calls it nothing.
+func (row *csvRow) calledCard(columns []csvColumn) (note csvMember, is bool) {
+	for _, m := range row.metadata {
+		if kindOfCode(m.value) == VoucherGift && slices.ContainsFunc(columns, func(c csvColumn) bool { return c.header == m.key && c.name == "" }) {
+			return m, true
+		}
+	}
+	return note, false
+}
+
+// calledDiscount reports a row that says that it takes something off: by £5 off, by Coupon in any column, or by a limit or a
+// condition, which lists give to no cards.
+func (row *csvRow) calledDiscount() bool {
+	limits := &row.out.Redemption
+	return row.valued.isDiscount() || row.valued.plain == MeansAmount || limits.Quantity.Set || limits.PerCustomer.Set || row.most.Set ||
+		row.usesLeft.Set || row.single.Set || row.once.Set || !row.out.Conditions.Empty() ||
+		slices.ContainsFunc(words(row.value), func(word string) bool { return hasWord(vocabulary.OffWords, word) }) ||
+		slices.ContainsFunc(row.metadata, func(m csvMember) bool { return kindOfCode(m.value) == VoucherDiscount })
+}
+
+// mayBeCard refuses money that is taken for a discount since nothing says otherwise, where it may be that of a card: as a
+// discount it would be gone with the first order, or work although the card was never sold.
+func (v *VoucherCSV) mayBeCard(row *csvRow, cells []string) string {
+	if !row.supposed || row.valued.isDiscount() {
+		return ""
+	}
+	note, called := row.calledCard(v.columns)
+	balances := v.has(" gift_balance ") && !row.gift.Balance.Set
+	switch {
+	case called && balances:
+		return v.lacksBalance("gift_balance", cells)
+	case called:
+		return fmt.Sprintf("%s says %q, and the code would be a discount: call the column voucher_type if it says what a code is, or %s%s for a note",
+			note.key, shown(note.value), metadataPrefix, note.key)
+	case balances && !row.calledDiscount():
+		return fmt.Sprintf("%s. If it is a discount, write %q under %s", v.lacksBalance("gift_balance", cells), shown(strings.TrimSpace(row.value))+" off", row.valued.header)
+	}
+	return ""
 }

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -33,7 +34,7 @@ func meantColumn(header string, m *ColumnMeaning) csvColumn {
 	plain, unit := plainHeader(header)
 	c := csvColumn{header: header, key: header, name: m.Means, unit: unit, utc: inUTC(header), twin: -1}
 	switch m.Means {
-	case MeansValues, MeansFilled, MeansEmpty:
+	case MeansValues, MeansFilled, MeansEmpty, MeansSkip:
 		if known, _ := newColumn(header, false); known.name == "status" && m.Means == MeansValues {
 			c.name, c.set = known.name, csvStatusBy(m)
 			return c
@@ -42,6 +43,9 @@ func meantColumn(header string, m *ColumnMeaning) csvColumn {
 		fallthrough
 	case MeansNote:
 		c.name, c.somebody = "kept", NamesSomebody(plain)
+		return c
+	case "voucher_type":
+		c.set = csvKindOrNote
 		return c
 	case MeansPercent:
 		c.name, c.unit = "value", "%"
@@ -53,6 +57,14 @@ func meantColumn(header string, m *ColumnMeaning) csvColumn {
 	c.cents = slices.ContainsFunc(words(header), func(word string) bool { return hasWord(vocabulary.CentWords, word) })
 	c.set = setterOf(c.name)
 	return c
+}
+
+// csvKindOrNote is for a column of which somebody has said that it tells what a code is. Words that nobody knows are a note.
+func csvKindOrNote(row *csvRow, cell string) *FieldError {
+	if kindOfCode(cell) != "" {
+		return csvVoucherType(row, cell)
+	}
+	return csvUnit(row, cell)
 }
 
 // csvStatusBy is csvStatus with the states that were asked for.
@@ -83,4 +95,14 @@ func (v *VoucherCSV) switchedOff(cells []string) bool {
 		}
 	}
 	return false
+}
+
+// skipped says why a row is left out by what was said; "" for one that is not.
+func (v *VoucherCSV) skipped(cells []string) string {
+	for i, cell := range cells {
+		if c := &v.columns[i]; c.state != nil && c.state.Means == MeansSkip && CellValue(cell) != "" {
+			return fmt.Sprintf("%s says %q, and by your answer such rows are left out", c.header, shown(cell))
+		}
+	}
+	return ""
 }

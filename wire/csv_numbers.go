@@ -262,3 +262,21 @@ func bothOf(code, sign string) string {
 	}
 	return c.String()
 }
+
+// isZeroInCurrency reports 0 as a spreadsheet shows money to accountants: a dash beside a currency.
+func isZeroInCurrency(cell string) bool {
+	before, after, found := strings.Cut(cell, "-")
+	if !found {
+		return false
+	}
+	before, after = strings.TrimSpace(before), strings.TrimSpace(after)
+	return (before == "") != (after == "") && currenciesOf(before+after) != ""
+}
+
+// bounds are the columns of money that a code may be without.
+const bounds = " minimum_order_amount maximum_order_amount discount_amount_limit "
+
+// isNoBound reports a word that says so.
+func isNoBound(cell string) bool {
+	return !strings.ContainsAny(cell, digits) && (isName(vocabulary.NoneCells, foldName(cell)) || isUnlimited(cell))
+}

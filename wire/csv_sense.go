@@ -13,6 +13,7 @@ type HeaderSense struct {
 	// Fields has what each column is in the docs; "" for one that is a note, or refused, for lack of a better meaning.
 	Fields []string
 	Cards  bool // the codes are gift cards or loyalty cards
+	Mixed  bool // some may be gift cards, and others discounts
 	Export bool // Scrip has written the file
 	// Unlimited says that an empty cell is known to be no limit of uses.
 	Unlimited bool
@@ -31,6 +32,7 @@ func SenseOf(header []string, how ImportReading) (*HeaderSense, error) {
 	off := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.isDiscount() || foldName(c.plain) == "discount" })
 	s := &HeaderSense{v: v, Export: v.export, Unlimited: v.unlimited, Cards: u.Type == VoucherGift || u.Type == VoucherLoyalty ||
 		u.Type == "" && !off && (u.ofCards || v.has(cardColumns) || v.has(" loyalty_balance loyalty_points "))}
+	s.Mixed = u.Type == "" && (v.has(" voucher_type type ") || v.has(" value ") && !off || off && v.has(cardColumns))
 	for i := range v.columns {
 		c := &v.columns[i]
 		field := c.name
@@ -82,13 +84,17 @@ type CellForm struct {
 	Number   bool
 	Fraction bool // it has one, or a currency
 	Percent  bool
-	All      bool // it says that a code is for everybody, or for everything
+	Kind     string // VoucherGift or VoucherDiscount, where it is a word for one
+	All      bool   // it says that a code is for everybody, or for everything
 }
 
 // FormOf looks at a cell. Digits alone may be a number and a day.
 func FormOf(cell string) (form CellForm) {
 	const earliest, latest = 1e12, 4e12 // 2001 to 2096: other digits are the number of something
-	form.All = limitsNothing(cell)
+	if isZeroInCurrency(cell) {
+		return CellForm{Number: true, Fraction: true}
+	}
+	form.All, form.Kind = limitsNothing(cell), kindOfCode(cell)
 	if w, none, wrong := parseDate(cell); !none && wrong == "" {
 		for _, o := range [...]dateOrder{yearMonthDay, dayMonthYear, monthDayYear} {
 			form.Day = max(form.Day, w.at(o, time.UTC, false))

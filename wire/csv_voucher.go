@@ -93,6 +93,8 @@ type csvRow struct {
 	settled      int64      // what value means
 	discount     *Discount  // whole
 	discountType string
+	dashed       bool   // its balance is a dash for 0, which a spreadsheet writes beside discounts, too
+	supposed     bool   // it is money off for its currency alone
 	inWords      bool   // discountType is told in words that no program writes
 	unit         string // the currency that stands beside them
 	applicableTo []string
@@ -208,16 +210,17 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	if v.paths {
 		row.asExported()
 	}
+	card := v.mayBeCard(row, cells)
 	if v.unlimited && !out.Redemption.Quantity.Set {
 		out.Redemption.Quantity = Cleared[int64]()
 	}
 	if bad := row.finish(); bad != nil {
-		return says, bad.Error()
+		return says, cmp.Or(card, bad.Error())
 	}
 	if bad := row.finishTargets(); bad != nil {
 		return says, bad.Error()
 	}
-	says = verdict{filled == 1, v.noBalance(row, cells)}
+	says = verdict{filled == 1, cmp.Or(card, v.noBalance(row, cells), v.skipped(cells))}
 	v.remember(row, says)
 	if out != &v.studied {
 		v.keep(row)

@@ -11,6 +11,8 @@ const (
 	QuestionDay     = "day"     // days that may be its end
 	QuestionNumber  = "number"  // numbers that may be a limit or money
 	QuestionLimit   = "limit"   // whether an empty cell is one use, or no limit
+	QuestionType    = "type"    // words that may say which codes are gift cards
+	QuestionRemarks = "remarks" // free text beside some codes
 	QuestionCommon  = "common"  // whether one of the remaining columns matters
 	QuestionAmounts = "amounts" // the unit of money
 	QuestionDates   = "dates"   // which number is the month
@@ -24,6 +26,7 @@ const (
 	MeansValues    = "values"      // codes work under some of its values, and are switched off under others
 	MeansFilled    = "filled"      // codes work where something stands in it
 	MeansEmpty     = "empty"       // and where nothing does
+	MeansSkip      = "skip"        // rows in which something stands there are left out
 	MeansPercent   = "percent_off" // it is the discount, in per cent
 	MeansAmount    = "amount_off"  // or in money
 	MeansUnlimited = "unlimited"   // of the limit of uses: an empty cell is none
@@ -35,7 +38,7 @@ const (
 type ImportQuestion struct {
 	// ID has four digits. They follow from the column and the answers, and stay when the counts change.
 	ID     string `json:"id"`
-	Kind   string `json:"kind" enum:"column,worth,secret,state,filled,person,day,number,limit,common,amounts,dates"`
+	Kind   string `json:"kind" enum:"column,worth,secret,state,filled,person,day,number,limit,type,remarks,common,amounts,dates"`
 	Column string `json:"column,omitempty"`
 	Text   string `json:"text"`
 	// Values are all that the column has, or some samples. Those of a secret are never told.
@@ -53,6 +56,7 @@ type ImportValue struct {
 	Value string `json:"value"`
 	Rows  int64  `json:"rows"`
 	Line  int    `json:"line,omitempty"` // of the first of them
+	Code  string `json:"code,omitempty"` // of that row, beside a remark
 	// New says that the answer which is remembered does not cover it.
 	New bool `json:"new,omitempty"`
 }

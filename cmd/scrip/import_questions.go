@@ -108,7 +108,9 @@ func (a *app) sayQuestion(q *wire.ImportQuestion) {
 	a.say("\n%s  %s", q.ID, oneLine(q.Text))
 	var samples []string
 	for _, v := range q.Values {
-		if v.Value != "" && !slices.Contains([]string{wire.QuestionState, wire.QuestionAmounts, wire.QuestionDates}, q.Kind) {
+		if q.Kind == wire.QuestionRemarks {
+			a.say("      %s", oneLine(remarkOf(v)))
+		} else if v.Value != "" && !slices.Contains([]string{wire.QuestionState, wire.QuestionAmounts, wire.QuestionDates}, q.Kind) {
 			samples = append(samples, v.Value)
 		}
 	}
@@ -125,6 +127,15 @@ func (a *app) sayQuestion(q *wire.ImportQuestion) {
 		}
 		a.say("    %s %s  %s", mark, one.ID, oneLine(text))
 	}
+}
+
+// remarkOf is a remark with the row that has it.
+func remarkOf(v wire.ImportValue) string {
+	row := strings.TrimSpace(fmt.Sprintf("line %d  %s", v.Line, v.Code))
+	if v.Rows > 1 {
+		row += fmt.Sprintf(" and %d more", v.Rows-1)
+	}
+	return row + ": " + v.Value
 }
 
 // sayQuestions prints what is open, and the commands that answer it. The last one gets the answers behind those that were given.

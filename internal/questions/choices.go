@@ -48,6 +48,10 @@ func (q *question) add(means string) *choice {
 	return one
 }
 
+func (q *question) offers(means string) bool {
+	return slices.ContainsFunc(q.choices, func(one *choice) bool { return one.Means == means })
+}
+
 // checksum is what the id is made of (Q2).
 func (q *question) checksum() uint32 {
 	text := q.kind
@@ -123,6 +127,15 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		}
 		q.add(wire.MeansNothing)
 		q.add(wire.MeansPIN)
+	case c.isRemarks() && !l.refuses(c):
+		q.kind = wire.QuestionRemarks
+		q.add(wire.MeansNote)
+		q.add(wire.MeansEmpty)
+		q.add(wire.MeansSkip)
+	case l.tellsKinds(c, kind):
+		q.kind = wire.QuestionType
+		q.add(wire.MeansNote)
+		q.add("voucher_type")
 	case c.most(isDay):
 		q.kind = wire.QuestionDay
 		q.add(wire.MeansNote)
@@ -190,16 +203,19 @@ func (l *Codes) aboutNumbers(q *question, kind gives) {
 	q.kind = wire.QuestionNumber
 	q.add(wire.MeansNote)
 	whole := !c.any(isFraction)
-	switch {
-	case kind.cards:
-		l.addFields(q, "gift_balance", "gift_amount", "redeemed_amount", "minimum_order_amount")
-		if whole {
-			l.addFields(q, "loyalty_balance", "redemption_quantity")
-		}
-	case whole:
-		l.addFields(q, "redemption_quantity", "redemption_per_customer", "redeemed_quantity", "uses_left", "minimum_order_amount", "discount_amount_limit", "applicable_to")
-	default:
-		l.addFields(q, "minimum_order_amount", "maximum_order_amount", "discount_amount_limit")
+	ofCards := []string{"gift_balance", "gift_amount", "redeemed_amount", "minimum_order_amount"}
+	ofDiscounts := []string{"minimum_order_amount", "maximum_order_amount", "discount_amount_limit"}
+	if whole {
+		ofCards = append(ofCards, "loyalty_balance", "redemption_quantity")
+		ofDiscounts = []string{"redemption_quantity", "redemption_per_customer", "redeemed_quantity", "uses_left", "minimum_order_amount", "discount_amount_limit", "applicable_to"}
+	}
+	if kind.cards {
+		l.addFields(q, ofCards...)
+	} else if l.sense.Mixed && !c.any(isPercent) {
+		l.addFields(q, "gift_balance", "redeemed_amount")
+	}
+	if !kind.cards || l.sense.Mixed {
+		l.addFields(q, ofDiscounts...)
 	}
 	if !kind.cards && l.has(" discount_type ") {
 		l.addFields(q, "value")
@@ -245,7 +261,7 @@ func (q *question) addFilled() {
 // addFields offers what no other column is.
 func (l *Codes) addFields(q *question, fields ...string) {
 	for _, field := range fields {
-		if !slices.Contains(l.sense.Fields, field) {
+		if !slices.Contains(l.sense.Fields, field) && !q.offers(field) {
 			q.add(field)
 		}
 	}

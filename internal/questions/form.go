@@ -94,6 +94,18 @@ func (c *column) isMark() bool {
 	return len(c.values) == 1 && c.partly() && utf8.RuneCountInString(c.values[0].key) <= markLettersMax && (!isNumber(c.values[0]) || c.values[0].key == "1")
 }
 
+// isStateCodes reports a few values of one or two letters that repeat, as tills write states: A, T, S.
+func (c *column) isStateCodes() bool {
+	return len(c.values) > 1 && c.few() && !c.differs() && c.all(func(v *value) bool {
+		return utf8.RuneCountInString(v.key) <= 2 && strings.ContainsFunc(v.key, unicode.IsLetter)
+	})
+}
+
+// isRemarks reports free text in some rows, under a name that says so. Delivery note no has numbers, and Gift note a greeting.
+func (c *column) isRemarks() bool {
+	return c.partly() && c.says(vocabulary.Remarks) && !slices.Contains(vocabulary.Words(c.header), "gift") && !c.all(isNumber) && !c.all(isDay)
+}
+
 // isYesAndNo reports these alone. 1 and 0 are numbers, too, unless both stand there.
 func (c *column) isYesAndNo() bool {
 	return c.all(isYesOrNo) && (len(c.values) > 1 || !c.all(isDigits))

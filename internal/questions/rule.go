@@ -19,6 +19,7 @@ const (
 	common        // it is named in the one question at the end
 	own           // it has a question, unless there are too many
 	always
+	besides // it has one, and takes the place of no other
 )
 
 const (
@@ -199,10 +200,14 @@ func (l *Codes) weigh(c *column, asks string, kind gives) weight {
 	switch {
 	case c.field == "status", c.says(vocabulary.Secret):
 		return always
+	case asks == wire.QuestionType, asks == wire.QuestionRemarks:
+		return besides
 	case l.hasCodes(c):
 		return own
 	case c.isHarmless():
 		return note
+	case asks == wire.QuestionNumber && l.sense.Mixed && !kind.balance && c.says(vocabulary.LeftNames) && c.any(isFraction):
+		return besides // as a note it makes cards full again
 	case l.sense.Reads(c.at), c.isMark():
 		return own
 	case asks == wire.QuestionDay:
@@ -217,6 +222,8 @@ func (l *Codes) weigh(c *column, asks string, kind gives) weight {
 		return l.weighNumbers(c, kind)
 	case c.says(vocabulary.Limit), c.says(vocabulary.End), l.refuses(c):
 		return own
+	case asks == wire.QuestionState && c.isStateCodes() && !c.says(vocabulary.Target):
+		return besides
 	case c.few(), len(c.values) <= statesMax && !c.differs(), c.partly() && (c.most(isName) || c.most(isWords)), c.says(vocabulary.Target):
 		return common
 	}
@@ -274,6 +281,8 @@ func (l *Codes) weighNumbers(c *column, kind gives) weight {
 	switch {
 	case c.says(vocabulary.Limit), c.any(isPercent), money && !kind.cards, kind.cards && !kind.balance && (money || !c.differs()):
 		return own
+	case money && l.sense.Mixed && c.partly():
+		return common // it may be a condition of the discounts
 	case money:
 		return note // what a card had at first, or what was spent
 	case !c.differs(), c.partly():
@@ -285,7 +294,7 @@ func (l *Codes) weighNumbers(c *column, kind gives) weight {
 // limitOwn leaves so many questions of their own, and one at least. Those come first that say whether a code works, then those of days.
 func limitOwn(all []*question, most int) {
 	first := []string{wire.QuestionDay, wire.QuestionPerson, wire.QuestionFilled, wire.QuestionState}
-	ranked := slices.Clone(all)
+	ranked := slices.DeleteFunc(slices.Clone(all), func(q *question) bool { return q.weight == besides })
 	slices.SortStableFunc(ranked, func(a, b *question) int {
 		return cmp.Or(cmp.Compare(b.weight, a.weight), cmp.Compare(slices.Index(first, b.kind), slices.Index(first, a.kind)))
 	})
@@ -294,4 +303,11 @@ func limitOwn(all []*question, most int) {
 			q.weight, q.crowded = common, true
 		}
 	}
+}
+
+// tellsKinds reports a column that calls some codes gift cards, where their money could be taken for a discount.
+func (l *Codes) tellsKinds(c *column, kind gives) bool {
+	calls := func(what string) bool { return c.any(func(v *value) bool { return wire.FormOf(v.text).Kind == what }) }
+	return l.sense.Mixed && l.has(" value ") && !l.has(" voucher_type type ") && !l.sense.Reads(c.at) &&
+		calls(wire.VoucherGift) && (!kind.balance || calls(wire.VoucherDiscount))
 }

@@ -161,7 +161,9 @@ func measure(t *testing.T, file string, rows int) (g figures) {
 			became := becameOf(name, found || list.sense.Fields[at] != "reported" && (list.sense.Fields[at] != "" || list.sense.Reads(at)), open, answered)
 			switch {
 			case f.labels[at] == "-":
-				g.harmless[became]++
+				if g.harmless[became]++; became == "own" {
+					t.Logf("%s: %s is harmless, and asked on its own", f.name, name)
+				}
 			case became == "note":
 				g.lost = append(g.lost, f.name+": "+name)
 				fallthrough
@@ -181,6 +183,9 @@ func becameOf(name string, known bool, open, answered []wire.ImportQuestion) str
 		}
 	}
 	for _, q := range open {
+		if q.Column == name && q.Kind == wire.QuestionRemarks { // whatever they say, since nobody here reads them
+			return "remarks"
+		}
 		if q.Column == name {
 			return "own"
 		}

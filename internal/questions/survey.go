@@ -45,8 +45,9 @@ type value struct {
 	key, text string // as wire.CellValue has it, and as it was written first
 	rows      int64
 	line      int
-	cards     int64 // rows that have become gift cards
-	money     int64 // on these
+	code      string // in that line
+	cards     int64  // rows that have become gift cards
+	money     int64  // on these
 }
 
 func (v *value) add(line int) {
@@ -84,6 +85,9 @@ func (s *Survey) Add(cells []string, line int) {
 			continue
 		default:
 			v = &value{key: strings.Clone(key), text: strings.Clone(cut(strings.TrimSpace(wire.FromSheet(cells[c.at])), valueBytesMax))}
+			if s.code >= 0 && s.code < len(cells) {
+				v.code = strings.Clone(cut(strings.TrimSpace(wire.FromSheet(cells[s.code])), valueBytesMax))
+			}
 			c.values, c.byKey[v.key] = append(c.values, v), v
 		}
 		v.add(line)

@@ -180,7 +180,7 @@ func (t *Talk) settle(q *question) (again, has bool) {
 			q.chosen = q.choices[none : none+1]
 		}
 	}
-	byRows := slices.Contains([]string{wire.MeansNote, wire.MeansNothing, wire.MeansValues, wire.MeansFilled, wire.MeansEmpty}, m.Means)
+	byRows := slices.Contains([]string{wire.MeansNote, wire.MeansNothing, wire.MeansValues, wire.MeansFilled, wire.MeansEmpty, wire.MeansSkip}, m.Means)
 	if !byRows && q.chosen == nil { // another column is that field, or the cells are something else
 		return true, false
 	}

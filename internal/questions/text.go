@@ -11,6 +11,21 @@ import (
 // samplesMax is how many cells show what a column is.
 const samplesMax = 3
 
+// samples are all values of a column that has a few words, since any of them may be the one that matters, and else the first.
+func (c *column) samples() []*value {
+	if c.few() && !c.differs() && !c.most(isNumber) && !c.most(isDay) {
+		return c.values
+	}
+	return c.values[:min(len(c.values), samplesMax)]
+}
+
+// remarksMeans say what becomes of the codes with a remark.
+var remarksMeans = map[string]string{
+	wire.MeansNote:  "they are only notes",
+	wire.MeansEmpty: "bring these codes in switched off, so that I can look at them",
+	wire.MeansSkip:  "leave these codes out",
+}
+
 // fields say what a column is that an answer makes one of the docs.
 var fields = map[string]string{
 	"code": "the code", "source_id": "what each row is known by", "name": "the name", "email": "the e-mail address", "phone": "the phone", "price": "the price", "product_id": "the product of a SKU",
@@ -23,6 +38,7 @@ var fields = map[string]string{
 	"minimum_order_amount": "the least that an order must cost", "maximum_order_amount": "the most that an order may cost", "discount_amount_limit": "the most that a code takes off",
 	"applicable_to": "the products that a code is for, by the ids that orders have",
 	wire.MeansOnce:  "once", wire.MeansUnlimited: "without a limit, as an export means it",
+	"voucher_type": "it says which codes are gift cards, and which are discounts",
 	wire.MeansPIN:  "yes: the card asks for it",
 	"holder_email": holder, "holder_phone": holder, "holder_source_id": holder,
 }
@@ -66,8 +82,13 @@ func (q *question) shown() (all []wire.ImportValue) {
 		return []wire.ImportValue{{Value: q.doubt.Cell, Rows: 1, Line: q.doubt.Line}}
 	case q.of == nil || q.kind == wire.QuestionSecret:
 		return nil
+	case q.kind == wire.QuestionRemarks:
+		for _, v := range q.of.values {
+			all = append(all, wire.ImportValue{Value: v.text, Rows: v.rows, Line: v.line, Code: v.code})
+		}
+		return all
 	case values == nil:
-		values = slices.Clone(q.of.values[:min(len(q.of.values), samplesMax)])
+		values = slices.Clone(q.of.samples())
 		if q.of.partly() {
 			values = append(values, &q.of.empty)
 		}
@@ -107,6 +128,10 @@ func (q *question) text() string {
 			}
 		}
 		return fmt.Sprintf("%s: %s. %s", c.header, strings.Join(counts, ", "), redeemed)
+	case wire.QuestionRemarks:
+		return fmt.Sprintf("%s: filled in %s. Scrip does not read remarks. What is to become of the codes that have one?", c.header, c.rowsInWords())
+	case wire.QuestionType:
+		return c.header + ": it calls some codes gift cards. What is it?"
 	case wire.QuestionLimit:
 		return fmt.Sprintf("%s: empty in %s. How often can these codes be used?", c.header, counted(c.empty.rows, "row"))
 	case wire.QuestionDay:
@@ -143,7 +168,7 @@ func counted(n int64, thing string) string {
 func (t *Talk) worded(q *question, one *choice, priced bool) wire.ImportChoice {
 	out := one.ImportChoice
 	if q.of == nil && one.of != nil && !one.of.looksLikePINs() {
-		for _, v := range one.of.values[:min(len(one.of.values), samplesMax)] {
+		for _, v := range one.of.samples() {
 			out.Samples = append(out.Samples, v.text)
 		}
 	}
@@ -168,6 +193,8 @@ func (q *question) answerText(one *choice) string {
 	switch {
 	case q.doubt != nil:
 		return one.Value
+	case q.kind == wire.QuestionRemarks:
+		return remarksMeans[one.Means]
 	case one.Means == wire.MeansNote:
 		return q.noteText()
 	case one.Means == wire.MeansNothing && q.kind == wire.QuestionSecret:
@@ -191,19 +218,16 @@ func (q *question) answerText(one *choice) string {
 }
 
 func (q *question) noteText() string {
-	offers := func(means string) bool {
-		return slices.ContainsFunc(q.choices, func(one *choice) bool { return one.Means == means })
-	}
 	switch {
 	case q.kind == wire.QuestionCommon:
 		return "no, keep them as notes"
 	case q.of.field == "status":
 		return "all of these"
-	case offers("expiration_date"):
+	case q.offers("expiration_date"):
 		return "only a note: the codes do not end by it"
-	case q.kind == wire.QuestionDay, q.kind == wire.QuestionNumber, q.kind == wire.QuestionSecret:
+	case q.kind == wire.QuestionDay, q.kind == wire.QuestionNumber, q.kind == wire.QuestionSecret, q.kind == wire.QuestionType:
 		return "only a note"
-	case offers("applicable_to"):
+	case q.offers("applicable_to"):
 		return "all, and for everything; " + q.of.header + " is only a note"
 	}
 	return "all; " + q.of.header + " is only a note"
@@ -216,9 +240,12 @@ func ForJob(open []wire.ImportQuestion) []wire.ImportQuestion {
 		q := &kept[i]
 		if q.Kind != wire.QuestionState {
 			q.Values = slices.Clone(q.Values)
+			if q.Kind == wire.QuestionRemarks {
+				q.Values = q.Values[:min(len(q.Values), samplesMax)]
+			}
 			for v := range q.Values {
 				if q.Values[v].Value != "" {
-					q.Values[v].Value = "…"
+					q.Values[v].Value, q.Values[v].Code = "…", ""
 				}
 			}
 		}

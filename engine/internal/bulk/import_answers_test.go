@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/base"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/internal/questions"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -96,6 +97,13 @@ func TestAnswersMakeCodesWorthWhatTheListSays(t *testing.T) {
 		codes{"FI-100001": {`"balance":1250`, `"expiration_date":"2099-02-01`}})
 	f("Κωδικός,Έκπτωση,Λήξη\nGR-1,15,01/02/2099\nGR-2,15,01/03/2099\n", "Κωδικός|Έκπτωση is per cent|the last day|2099-02-01", codes{"GR-1": {`"percent_off":15`, `"expiration_date":"2099-02-02`}})
 	f("Code,Discount,Occasion,Room\nOC-1,5%,Wedding,\nOC-2,5%,Birthday,\nOC-3,5%,Birthday,\n", "Occasion|Birthday", codes{"OC-1": {off}, "OC-2": {on}})
+	f("Code,What,Value\nKIND-1,Gift voucher,$25.00\nKIND-2,Discount,$5.00\n", "it says which", codes{"KIND-1": {`"balance":2500`}, "KIND-2": {`"amount_off":500`}})
+	f("Codice;Tipo;Valore;Residuo\nBR-1;Buono regalo;100,00 $;37,50 $\nBR-2;Buono regalo;25,00 $; -   $ \nSC-1;Codice sconto;5,00 $;\n", "the money that a card has left",
+		codes{"BR-1": {`"balance":3750`}, "BR-2": {`"balance":0`}, "SC-1": {`"amount_off":500`}})
+	f("Code,Value,Balance,Kertaa\nMIX-1,$9.50,$9.50,\nMIX-2,10%,,0\n", "Kertaa|how often it was used", codes{"MIX-1": {`"balance":950`}, "MIX-2": {`"percent_off":10`}})
+	f("Card number,Balance,Remarks\nREM-1,30.50,refunded in cash\nREM-2,20.50,\n", "bring these codes in", codes{"REM-1": {off, "refunded in cash"}, "REM-2": {on}})
+	f("Card number,Balance,Note\nREM-3,30.50,family\nREM-4,20.50,\n", "they are only notes", codes{"REM-3": {on, "family"}, "REM-4": {on}})
+	f("Card number,Balance,Kz\nKZ-1,5.50,A\nKZ-2,5.50,A\nKZ-3,5.50,S\n", "A", codes{"KZ-1": {on}, "KZ-3": {off}})
 
 	w.Refused("CL-1", order50+`,"customer":{"email":"bob@shop.example"}`, wire.KeyCustomerRulesViolated)
 	w.Redeem("CL-1", order50+`,"customer":{"email":"ann@shop.example"}`)
@@ -241,4 +249,20 @@ func TestListsOfCustomersAndProductsAreAsked(t *testing.T) {
 	tea, err := w.Offers.Product(w.Context(), w.Call, "T-1")
 	w.OK(err)
 	w.hasAll(tea, `"price":450`, `"Paino":"0.25"`)
+}
+
+// Without this nobody sees that a card was refunded, a job keeps its code, or a question hides the value that matters.
+func TestQuestionsShowWhatMatters(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "Card number,Balance,Remarks\nREM-1,30.50,refunded in cash\nREM-2,20.50,\n"
+	q := w.dry("", file, "").Questions[0]
+	w.hasAll(q, `"values":[{"value":"refunded in cash","rows":1,"line":2,"code":"REM-1"}]`)
+	w.hasAll(questions.ForJob([]wire.ImportQuestion{q}), "!REM-1", "!refunded")
+	w.hasAll(w.dry("", file, ""), `"codes_count":2`, `"refused":[]`, `!"inactive_count"`) // what a program gets
+	w.hasAll(w.dry("", file, q.ID+"c"), `"codes_count":1`, "by your answer such rows are left out")
+	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: q.ID + "c"}}, file)
+	w.hasAll(w.dry("", "Card number,Balance,Remarks\nREM-3,30.50,stolen\nREM-4,20.50,\n", ""), `"codes_count":1`, `!"questions"`)
+	w.hasAll(w.dry("", "Card number,Balance,Comment\nREM-5,30.50,fair\nREM-6,20.50,fair\n", ""), `!"questions"`)
+	w.hasAll(w.dry("", "Code,Discount,Occasion\nA-1,5%,Wedding\nA-2,5%,Wedding\nA-3,5%,Easter\nA-4,5%,Birth\nA-5,5%,Stolen\n", ""),
+		`"samples":["Wedding","Easter","Birth","Stolen"]`)
 }

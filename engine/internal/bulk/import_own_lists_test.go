@@ -46,3 +46,28 @@ func TestListsOfCustomersAndProductsOfShops(t *testing.T) {
 	f(products, "Handle,Title,Variant SKU,Variant Price\ntee,Tee,TEE-M,19.90\n", `"source_id":"TEE-M"`, `"price":1990`)
 	f(products, "Handle,SKU,Name,Default price\ntee,10001,Tee,19.90\n", `"source_id":"10001"`, `"price":1990`)
 }
+
+// Without this a gift card becomes a discount of what it once had, pays that although it is spent, or is refused for an accountant's zero.
+func TestACardNeverBecomesADiscount(t *testing.T) {
+	w := newWorld(t, 1)
+	f := func(file string, want ...string) {
+		t.Helper()
+		w.hasAll(w.dry("", file, ""), want...)
+	}
+	const none, empty = `"codes_count":0`, "Left is empty: write what the card has left"
+	f("Voucher No.,What,Amount,Left\nGV-1,Gift voucher,$25.00,\n", none, empty, "!If it is a discount")
+	f("Voucher No.,What,Amount,Left,Max uses\nGV-1,Gift voucher,$25.00,,5\n", none, empty)
+	f("Voucher No.,Laji,Amount,Left\nGV-1,Lahjakortti,$25.00,-\n", none, `Left is \"-\"`, `If it is a discount, write \"$25.00 off\" under Amount`)
+	f("Codice;Tipo;Valore;Saldo\nBR-1;Buono regalo;150,00 $;\n", none, "Saldo is empty")
+	f("Code,What,Value\nGV-1,Gift voucher,$25.00\n", none, "call the column voucher_type", `"kind":"type"`)
+	f("Code,metadata.What,Value\nGV-1,Gift voucher,$25.00\n", `"amount_off":2500`)
+	for _, row := range []string{",$5.00 off,,", "Discount,$5.00,,", "Codice sconto,$5.00,,", ",$5.00,,3", "Coupon,$5.00, -   ,", ",$5.00, $-   ,3"} {
+		f("Code,What,Value,Balance,Max uses\nOFF-1,"+row+"\n", `"amount_off":500`, `"rejected_count":0`)
+	}
+	for _, zero := range []string{" -   ", " -   $ ", " $-   ", "USD -"} {
+		f("Code;Value;Balance\nZERO-1;25,50 $;"+zero+"\n", `"amount":2550`, `"balance":0`, `"rejected_count":0`)
+	}
+	f("Codice;Sconto;Spesa minima;Sconto massimo;Utilizzi max;Utilizzi fatti\nIT-1;10%;nessuna; -   $ ;illimitati;9\n",
+		`"unlimited_count":1`, `"redeemed_quantity":9`, `!"amount_limit"`, `!"questions"`, `"rejected_count":0`)
+	f("Card number;Balance\nIT-2;nessuna\n", none)
+}

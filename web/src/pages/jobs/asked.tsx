@@ -39,13 +39,14 @@ function useWorded() {
     return {
       column: which === 'code' ? w.code : `${field(which)}?`, worth: w.worth, common: w.common, amounts: t.j.howMoney, dates: t.j.howDates, secret: w.secret(column),
       state: w.redeemed(column), filled: w.redeemed(column), person: w.redeemed(column), day: w.what(column), number: w.what(column), limit: w.limit(column),
+      type: w.what(column), remarks: w.remarks(column),
     }[q.kind]
   }
   const note = (q: Question) => {
     const offers = (means: string) => q.answers.some((a) => a.means === means)
-    if (q.kind === 'common') return w.notes.common
+    if (q.kind === 'common' || q.kind === 'remarks') return w.notes[q.kind]
     if (offers('expiration_date')) return w.notes.end
-    if (q.kind === 'day' || q.kind === 'number' || q.kind === 'secret') return field('note')
+    if (q.kind === 'day' || q.kind === 'number' || q.kind === 'secret' || q.kind === 'type') return field('note')
     if (q.answers.some((a) => a.means === 'values' && !a.rows)) return w.notes.status
     return offers('applicable_to') ? w.notes.everything : w.notes.all
   }
@@ -53,6 +54,7 @@ function useWorded() {
     if (q.kind === 'amounts') return written(a.value)
     if (q.kind === 'dates') return dayInWords(locale, a.value ?? '')
     if (a.means === 'note') return note(q)
+    if (q.kind === 'remarks' && a.means === 'empty') return w.lookAt
     if (a.means === 'nothing') return field(q.kind === 'secret' ? 'secret' : 'nothing')
     if (a.column && !q.column) return `${a.column}${a.samples ? ` (${a.samples.join(', ')})` : ''}${q.kind === 'worth' ? `: ${field(a.means)}` : ''}`
     if (!['values', 'filled', 'empty'].includes(a.means)) return field(a.means)
@@ -61,7 +63,7 @@ function useWorded() {
   }
   const seen = (q: Question) => q.kind === 'amounts' || q.kind === 'dates'
     ? `${q.column}: ${q.values?.[0]?.value ?? ''}`
-    : (q.values ?? []).map((v) => `${v.value || w.empty} (${f.count(v.rows)}${v.new ? `, ${w.fresh}` : ''})`).join(' · ')
+    : (q.values ?? []).map((v) => `${v.code ? `${v.code}: ` : ''}${v.value || w.empty} (${f.count(v.rows)}${v.new ? `, ${w.fresh}` : ''})`).join(' · ')
   return { title, label, seen, field }
 }
 
