@@ -97,7 +97,7 @@ func (c *column) isMark() bool {
 // isStateCodes reports a few values of one or two letters that repeat, as tills write states: A, T, S.
 func (c *column) isStateCodes() bool {
 	return len(c.values) > 1 && c.few() && !c.differs() && c.all(func(v *value) bool {
-		return utf8.RuneCountInString(v.key) <= 2 && strings.ContainsFunc(v.key, unicode.IsLetter)
+		return len(v.key) <= 2 && strings.ContainsFunc(v.key, unicode.IsLetter)
 	})
 }
 
