@@ -34,7 +34,7 @@ func (a *app) interview(try trial, answers string) (string, error) {
 	if a.answers == nil || a.json {
 		return answers, nil
 	}
-	for typed := partsOf(answers); ; typed = nil {
+	for typed, asked := partsOf(answers), false; ; typed, asked = nil, true {
 		r, err := try(answers)
 		if err != nil {
 			return "", err
@@ -49,6 +49,9 @@ func (a *app) interview(try trial, answers string) (string, error) {
 			return answers, nil // the import says what is wrong with them
 		}
 		if len(r.Questions) == 0 {
+			if asked && !a.agreesTo(r) {
+				return "", errNotAgreed
+			}
 			return settledAnswers(r), nil
 		}
 		a.say("%d rows. Before they are imported:", r.Rows)
@@ -60,6 +63,30 @@ func (a *app) interview(try trial, answers string) (string, error) {
 			known = append(known, r.Questions[i].ID+letters)
 		}
 		answers = strings.Join(known, "-")
+	}
+}
+
+var errNotAgreed = errors.New("nothing was imported")
+
+// agreesTo shows what the answers make of a list, and asks a last time where there is something to read.
+func (a *app) agreesTo(r *wire.ImportReport) bool {
+	if len(r.Refused) > 0 || len(r.Notes)+len(r.Rejects) == 0 { // the import says why it refuses
+		return true
+	}
+	a.say("")
+	for _, note := range r.Notes {
+		a.say("%s", oneLine(note))
+	}
+	for _, no := range r.Rejects {
+		a.say("%d rejected, as row %d, %s", no.Count, no.Row, oneLine(no.Code+": "+no.Details))
+	}
+	for {
+		switch line, ok := a.prompt(fmt.Sprintf("Import %d of %d rows? (yes or no): ", r.Rows-r.Rejected, r.Rows)); {
+		case !ok, line == "no", line == "n":
+			return false
+		case line == "yes", line == "y":
+			return true
+		}
 	}
 }
 

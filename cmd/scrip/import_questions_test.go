@@ -24,7 +24,7 @@ func asksOfSold(t *testing.T) *fake {
 	open := []wire.ImportQuestion{q}
 	return newFake(t, map[string]reply{
 		"POST /v1/vouchers/importCSV?dry=true":               as(200, &wire.ImportReport{Questions: open}),
-		"POST /v1/vouchers/importCSV?answers=0042b&dry=true": as(200, &wire.ImportReport{Answered: []wire.ImportQuestion{answered}}),
+		"POST /v1/vouchers/importCSV?answers=0042b&dry=true": as(200, &wire.ImportReport{Answered: []wire.ImportQuestion{answered}, Notes: []string{"codes that have ended already: 1"}}),
 		"POST /v1/vouchers/importCSV?answers=0042b":          as(202, &wire.Accepted{AsyncActionID: "aa_1"}),
 		"POST /v1/vouchers/importCSV":                        as(202, &wire.Accepted{AsyncActionID: "aa_1", Questions: &open}),
 		"GET /v1/async-actions/aa_1":                         done(`{"id":"aa_1","status":"DONE","result":{"done_count":2}}`),
@@ -50,8 +50,10 @@ func TestATerminalIsAskedBeforeAnythingIsImported(t *testing.T) {
 			t.Errorf("%q: exit %d after %s\n%s", typed, got, sent.line, &said)
 		}
 	}
-	f("b\n", 0, "answers=0042b")
-	f("\nyes\nab\nbb\nz\n B\n", 0, "answers=0042b")
+	f("b\nyes\n", 0, "answers=0042b")
+	f("b\nno\n", 1, "answers=0042b&dry=true")
+	f("b\n", 1, "answers=0042b&dry=true")
+	f("\nyes\nab\nbb\nz\n B\nb\nY\n", 0, "answers=0042b")
 	f("", 1, "dry=true")
 	f("x\n", 1, "dry=true")
 }
