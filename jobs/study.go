@@ -25,11 +25,15 @@ type Asked struct {
 	Memory map[string]wire.ImportAnswer
 	// Check begins a reading of the file. What it returns says why a row would not become a code. It
 	// is nil for a file that is imported: then the notes say what the answer of a dry run has in fields.
-	Check func() func(*wire.VoucherImport) *wire.Error
+	Check func() RowCheck
 	// Sums begins a reading of a file that is imported, as Check does, and is asked for rows that say money: the notes
 	// leave out those that are refused.
-	Sums func() func(*wire.VoucherImport) *wire.Error
+	Sums func() RowCheck
 }
+
+// RowCheck says why a row would not become a code. Of a code that is there, or stands in the file before, differs says in what
+// the row is not the same.
+type RowCheck func(*wire.VoucherImport) (bad *wire.Error, differs string)
 
 // Studied is what was found out about a file.
 type Studied struct {

@@ -2,6 +2,7 @@ package jobs
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -21,7 +22,11 @@ func (t *tally) note() {
 		if !limited {
 			where = ", in a column named limit,"
 		}
-		r.Notes = append(r.Notes, fmt.Sprintf("codes without a limit in the file, which can be used once: %d. Write unlimited%s for one that has none", t.once, where))
+		which := strings.Join(t.firstOnce, ", ")
+		if t.once > firstRows {
+			which += ", …"
+		}
+		r.Notes = append(r.Notes, fmt.Sprintf("codes without a limit in the file, which can be used once: %d (%s). Write unlimited%s for one that has none", t.once, which, where))
 	}
 	if isPreset(r.Columns) {
 		r.Notes = append(r.Notes, "the file does not say whether a code works, until when, and how often it can be used and was: all codes are as new ones. If it is an export, "+
@@ -33,8 +38,28 @@ func (t *tally) note() {
 	if t.ended > 0 {
 		r.Notes = append(r.Notes, fmt.Sprintf("codes that have ended already: %d. Nobody can use them", t.ended))
 	}
-	if t.check != nil || len(r.Refused) > 0 { // then it is not known what the amounts are
+	if len(r.Refused) > 0 { // then it is not known what the amounts are
 		return
+	}
+	if t.differing > 0 {
+		r.Notes = append(r.Notes, fmt.Sprintf("rows that differ from the code that is there, or from an earlier row: %d. An import changes no code", t.differing))
+		r.Notes = append(r.Notes, t.differences...)
+	}
+	if t.check == nil {
+		t.noteSums()
+	}
+	for _, key := range slices.SortedFunc(maps.Keys(t.money), func(a, b moneyKind) int { return strings.Compare(a.currency, b.currency) }) {
+		if s := t.money[key]; key.of == "gift_cards" && s.live < s.count {
+			r.Notes = append(r.Notes, fmt.Sprintf("gift cards that are neither switched off nor ended: %d, with %s to spend", s.live, wire.Money(s.spendable, key.currency)))
+		}
+	}
+}
+
+// noteSums says what a dry run has in fields.
+func (t *tally) noteSums() {
+	r := &t.report
+	if r.Inactive > 0 {
+		r.Notes = append(r.Notes, fmt.Sprintf("codes that are switched off: %d", r.Inactive))
 	}
 	for _, m := range r.Money {
 		text := fmt.Sprintf("%s: %d, from %s to %s", strings.ReplaceAll(m.Of, "_", " "), m.Count, m.Smallest, m.Largest)

@@ -3,6 +3,7 @@ package jobs
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -10,12 +11,16 @@ import (
 // tally sums up what a file would become.
 type tally struct {
 	q      *Asked
-	check  func(*wire.VoucherImport) *wire.Error // of this reading
-	sums   func(*wire.VoucherImport) *wire.Error // as in Asked, of this reading
-	header func(column string) string            // as in source
+	check  RowCheck                   // of this reading
+	sums   RowCheck                   // as in Asked, of this reading
+	header func(column string) string // as in source
 	report wire.ImportReport
 	once   int64 // codes that can be used once since no cell says more
 	ended  int64 // codes that nobody can use any more
+
+	firstOnce   []string // the first of the codes that can be used once
+	differing   int64    // rows that say something else than the code that stays
+	differences []string // of the first of them
 
 	commandBytes, customers int64 // see Studied
 
@@ -27,10 +32,13 @@ type tally struct {
 
 type moneyKind struct{ of, currency string }
 
-type sum struct{ count, smallest, largest, total, inactive int64 }
+type sum struct{ count, smallest, largest, total, inactive, live, spendable int64 }
 
 // firstRows is how many rows a report shows as they will be.
 const firstRows = 5
+
+// differencesMax is of how many rows it says in what they differ.
+const differencesMax = 50
 
 func newTally(q *Asked) *tally {
 	t := &tally{q: q}
@@ -49,6 +57,7 @@ func (t *tally) begin() {
 	t.campaigns = campaignsFound{}
 	t.money, t.rejects, t.once, t.ended = make(map[moneyKind]*sum), make(rejectKinds), 0, 0
 	t.commandBytes, t.customers = 0, 0
+	t.firstOnce, t.differing, t.differences = nil, 0, nil
 	if t.q.Check != nil {
 		t.check = t.q.Check()
 	}
@@ -67,7 +76,7 @@ func (t *tally) add(rec record) error {
 		return nil
 	}
 	if t.check != nil {
-		if bad := t.check(rec.item); bad != nil {
+		if bad := t.ask(t.check, rec.item); bad != nil {
 			t.reject(rec.row, rec.item.Code, bad.Key, inColumns(bad, t.header))
 			return nil
 		}
@@ -80,10 +89,21 @@ func (t *tally) add(rec record) error {
 		first.PIN, first.HasPIN = "", first.PIN != "" // a report is shown to whoever stands by
 		t.report.First = append(t.report.First, first)
 	}
-	if says := rec.item.Gift != nil || rec.item.Discount != nil; t.sums == nil || !says || t.sums(rec.item) == nil {
+	if says := rec.item.Gift != nil || rec.item.Discount != nil; t.sums == nil || !says || t.ask(t.sums, rec.item) == nil {
 		t.sumUp(rec.item)
 	}
 	return nil
+}
+
+// ask checks a row, and notes in what it differs from the code that stays.
+func (t *tally) ask(check RowCheck, v *wire.VoucherImport) *wire.Error {
+	bad, differs := check(v)
+	if differs != "" {
+		if t.differing++; t.differing <= differencesMax {
+			t.differences = append(t.differences, v.Code+": "+differs)
+		}
+	}
+	return bad
 }
 
 // weigh adds what a code takes at most.
@@ -119,7 +139,8 @@ func (t *tally) reject(row int64, code, key, details string) {
 // sumUp adds what a code is worth.
 func (t *tally) sumUp(v *wire.VoucherImport) {
 	how := &t.q.Reading
-	if v.ExpirationDate != 0 && v.ExpirationDate <= t.q.Now {
+	ended := v.ExpirationDate != 0 && v.ExpirationDate <= t.q.Now
+	if ended {
 		t.ended++
 	}
 	if !v.Active.Or(true) {
@@ -130,6 +151,8 @@ func (t *tally) sumUp(v *wire.VoucherImport) {
 	case v.Gift != nil:
 		if s := t.addMoney("gift_cards", cmp.Or(v.Gift.Currency, how.Currency), moneyLeft(v)); !v.Active.Or(true) {
 			s.inactive += moneyLeft(v)
+		} else if !ended {
+			s.live, s.spendable = s.live+1, s.spendable+moneyLeft(v)
 		}
 		kind = wire.VoucherGift
 	case v.LoyaltyCard != nil:
@@ -153,7 +176,9 @@ func (t *tally) sumUp(v *wire.VoucherImport) {
 		return
 	}
 	if left == 1 && !v.Redemption.Quantity.Set {
-		t.once++
+		if t.once++; t.once <= firstRows {
+			t.firstOnce = append(t.firstOnce, strings.Clone(v.Code))
+		}
 	}
 	t.report.UsesLeft += max(0, left-v.Redemption.RedeemedQuantity.Or(0))
 }

@@ -270,7 +270,7 @@ func (e *Bulk) asked(c *core.Call, req *ImportRequest, campaign *catalog.Campaig
 		}
 	}
 	q := &jobs.Asked{Format: req.Format, Reading: how, Named: campaign == nil, Now: wire.Time(e.core.Clock.UnixMilli()), Memory: e.memory(c)}
-	check := func() func(*wire.VoucherImport) *wire.Error { return e.rowCheck(c, p, campaign) }
+	check := func() jobs.RowCheck { return e.rowCheck(c, p, campaign) }
 	if req.DryRun {
 		q.Check = check
 	} else {
@@ -281,39 +281,47 @@ func (e *Bulk) asked(c *core.Call, req *ImportRequest, campaign *catalog.Campaig
 
 // rowCheck says why a row would not become a code, as far as that can be told without creating it. It
 // remembers the codes of one reading.
-func (e *Bulk) rowCheck(c *core.Call, p *catalog.Project, campaign *catalog.Campaign) func(*wire.VoucherImport) *wire.Error {
-	before := make(map[coupon.Hash]struct{})
-	return func(row *wire.VoucherImport) *wire.Error {
+func (e *Bulk) rowCheck(c *core.Call, p *catalog.Project, campaign *catalog.Campaign) jobs.RowCheck {
+	before, said := make(map[coupon.Hash]struct{}), make(map[coupon.Hash]standing)
+	return func(row *wire.VoucherImport) (*wire.Error, string) {
 		code, err := offers.RulesOf(p).ParseNew(row.Code)
 		if err != nil {
-			return core.Fail(c, wire.KeyInvalidCode, err.Error())
+			return core.Fail(c, wire.KeyInvalidCode, err.Error()), ""
 		}
 		if e.offers.IsID(code.Folded) {
-			return core.AsWire(c, offers.TakenByID(c))
+			return core.AsWire(c, offers.TakenByID(c)), ""
 		}
 		of := campaign
 		if of == nil && row.Campaign != "" {
 			of = e.campaignOfRow(p, row)
 		}
-		if err := e.checkRow(c, p, of, row); err != nil {
-			return core.AsWire(c, err)
+		says, err := e.checkRow(c, p, of, row)
+		if err != nil {
+			return core.AsWire(c, err), ""
 		}
 		r := e.offers.ResolveText(p, row.Code, nil)
 		var l shard.Look
 		r.Look(&l)
 		if l.View.Found && !l.View.Deleted {
-			return core.Fail(c, wire.KeyDuplicateFound, thereAlready)
+			return core.Fail(c, wire.KeyDuplicateFound, thereAlready), says.differences(standingOfCode(&l.View))
 		}
 		if err := e.thereAsWritten(c, p, row); err != nil {
-			return core.AsWire(c, err)
+			return core.AsWire(c, err), ""
 		}
 		if _, twice := before[r.Query.Hash]; twice {
-			return core.Fail(c, wire.KeyDuplicateFound, "The code stands in the file twice")
+			differs := ""
+			if first, kept := said[r.Query.Hash]; kept {
+				differs = says.differences(first)
+			}
+			return core.Fail(c, wire.KeyDuplicateFound, "The code stands in the file twice"), differs
 		}
 		if len(before) < duplicatesMax {
 			before[r.Query.Hash] = struct{}{}
 		}
-		return nil
+		if len(said) < standingsMax {
+			said[r.Query.Hash] = says
+		}
+		return nil, ""
 	}
 }
 

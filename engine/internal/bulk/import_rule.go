@@ -13,20 +13,20 @@ import (
 )
 
 // checkRow refuses a row of an import for what its creation would refuse, and makes nothing.
-func (e *Bulk) checkRow(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, row *wire.VoucherImport) error {
+func (e *Bulk) checkRow(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, row *wire.VoucherImport) (standing, error) {
 	spec, err := e.offers.CompileSpec(c, p, campaign, row)
 	if err != nil {
-		return err
+		return standing{}, err
 	}
 	if _, err := offers.EarlierUses(c, campaign, row, &spec); err != nil {
-		return err
+		return standing{}, err
 	}
 	if row.HolderID != "" && row.Holder == nil {
 		if _, err := e.offers.FindHolder(c, p, row.HolderID); err != nil {
-			return err
+			return standing{}, err
 		}
 	}
-	return e.checkRowRule(c, row)
+	return standingOfRow(row, &spec), e.checkRowRule(c, row)
 }
 
 // checkRowRule refuses a row for the validation rule that it names. An id leads to a rule on the
