@@ -55,6 +55,10 @@ func TestPointsAreSpentOnceHoweverManyAskAtOnce(t *testing.T) {
 		asking.Wait()
 	}
 	w.ledger("P", 900)
+	late := w.inFlightWith("late", spending(t, "P 10", shopOrderFor("overtaken", 5000)))
+	w.spend("P 10", shopOrderFor("overtaken", 5000))
+	w.land(late)
+	w.ledger("P", 890)
 }
 
 // Without it a shop of v1.1.0 that tells two rewards of one order apart by their keys would be paid for one.

@@ -21,9 +21,14 @@ const someOf = `,"order":{"amount":1000},"options":{"application_mode":"PARTIAL"
 // inFlight is a request that has looked and has nothing but the log before it.
 func (w *world) inFlight(key, codes, more string) *offers.Redemption {
 	w.t.Helper()
-	ctx := context.Background()
+	return w.inFlightWith(key, stack(w.t, codes, more))
+}
+
+func (w *world) inFlightWith(key string, req *wire.RedeemRequest) *offers.Redemption {
+	w.t.Helper()
+	ctx, codes := context.Background(), req.Redeemables[0].ID
 	c := w.shop().Keyed(key)
-	r := w.offers.NewRedemption(&c, stack(w.t, codes, more))
+	r := w.offers.NewRedemption(&c, req)
 	w.ok(r.Begin(ctx))
 	for range offers.AttemptsMax {
 		verdict, err := r.LookUp(ctx)
