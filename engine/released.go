@@ -146,7 +146,7 @@ func Restore(fsys vfs.FS, backup string, dir string, erasures ...string) (Backup
 }
 
 // RestoreTo makes a data directory from any kind of backup, and at a moment of one that is kept all the time. It verifies every
-// file, and leaves nothing if one is damaged.
+// file. If one is damaged it leaves nothing, or gives the newest moment before it, where no moment was named.
 func RestoreTo(ctx context.Context, cfg RestoreConfig) (info BackupInfo, err error) {
 	return node.RestoreTo(ctx, cfg, base.OneLog(loyalty.Renumber, due.Renumber))
 }

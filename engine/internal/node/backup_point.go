@@ -134,7 +134,7 @@ func (cfg *RestoreConfig) isWhole() bool {
 }
 
 // RestoreTo makes a data directory from any kind of backup, and at a moment of one that is kept all the time. It verifies every
-// file, and leaves nothing if one is damaged.
+// file. If one is damaged it leaves nothing, or gives the newest moment before it, where no moment was named.
 func RestoreTo(ctx context.Context, cfg RestoreConfig, last LastStep) (info BackupInfo, err error) {
 	if cfg = cfg.withDefaults(); cfg.isWhole() {
 		return restoreWhole(ctx, &cfg, last)
