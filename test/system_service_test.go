@@ -45,6 +45,7 @@ systemctl stop
 scrip keys create --offline --role ADMIN --data /var/lib/scrip
 systemctl start
 systemctl stop
+: >/said # else the line of the server before is found, and this one is ended before it has begun
 scrip serve --data /var/lib/scrip >/said & served=$!
 until grep -q ^API /said; do kill -0 $served; sleep 0.1; done
 systemctl stop
