@@ -8,7 +8,7 @@ import { createRequire } from 'node:module'
 export const [address, link] = process.argv.slice(2)
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 const wrong = []
-const patience = 180_000 // for a very busy machine; no verdict depends on it
+const patience = Number(process.env.BROWSER_PATIENCE) || 180_000 // ms, for a very busy machine; no verdict depends on it
 
 let browser
 
