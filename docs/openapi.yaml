@@ -535,6 +535,41 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Liability'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/liability/cards:
+    get:
+      operationId: listOwedCards
+      tags: [vouchers]
+      summary: The gift cards that had money at an instant
+      description: 'An addition to the Voucherify API. The newest first, also those that were spent or deleted since. All pages sum up to the closing of GET /v1/liability. A page may have fewer cards than were asked for though there are more.'
+      parameters:
+        - $ref: '#/components/parameters/CampaignFilter'
+        - {name: to, in: query, schema: {type: string, format: date-time}, description: 'The instant of closing, of which nothing is in it yet; without it, now.'}
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Cursor'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OwedCards'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/liability/cards.csv:
+    get:
+      operationId: exportOwedCards
+      tags: [vouchers]
+      summary: All gift cards that had money at an instant, as a stream
+      description: 'An addition to the Voucherify API. The column Owed has decimals, and sums up to the closing of GET /v1/liability in each currency. Who may not list codes whole gets their last four characters.'
+      parameters:
+        - $ref: '#/components/parameters/CampaignFilter'
+        - {name: to, in: query, schema: {type: string, format: date-time}, description: 'The instant of closing, of which nothing is in it yet; without it, now.'}
+        - $ref: '#/components/parameters/ForSpreadsheet'
+      responses:
+        '200':
+          description: Done.
+          content:
+            text/csv:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/{code}/timeline:
     get:
       operationId: listVoucherTimeline
@@ -9527,6 +9562,7 @@ components:
         details: {$ref: '#/components/schemas/TransactionDetails'}
         related_transaction_id: {type: [string, 'null']}
         created_at: {type: string, format: date-time}
+        by: {$ref: '#/components/schemas/Actor'}
     TransactionDetails:
       description: 'TransactionDetails say what moved the money.'
       type: object
@@ -11755,6 +11791,30 @@ components:
         as_of: {type: string, format: date-time, description: 'The instant up to which nothing is missing. Once it has reached to, the answer never changes.'}
         data: {type: array, items: {$ref: '#/components/schemas/CurrencyLiability'}}
         origins: {type: array, items: {$ref: '#/components/schemas/OriginLiability'}, description: 'The same by where the money came from: the rows of a currency sum up to that in data.'}
+    OwedCards:
+      type: object
+      required: [object, data_ref, data, has_more]
+      properties:
+        object: {type: string, enum: [list]}
+        data_ref: {type: string, enum: [data]}
+        data: {type: array, items: {$ref: '#/components/schemas/OwedCard'}}
+        has_more: {type: boolean}
+        next_cursor: {type: string}
+    OwedCard:
+      type: object
+      description: A gift card with what it held at an instant. Everything else is said of it as it is now.
+      required: [voucher_id, code, origin, currency, owed, created_at]
+      properties:
+        voucher_id: {type: string}
+        code: {type: string}
+        campaign_id: {type: string}
+        campaign: {type: string}
+        origin: {type: string}
+        currency: {type: string}
+        owed: {type: integer, format: int64, description: In minor units.}
+        created_at: {type: string, format: date-time}
+        expiration_date: {type: string, format: date-time}
+        deleted: {type: boolean, description: It was deleted since.}
     CurrencyLiability:
       description: 'CurrencyLiability is what is owed in one currency, in minor units. closing = opening + issued + added - removed - redeemed + refunded - deleted.'
       type: object

@@ -29,6 +29,7 @@ type line struct {
 	at       int64
 	campaign string // "" for none
 	moved    wire.CurrencyLiability
+	code     string
 }
 
 type card struct {
@@ -45,7 +46,7 @@ type payment struct {
 
 func (k *clerk) write(c *card, m wire.CurrencyLiability) {
 	m.Currency = c.currency
-	k.lines = append(k.lines, line{k.clock.UnixMilli(), c.campaign, m})
+	k.lines = append(k.lines, line{k.clock.UnixMilli(), c.campaign, m, c.code})
 	c.balance += m.Issued + m.Added - m.Removed - m.Redeemed + m.Refunded - m.Deleted
 }
 
@@ -285,6 +286,9 @@ func TestLiabilityIsWhatAPlainLedgerSays(t *testing.T) {
 				}
 			}
 		}
+		for midnight := k.lines[0].at / day * day; midnight <= k.clock.UnixMilli()+day; midnight += day {
+			k.askByCard("", midnight)
+		}
 		for _, c := range k.cards {
 			if !c.gone {
 				k.ledger(c.code, c.balance)
@@ -311,4 +315,5 @@ func (k *clerk) askSomething() {
 		campaign = k.campaigns[k.rng.IntN(len(k.campaigns))]
 	}
 	k.ask(campaign, from, to)
+	k.askByCard(campaign, to)
 }

@@ -37,6 +37,7 @@ type Engine interface {
 	sourceKeeper
 	dueKeeper
 	pinKeeper
+	owedKeeper
 	historyKeeper
 	staffKeeper
 	portalKeeper

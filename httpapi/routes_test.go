@@ -71,6 +71,8 @@ var calls = map[string]struct {
 	"vouchers.redemptions":     {"/v1/vouchers/MINE/redemption", "", "VoucherRedemptions MINE", 200},
 	"liability": {"/v1/liability?campaign=spring&from=2026-11-01&to=2026-12-01T00:00:00%2B01:00", "",
 		"Liability {Campaign:spring From:2026-10-31T23:00:00.000Z To:2026-11-30T23:00:00.000Z}", 200},
+	"liability.cards":  {"/v1/liability/cards?campaign=spring", "", "OwedCards spring", 200},
+	"liability.export": {"/v1/liability/cards.csv?campaign=spring", "", "OwedCards spring; OwedCardsCSV spring", 200},
 
 	"campaigns.create":       {"/v1/campaigns", `{"name":"spring"}`, "CreateCampaign spring", 200},
 	"campaigns.list":         {"/v1/campaigns", "", "Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} CampaignType:}", 200},

@@ -241,6 +241,13 @@ func tellGiftCard(s *surface) {
 	if len(owed.Data) != 1 || owed.Data[0].Closing != 4300 {
 		s.Errorf("owed: %+v", owed)
 	}
+	cards, err := s.c.OwedCards(s.ctx, client.OwedCardsQuery{Limit: 5})
+	s.ok(err)
+	var file strings.Builder
+	s.ok(s.c.OwedCardsCSV(s.ctx, client.OwedCardsQuery{ForSpreadsheet: true}, &file))
+	if len(cards.Data) != 1 || cards.Data[0].Owed != 4300 || !strings.HasSuffix(file.String(), ",43.00\n") {
+		s.Errorf("owed by card: %+v\n%s", cards, &file)
+	}
 }
 
 func tellCampaigns(s *surface) {

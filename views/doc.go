@@ -48,6 +48,7 @@
 //	customer_gifts.go       what a customer's gift cards have paid, by currency
 //	rollup.go               sums by minute, hour and day, for reports
 //	liability.go            what was owed on gift cards at a date; flow.go what moved it
+//	owed.go                 what each card held at a date
 //	position.go             where a page ended
 //
 // What a record changes in lists and counts:

@@ -62,3 +62,28 @@ func (l *Liability) Add(o *OriginLiability) {
 	sum.Deleted += o.Deleted
 	sum.Closing += o.Closing
 }
+
+// OwedCards is the answer of GET /v1/liability/cards: a page of the gift cards that had money at an instant. A page may
+// have fewer than were asked for though there are more.
+type OwedCards struct {
+	Object     string     `json:"object"`   // list
+	DataRef    string     `json:"data_ref"` // data
+	Data       []OwedCard `json:"data"`
+	HasMore    bool       `json:"has_more"`
+	NextCursor string     `json:"next_cursor,omitempty"`
+}
+
+// OwedCard is a gift card with what it held at an instant. Everything else is said of it as it is now.
+type OwedCard struct {
+	VoucherID      string `json:"voucher_id"`
+	Code           string `json:"code"`
+	CampaignID     string `json:"campaign_id,omitempty"`
+	Campaign       string `json:"campaign,omitempty"`
+	Origin         string `json:"origin"` // as in Gift
+	Currency       string `json:"currency"`
+	Owed           int64  `json:"owed"` // minor units
+	CreatedAt      Time   `json:"created_at"`
+	ExpirationDate Time   `json:"expiration_date,omitzero"`
+	// Deleted says that it was deleted since.
+	Deleted bool `json:"deleted,omitempty"`
+}

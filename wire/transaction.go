@@ -34,6 +34,8 @@ type Transaction struct {
 	Details              TransactionDetails `json:"details"`
 	RelatedTransactionID Nullable           `json:"related_transaction_id"`
 	CreatedAt            Time               `json:"created_at"`
+	// By is ours: the member of the team who changed the balance by hand, in the ledger of one card.
+	By *Actor `json:"by,omitempty"`
 }
 
 // TransactionDetails say what moved the money.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io"
 	"slices"
 	"strings"
 
@@ -13,6 +14,7 @@ type liabilityCmd struct {
 	Campaign string `help:"Only of this campaign, by its name or id." placeholder:"NAME"`
 	From     when   `help:"The first day, as 2026-11-01, or the instant of opening; before the first card without it." placeholder:"TIME"`
 	To       when   `help:"The day or the instant of closing, of which nothing is in it yet; now without it." placeholder:"TIME"`
+	Cards    string `help:"Write what each card held at closing to this file, as CSV for a spreadsheet; - is standard output, for programs." placeholder:"FILE"`
 }
 
 // Run prints what is owed on gift cards, and what changed it.
@@ -22,6 +24,12 @@ func (c *liabilityCmd) Run(a *app) error {
 		return err
 	}
 	defer cl.Close()
+	if c.Cards != "" {
+		q := client.OwedCardsQuery{Campaign: c.Campaign, To: wire.Time(c.To), ForSpreadsheet: c.Cards != "-"}
+		if err := saveAs(a, c.Cards, func(w io.Writer) error { return cl.OwedCardsCSV(a.ctx, q, w) }); err != nil || c.Cards == "-" {
+			return err
+		}
+	}
 	owed, err := cl.Liability(a.ctx, client.LiabilityQuery{Campaign: c.Campaign, From: wire.Time(c.From), To: wire.Time(c.To)})
 	if err != nil {
 		return err

@@ -110,6 +110,7 @@
 //	coins.go                  a warning for amounts that no coin pays
 //	transactions.go           the ledger of a card, and of all cards of a campaign
 //	liability.go              what is owed on gift cards at a date
+//	liability_cards.go        the same by card, as a list and as a file
 //	giving.go                 who may give money or points away
 //	giving_cards.go           who may make, change or hand out cards that have money or points
 //

@@ -21,7 +21,11 @@ func (e *Offers) Transactions(ctx context.Context, c core.Call, code string, p P
 			t, err := e.IssuedBy(&c, rec, &card.View)
 			return &t, err
 		}
-		return e.showTransaction(g, rec)
+		t, err := e.showTransaction(g, rec)
+		if by := actorOf(rec); t != nil && rec.Kind == shard.KindBalance && by&catalog.ActorStaff != 0 {
+			t.By = e.whoDid(&c, e.core.Catalog.View(), by)
+		}
+		return t, err
 	})
 	if err != nil {
 		return nil, err

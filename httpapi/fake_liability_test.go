@@ -1,0 +1,23 @@
+package httpapi
+
+import (
+	"context"
+	"io"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+var _ owedKeeper = (*fake)(nil)
+
+func (f *fake) OwedCards(_ context.Context, c engine.Call, q engine.OwedCardsQuery) (*wire.OwedCards, error) {
+	return new(wire.OwedCards), f.saw(c, "OwedCards", q.Campaign)
+}
+
+func (f *fake) OwedCardsCSV(_ context.Context, c engine.Call, q engine.OwedCardsQuery, w io.Writer) error {
+	if err := f.saw(c, "OwedCardsCSV", q.Campaign); err != nil {
+		return err
+	}
+	_, err := io.WriteString(w, "Code,Owed\n")
+	return err
+}

@@ -1,0 +1,62 @@
+package httpapi
+
+import (
+	"context"
+	"io"
+
+	"github.com/valyala/fasthttp"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+type owedKeeper interface {
+	OwedCards(ctx context.Context, c engine.Call, q engine.OwedCardsQuery) (*wire.OwedCards, error)
+	// OwedCardsCSV writes the cards to w as it reads them.
+	OwedCardsCSV(ctx context.Context, c engine.Call, q engine.OwedCardsQuery, w io.Writer) error
+}
+
+func owedRoutes() []route {
+	return []route{
+		{method: get, path: "/v1/liability/cards", name: "liability.cards", access: accessRead, area: staff.Liability, body: bodyNone, handle: listOwedCards},
+		{method: get, path: "/v1/liability/cards.csv", name: "liability.export", access: accessRead, area: staff.Liability, body: bodyNone, handle: exportOwedCards},
+	}
+}
+
+// seesListedCodes reports who may read the codes of others whole. A key that redeems sees those that it names, and no list.
+func (x *exchange) seesListedCodes() bool {
+	return !x.hidden.codes && x.call.Caller.May(staff.Codes, staff.Read)
+}
+
+// listOwedCards is GET /v1/liability/cards.
+func listOwedCards(x *exchange) error {
+	q := x.query()
+	find := engine.OwedCardsQuery{Campaign: q.text("campaign"), To: q.instant("to"), Cursor: q.text("cursor"), Limit: q.page().Limit}
+	x.hidden.codes = !x.seesListedCodes()
+	return found(x, q, find, x.server.engine.OwedCards)
+}
+
+// exportOwedCards is GET /v1/liability/cards.csv.
+func exportOwedCards(x *exchange) error {
+	sheet, err := x.forSpreadsheet()
+	if err != nil {
+		return err
+	}
+	q := x.query()
+	find := engine.OwedCardsQuery{Campaign: q.text("campaign"), To: q.instant("to"), Limit: 1}
+	if q.err != nil {
+		return q.err
+	}
+	if !x.seesListedCodes() {
+		find.Mask = lastFour
+	}
+	// An error is answered now: after the stream has begun there is no status.
+	if _, err := x.server.engine.OwedCards(x.ctx, x.call, find); err != nil {
+		return err
+	}
+	x.http.Response.Header.Set(fasthttp.HeaderContentDisposition, `attachment; filename="gift-cards.csv"`)
+	return x.startDownload(contentCSV, func(st *stream, w io.Writer) error {
+		return st.server.engine.OwedCardsCSV(st.ctx, st.call, find, sheet(w))
+	})
+}
