@@ -42,6 +42,7 @@ export function Code() {
       </PageHead>
       <div className="cols">
         <div>
+          <Life id={v.id} currency={v.gift?.currency ?? v.discount?.currency} holds={v.gift ? 'money' : v.loyalty_card && 'points'} />
           <Section title={t.redemptions}>
             {uses.error && <Failed error={uses.error} again={() => void uses.refetch()} />}
             {uses.data && entries.length === 0 && <p className="dim pad">{t.noRedemptions}</p>}
@@ -58,20 +59,28 @@ export function Code() {
               ))}
             </tbody></table>
           </Section>
-          {(v.gift || v.loyalty_card) && may('balances') && <Statement id={v.id} currency={v.gift?.currency} points={!v.gift} />}
-          <Life id={v.id} currency={v.gift?.currency ?? v.discount?.currency} />
         </div>
-        <Section title={t.limits}>
-          <dl className="sums">
-            {v.gift && <div><dt>{t.balance}</dt><dd>{f.money(v.gift.balance, v.gift.currency)}</dd></div>}
-            <div><dt>{t.used}</dt><dd>{f.count(v.redemption?.redeemed_quantity)} / {v.redemption?.quantity == null ? t.unlimited : f.count(v.redemption.quantity)}</dd></div>
-            <div><dt>{t.starts}</dt><dd>{f.time(v.start_date) || '–'}</dd></div>
-            <div><dt>{t.ends}</dt><dd>{v.expiration_date ? when(endOf(v.expiration_date, f.zone)) : t.noEnd}</dd></div>
-            {v.has_pin && <div><dt>{t.pin.name}</dt><dd>{t.pin.has}</dd></div>}
-          </dl>
-          <PIN key={v.id} card={v} />
-          {v.assets?.qr?.url && <img className="qr" src={new URL(v.assets.qr.url.replace(/^\//, ''), root).href} alt={t.showQR} width={160} height={160} />}
-        </Section>
+        <div>
+          {(v.gift || v.loyalty_card) && (
+            <Section title={may('balances') ? t.desk.statement : t.balance} aside={v.gift?.currency}>
+              <p className="left">
+                <span className="hidden">{t.balance} </span>
+                <b>{v.gift ? f.money(v.gift.balance, v.gift.currency) : t.desk.points(v.loyalty_card?.balance ?? 0)}</b> {v.gift && t.closing.leftOf(f.money(v.gift.amount, v.gift.currency))}
+              </p>
+              {may('balances') && <Statement id={v.id} currency={v.gift?.currency} points={!v.gift} />}
+            </Section>
+          )}
+          <Section title={t.limits}>
+            <dl className="sums">
+              <div><dt>{t.used}</dt><dd>{f.count(v.redemption?.redeemed_quantity)} / {v.redemption?.quantity == null ? t.unlimited : f.count(v.redemption.quantity)}</dd></div>
+              <div><dt>{t.starts}</dt><dd>{f.time(v.start_date) || '–'}</dd></div>
+              <div><dt>{t.ends}</dt><dd>{v.expiration_date ? when(endOf(v.expiration_date, f.zone)) : t.noEnd}</dd></div>
+              {v.has_pin && <div><dt>{t.pin.name}</dt><dd>{t.pin.has}</dd></div>}
+            </dl>
+            <PIN key={v.id} card={v} />
+            {v.assets?.qr?.url && <img className="qr" src={new URL(v.assets.qr.url.replace(/^\//, ''), root).href} alt={t.showQR} width={160} height={160} />}
+          </Section>
+        </div>
       </div>
     </>
   )

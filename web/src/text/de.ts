@@ -11,6 +11,7 @@ import { de as webhooks } from './webhooks'
 import { de as sinks } from './sinks'
 import { de as beyond } from './beyond'
 import { de as due } from './due'
+import { de as closing } from './closing'
 import { de as pins } from './pins'
 import { plural } from './plural'
 import { de as service } from './service'
@@ -32,6 +33,7 @@ export const de: Text = {
   ...beyond,
   ...due,
   ...pins,
+  ...closing,
   o: offersText,
   toPage: 'Zur Seite',
   pages: 'Seiten',

@@ -11,6 +11,7 @@ import { en as webhooks } from './webhooks'
 import { en as sinks } from './sinks'
 import { en as beyond } from './beyond'
 import { en as due } from './due'
+import { en as closing } from './closing'
 import { en as pins } from './pins'
 import { plural } from './plural'
 import { en as live } from './live'
@@ -31,6 +32,7 @@ export const en = {
   ...beyond,
   ...due,
   ...pins,
+  ...closing,
   o: offersText,
   toPage: 'To the page',
   pages: 'Pages',

@@ -12,6 +12,7 @@ import { decimal } from '../../formats'
 import { Blank, Failed, PageHead, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { FileByCard, OwedCards } from './owed-cards'
 import { CampaignPick } from './parts'
 
 type Row = components['schemas']['CurrencyLiability']
@@ -43,6 +44,7 @@ export function GiftCards() {
     <>
       <PageHead title={t.giftCards} lead={t.desk.owedLead}>
         {data && <Button variant="default" onClick={() => save(data, from, until)}>{t.desk.auditFile}</Button>}
+        {data && <FileByCard asked={{ to: instants.to, campaign }} day={until} />}
       </PageHead>
       <div className="filters">
         <DayInput label={t.desk.from} value={from} max={until} onDay={(day) => set({ from: day })} />
@@ -61,6 +63,7 @@ export function GiftCards() {
           {(data.origins?.length ?? 0) > data.data.length && (
             <Section title={t.desk.byOrigin}><Movements rows={(data.origins ?? []).map((row) => [`${t.desk.origins[row.origin] ?? row.origin}, ${row.currency}`, row])} /></Section>
           )}
+          {instants.to && <OwedCards key={instants.to + campaign} asked={{ to: instants.to, campaign }} sums={data.data} final={final === true} />}
         </>
       )}
       {may('offers') && may('codes') && <Cards />}

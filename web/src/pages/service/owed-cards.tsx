@@ -1,0 +1,64 @@
+import { Button } from '@mantine/core'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { useState } from 'react'
+import * as giftCards from '../../api/gift-cards'
+import type { components } from '../../api/schema'
+import { useFormat } from '../../format'
+import { Failed, Section, Waiting } from '../../parts'
+import { saveFile } from '../../save'
+import { useMay } from '../../session'
+import { useText } from '../../text'
+import './money.css'
+import { CodeName, More } from './parts'
+
+type Asked = { to: string; campaign: string }
+
+/** Saves all cards that had money at the end of a day. The server writes the file. */
+export function FileByCard({ asked, day }: { asked: Asked; day: string }) {
+  const { t } = useText()
+  const file = useMutation({ ...giftCards.file(asked), onSuccess: (content) => saveFile(`gift-cards-by-card-${day}.csv`, content as unknown as Blob) })
+  return (
+    <>
+      <Button loading={file.isPending} onClick={() => file.mutate()}>{t.closing.file}</Button>
+      {file.error && <Failed error={file.error} />}
+    </>
+  )
+}
+
+/** The cards that had money at closing, below the server's sum of them all. */
+export function OwedCards({ asked, sums, final }: { asked: Asked; sums: components['schemas']['CurrencyLiability'][]; final: boolean }) {
+  const { t } = useText()
+  const f = useFormat()
+  const may = useMay()
+  const [cursor, setCursor] = useState('')
+  const list = useQuery(giftCards.cards({ ...asked, cursor }))
+  return (
+    <Section title={t.closing.cards} aside={final ? t.closing.atEnd(f.lastDay(asked.to)) : t.closing.soFar}>
+      <dl className="figs owed">
+        {sums.map((sum) => <div key={sum.currency}><dt>{t.closing.together}, {sum.currency}</dt><dd>{f.money(sum.closing, sum.currency)}</dd></div>)}
+      </dl>
+      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
+      {list.data?.data.length === 0 ? <p className="dim pad">{list.data.has_more ? t.closing.noneHere : t.closing.noCards}</p> : (
+        <table className="stack" aria-label={t.closing.cards} aria-busy={list.isPending}>
+          <thead><tr><th>{t.closing.card}</th><th>{t.campaign}</th><th>{t.closing.made}</th><th className="num">{t.closing.owed}</th></tr></thead>
+          <tbody>
+            {list.isPending && <Waiting columns={4} />}
+            {list.data?.data.map((c) => (
+              <tr key={c.voucher_id}>
+                <td className="a1">
+                  {may('code') && !c.deleted ? <Link to="/codes/$id" params={{ id: c.voucher_id }} className="row"><CodeName id={c.voucher_id} code={c.code} /></Link> : <CodeName id={c.voucher_id} code={c.code} />}
+                  {c.deleted && <span className="dim"> {t.closing.deletedSince}</span>}
+                </td>
+                <td className="a3 dim">{[c.campaign, t.desk.origins[c.origin]].filter(Boolean).join(' · ')}</td>
+                <td className="a4 dim nowrap">{f.day(c.created_at)}</td>
+                <td className="a2 num">{f.money(c.owed, c.currency)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      <More cursor={cursor} next={list.data?.next_cursor} go={setCursor} />
+    </Section>
+  )
+}

@@ -1,0 +1,53 @@
+import { plural } from './plural'
+
+export const en = {
+  closing: {
+    cards: 'Cards with money',
+    atEnd: (day: string) => `At the end of ${day}, the newest first`,
+    soFar: 'Now, the newest first',
+    together: 'On all cards',
+    file: 'File by card',
+    card: 'Card',
+    made: 'Made',
+    owed: 'Owed',
+    deletedSince: 'deleted since',
+    noCards: 'No card had money on it.',
+    noneHere: 'None of these cards had money on it. There are more.',
+    newestFirst: (zone: string) => `Newest first, times in ${zone}`,
+    leftOf: (sum: string) => `left of ${sum}`,
+    day: 'Day',
+    refused: plural('en', { one: 'Refused', other: 'Refused # times' }),
+    nothingTaken: 'Nothing was taken.',
+    somethingElse: 'Something else happened',
+    added: 'Money put on the card',
+    removed: 'Money taken off the card',
+    order: (name: string) => `Order ${name}`,
+    by: { staff: 'by a colleague', key: 'by a program', customer: 'by the customer' } as Record<string, string>,
+  },
+}
+
+export const de: typeof en = {
+  closing: {
+    cards: 'Karten mit Guthaben',
+    atEnd: (day) => `Am Ende des ${day}, die neuesten zuerst`,
+    soFar: 'Jetzt, die neuesten zuerst',
+    together: 'Auf allen Karten',
+    file: 'Datei je Karte',
+    card: 'Karte',
+    made: 'Angelegt',
+    owed: 'Guthaben',
+    deletedSince: 'inzwischen gelöscht',
+    noCards: 'Auf keiner Karte war Guthaben.',
+    noneHere: 'Auf keiner dieser Karten war Guthaben. Es gibt weitere.',
+    newestFirst: (zone) => `Das Neueste zuerst, Zeiten in ${zone}`,
+    leftOf: (sum) => `übrig von ${sum}`,
+    day: 'Tag',
+    refused: plural('de', { one: 'Abgelehnt', other: '#-mal abgelehnt' }),
+    nothingTaken: 'Nichts wurde abgezogen.',
+    somethingElse: 'Etwas anderes ist geschehen',
+    added: 'Guthaben aufgeladen',
+    removed: 'Guthaben abgebucht',
+    order: (name) => `Bestellung ${name}`,
+    by: { staff: 'durch jemanden im Team', key: 'durch ein Programm', customer: 'durch den Kunden' },
+  },
+}
