@@ -12,6 +12,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/webhooks"
 	"github.com/scrip-engine/scrip/wire"
@@ -93,6 +94,11 @@ func TestNewDirectoryHasAShop(t *testing.T) {
 	}
 	if l := owed.Data[0]; l.Issued == 0 || l.Redeemed == 0 || l.Closing != l.Opening+l.Issued+l.Added-l.Removed-l.Redeemed+l.Refunded-l.Deleted {
 		t.Errorf("%+v", l)
+	}
+	var jacket wire.ValidationResponse
+	cart := &wire.Order{Items: []wire.OrderItem{{SKUID: "2001000000128", Quantity: wire.Some[int64](1)}, {ProductID: "bell", Quantity: wire.Some[int64](1)}}}
+	if err := e.Validate(ctx, c, client.ForCode("WINTER20", "", cart), &jacket); err != nil || !jacket.Valid || jacket.Order.TotalDiscountAmount != 2780 {
+		t.Errorf("a jacket by its barcode, and a bell: %+v, %v", jacket, err)
 	}
 	if d, err := pickDemoCode(ctx, e); d == nil || err != nil {
 		t.Errorf("no code is left to try: %v", err)

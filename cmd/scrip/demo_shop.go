@@ -23,15 +23,16 @@ import (
 var demoShopText []byte
 
 // demoOffers is what shop.json says: bodies of requests, in which "day 4" is that day from now,
-// and the name of a rule stands for its id.
+// and the name of a rule or a collection stands for its id.
 type demoOffers struct {
-	Products  []json.RawMessage          `json:"products"`
-	Rules     map[string]json.RawMessage `json:"rules"`
-	Campaigns []json.RawMessage          `json:"campaigns"`
-	Codes     map[string]string          `json:"codes"` // of campaigns with one for all
-	Earning   json.RawMessage            `json:"earning"`
-	Consents  json.RawMessage            `json:"consents"`
-	People    struct {
+	Products    []json.RawMessage          `json:"products"`
+	Collections map[string]string          `json:"collections"` // their names, and the group of their products
+	Rules       map[string]json.RawMessage `json:"rules"`
+	Campaigns   []json.RawMessage          `json:"campaigns"`
+	Codes       map[string]string          `json:"codes"` // of campaigns with one for all
+	Earning     json.RawMessage            `json:"earning"`
+	Consents    json.RawMessage            `json:"consents"`
+	People      struct {
 		First []string `json:"first"`
 		Last  []string `json:"last"`
 	} `json:"people"`
@@ -85,6 +86,7 @@ func (s *demoShop) live(ctx context.Context) error {
 		return err
 	}
 	s.plan()
+	s.planShelves()
 	for len(s.steps) > 0 {
 		next := s.steps[0]
 		s.steps = s.steps[1:]
@@ -124,17 +126,10 @@ func (s *demoShop) open(ctx context.Context) error {
 	if _, err := s.e.PutMetadataSchema(ctx, s.call, "", &wire.MetadataSchemaPut{RelatedObject: "customer", Properties: wire.Raw(s.Consents)}); err != nil {
 		return err
 	}
-	for _, body := range s.Products {
-		var product wire.ProductPut
-		if err := wire.Decode(body, &product); err != nil {
-			return err
-		}
-		if _, err := s.e.PutProduct(ctx, s.call, "", &product); err != nil {
-			return err
-		}
-		s.goods = append(s.goods, demoGoods{product.SourceID, product.Price.Value})
+	ids, err := s.openShelves(ctx)
+	if err != nil {
+		return err
 	}
-	var ids []string
 	for name, body := range s.Rules { // order: they are independent of each other
 		var rule wire.ValidationRuleCreate
 		if err := wire.Decode(body, &rule); err != nil {

@@ -65,6 +65,7 @@
 //	demo.go                an example campaign in an empty project
 //	demo_make.go           the first three weeks of a shop
 //	demo_shop.go           what it offers; demo_days.go who buys what on which day
+//	demo_shelves.go        its products, and the campaigns for some of them
 //	cluster_demo.go        make cluster
 //
 // Commands that ask a server:

@@ -1,0 +1,76 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// openShelves makes the products, each with an article whose number is its barcode, and their
+// collections. It returns the name and the id of each collection, as JSON has them.
+func (s *demoShop) openShelves(ctx context.Context) (ids []string, err error) {
+	groups := map[string][]wire.CollectionItem{}
+	for _, body := range s.Products {
+		var product wire.ProductPut
+		if err := wire.Decode(body, &product); err != nil {
+			return nil, err
+		}
+		var label struct{ Group, Barcode string }
+		if err := json.Unmarshal(product.Metadata.Value, &label); err != nil {
+			return nil, err
+		}
+		if _, err := s.e.PutProduct(ctx, s.call, "", &product); err != nil {
+			return nil, err
+		}
+		if _, err := s.e.PutSKU(ctx, s.call, product.SourceID, "", &wire.SKUPut{SourceID: label.Barcode, SKU: product.Name, Price: product.Price}); err != nil {
+			return nil, err
+		}
+		s.goods = append(s.goods, demoGoods{product.SourceID, product.Price.Value})
+		groups[label.Group] = append(groups[label.Group], wire.CollectionItem{ID: product.SourceID, Object: wire.ObjectProduct})
+	}
+	for _, name := range slices.Sorted(maps.Keys(s.Collections)) {
+		made, err := s.e.CreateProductCollection(ctx, s.call, &wire.ProductCollectionCreate{Name: name, Products: groups[s.Collections[name]]})
+		if err != nil {
+			return nil, err
+		}
+		ids = append(ids, strconv.Quote(name), strconv.Quote(made.ID))
+	}
+	return ids, nil
+}
+
+// planShelves adds the sales of the campaigns for some products. Both need somebody: winter-wear
+// spends its budget too quickly, and safe-start was sent to customers who have ordered before.
+func (s *demoShop) planShelves() {
+	const day = 24 * time.Hour
+	n := 0
+	for before := 15 * day; before > 0; before -= 4*time.Hour + before/48 {
+		n++
+		sale, product := n, []string{"gloves", "jacket", "gloves", "tyre", "jacket", "gloves", "gloves"}[n%7]
+		s.at(s.now.Add(-before), func(ctx context.Context) error { return s.sell(ctx, "WINTER20", "", product, sale) })
+	}
+	for before := 3 * day; before > 0; before -= 2 * time.Hour {
+		n++
+		sale := n
+		s.at(s.now.Add(-before), func(ctx context.Context) error {
+			return s.sell(ctx, "SAFESTART", s.customers[sale%10].SourceID, "helmet", sale)
+		})
+	}
+}
+
+// sell is a sale of one product at the counter, if the code is taken for it.
+func (s *demoShop) sell(ctx context.Context, code, customer, product string, sale int) error {
+	goods := s.goods[slices.IndexFunc(s.goods, func(g demoGoods) bool { return g.id == product })]
+	order := &wire.Order{SourceID: fmt.Sprint("T-", 5000+sale), Status: "PAID",
+		Items: []wire.OrderItem{{ProductID: goods.id, Quantity: wire.Some[int64](1), Price: wire.Some(goods.price)}}}
+	if err := s.e.Redeem(ctx, s.call, client.ForCode(code, customer, order), new(wire.RedeemResponse)); !refused(err) {
+		return err
+	}
+	return nil
+}
