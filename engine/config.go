@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/machine"
+	"github.com/scrip-engine/scrip/languages"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -66,6 +67,9 @@ type Config struct {
 	// ShowMails keeps mails for the console instead, where whoever manages the team reads them:
 	// for a demo on one machine.
 	ShowMails bool
+
+	// Languages are spoken in mails and to shoppers, beside English and German.
+	Languages languages.Set
 
 	// Webhooks sends events to servers of the shop; nil sends none.
 	Webhooks WebhookSender
@@ -164,3 +168,6 @@ func (c *Config) withDefaults() error {
 	n.EndRecovery, n.Reconcile, n.AcceptDataLoss = c.EndRecovery, c.Reconcile, c.AcceptDataLoss
 	return errors.Join(errs...)
 }
+
+// ShopperSentences are all that shoppers read of refusals, in English: a file of Config.Languages translates them.
+func ShopperSentences() []string { return offers.ShopperSentences() }

@@ -119,7 +119,7 @@ func newEngine(cfg Config) *Engine {
 	e := &Engine{cfg: cfg}
 	e.base = base.New(base.Config{Config: cfg.node, Shards: cfg.Shards, Currency: cfg.Currency, CaseSensitive: cfg.CaseSensitive, TimeZone: cfg.TimeZone, Defaults: cfg.Defaults,
 		AppID: cfg.AppID, AppToken: cfg.AppToken, PublicURL: cfg.PublicURL, Logger: cfg.Logger, Registerer: cfg.Registerer, Clock: cfg.Clock, Exit: cfg.Exit,
-		HeartbeatTimeout: cfg.HeartbeatTimeout, StallLimit: cfg.StallLimit, ImageLogBytes: cfg.ImageLogBytes, QueueAge: cfg.queueAge,
+		HeartbeatTimeout: cfg.HeartbeatTimeout, StallLimit: cfg.StallLimit, ImageLogBytes: cfg.ImageLogBytes, QueueAge: cfg.queueAge, Languages: cfg.Languages,
 		Answer: func(h *raftstore.Host) { h.Handle(core.AskGossip, e.people.HearGossip) }})
 	c, n, o := e.base.Core, e.base.Node, e.base.Offers
 	h := handout.New(c, n, o)

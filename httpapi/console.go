@@ -28,7 +28,8 @@ var sites = [...]site{{path: "/console", index: "index.html"}, {path: "/till", i
 
 // console serves the pages of package web.
 type console struct {
-	files fs.FS
+	files     fs.FS
+	languages map[string][]byte // by the file of a page
 
 	mu   sync.Mutex
 	read map[string]*page // guarded by mu; no more than there are files
@@ -42,7 +43,7 @@ type page struct {
 // pageTypes are the content types of what a build consists of: a machine's own table may lack them.
 var pageTypes = map[string]string{
 	".html": "text/html; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8", ".svg": "image/svg+xml",
-	".webmanifest": "application/manifest+json",
+	".webmanifest": "application/manifest+json", ".json": "application/json",
 }
 
 func (c *console) open(name string) (*page, error) {
@@ -130,6 +131,9 @@ func (s *Server) serveIndex(x *exchange, of *site, depth int) error {
 			body = bytes.Replace(body, []byte(`name="sends-mail" content=""`), []byte(`name="sends-mail" content="yes"`), 1)
 		}
 		frames = strings.Join(append([]string{"'self'"}, s.engine.PublicOrigins()...), " ")
+	}
+	if added := s.console.languages[of.index]; added != nil {
+		body = bytes.Replace(body, []byte(languagesPlace), added, 1)
 	}
 	h := &x.http.Response.Header
 	h.SetContentType(pageTypes[".html"])

@@ -89,6 +89,7 @@
 // Pages and browsers:
 //
 //	console.go           serves the pages of package web
+//	console_languages.go  the words of added languages in them
 //	staff.go             who is signed in to the console, and its cookie
 //	provider.go          sign-in through an identity provider (OpenID Connect)
 //	portal.go            the page of a customer, and its cookie

@@ -19,6 +19,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/certfiles"
 	"github.com/scrip-engine/scrip/internal/loglimit"
 	"github.com/scrip-engine/scrip/internal/machine"
+	"github.com/scrip-engine/scrip/languages"
 	"github.com/scrip-engine/scrip/web"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -43,6 +44,8 @@ type Config struct {
 	Provider *Provider
 	// NoIOUring keeps the server from io_uring, which it uses where the system has it.
 	NoIOUring bool
+	// Languages are spoken by the pages, beside English and German.
+	Languages languages.Set
 }
 
 // Server serves the public API. New makes it, Serve runs it, Shutdown ends it.
@@ -126,6 +129,9 @@ func New(c Config) (*Server, error) {
 		return nil, fmt.Errorf("httpapi: console: %w", err)
 	}
 	s.console = console{files: files, read: map[string]*page{}}
+	if s.console.languages, err = languagesOfPages(c.Languages); err != nil {
+		return nil, fmt.Errorf("httpapi: %w", err)
+	}
 	if s.metrics, err = newMetrics(c.Registerer, &s.serving, &s.concurrency.now, s.certificateEnd); err != nil {
 		return nil, fmt.Errorf("httpapi: metrics: %w", err)
 	}

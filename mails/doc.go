@@ -5,6 +5,7 @@
 //	text_customers.go  those of gift cards that were bought
 //	text_automations.go  those that go out by themselves: birthdays, reminders, budgets
 //	render.go          a text with its fields filled in, as plain text and as HTML
+//	forms.go           how a language writes amounts and days
 //	page.go            a text as a page for a browser
 //	smtp.go            the mail server
 //

@@ -4,10 +4,7 @@ import (
 	"html"
 	"slices"
 	"strings"
-	"time"
 	"unicode"
-
-	"github.com/scrip-engine/scrip/coupon"
 )
 
 // Message is a mail as it is sent.
@@ -59,43 +56,6 @@ func (t Text) bodyFor(values map[string]string) (body string, value func(name st
 		}
 	}
 	return strings.Join(kept, ""), value
-}
-
-// Day is how a mail says the day of t.
-func Day(language string, t time.Time) string {
-	switch language {
-	case English:
-		return t.Format("2 January 2006")
-	case "de":
-		return t.Format("02.01.2006")
-	}
-	return t.Format(time.DateOnly)
-}
-
-// Money is how a mail says an amount in minor units.
-func Money(language string, currency coupon.Currency, amount int64) string {
-	return decimal(language, currency.Decimal(amount)) + " " + currency.String()
-}
-
-// Percent is how a mail says one.
-func Percent(language string, p coupon.Percent) string { return decimal(language, p.String()) + " %" }
-
-func decimal(language, number string) string {
-	if language == "de" {
-		return strings.Replace(number, ".", ",", 1)
-	}
-	return number
-}
-
-// Time is how a mail says an instant, in the zone of t.
-func Time(language string, t time.Time) string {
-	switch language {
-	case English:
-		return t.Format("2 January 2006, 15:04 MST")
-	case "de":
-		return t.Format("02.01.2006, 15:04 Uhr (MST)")
-	}
-	return t.Format("2006-01-02 15:04 MST")
 }
 
 // fill replaces fields once: what fills one is not looked at again (ML1).

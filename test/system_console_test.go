@@ -27,7 +27,7 @@ func TestSystemConsole(t *testing.T) {
 			continue
 		}
 		t.Run(name, func(t *testing.T) {
-			s := start(t, t.TempDir(), "--demo", "--webhook-networks", "127.0.0.0/8")
+			s := start(t, t.TempDir(), "--demo", "--webhook-networks", "127.0.0.0/8", "--languages", "../web/test/languages")
 			if s.welcome == "" {
 				t.Fatal("the server gave no link for its first owner")
 			}

@@ -20,7 +20,8 @@
 //	                  trouble.ts what is shown without an answer, scanner.ts what comes from a scanner
 //	portal            the page of a customer: entry.ts how she enters, wallet.tsx what she has
 //	api               what is asked of the server; client.ts sends it
-//	text              all words, in English and German; text/said has German for sentences of the server
+//	text              all words, in English and German; text/said has German for sentences of the server;
+//	                  translation.ts takes those of a language that a shop has added
 //	code-state.ts     whether a code works now; gives.ts what it gives
 //	formats.ts        amounts and dates; zone.ts, days.ts by whose clocks
 //	csv.ts            files for spreadsheets

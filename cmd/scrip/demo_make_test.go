@@ -24,7 +24,7 @@ func openDemo(t *testing.T, dir string) *engine.Engine {
 	if err := makeDemo(t.Context(), s, slog.New(slog.DiscardHandler)); err != nil {
 		t.Fatal(err)
 	}
-	e, _, err := openEngine(t.Context(), s, webhooks.NewSender(nil), slog.New(slog.DiscardHandler), prometheus.NewRegistry(), nil)
+	e, _, err := openEngine(t.Context(), s, nil, webhooks.NewSender(nil), slog.New(slog.DiscardHandler), prometheus.NewRegistry(), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -112,7 +112,7 @@ func TestNewDirectoryHasAShop(t *testing.T) {
 func TestDirectoryWithDataGetsNothingAdded(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	s := &serverSettings{Data: dir}
-	e, _, err := openEngine(t.Context(), s, webhooks.NewSender(nil), slog.New(slog.DiscardHandler), prometheus.NewRegistry(), nil)
+	e, _, err := openEngine(t.Context(), s, nil, webhooks.NewSender(nil), slog.New(slog.DiscardHandler), prometheus.NewRegistry(), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

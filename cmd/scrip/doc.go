@@ -99,6 +99,7 @@
 //
 //	status.go              how a server is
 //	capacity.go            which machine a shop needs
+//	language.go            the file by which a shop adds a language
 //	audit.go               exports and checks the audit log
 //	cluster.go             changes of the cluster; cluster_certs.go certificates for nodes
 //	backup.go              makes a backup; backup_verify.go reads one

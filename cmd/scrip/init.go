@@ -19,7 +19,7 @@ func (c *initCmd) Run(a *app) error {
 	}
 	warnOfToken(a, c.AppToken, "app-token")
 	log := newLogger(a.err, &c.serverSettings, new(slog.LevelVar), a.terminal)
-	e, key, err := openEngine(a.ctx, &c.serverSettings, webhooks.NewSender(nil), log, prometheus.NewRegistry(), nil)
+	e, key, err := openEngine(a.ctx, &c.serverSettings, nil, webhooks.NewSender(nil), log, prometheus.NewRegistry(), nil)
 	if err != nil {
 		return err
 	}

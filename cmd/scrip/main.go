@@ -69,6 +69,7 @@ type grammar struct {
 	Restore   restoreCmd   `cmd:"" help:"Make a data directory from a backup."`
 	Bench     benchCmd     `cmd:"" help:"Measure a server, and audit what it answered."`
 	Capacity  capacityCmd  `cmd:"" help:"Say what memory and disk a load needs."`
+	Language  languageCmds `cmd:"" help:"Add a language to English and German."`
 	Settings  configCmd    `cmd:"" name:"config" help:"Show the settings of serve."`
 
 	BenchBare  benchBareCmd  `cmd:"" name:"bench-bare" hidden:""`

@@ -21,6 +21,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/certfiles"
 	"github.com/scrip-engine/scrip/internal/diskspace"
 	"github.com/scrip-engine/scrip/internal/machine"
+	"github.com/scrip-engine/scrip/languages"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/webhooks"
@@ -125,7 +126,11 @@ func (s *server) open(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	if s.engine, s.key, err = openEngine(ctx, s.settings, s.webhooks, s.log, reg, s.ops.Waits); err != nil {
+	added, err := readLanguages(s.settings.Languages, s.log)
+	if err != nil {
+		return usage(err)
+	}
+	if s.engine, s.key, err = openEngine(ctx, s.settings, added, s.webhooks, s.log, reg, s.ops.Waits); err != nil {
 		return err
 	}
 	if err := s.takeOpsToken(); err != nil {
@@ -139,7 +144,7 @@ func (s *server) open(ctx context.Context) (err error) {
 		return taken
 	}
 	if s.api, err = httpapi.New(httpapi.Config{Engine: s.engine, Logger: s.log, Registerer: reg, Proxies: s.settings.TrustedProxies, Provider: provider,
-		NoIOUring: s.settings.NoIOUring}); err != nil {
+		NoIOUring: s.settings.NoIOUring, Languages: added}); err != nil {
 		return err
 	}
 	return s.recordAddresses()
@@ -147,7 +152,7 @@ func (s *server) open(ctx context.Context) (err error) {
 
 // openEngine opens the data directory, and makes a new one with its first key. The
 // key is empty for a directory whose credentials are kept elsewhere. waits is told what the start waits for; it may be nil.
-func openEngine(ctx context.Context, s *serverSettings, sender *webhooks.Sender, log *slog.Logger, reg prometheus.Registerer, waits func(why string)) (_ *engine.Engine, _ credentials, err error) {
+func openEngine(ctx context.Context, s *serverSettings, added languages.Set, sender *webhooks.Sender, log *slog.Logger, reg prometheus.Registerer, waits func(why string)) (_ *engine.Engine, _ credentials, err error) {
 	defer func() { err = withAccess(err, s.Data) }()
 	if err := placeDemo(s.Data); err != nil {
 		return nil, credentials{}, err
@@ -168,7 +173,7 @@ func openEngine(ctx context.Context, s *serverSettings, sender *webhooks.Sender,
 		AppID: key.AppID, AppToken: key.AppToken,
 		MemoryBudgetBytes: int64(s.MemoryBudget), DiskLowBytes: uint64(s.DiskLow),
 		EndRecovery: s.EndRecovery, AcceptDataLoss: s.AcceptDataLoss, Logger: log, Registerer: reg, Version: version,
-		PublicURL: s.PublicURL, Mail: mailer, ShowMails: s.showsMails(), Webhooks: sender, Queues: sinks.Opener{Dial: sender.Dialer}, Cluster: s.cluster(), HeartbeatTimeout: s.heartbeatTimeout(), Starting: ctx, Waits: waits, Backup: s.backupSettings.config(), Exit: endServer(log),
+		PublicURL: s.PublicURL, Mail: mailer, ShowMails: s.showsMails(), Languages: added, Webhooks: sender, Queues: sinks.Opener{Dial: sender.Dialer}, Cluster: s.cluster(), HeartbeatTimeout: s.heartbeatTimeout(), Starting: ctx, Waits: waits, Backup: s.backupSettings.config(), Exit: endServer(log),
 	})
 	if errors.Is(err, raftstore.ErrLocked) {
 		return nil, key, fmt.Errorf("another process is using the data directory %s", s.Data)

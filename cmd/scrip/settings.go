@@ -36,6 +36,7 @@ type serverSettings struct {
 	MemoryBudget    budgetSize    `help:"Bound of the records in memory, all shards together; auto follows the memory of the machine or the container, up to 12GiB." default:"auto" env:"SCRIP_MEMORY_BUDGET"`
 	DiskLow         byteSize      `help:"Refuse changes while less than this is free on the disk." default:"512MiB" env:"SCRIP_DISK_LOW"`
 	PublicURL       string        `name:"public-url" help:"Address under which browsers reach the API, such as https://codes.shop.example. It begins the addresses of QR codes and barcodes; without it they begin with their path." placeholder:"URL" env:"SCRIP_PUBLIC_URL"`
+	Languages       string        `help:"Folder with a file for each language beside English and German, such as fr.json: see scrip language." placeholder:"DIR" env:"SCRIP_LANGUAGES"`
 	TrustedProxies  proxyList     `help:"Addresses or networks of proxies whose X-Forwarded-For is believed, with commas. It says to public keys from which network a shopper comes." placeholder:"CIDR,…" env:"SCRIP_TRUSTED_PROXIES"`
 	WebhookNetworks proxyList     `help:"Networks of your own that webhooks may send events to, with commas. Others get none, but for public addresses." placeholder:"CIDR,…" env:"SCRIP_WEBHOOK_NETWORKS"`
 	StopAfter       time.Duration `name:"stop-after" help:"How long a stopping server goes on as usual after it has said that it is not ready. Load balancers need some seconds to notice." default:"0s" env:"SCRIP_STOP_AFTER"`

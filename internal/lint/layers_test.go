@@ -22,6 +22,7 @@ var layers = [][]string{
 	{"shard", "catalog", "promo", "bloom", "staff", "internal/pastorders"},
 	{"raftstore", "history"},
 	{"views", "jobs", "refusals", "backups", "mails", "webhooks", "sinks"},
+	{"languages"},
 	{"engine/internal/core"},
 	{"engine/internal/node"},
 	{"engine/internal/offers"},

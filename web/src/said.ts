@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
-import { german } from './api/words'
+import { saidIn } from './api/words'
 import { useText } from './text'
 
 /** What the server says in English, in the viewer's language as far as we know it. */
 export function useSaid() {
   const { language } = useText()
-  const words = useQuery({ ...german, enabled: language === 'de' }).data
-  return <T extends string | undefined>(text: T) => (text && words && language === 'de' ? words.german(text) : text)
+  const words = useQuery({ ...saidIn(language), enabled: language !== 'en' }).data
+  return <T extends string | undefined>(text: T) => (text && words ? words.say(text) : text)
 }

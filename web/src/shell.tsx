@@ -12,6 +12,7 @@ import { Find } from './pages/service/find'
 import { Mark, PageHead } from './parts'
 import { useMay, useProject, useSession } from './session'
 import { useText } from './text'
+import { languages } from './text/speech'
 
 // A page stands behind a right; who has not the right does not see the page.
 const groups = [
@@ -111,7 +112,7 @@ function You() {
       </Menu.Target>
       <Menu.Dropdown>
         <Menu.Item component={Link} to="/account" leftSection={<IconUser size={16} />}>{t.account}</Menu.Item>
-        <Menu.Item leftSection={<IconLanguage size={16} />} onClick={() => speak(language === 'en' ? 'de' : 'en')}>{language === 'en' ? 'Deutsch' : 'English'}</Menu.Item>
+        {languages().filter((l) => l.tag !== language).map((l) => <Menu.Item key={l.tag} lang={l.tag} leftSection={<IconLanguage size={16} />} onClick={() => speak(l.tag)}>{l.name}</Menu.Item>)}
         <Menu.Item leftSection={dark ? <IconSun size={16} /> : <IconMoon size={16} />} onClick={() => setColorScheme(dark ? 'light' : 'dark')}>{dark ? t.lightColours : t.darkColours}</Menu.Item>
         <Menu.Item leftSection={<IconLogout size={16} />} onClick={() => void leave()}>{t.signOut}</Menu.Item>
       </Menu.Dropdown>

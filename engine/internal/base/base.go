@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/internal/clock"
+	"github.com/scrip-engine/scrip/languages"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -34,7 +35,8 @@ type Config struct {
 	HeartbeatTimeout, StallLimit time.Duration
 	ImageLogBytes                int64
 	// QueueAge is raftstore's GroupConfig.MaxQueueAge.
-	QueueAge time.Duration
+	QueueAge  time.Duration
+	Languages languages.Set
 	// Answer says what other nodes may ask of the parts, before any of them does.
 	Answer func(*raftstore.Host)
 }
@@ -55,6 +57,7 @@ type Credentials struct{ AppID, AppToken string }
 // New returns a directory that is not open yet.
 func New(cfg Config) *Base {
 	c := core.New(cfg.FS, cfg.Logger, cfg.Clock, cfg.Registerer)
+	c.Languages = cfg.Languages
 	n := node.New(c, cfg.Config, cfg.Registerer)
 	return &Base{Core: c, Node: n, Offers: offers.New(c, n, cfg.PublicURL), cfg: cfg}
 }

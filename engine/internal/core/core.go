@@ -13,6 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/loglimit"
+	"github.com/scrip-engine/scrip/languages"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -25,6 +26,7 @@ type Core struct {
 	Secret     *coupon.Secret
 	Seldom     loglimit.Lines        // of the log, that would come again and again
 	Registerer prometheus.Registerer // of metrics; nil for nobody who reads them
+	Languages  languages.Set         // that the shop has added
 
 	Host    *raftstore.Host
 	Catalog *catalog.Catalog

@@ -46,7 +46,7 @@ func (p *project) endOf(code *shard.CodeView) int64 {
 }
 
 func (p *project) lastDay(language string, code *shard.CodeView, end int64) string {
-	return mails.Day(language, time.UnixMilli(end-1).In(p.offers.ZoneOfCode(p.core.Catalog.View(), code)))
+	return p.core.Languages.Forms(language).DayOf(time.UnixMilli(end - 1).In(p.offers.ZoneOfCode(p.core.Catalog.View(), code)))
 }
 
 // wordCard is what the mail or the page of a card says.
@@ -56,7 +56,7 @@ func (p *project) wordCard(template, languages string, sold *shard.SoldCard, wis
 		return nil, err
 	}
 	w.values["name"], w.values["from"], w.values["message"] = wish.To, wish.From, wish.Message
-	w.values["amount"] = mails.Money(w.language, coupon.Currency(code.Currency), sold.Amount)
+	w.values["amount"] = p.core.Languages.Forms(w.language).Money(coupon.Currency(code.Currency), sold.Amount)
 	return w, nil
 }
 

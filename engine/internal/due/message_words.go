@@ -9,7 +9,6 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
-	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -38,7 +37,7 @@ func (p *project) letterOfMessage(d *done) ([]*core.Letter, error) {
 	}
 	switch kind {
 	case wire.AutomationBalanceEnds:
-		w.values["amount"] = mails.Money(w.language, coupon.Currency(code.Currency), d.Amount)
+		w.values["amount"] = p.core.Languages.Forms(w.language).Money(coupon.Currency(code.Currency), d.Amount)
 	case wire.AutomationPointsEnd:
 		w.values["points"] = strconv.FormatInt(d.Amount, 10)
 	default:
@@ -62,16 +61,16 @@ func (p *project) worth(language string, code *shard.CodeView) string {
 		if code.InPoints() {
 			return ""
 		}
-		return mails.Money(language, coupon.Currency(code.Currency), code.Balance)
+		return p.core.Languages.Forms(language).Money(coupon.Currency(code.Currency), code.Balance)
 	}
 	d := p.offers.RenderVoucher(p.core.Catalog.View(), code).Discount
 	switch {
 	case d == nil:
 	case d.Type == wire.DiscountPercent:
-		return mails.Percent(language, coupon.Percent(d.PercentOff.Value))
+		return p.core.Languages.Forms(language).Percent(coupon.Percent(d.PercentOff.Value))
 	case d.Type == wire.DiscountAmount:
 		if in, err := coupon.ParseCurrency(cmp.Or(d.Currency, p.settings().Currency)); err == nil {
-			return mails.Money(language, in, d.AmountOff.Value)
+			return p.core.Languages.Forms(language).Money(in, d.AmountOff.Value)
 		}
 	}
 	return ""
@@ -91,7 +90,7 @@ func (p *project) lettersOfBudget(d *done) (letters []*core.Letter, err error) {
 		if d.Text == wire.MeasureRedemptions {
 			return strconv.FormatInt(n, 10)
 		}
-		return mails.Money(language, in, n)
+		return p.core.Languages.Forms(language).Money(in, n)
 	}
 	m := p.core.Catalog.View().Campaign(d.Campaign)
 	values := map[string]string{"campaign": m.Name, "percent": strconv.FormatInt(offers.BudgetStep(d.Amount, d.Most), 10),

@@ -111,7 +111,7 @@ func (r *Redemption) answerSeveral(reply *shard.Reply, out *wire.RedeemResponse)
 	if err != nil {
 		return core.AsWire(r.C, err)
 	}
-	out.Inapplicable, out.Skipped, err = leftOutOf(r.C, rec)
+	out.Inapplicable, out.Skipped, err = r.E.leftOutOf(r.C, rec)
 	return err
 }
 

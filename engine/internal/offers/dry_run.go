@@ -74,7 +74,7 @@ func (r *Redemption) imagine(out *wire.RedeemResponse) error {
 	if out.Parent != nil {
 		out.Parent.Dry = true
 	}
-	out.Inapplicable, out.Skipped, err = leftOutOf(r.C, said)
+	out.Inapplicable, out.Skipped, err = r.E.leftOutOf(r.C, said)
 	return err
 }
 

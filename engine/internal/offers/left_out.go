@@ -53,7 +53,7 @@ func (r *Redemption) appendLeftOut(details []byte) []byte {
 }
 
 // leftOutOf reads what appendLeftOut wrote.
-func leftOutOf(c *core.Call, rec *shard.Record) (inapplicable, untried []wire.RedeemableResult, err error) {
+func (e *Offers) leftOutOf(c *core.Call, rec *shard.Record) (inapplicable, untried []wire.RedeemableResult, err error) {
 	text := shard.DetailOf(rec.Details, shard.TagLeftOut)
 	if text == nil {
 		return nil, nil, nil
@@ -67,15 +67,15 @@ func leftOutOf(c *core.Call, rec *shard.Record) (inapplicable, untried []wire.Re
 		l := &list[i]
 		object := cmp.Or(l.Object, wire.ObjectVoucher)
 		if _, refused := wire.Lookup(l.Key); !refused || l.Key == wire.SkipNoEffect {
-			all = append(all, Skipped(c, l.ID, l.Key, object))
+			all = append(all, e.Skipped(c, l.ID, l.Key, object))
 			continue
 		}
-		e := core.Fail(c, l.Key, l.Details)
-		e.ResourceID, e.ResourceType, e.Field = l.ID, object, l.Field
-		e.LimitScope, e.LimitPeriod, e.LimitMeasure = l.Scope, l.Period, l.Measure
-		e.ValidationRuleID, e.RuleKey = l.Rule, l.RuleKey
-		e.ShopperMessage = shopperSentence(c, e)
-		all = append(all, wire.RefusedWith(l.ID, e).Of(object))
+		refusal := core.Fail(c, l.Key, l.Details)
+		refusal.ResourceID, refusal.ResourceType, refusal.Field = l.ID, object, l.Field
+		refusal.LimitScope, refusal.LimitPeriod, refusal.LimitMeasure = l.Scope, l.Period, l.Measure
+		refusal.ValidationRuleID, refusal.RuleKey = l.Rule, l.RuleKey
+		refusal.ShopperMessage = e.shopperSentence(c, refusal)
+		all = append(all, wire.RefusedWith(l.ID, refusal).Of(object))
 	}
 	inapplicable, untried = wire.LeftOut(all)
 	return inapplicable, untried, nil

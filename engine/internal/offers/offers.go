@@ -42,19 +42,21 @@ type Offers struct {
 	Rewards      core.DocumentCache[RewardContent]
 	LoyaltyTiers core.DocumentCache[LoyaltyTierContent]
 
-	CodePools   codePools
-	Zones       zones
-	pool        sync.Pool // of *redemption
-	liveViews   liveViews
-	typos       typos
-	GiveBacks   giveBacks
-	RecentEdits recentEdits
-	sparing     atomic.Bool // see sparesOrders
+	CodePools        codePools
+	Zones            zones
+	pool             sync.Pool // of *redemption
+	liveViews        liveViews
+	typos            typos
+	shopperLanguages map[string]*shopperLanguage
+	GiveBacks        giveBacks
+	RecentEdits      recentEdits
+	sparing          atomic.Bool // see sparesOrders
 }
 
 // New returns offers that have opened nothing yet.
 func New(c *core.Core, n *node.Node, publicURL string) *Offers {
 	e := &Offers{core: c, node: n, Above: alone, PublicURL: publicURL, Metrics: newMetrics(c.Registerer)}
+	e.shopperLanguages = withAdded(c.Languages)
 	e.Rules.Most, e.sets.Most = rulesDecodedMax, setsDecodedMax
 	c.Allows, c.Owed = e.MayGiveBy, append(c.Owed, e.endCampaigns)
 	n.KeepsJournal, n.BeforeErasing = e.GiveBacks.stuck, e.beginTexts

@@ -109,7 +109,7 @@ func (e *Offers) answerChange(c *core.Call, g *core.ShardGroup, rec *shard.Recor
 	}
 	d.fill(out)
 	asFirst(out)
-	out.Inapplicable, out.Skipped, err = leftOutOf(c, rec)
+	out.Inapplicable, out.Skipped, err = e.leftOutOf(c, rec)
 	return err
 }
 

@@ -132,7 +132,7 @@ func (r *Redemption) told(p *part, why *wire.Error) *wire.Error {
 		details = typingError
 	}
 	hidden := core.Fail(r.C, wire.KeyNotApplicable, details)
-	hidden.ShopperMessage = shopperSentence(r.C, hidden)
+	hidden.ShopperMessage = r.E.shopperSentence(r.C, hidden)
 	return hidden
 }
 

@@ -43,7 +43,7 @@ func (e *Offers) tellSold(ctx context.Context, c *core.Call, req *wire.RedeemReq
 			_ = r.failed(r.Refusal()) // it is counted, and the caller gets no error
 		}
 		*out = wire.RedeemResponse{Redemptions: []wire.Redemption{}}
-		out.Inapplicable, out.Skipped, err = leftOutOf(c, &shard.Record{Details: r.appendLeftOut(nil)})
+		out.Inapplicable, out.Skipped, err = r.E.leftOutOf(c, &shard.Record{Details: r.appendLeftOut(nil)})
 	}
 	if err != nil {
 		return false, err

@@ -1,10 +1,15 @@
 package offers
 
 import (
+	"cmp"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/languages"
+	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -63,7 +68,7 @@ func (r *Redemption) forShopper(p *part, c *shard.Check, e *wire.Error) string {
 	if r.C.Languages == "" {
 		return ""
 	}
-	in, v := languageOf(r.C), &p.Look.View
+	in, v := r.E.languageOf(r.C), &p.Look.View
 	byRule := c.Outcome == p.broken.refusal && e.Field == ""
 	switch {
 	case byRule && p.broken.demand.Message != "":
@@ -79,11 +84,11 @@ func (r *Redemption) forShopper(p *part, c *shard.Check, e *wire.Error) string {
 }
 
 // shopperSentence is the sentence for a refusal of which no more is known than it says itself.
-func shopperSentence(c *core.Call, e *wire.Error) string {
+func (e *Offers) shopperSentence(c *core.Call, refusal *wire.Error) string {
 	if c.Languages == "" {
 		return ""
 	}
-	return languageOf(c).says[sentenceOf(e)]
+	return e.languageOf(c).says[sentenceOf(refusal)]
 }
 
 func sentenceOf(e *wire.Error) sentence {
@@ -100,24 +105,46 @@ func sentenceOf(e *wire.Error) sentence {
 }
 
 // Skipped is the verdict on a code that was not tried.
-func Skipped(c *core.Call, id, key, object string) wire.RedeemableResult {
+func (e *Offers) Skipped(c *core.Call, id, key, object string) wire.RedeemableResult {
 	verdict := wire.SkippedFor(id, key).Of(object)
-	verdict.Result.Details.ShopperMessage = shopperSentence(c, &wire.Error{Key: key})
+	verdict.Result.Details.ShopperMessage = e.shopperSentence(c, &wire.Error{Key: key})
 	return verdict
 }
 
 // languageOf is the first of the caller's languages that there are sentences in, whatever its region; else English.
-func languageOf(c *core.Call) *shopperLanguage {
+func (e *Offers) languageOf(c *core.Call) *shopperLanguage {
 	for _, tag := range Languages(c) {
-		name, _, _ := strings.Cut(strings.ReplaceAll(tag, "_", "-"), "-")
-		if known := shopperLanguages[strings.ToLower(name)]; known != nil {
+		tag = strings.ToLower(strings.ReplaceAll(tag, "_", "-"))
+		base, _, _ := strings.Cut(tag, "-")
+		if known := cmp.Or(e.shopperLanguages[tag], e.shopperLanguages[base]); known != nil {
 			return known
 		}
 	}
-	return shopperLanguages["en"]
+	return e.shopperLanguages[mails.English]
+}
+
+// ShopperSentences are all that there are, in English.
+func ShopperSentences() []string { return slices.Clone(ourShopperLanguages[mails.English].says[:]) }
+
+// withAdded returns our languages and those that the shop has added, by their tags in small letters.
+func withAdded(added languages.Set) map[string]*shopperLanguage {
+	all, english := maps.Clone(ourShopperLanguages), ourShopperLanguages[mails.English]
+	for _, l := range added {
+		if len(l.Shoppers) == 0 {
+			continue
+		}
+		tag := strings.ToLower(l.Tag)
+		base, _, _ := strings.Cut(tag, "-")
+		one := &shopperLanguage{added.Forms(l.Tag), cmp.Or(ourShopperLanguages[base], english).says}
+		for said, text := range english.says {
+			one.says[said] = cmp.Or(l.Shoppers[text], one.says[said])
+		}
+		all[base] = cmp.Or(all[base], one) // pt-BR will do for pt
+		all[tag] = one
+	}
+	return all
 }
 
 func (l *shopperLanguage) withAmount(said sentence, amount int64, in coupon.Currency) string {
-	money := strings.Replace(in.Decimal(amount), ".", l.decimal, 1) + " " + in.String()
-	return strings.Replace(l.says[said], amountPlace, money, 1)
+	return strings.ReplaceAll(l.says[said], amountPlace, l.forms.Money(in, amount))
 }

@@ -1,17 +1,19 @@
 package offers
 
+import "github.com/scrip-engine/scrip/mails"
+
 // shopperLanguage has all sentences in one language.
 type shopperLanguage struct {
-	decimal string // what stands before the cents
-	says    [sentenceCount]string
+	forms mails.Forms
+	says  [sentenceCount]string
 }
 
 // amountPlace is where a sentence has its amount.
 const amountPlace = "{amount}"
 
-// shopperLanguages are by their tags, without a region. A further language is one more table.
-var shopperLanguages = map[string]*shopperLanguage{
-	"en": {decimal: ".", says: [sentenceCount]string{
+// ourShopperLanguages are by their tags. Shops add others by a file: package languages.
+var ourShopperLanguages = map[string]*shopperLanguage{
+	"en": {forms: mails.FormsOf("en"), says: [sentenceCount]string{
 		sayInvalid:      "This code is not valid.",
 		sayNotYet:       "This code is not valid yet.",
 		sayExpired:      "This code has expired.",
@@ -37,7 +39,7 @@ var shopperLanguages = map[string]*shopperLanguage{
 		sayNotTogether:  "This code cannot be combined with your other codes.",
 		sayOtherFirst:   "Please remove the code that is not valid first.",
 	}},
-	"de": {decimal: ",", says: [sentenceCount]string{
+	"de": {forms: mails.FormsOf("de"), says: [sentenceCount]string{
 		sayInvalid:      "Dieser Code ist nicht gültig.",
 		sayNotYet:       "Dieser Code gilt noch nicht.",
 		sayExpired:      "Dieser Code ist abgelaufen.",

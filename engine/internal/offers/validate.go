@@ -149,9 +149,9 @@ func (r *Redemption) fillValidation(out *wire.ValidationResponse) error {
 			out.Redeemables = append(out.Redeemables, wire.RefusedWith(p.asked.ID, r.told(p, r.noted(p, r.refusalOf(p, why)))).Of(p.object()))
 			failed = !r.partial
 		case p.skip != "":
-			out.Redeemables = append(out.Redeemables, Skipped(r.C, p.asked.ID, p.skip, p.object()))
+			out.Redeemables = append(out.Redeemables, r.E.Skipped(r.C, p.asked.ID, p.skip, p.object()))
 		case failed:
-			out.Redeemables = append(out.Redeemables, Skipped(r.C, p.asked.ID, wire.SkipAfterRefusal, p.object()))
+			out.Redeemables = append(out.Redeemables, r.E.Skipped(r.C, p.asked.ID, wire.SkipAfterRefusal, p.object()))
 		default:
 			applied++
 			order, err := s.after(applied)

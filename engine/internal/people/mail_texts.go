@@ -34,7 +34,7 @@ func (e *People) MailTexts(ctx context.Context, c core.Call) (*wire.List[wire.Ma
 	out := offers.EmptyList[wire.MailText](wire.ListData)
 	for _, kind := range mails.Kinds() {
 		tags := []string{}
-		for tag := range kind.In {
+		for tag := range e.core.Languages.Mail(&kind) {
 			tags = append(tags, tag)
 		}
 		v.EachDocument(c.Caller.Project, catalog.DocumentMailText, func(d *catalog.Document) {

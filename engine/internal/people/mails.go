@@ -132,7 +132,7 @@ func (e *People) queued(body *mailBody) ([]byte, error) {
 // mailLanguage is the first of the wanted languages that there is a text in.
 func (e *People) mailLanguage(v catalog.View, project uint32, kind *mails.Kind, wanted []string) string {
 	there := promo.Message{Text: mails.English, In: map[string]string{}}
-	for tag := range kind.In {
+	for tag := range e.core.Languages.Mail(kind) {
 		there.In[tag] = tag
 	}
 	v.EachDocument(project, catalog.DocumentMailText, func(d *catalog.Document) {
@@ -150,7 +150,7 @@ func (e *People) mailText(v catalog.View, project uint32, kind *mails.Kind, lang
 			return *own
 		}
 	}
-	if text, ok := kind.In[language]; ok {
+	if text, ok := e.core.Languages.Mail(kind)[language]; ok {
 		return text
 	}
 	return kind.In[mails.English] // the project's text was deleted meanwhile
@@ -171,7 +171,7 @@ func (e *People) writeMail(v catalog.View, d *catalog.Document, body *mailBody) 
 	if err != nil {
 		zone = time.UTC
 	}
-	values[mails.Shop], values[mails.Until] = e.shopName(p), mails.Time(body.Language, time.UnixMilli(body.Until).In(zone))
+	values[mails.Shop], values[mails.Until] = e.shopName(p), e.core.Languages.Forms(body.Language).TimeOf(time.UnixMilli(body.Until).In(zone))
 	m := e.mailText(v, d.Project, kind, body.Language).Fill(values)
 	m.ID, m.To = d.ID, body.To
 	return &m, nil

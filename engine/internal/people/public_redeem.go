@@ -42,7 +42,7 @@ func (e *People) PublicValidate(ctx context.Context, c core.Call, s Shopper, req
 		case one.Refused != nil:
 			out.Redeemables = append(out.Redeemables, wire.RefusedWith(req.Redeemables[i].ID, one.Refused).Of(object))
 		case !partial:
-			out.Redeemables = append(out.Redeemables, offers.Skipped(call, req.Redeemables[i].ID, wire.SkipAfterRefusal, object))
+			out.Redeemables = append(out.Redeemables, e.offers.Skipped(call, req.Redeemables[i].ID, wire.SkipAfterRefusal, object))
 		}
 	}
 	offers.ListLeftOut(out, offers.ProjectOf(call, e.core.Catalog.View()), partial)

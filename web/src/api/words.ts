@@ -1,6 +1,14 @@
 import { queryOptions } from '@tanstack/react-query'
+import { languages } from '../text/speech'
 
-const keys = { german: ['words', 'de'] } as const
+const keys = { said: (language: string) => ['words', language] as const }
 
-/** What the server says in English, in German. */
-export const german = queryOptions({ queryKey: keys.german, queryFn: () => import('../text/said'), staleTime: Infinity })
+/** What the server says in English, in a language of the console. */
+export const saidIn = (language: string) => queryOptions({
+  queryKey: keys.said(language),
+  queryFn: async () => {
+    const [{ interpreter }, ours] = await Promise.all([import('../text/said'), /^de\b/.test(language) ? import('../text/said/german') : undefined])
+    return { say: interpreter({ ...ours?.germanSentences, ...languages().find((l) => l.tag === language)?.said }) }
+  },
+  staleTime: Infinity,
+})

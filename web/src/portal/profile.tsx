@@ -3,6 +3,7 @@ import { api, ask } from '../api/client'
 import { useDayField } from '../day-field'
 import { picture } from './code'
 import { remember, type Known } from './entry'
+import { OtherLanguages } from '../text/speech'
 import { useText } from './text'
 import type { Format } from './worth'
 
@@ -87,7 +88,7 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
         <Delete known={known} format={format} onSure={() => void change(() => ask(api.DELETE('/portal/v1/profile')), gone)} />
       </section>
       <section className="thumb">
-        <button type="button" className="big plain" lang={language === 'en' ? 'de' : 'en'} onClick={() => speak(language === 'en' ? 'de' : 'en')}>{t.otherLanguage}</button>
+        <OtherLanguages className="big plain" language={language} speak={speak} />
         <button type="button" className="big plain" onClick={() => leave(false)}>{t.leave}</button>
         <button type="button" className="big plain" onClick={() => leave(true)}>{t.leaveAll}</button>
       </section>

@@ -161,7 +161,7 @@ export const de: Text = {
   notPassed: 'Nicht bestanden',
   notReached: 'nicht erreicht',
   badAmount: 'Das könnte zwei Beträge meinen. Schreiben Sie 49,90 oder 1500,00',
-  otherMoneyOrders: (n: string, many: number) => `ohne ${n} ${many === 1 ? 'Bestellung' : 'Bestellungen'} in anderen Währungen`,
+  otherMoneyOrders: n('ohne # Bestellung in anderen Währungen', 'ohne # Bestellungen in anderen Währungen'),
   otherMoney: (currency: string) => `Das ist eine andere Währung. Beträge sind hier in ${currency}`,
 
   invite: 'Einladen',

@@ -160,7 +160,7 @@ export const en = {
   notPassed: 'Failed',
   notReached: 'not reached',
   badAmount: 'This could mean two amounts. Write 49.90 or 1500.00',
-  otherMoneyOrders: (n: string, many: number) => `without ${n} ${many === 1 ? 'order' : 'orders'} in other currencies`,
+  otherMoneyOrders: n('without # order in other currencies', 'without # orders in other currencies'),
   otherMoney: (currency: string) => `This is another currency. Amounts are in ${currency} here`,
 
   invite: 'Invite',

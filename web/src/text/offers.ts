@@ -168,7 +168,7 @@ export const en = {
   touchesHeld: n('one of them is in the hands of a customer', '# of them are in the hands of customers'),
   keepsTerms: 'What was redeemed before keeps its terms.',
 
-  codesText: (count: number) => n('One code', '# codes')(count),
+  codesText: n('One code', '# codes'),
 
   overview: 'Overview',
   handedOut: 'Handed out',
@@ -383,7 +383,7 @@ export const de: typeof en = {
   touchesHeld: m('einen davon hat schon jemand', '# davon hat schon jemand'),
   keepsTerms: 'Was schon eingelöst ist, behält seine Bedingungen.',
 
-  codesText: (count) => m('Ein Code', '# Codes')(count),
+  codesText: m('Ein Code', '# Codes'),
 
   overview: 'Überblick',
   handedOut: 'Ausgegeben',

@@ -64,10 +64,10 @@ export const en = {
     customer: 'Customers', project: 'Settings', key: 'Keys', staff_member: 'Team', staff_session: 'Sign-ins', mail_text: 'Texts of mails', automations: 'Automations', job: 'Jobs', code_list: 'Lists of codes', pin_list: 'Lists of PINs',
   } as Record<string, string>,
   /** An event of the API, as campaign.updated. */
-  auditHappened: (event: string) => {
-    const [object = '', what = ''] = event.split('.')
-    return `${object.replaceAll('_', ' ')} ${what.replaceAll('_', ' ')}:`
-  },
+  auditHappened: (area: string, deed: string) => `${area}, ${deed}:`,
+  auditDeeds: {
+    created: 'created', updated: 'changed', deleted: 'deleted', enabled: 'switched on', disabled: 'switched off', finished: 'finished', revoked: 'revoked', rotated: 'renewed', balance_changed: 'balance changed', balances_ended: 'balances ended', put: 'changed', published: 'handed out', exported: 'exported', page_link_created: 'link to her page', token_created: 'key to her page', pin_set: 'new PIN', pin_removed: 'PIN removed', pin_wait_ended: 'wait after wrong PINs ended',
+  } as Record<string, string>,
   keys: 'Keys',
   keysLead: 'Programs ask with a key: your shop, your tills, your newsletter.',
   newKey: 'New key',
@@ -187,10 +187,9 @@ export const de: typeof en = {
     campaign: 'Kampagnen', voucher: 'Codes und Guthaben', vouchers: 'Viele Codes auf einmal', validation_rule: 'Regeln', promotion_tier: 'Aktionen', product: 'Produkte', segment: 'Segmente',
     customer: 'Kunden', project: 'Einstellungen', key: 'Schlüssel', staff_member: 'Team', staff_session: 'Anmeldungen', mail_text: 'Texte der Mails', automations: 'Automatik', job: 'Aufträge', code_list: 'Listen von Codes', pin_list: 'Listen von PINs',
   },
-  auditHappened: (event) => {
-    const [object = '', what = ''] = event.split('.')
-    const done: Record<string, string> = { created: 'angelegt', updated: 'geändert', deleted: 'gelöscht', enabled: 'eingeschaltet', disabled: 'ausgeschaltet', finished: 'beendet', revoked: 'widerrufen', rotated: 'erneuert', balance_changed: 'geändert', balances_ended: 'Guthaben verfallen', put: 'geändert', published: 'ausgegeben', exported: 'mitgenommen', page_link_created: 'Link zur eigenen Seite', token_created: 'Schlüssel zur eigenen Seite', pin_set: 'neue PIN', pin_removed: 'PIN entfernt', pin_wait_ended: 'Wartezeit nach falschen PINs beendet' }
-    return `${de.auditAreas[object] ?? object.replaceAll('_', ' ')}, ${done[what] ?? what.replaceAll('_', ' ')}:`
+  auditHappened: (area, deed) => `${area}, ${deed}:`,
+  auditDeeds: {
+    created: 'angelegt', updated: 'geändert', deleted: 'gelöscht', enabled: 'eingeschaltet', disabled: 'ausgeschaltet', finished: 'beendet', revoked: 'widerrufen', rotated: 'erneuert', balance_changed: 'geändert', balances_ended: 'Guthaben verfallen', put: 'geändert', published: 'ausgegeben', exported: 'mitgenommen', page_link_created: 'Link zur eigenen Seite', token_created: 'Schlüssel zur eigenen Seite', pin_set: 'neue PIN', pin_removed: 'PIN entfernt', pin_wait_ended: 'Wartezeit nach falschen PINs beendet',
   },
   keys: 'Schlüssel',
   keysLead: 'Programme fragen mit einem Schlüssel: Ihr Shop, Ihre Kassen, Ihr Newsletter.',

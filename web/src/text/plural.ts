@@ -1,8 +1,15 @@
-type Forms = { one: string; other: string }
+export type Forms = Partial<Record<Intl.LDMLPluralRule, string>> & { other: string }
 
-/** A text with a number in it, in the form that the language has for it. */
-export function plural(language: string, forms: Forms): (n: number) => string {
+const known = new WeakMap<object, Forms>()
+
+/** A text with a number in it, at #, in the form that the language has for it. Further values stand at {2}, {3}, … */
+export function plural<More extends unknown[] = []>(language: string, forms: Forms): (n: number, ...more: More) => string {
   const rules = new Intl.PluralRules(language)
   const digits = new Intl.NumberFormat(language)
-  return (n) => (rules.select(n) === 'one' ? forms.one : forms.other).replace('#', digits.format(n))
+  const text = (n: number, ...more: More) => (forms[rules.select(n)] ?? forms.other).replace(/#|\{(\d)\}/g, (_, at?: string) => (at ? String(more[Number(at) - 2] ?? '') : digits.format(n)))
+  known.set(text, forms)
+  return text
 }
+
+/** The forms of what plural has made. */
+export const formsOf = (text: object) => known.get(text)

@@ -1,10 +1,22 @@
 import { createContext, useContext, useEffect, useMemo, useState, type ReactNode } from 'react'
+import { translated, type Words } from './translation'
 
-const languages = ['en', 'de'] as const
-export type Language = (typeof languages)[number]
+export type Language = { tag: string; /** What it calls itself. */ name: string; words?: Words; /** What the server says, by the English sentences. */ said?: Record<string, string> }
+
+const ours: Language[] = [{ tag: 'en', name: 'English' }, { tag: 'de', name: 'Deutsch' }]
+let all: Language[] | undefined
+
+/** Ours, and those that the shop has added: the server writes them into the page. */
+export function languages(): Language[] {
+  if (all) return all
+  const added: Language[] = JSON.parse(document.getElementById('languages')?.textContent || '[]')
+  return (all = [...ours.filter((one) => !added.some((l) => l.tag === one.tag)), ...added])
+}
+
 const stored = 'scrip-language'
-
-const isLanguage = (value: string | null | undefined): value is Language => languages.some((l) => l === value)
+const baseOf = (tag: string) => tag.split('-')[0] ?? tag
+const byTag = (tag: string) => languages().find((l) => l.tag.toLowerCase() === tag.toLowerCase())
+const nearest = (tag: string) => byTag(tag) ?? byTag(baseOf(tag)) ?? languages().find((l) => baseOf(l.tag) === baseOf(tag))
 
 /** A frame of another site may have no storage: then a choice lasts as long as the page. */
 function storage(): Storage | undefined {
@@ -15,30 +27,32 @@ function storage(): Storage | undefined {
   }
 }
 
-function preferred(): Language {
-  const chosen = storage()?.getItem(stored)
-  if (isLanguage(chosen)) return chosen
-  return navigator.languages.map((l) => l.slice(0, 2)).find(isLanguage) ?? 'en'
-}
+let chosenNow = ''
+const chosen = () => chosenNow || storage()?.getItem(stored) || ''
+const preferred = () => [chosen(), ...navigator.languages].map(nearest).find(Boolean)?.tag ?? 'en'
 
-type Spoken<T> = { t: T; language: Language; /** How dates and numbers are written. */ locale: string; speak: (language: Language) => void }
+/** What the viewer reads, as Accept-Language: what the shop has written may be in a language of hers that the page has not. */
+export const acceptLanguage = () => [chosen(), ...navigator.languages, preferred()].filter(Boolean).join(',')
+
+type Spoken<T> = { t: T; language: string; /** How dates and numbers are written. */ locale: string; speak: (language: string) => void }
 
 /** What the pages of an entry need to speak its viewer's language. */
-export function speech<T>(texts: Record<Language, T>) {
+export function speech<T>(texts: { en: T; de: T }) {
   const Speech = createContext<Spoken<T>>({ t: texts.en, language: 'en', locale: 'en', speak: () => undefined })
 
   function Speaks({ children }: { children: ReactNode }) {
-    const [language, setLanguage] = useState<Language>(preferred)
+    const [language, setLanguage] = useState(preferred)
     useEffect(() => {
       document.documentElement.lang = language
     }, [language])
     const spoken = useMemo(
       () => ({
-        t: texts[language],
+        t: translated(baseOf(language) === 'de' ? texts.de : texts.en, byTag(language)?.words, language),
         language,
-        locale: navigator.languages.find((l) => l.startsWith(language)) ?? language,
-        speak: (next: Language) => {
+        locale: navigator.languages.find((l) => l === language || l.startsWith(`${language}-`)) ?? language,
+        speak: (next: string) => {
           storage()?.setItem(stored, next)
+          chosenNow = next
           setLanguage(next)
         },
       }),
@@ -47,4 +61,9 @@ export function speech<T>(texts: Record<Language, T>) {
     return <Speech value={spoken}>{children}</Speech>
   }
   return { Speaks, useText: () => useContext(Speech) }
+}
+
+/** A button for each language but the one that is spoken. */
+export function OtherLanguages({ language, speak, className }: Pick<Spoken<unknown>, 'language' | 'speak'> & { className?: string }) {
+  return languages().filter((l) => l.tag !== language).map((l) => <button key={l.tag} type="button" className={className} lang={l.tag} onClick={() => speak(l.tag)}>{l.name}</button>)
 }

@@ -1,5 +1,6 @@
 import { useState, type FormEvent } from 'react'
 import { api, ask, Refused } from '../api/client'
+import { OtherLanguages } from '../text/speech'
 import { useText } from './text'
 import { inWords, type Trouble } from './trouble'
 
@@ -36,7 +37,7 @@ export function SignIn({ onIn }: { onIn: () => void }) {
         {factor && <label>{t.appCode}<input value={form.code} onChange={set('code')} autoComplete="one-time-code" inputMode="numeric" required autoFocus /></label>}
         {wrong && <p className="wrong" role="alert">{wrong}</p>}
         <button type="submit" className="big" disabled={busy}>{t.signIn}</button>
-        <button type="button" className="big plain" lang={language === 'en' ? 'de' : 'en'} onClick={() => speak(language === 'en' ? 'de' : 'en')}>{t.otherLanguage}</button>
+        <OtherLanguages className="big plain" language={language} speak={speak} />
       </form>
     </main>
   )

@@ -4,6 +4,7 @@ import { formats } from '../formats'
 import { NewTill, scannerKnown } from './new-till'
 import { Sale } from './sale-page'
 import { SignIn } from './sign-in'
+import { OtherLanguages } from '../text/speech'
 import { useText } from './text'
 import { inWords, type Trouble } from './trouble'
 import { Unsettled } from './unsettled'
@@ -93,7 +94,7 @@ function Top({ name, member, projects, here, onProject, onLeave, onTry }: Bar) {
         <div className="menu" onClick={(e) => e.currentTarget.closest('details')?.removeAttribute('open')}>
           {projects.map((p, i) => p.id !== here && <button type="button" key={p.id} onClick={() => onProject(i === 0 ? '' : p.id)}>{t.sellFor(p.name)}</button>)}
           <button type="button" onClick={onTry}>{t.testScanner}</button>
-          <button type="button" lang={language === 'en' ? 'de' : 'en'} onClick={() => speak(language === 'en' ? 'de' : 'en')}>{t.otherLanguage}</button>
+          <OtherLanguages language={language} speak={speak} />
           <button type="button" onClick={onLeave}>{t.signOut}</button>
         </div>
       </details>

@@ -81,7 +81,7 @@ function Overview({ c, summary: s, error }: { c: Shown; summary: Summary | undef
         <div><dt>{t.used}</dt><dd>{f.count(s && usesOf(s))}</dd></div>
         <div><dt>{t.rolledBack}</dt><dd>{f.count(s?.redemptions.total_rolled_back)}</dd></div>
         <div><dt>{cards ? t.takenOffCards : t.discountGiven}</dt><dd>{f.money(cards ? s?.redemptions.total_gift_amount : s?.redemptions.total_discount_amount, cards?.currency)}{(s?.redemptions.other_gift_amounts ?? []).map((o) => ` + ${f.money(o.redeemed_amount, o.currency)}`)}{returned}</dd></div>
-        <div><dt>{t.ordersWith}</dt><dd>{f.money(s?.redemptions.total_order_amount)}{returned}{others > 0 && <small>{t.otherMoneyOrders(f.count(others), others)}</small>}</dd></div>
+        <div><dt>{t.ordersWith}</dt><dd>{f.money(s?.redemptions.total_order_amount)}{returned}{others > 0 && <small>{t.otherMoneyOrders(others)}</small>}</dd></div>
       </dl>
       <div className="cols">
         <div>

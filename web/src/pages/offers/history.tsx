@@ -6,7 +6,7 @@ import { useFormat } from '../../format'
 import { Blank, Failed, Waiting } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
-import { Changes } from '../people/audit'
+import { Changes, Happened } from '../people/audit'
 
 /** Who has changed a campaign, with what stood before and after. */
 export function History({ campaign }: { campaign: string }) {
@@ -26,7 +26,7 @@ export function History({ campaign }: { campaign: string }) {
           <tbody aria-busy={!list.data}>
             {!list.data && <Waiting columns={3} />}
             {list.data?.data.map((a) => (
-              <tr key={a.id}><td className="a5">{t.auditHappened(a.event)}<Changes entry={a} /></td><td className="a1">{a.by || t.auditServer}<span className="sub">{a.by_type === 'key' && t.auditKey}</span></td><td className="nowrap a2">{f.time(a.created_at)}</td></tr>
+              <tr key={a.id}><td className="a5"><Happened event={a.event} /><Changes entry={a} /></td><td className="a1">{a.by || t.auditServer}<span className="sub">{a.by_type === 'key' && t.auditKey}</span></td><td className="nowrap a2">{f.time(a.created_at)}</td></tr>
             ))}
           </tbody>
         </table>

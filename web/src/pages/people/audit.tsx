@@ -42,7 +42,7 @@ export function Audit() {
             {list.data?.data.map((a) => (
               <tr key={a.id}>
                 <td className="a1">
-                  {t.auditHappened(a.event)} <button type="button" className="link" onClick={() => show({ resource: a.resource_id })}>{a.resource_name || a.resource_id}</button>
+                  <Happened event={a.event} /> <button type="button" className="link" onClick={() => show({ resource: a.resource_id })}>{a.resource_name || a.resource_id}</button>
                   <Changes entry={a} />
                 </td>
                 <td className="a3">{a.by || t.auditServer}<span className="sub">{a.by_type === 'key' && t.auditKey}</span></td>
@@ -76,4 +76,11 @@ export function Changes({ entry }: { entry: AuditEntry }) {
       ))}
     </ul>
   )
+}
+
+/** An event of the audit log in words. One of a later version is spelled out. */
+export function Happened({ event }: { event: string }) {
+  const { t } = useText()
+  const [area = '', deed = ''] = event.split('.')
+  return t.auditHappened(t.auditAreas[area] ?? area.replaceAll('_', ' '), t.auditDeeds[deed] ?? deed.replaceAll('_', ' '))
 }

@@ -38,7 +38,7 @@ export function Customer() {
       </PageHead>
       <dl className="figs">
         <div><dt>{t.desk.ordersCount}</dt><dd>{f.count(o?.total_count)}{may('redemptions') && <Uncounted customer={c.id} counted={o?.total_count ?? 0} />}</dd></div>
-        <div><dt>{t.desk.ordersSum}</dt><dd>{f.money(o?.total_amount)}{others > 0 && <small>{t.otherMoneyOrders(f.count(others), others)}</small>}</dd></div>
+        <div><dt>{t.desk.ordersSum}</dt><dd>{f.money(o?.total_amount)}{others > 0 && <small>{t.otherMoneyOrders(others)}</small>}</dd></div>
         <div><dt>{t.desk.lastOrder}</dt><dd>{f.day(o?.last_order_date) || '–'}</dd></div>
         <div><dt>{t.redemptions}</dt><dd>{f.count(c.summary?.redemptions.total_succeeded)}</dd></div>
       </dl>

@@ -1,12 +1,5 @@
-import { columns } from './columns'
-import { files } from './files'
-import { forms } from './forms'
-import { rarely } from './rarely'
-import { refused } from './refused'
-import { systems } from './systems'
-
 // A sentence of the server is its own key. {} stands for what the server has put into it, which is {1}, {2}, …
-// in ours. web/said_test.go says which sentences have none.
+// in ours.
 
 type Sentence = { form: RegExp; said: string; joins: boolean }
 
@@ -24,15 +17,8 @@ function sentencesOf(texts: Record<string, string>): Sentence[] {
     .map(([key, said]) => ({ joins: joins(key), form: new RegExp(`^${key.split('{}').map(literal).join('(.*?)')}$`, 's'), said }))
 }
 
-const all = sentencesOf({ ...refused, ...rarely, ...forms, ...columns, ...files, ...systems })
 /** What goes on from the name of a field or of a column. */
-const predicates = sentencesOf(Object.fromEntries(Object.entries({ ...rarely, ...forms, ...files, ...systems }).filter(([key]) => /^(has|is|may|must|needs|says|takes|can|cannot|was|gives|does|belongs|makes|stands|names|repeats|changed|occurs)\b/.test(key))))
-
-function fill({ form, said, joins: both }: Sentence, text: string): string | undefined {
-  const found = form.exec(text)
-  if (!found || (both && german(found[1] ?? '') === found[1])) return undefined
-  return said.replace(/\{(\d)\}/g, (_, n: string) => german(found[Number(n)] ?? ''))
-}
+const predicate = /^(has|is|may|must|needs|says|takes|can|cannot|was|gives|does|belongs|makes|stands|names|repeats|changed|occurs)\b/
 
 function first<T>(list: Sentence[], use: (s: Sentence) => T | undefined): T | undefined {
   for (const s of list) {
@@ -42,18 +28,30 @@ function first<T>(list: Sentence[], use: (s: Sentence) => T | undefined): T | un
   return undefined
 }
 
-function known(text: string): string | undefined {
-  const whole = first(all, (s) => fill(s, text))
-  if (whole !== undefined) return whole
-  for (let at = text.indexOf(' '); at > 0; at = text.indexOf(' ', at + 1)) {
-    const rest = first(predicates, (s) => fill(s, text.slice(at + 1)))
-    if (rest !== undefined) return text.slice(0, at) + (/^\p{Lu}/u.test(rest) ? ': ' : ' ') + rest
-  }
-  return undefined
-}
+/** Says what the server says in another language, as far as the texts know it: sentence by sentence, and the rest as it is. */
+export function interpreter(texts: Record<string, string>): (text: string) => string {
+  const all = sentencesOf(texts)
+  const predicates = sentencesOf(Object.fromEntries(Object.entries(texts).filter(([key]) => predicate.test(key))))
 
-/** What the server says, in German as far as we know it: sentence by sentence, and the rest as it is. */
-export function german(text: string): string {
-  if (!/\p{L}{2}/u.test(text)) return text
-  return known(text) ?? text.split(/(?<=[.?]) (?=\p{Lu})/u).map((one) => known(one) ?? (one.endsWith('.') ? (known(one.slice(0, -1)) ?? one.slice(0, -1)) + '.' : one)).join(' ')
+  function fill({ form, said, joins: both }: Sentence, text: string): string | undefined {
+    const found = form.exec(text)
+    if (!found || (both && say(found[1] ?? '') === found[1])) return undefined
+    return said.replace(/\{(\d)\}/g, (_, n: string) => say(found[Number(n)] ?? ''))
+  }
+
+  function known(text: string): string | undefined {
+    const whole = first(all, (s) => fill(s, text))
+    if (whole !== undefined) return whole
+    for (let at = text.indexOf(' '); at > 0; at = text.indexOf(' ', at + 1)) {
+      const rest = first(predicates, (s) => fill(s, text.slice(at + 1)))
+      if (rest !== undefined) return text.slice(0, at) + (/^\p{Lu}/u.test(rest) ? ': ' : ' ') + rest
+    }
+    return undefined
+  }
+
+  function say(text: string): string {
+    if (!/\p{L}{2}/u.test(text)) return text
+    return known(text) ?? text.split(/(?<=[.?]) (?=\p{Lu})/u).map((one) => known(one) ?? (one.endsWith('.') ? (known(one.slice(0, -1)) ?? one.slice(0, -1)) + '.' : one)).join(' ')
+  }
+  return say
 }

@@ -1,0 +1,43 @@
+package languages
+
+import (
+	"cmp"
+	"maps"
+	"strings"
+
+	"github.com/scrip-engine/scrip/mails"
+)
+
+// Set is the languages that a shop has added. nil is none.
+type Set []*Language
+
+func (s Set) byTag(tag string) *Language {
+	for _, l := range s {
+		if strings.EqualFold(l.Tag, tag) {
+			return l
+		}
+	}
+	return nil
+}
+
+// Forms says how days and amounts are written in a language.
+func (s Set) Forms(tag string) mails.Forms {
+	l := s.byTag(tag)
+	if l == nil {
+		return mails.FormsOf(tag)
+	}
+	base, _, _ := strings.Cut(tag, "-")
+	ours := mails.FormsOf(base)
+	return mails.Forms{Decimal: cmp.Or(l.Forms.Decimal, ours.Decimal), Day: cmp.Or(l.Forms.Day, ours.Day), Time: cmp.Or(l.Forms.Time, ours.Time)}
+}
+
+// Mail returns the texts of a mail by their languages, ours too.
+func (s Set) Mail(kind *mails.Kind) map[string]mails.Text {
+	all := maps.Clone(kind.In)
+	for _, l := range s {
+		if text, ok := l.Mails[kind.Name]; ok {
+			all[l.Tag] = text
+		}
+	}
+	return all
+}

@@ -1,0 +1,16 @@
+import { en as consoleTexts } from './en'
+import { en as customer } from './portal'
+import { germanSentences } from './said/german'
+import { en as till } from './till'
+import { wordsOf } from './translation'
+
+/** The texts of each page. */
+export const english = { customer, till, console: consoleTexts }
+
+function numbered(sentence: string) {
+  let n = 0
+  return sentence.replaceAll('{}', () => `{${++n}}`)
+}
+
+/** All that there is to translate. */
+export const englishWords = { ...(wordsOf(english) as object), server: Object.fromEntries(Object.keys(germanSentences).map((sentence) => [sentence, numbered(sentence)])) }

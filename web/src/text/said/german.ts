@@ -1,0 +1,9 @@
+import { columns } from './columns'
+import { files } from './files'
+import { forms } from './forms'
+import { rarely } from './rarely'
+import { refused } from './refused'
+import { systems } from './systems'
+
+/** What the server says, in German. web/said_test.go says which sentences have none. */
+export const germanSentences: Record<string, string> = { ...refused, ...rarely, ...forms, ...columns, ...files, ...systems }

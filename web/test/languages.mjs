@@ -1,0 +1,30 @@
+// A language that a shop has added by a file (languages/fr.json), on all three pages.
+import { address, asks, expect, owner, person, test } from './browser.mjs'
+
+await test(async () => {
+  const olga = await owner()
+  await olga.getByRole('button', { name: /Olga/ }).click()
+  await olga.getByRole('menuitem', { name: 'Français' }).click()
+  await olga.getByRole('link', { name: 'Campagnes' }).waitFor()
+  await olga.getByText('Heures de UTC').waitFor()
+  await olga.getByRole('link', { name: 'Settings' }).waitFor() // what the file lacks is English
+  expect('the page says its language', (await olga.locator('html').getAttribute('lang')) === 'fr')
+
+  const customer = await asks(olga, 'POST', '/v1/customers', { source_id: 'anne', name: 'Anne' })
+  await asks(olga, 'POST', '/v1/vouchers/BIENTOT', { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 10 }, expiration_date: new Date(Date.now() + 47 * 3_600_000).toISOString() })
+  await asks(olga, 'POST', '/v1/publications', { voucher: 'BIENTOT', customer: { id: customer.id } })
+  const anne = await person({ locale: 'fr-CA' })
+  await anne.goto(address + (await asks(olga, 'POST', `/v1/customers/${customer.id}/portal-link`)).path)
+  await anne.getByRole('heading', { name: 'Vos bons </script><b>' }).waitFor()
+  await anne.getByText(/Jusqu’au .*encore 2 jours/).waitFor()
+
+  await anne.goto(`${address}/till/`)
+  await anne.getByRole('button', { name: 'Se connecter' }).waitFor()
+  await anne.getByRole('button', { name: 'English' }).click()
+  await anne.getByRole('button', { name: 'Français' }).waitFor()
+
+  const refused = await olga.request.post(`${address}/v1/validations`, { headers: { 'X-Scrip-Console': '1', 'Accept-Language': 'fr-CH, en;q=0.5' }, data: { redeemables: [{ object: 'voucher', id: 'AUCUN' }], order: { amount: 100 } } })
+  expect('a shopper is refused in French', (await refused.text()).includes('"shopper_message":"Ce code n’est pas valable."'))
+  const texts = await asks(olga, 'GET', '/staff/v1/mail-texts')
+  expect('a mail is in French, too', texts.data.some((m) => m.id === 'sign_in_code.fr' && m.subject === 'Votre code pour {shop}' && !m.own))
+})
