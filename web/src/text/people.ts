@@ -58,15 +58,24 @@ export const en = {
     active: 'active', amount_limit: 'at most', amount_off: 'off', balance: 'on the card', codes: 'codes', currency: 'currency', discount_amount: 'limit for discounts', expiration_date: 'ends', fixed_amount: 'for',
     gift_amount: 'on new cards', goodwill_a_day: 'goodwill a day', card_sales_a_day: 'gift cards sold a day', holder_id: 'for', name: 'name', per_customer: 'uses for each customer', percent_off: 'per cent off', points: 'points', price: 'price', quantity: 'uses', role: 'role',
     start_date: 'begins', validation_rules: 'validation rules',
+    description: 'description', disabled: 'disabled', email: 'e-mail address', phone: 'phone', metadata: 'notes', limits: 'limits', rules: 'conditions', time_zone: 'time zone', category: 'category', draft: 'draft', type: 'kind',
+    redemptions: 'uses', reason: 'reason', status: 'state', url: 'address', events: 'events', subject: 'subject', body: 'text', scopes: 'rights', networks: 'networks', banner: 'banner', pattern: 'look of codes',
   } as Record<string, string>,
   auditAreas: {
     campaign: 'Campaigns', voucher: 'Codes and balances', vouchers: 'Many codes at once', validation_rule: 'Rules', promotion_tier: 'Promotions', product: 'Products', segment: 'Segments',
     customer: 'Customers', project: 'Settings', key: 'Keys', staff_member: 'Team', staff_session: 'Sign-ins', mail_text: 'Texts of mails', automations: 'Automations', job: 'Jobs', code_list: 'Lists of codes', pin_list: 'Lists of PINs',
   } as Record<string, string>,
+  /** What the log has, and nobody looks for. */
+  auditOthers: {
+    cluster: 'Servers', node: 'Servers', sku: 'Variants', product_collection: 'Collections', former_collection: 'Collections', members: 'Members of a list', category: 'Categories', metadata_schema: 'Fields of notes',
+    promotion_stack: 'Stacks of promotions', reward: 'Rewards', reward_assignment: 'Rewards', earning_rule: 'Rules for points', loyalty_tier: 'Tiers of a loyalty program', voucher_terms: 'Terms of a code',
+    referral: 'Referrals', referee: 'Referrals', earnings: 'Points', export: 'Exports', backup: 'Backups', webhook: 'Webhooks', sink: 'Queues for events', source: 'Queues for commands', import_answer: 'Answers about files',
+  } as Record<string, string>,
   /** An event of the API, as campaign.updated. */
   auditHappened: (area: string, deed: string) => `${area}, ${deed}:`,
   auditDeeds: {
     created: 'created', updated: 'changed', deleted: 'deleted', enabled: 'switched on', disabled: 'switched off', finished: 'finished', revoked: 'revoked', rotated: 'renewed', balance_changed: 'balance changed', balances_ended: 'balances ended', put: 'changed', published: 'handed out', exported: 'exported', page_link_created: 'link to her page', token_created: 'key to her page', pin_set: 'new PIN', pin_removed: 'PIN removed', pin_wait_ended: 'wait after wrong PINs ended',
+    cancelled: 'stopped', initialised: 'set up', restored: 'restored from a backup', signing_key_changed: 'new key for signing',
   } as Record<string, string>,
   keys: 'Keys',
   keysLead: 'Programs ask with a key: your shop, your tills, your newsletter.',
@@ -182,14 +191,22 @@ export const de: typeof en = {
     active: 'aktiv', amount_limit: 'höchstens', amount_off: 'Rabatt', balance: 'auf der Karte', codes: 'Codes', currency: 'Währung', discount_amount: 'Grenze für Rabatte', expiration_date: 'endet', fixed_amount: 'für',
     gift_amount: 'auf neuen Karten', goodwill_a_day: 'Kulanz am Tag', card_sales_a_day: 'verkaufte Geschenkkarten am Tag', holder_id: 'für', name: 'Name', per_customer: 'Einlösungen je Kunde', percent_off: 'Rabatt in Prozent', points: 'Punkte', price: 'Preis', quantity: 'Einlösungen', role: 'Rolle',
     start_date: 'beginnt', validation_rules: 'Validierungsregeln',
+    description: 'Beschreibung', disabled: 'gesperrt', email: 'E-Mail-Adresse', phone: 'Telefon', metadata: 'Notizen', limits: 'Grenzen', rules: 'Bedingungen', time_zone: 'Zeitzone', category: 'Kategorie', draft: 'Entwurf', type: 'Art',
+    redemptions: 'Einlösungen', reason: 'Grund', status: 'Stand', url: 'Adresse', events: 'Ereignisse', subject: 'Betreff', body: 'Text', scopes: 'Rechte', networks: 'Netze', banner: 'Banner', pattern: 'Aussehen der Codes',
   },
   auditAreas: {
     campaign: 'Kampagnen', voucher: 'Codes und Guthaben', vouchers: 'Viele Codes auf einmal', validation_rule: 'Regeln', promotion_tier: 'Aktionen', product: 'Produkte', segment: 'Segmente',
-    customer: 'Kunden', project: 'Einstellungen', key: 'Schlüssel', staff_member: 'Team', staff_session: 'Anmeldungen', mail_text: 'Texte der Mails', automations: 'Automatik', job: 'Aufträge', code_list: 'Listen von Codes', pin_list: 'Listen von PINs',
+    customer: 'Kunden', project: 'Einstellungen', key: 'Schlüssel', staff_member: 'Team', staff_session: 'Anmeldungen', mail_text: 'Texte der Mails', automations: 'Automatik', job: 'Aufgaben', code_list: 'Listen von Codes', pin_list: 'Listen von PINs',
+  },
+  auditOthers: {
+    cluster: 'Server', node: 'Server', sku: 'Varianten', product_collection: 'Sammlungen', former_collection: 'Sammlungen', members: 'Einträge einer Liste', category: 'Kategorien', metadata_schema: 'Felder der Notizen',
+    promotion_stack: 'Stapel von Aktionen', reward: 'Prämien', reward_assignment: 'Prämien', earning_rule: 'Regeln für Punkte', loyalty_tier: 'Stufen eines Treueprogramms', voucher_terms: 'Bedingungen eines Codes',
+    referral: 'Empfehlungen', referee: 'Empfehlungen', earnings: 'Punkte', export: 'Exporte', backup: 'Sicherungen', webhook: 'Webhooks', sink: 'Queues für Ereignisse', source: 'Queues für Befehle', import_answer: 'Antworten zu Dateien',
   },
   auditHappened: (area, deed) => `${area}, ${deed}:`,
   auditDeeds: {
     created: 'angelegt', updated: 'geändert', deleted: 'gelöscht', enabled: 'eingeschaltet', disabled: 'ausgeschaltet', finished: 'beendet', revoked: 'widerrufen', rotated: 'erneuert', balance_changed: 'geändert', balances_ended: 'Guthaben verfallen', put: 'geändert', published: 'ausgegeben', exported: 'mitgenommen', page_link_created: 'Link zur eigenen Seite', token_created: 'Schlüssel zur eigenen Seite', pin_set: 'neue PIN', pin_removed: 'PIN entfernt', pin_wait_ended: 'Wartezeit nach falschen PINs beendet',
+    cancelled: 'angehalten', initialised: 'eingerichtet', restored: 'aus einer Sicherung zurückgeholt', signing_key_changed: 'neuer Schlüssel zum Signieren',
   },
   keys: 'Schlüssel',
   keysLead: 'Programme fragen mit einem Schlüssel: Ihr Shop, Ihre Kassen, Ihr Newsletter.',

@@ -6,6 +6,7 @@ import * as customers from '../../api/customers'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead } from '../../parts'
+import { useSaid } from '../../said'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { CampaignPick } from '../service/parts'
@@ -69,6 +70,7 @@ export function Automations() {
 
 function Edit({ all }: { all: All }) {
   const { t } = useText()
+  const said = useSaid()
   const f = useFormat()
   const may = useMay()
   const consents = useQuery({ ...customers.consents, enabled: may('customers', 'read') })
@@ -110,7 +112,7 @@ function Edit({ all }: { all: All }) {
                 <Checkbox label={t.auto.kinds[kind.name]} checked={one.on} onChange={(e) => change({ on: e.currentTarget.checked })} />
                 {one.on && (
                   <div className="then fields">
-                    {now?.error && <Note tone="warn">{t.auto.failed(f.time(now.error_at), now.error)}</Note>}
+                    {now?.error && <Note tone="warn">{t.auto.failed(f.time(now.error_at), said(now.error))}</Note>}
                     {'gives' in kind && <CampaignPick label={t.auto.campaign} value={one.campaign} onPick={(campaign) => change({ campaign })} required />}
                     {'days' in kind && number(t.auto.days[kind.days], one.days, (days) => change({ days }))}
                     <Choice label={t.auto.channel} value={one.channel} onChange={(channel) => change({ channel })}

@@ -64,7 +64,8 @@ export function Audit() {
 export function Changes({ entry }: { entry: AuditEntry }) {
   const { t } = useText()
   const f = useFormat()
-  const said = (value: unknown, currency?: string) => {
+  const said = (value: unknown, { field, currency }: AuditEntry['changes'][number]) => {
+    if (field === 'role' && typeof value === 'string') return (t.roles as Record<string, string>)[value] ?? t.keyRoles[value] ?? value
     if (typeof value === 'number') return currency ? f.money(value, currency) : f.count(value)
     if (typeof value === 'boolean') return value ? t.auditYes : t.auditNo
     return typeof value === 'string' && /^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(value) ? f.time(value) : String(value)
@@ -72,7 +73,7 @@ export function Changes({ entry }: { entry: AuditEntry }) {
   return (
     <ul className="changes">
       {entry.changes.map((c) => (
-        <li key={c.field + (c.currency ?? '')}>{t.auditFields[c.field.split('.').pop() ?? ''] ?? c.field}{c.before !== undefined && <> <del>{said(c.before, c.currency)}</del></>}{c.after !== undefined && <> <ins>{said(c.after, c.currency)}</ins></>}</li>
+        <li key={c.field + (c.currency ?? '')}>{t.auditFields[c.field.split('.').pop() ?? ''] ?? c.field}{c.before !== undefined && <> <del>{said(c.before, c)}</del></>}{c.after !== undefined && <> <ins>{said(c.after, c)}</ins></>}</li>
       ))}
     </ul>
   )
@@ -82,5 +83,5 @@ export function Changes({ entry }: { entry: AuditEntry }) {
 export function Happened({ event }: { event: string }) {
   const { t } = useText()
   const [area = '', deed = ''] = event.split('.')
-  return t.auditHappened(t.auditAreas[area] ?? area.replaceAll('_', ' '), t.auditDeeds[deed] ?? deed.replaceAll('_', ' '))
+  return t.auditHappened(t.auditAreas[area] ?? t.auditOthers[area] ?? area.replaceAll('_', ' '), t.auditDeeds[deed] ?? deed.replaceAll('_', ' '))
 }

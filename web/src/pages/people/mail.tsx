@@ -6,6 +6,7 @@ import * as mails from '../../api/mails'
 import { ActButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead, Section } from '../../parts'
+import { useSaid } from '../../said'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 
@@ -40,6 +41,7 @@ function Row({ mail }: { mail: OneMail }) {
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
+  const said = useSaid()
   const waits = mail.state === 'waiting'
   return (
     <li>
@@ -48,7 +50,7 @@ function Row({ mail }: { mail: OneMail }) {
         <span className="sub">{mail.to} · {f.time(mail.created_at)}</span>
         {mail.text && <p className="letter"><Letter text={mail.text} /></p>}
         {mail.state !== 'shown' && <span className="sub">{waits ? t.triedAgain(f.time(mail.next_at)) : t.mailGivenUp} · {mail.tries} {t.tries(mail.tries)}</span>}
-        {mail.error && <span className="sub">{mail.error}</span>}
+        {mail.error && <span className="sub">{said(mail.error)}</span>}
       </div>
       {may('access', 'change') && <ActButton label={waits ? t.doNotSend : t.forgetMail} question={waits ? t.doNotSendSure(mail.to) : undefined} change={mails.remove(mail.id)} />}
     </li>

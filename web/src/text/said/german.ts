@@ -1,9 +1,11 @@
 import { columns } from './columns'
+import { counter } from './counter'
 import { files } from './files'
 import { forms } from './forms'
+import { office } from './office'
 import { rarely } from './rarely'
 import { refused } from './refused'
 import { systems } from './systems'
 
 /** What the server says, in German. web/said_test.go says which sentences have none. */
-export const germanSentences: Record<string, string> = { ...refused, ...rarely, ...forms, ...columns, ...files, ...systems }
+export const germanSentences: Record<string, string> = { ...counter, ...office, ...refused, ...rarely, ...forms, ...columns, ...files, ...systems }

@@ -6,8 +6,8 @@ type Sentence = { form: RegExp; said: string; joins: boolean }
 /** Words that also stand in names: they are ours only behind something that is. */
 const joins = (key: string) => /^\{\} (and|or) \{\}$/.test(key)
 
-/** What says more fits better. Short things are joined, and not long ones that have an "and". */
-const weight = (key: string) => (joins(key) ? 14 : key.replaceAll('{}', '').length)
+/** What says more fits better, and what says all fits best. Short things are joined, and not long ones that have an "and". */
+const weight = (key: string) => (joins(key) ? 14 : key.includes('{}') ? key.replaceAll('{}', '').length : Number.MAX_SAFE_INTEGER)
 
 const literal = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 
@@ -18,7 +18,7 @@ function sentencesOf(texts: Record<string, string>): Sentence[] {
 }
 
 /** What goes on from the name of a field or of a column. */
-const predicate = /^(has|is|may|must|needs|says|takes|can|cannot|was|gives|does|belongs|makes|stands|names|repeats|changed|occurs)\b/
+const predicate = /^(has|is|may|must|needs|says|takes|can|cannot|was|gives|does|belongs|makes|stands|names|repeats|changed|occurs|are|would|lives|crosses|stays)\b/
 
 function first<T>(list: Sentence[], use: (s: Sentence) => T | undefined): T | undefined {
   for (const s of list) {
