@@ -9,24 +9,26 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ImportHistory uploads the orders or redemptions that another system has exported, and a job writes them down as past. dates is
-// wire.DatesDMY or wire.DatesMDY where the file does not tell which number is the month, else "". Options: Key.
-func (c *Client) ImportHistory(ctx context.Context, file io.Reader, dates string, opts ...Option) (*wire.Accepted, error) {
-	return get[wire.Accepted](ctx, c, historyCall(file, dates, opts))
+// ImportHistory uploads the orders or redemptions that another system has exported, and a job writes them down as past. Of how it
+// takes Dates and Answers. Options: Key.
+func (c *Client) ImportHistory(ctx context.Context, file io.Reader, how wire.ImportHints, opts ...Option) (*wire.Accepted, error) {
+	return get[wire.Accepted](ctx, c, historyCall(file, how, opts))
 }
 
 // TryHistory says what would come of such a file, and changes nothing.
-func (c *Client) TryHistory(ctx context.Context, file io.Reader, dates string) (*wire.ImportReport, error) {
-	q := historyCall(file, dates, nil)
+func (c *Client) TryHistory(ctx context.Context, file io.Reader, how wire.ImportHints) (*wire.ImportReport, error) {
+	q := historyCall(file, how, nil)
 	q.query.Set("dry", "true")
 	return get[wire.ImportReport](ctx, c, q)
 }
 
-func historyCall(file io.Reader, dates string, opts []Option) *call {
+func historyCall(file io.Reader, how wire.ImportHints, opts []Option) *call {
 	q := changing(http.MethodPost, opts, "history", "importCSV")
 	q.upload, q.transfer, q.query = newUpload("history.csv", file), true, url.Values{}
-	if dates != "" {
-		q.query.Set("dates", dates)
+	for name, value := range map[string]string{"dates": how.Dates, "answers": how.Answers} {
+		if value != "" {
+			q.query.Set(name, value)
+		}
 	}
 	return q
 }

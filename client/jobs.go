@@ -127,6 +127,9 @@ func (u *upload) into(create *wire.CampaignCreate) (err error) {
 func importCall(campaign string, file io.Reader, how wire.ImportHints, opts []Option) *call {
 	q := changing(http.MethodPost, opts, importPath(campaign, "importCSV")...)
 	q.upload, q.transfer, q.query = newUpload("codes.csv", file), true, url.Values{}
+	for _, fix := range how.Fix {
+		q.query.Add("fix", fix)
+	}
 	for name, value := range map[string]string{"from": how.From, "answers": how.Answers, "amounts": how.Amounts, "dates": how.Dates, "drop": strings.Join(how.Drop, ","), "skip": strings.Join(how.Skip, ",")} {
 		if value != "" {
 			q.query.Set(name, value)

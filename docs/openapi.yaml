@@ -104,6 +104,7 @@ paths:
         - $ref: '#/components/parameters/ImportDates'
         - $ref: '#/components/parameters/ImportDrop'
         - $ref: '#/components/parameters/ImportSkip'
+        - $ref: '#/components/parameters/ImportFix'
       requestBody:
         required: true
         content:
@@ -136,6 +137,7 @@ paths:
         - $ref: '#/components/parameters/ImportDates'
         - $ref: '#/components/parameters/ImportDrop'
         - $ref: '#/components/parameters/ImportSkip'
+        - $ref: '#/components/parameters/ImportFix'
       requestBody:
         required: true
         content:
@@ -955,6 +957,7 @@ paths:
         - $ref: '#/components/parameters/ImportDates'
         - $ref: '#/components/parameters/ImportDrop'
         - $ref: '#/components/parameters/ImportSkip'
+        - $ref: '#/components/parameters/ImportFix'
       requestBody:
         required: true
         content:
@@ -987,6 +990,7 @@ paths:
         - $ref: '#/components/parameters/ImportDates'
         - $ref: '#/components/parameters/ImportDrop'
         - $ref: '#/components/parameters/ImportSkip'
+        - $ref: '#/components/parameters/ImportFix'
       requestBody:
         required: true
         content:
@@ -5440,6 +5444,7 @@ paths:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
         - {name: dates, in: query, schema: {type: string, enum: [dmy, mdy]}, description: 'Which number of a date is the month, if the file does not tell.'}
+        - $ref: '#/components/parameters/ImportAnswers'
       requestBody:
         required: true
         content:
@@ -6928,6 +6933,7 @@ components:
     ImportDates: {name: dates, in: query, schema: {type: string, enum: [dmy, mdy, ymd]}, description: 'An addition: the order of day, month and year in dates of three numbers.'}
     ImportDrop: {name: drop, in: query, schema: {type: string}, description: 'An addition: columns, parted by commas, without which the codes are imported.'}
     ImportAnswers: {name: answers, in: query, schema: {type: string}, description: 'An addition: answers to the questions about the file, with a hyphen between them. Each is the id of a question and the letters of its answers: 4821b-0937a. The project remembers them. A list in JSON has no questions.'}
+    ImportFix: {name: fix, in: query, explode: true, schema: {type: array, maxItems: 200, items: {type: string}}, description: 'An addition: corrects one row of a table, and may be repeated. The code or a line, a colon, and on, off, skip or a column with its cell: FIVER:minimum_order_amount=20, line 7:skip.'}
     ImportSkip: {name: skip, in: query, schema: {type: string}, description: 'An addition: columns, parted by commas. A code that would lose what one of them says is left out.'}
     Now: {name: now, in: query, schema: {type: string, format: date-time}, description: 'An addition to the Voucherify API. As in the body: the instant to decide for, where nothing is changed.'}
   schemas:
@@ -9641,16 +9647,33 @@ components:
         questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'What could change what the codes are worth, and nobody has answered.'}
         answered: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'What the request, or an earlier one, has answered.'}
         inactive_count: {type: integer, description: 'How many of the codes are switched off.'}
+        review: {type: array, items: {$ref: '#/components/schemas/ImportRow'}, description: 'The first 100 rows of a table of codes that have a remark or a correction, or would be rejected.'}
         rejected_count: {type: integer}
         rejects: {type: array, items: {$ref: '#/components/schemas/ImportReject'}, description: 'Each kind of row that would not become a code, the most frequent first.'}
         refused: {type: array, items: {type: string}, description: 'Why nothing of the file would be imported, and what to say or to change. Empty for a file that would be.'}
+    ImportRow:
+      description: 'ImportRow is a row that somebody may want to correct.'
+      type: object
+      required: [line]
+      properties:
+        line: {type: integer}
+        code: {type: string}
+        remark: {type: string}
+        rejected: {type: string, description: 'Why it would not become a code.'}
+        as: {$ref: '#/components/schemas/VoucherCreate'}
+        money: {type: string, description: 'What the card has left, or the discount takes off: 12.50 EUR.'}
+        least: {type: string, description: 'The least that an order must cost.'}
+        most: {type: string, description: 'The most that the discount takes off.'}
+        first_order: {type: boolean}
+        first_day: {type: string, description: 'In the time zone of its campaign or project: 2027-01-31.'}
+        last_day: {type: string}
     ImportQuestion:
       description: 'ImportQuestion asks what a list does not tell, and what could change what its codes are worth.'
       type: object
       required: [answers, id, kind, text]
       properties:
         id: {type: string, description: 'Four digits. They follow from the column and the answers, and stay when the counts change.'}
-        kind: {type: string, enum: [column, worth, secret, state, filled, person, day, number, limit, type, remarks, common, amounts, dates]}
+        kind: {type: string, enum: [column, worth, secret, state, filled, person, day, number, limit, type, remarks, common, amounts, dates, balance, twice, gives]}
         column: {type: string}
         text: {type: string}
         values: {type: array, items: {$ref: '#/components/schemas/ImportValue'}, description: 'All that the column has, or some samples. Those of a secret are never told.'}
@@ -9658,6 +9681,7 @@ components:
         answer: {type: string, description: 'The one that was given, as the parameter answers takes it.'}
         stops: {type: boolean, description: 'While it is open, it stops an import in a project with questions_stop_imports.'}
         remembered: {type: boolean, description: 'It was given with an earlier list.'}
+        rows: {type: integer, description: 'How many codes it concerns, where values has the first of them.'}
     ImportValue:
       description: 'ImportValue is what stands in some rows of a column; an empty text is nothing.'
       type: object
@@ -9666,7 +9690,7 @@ components:
         value: {type: string}
         rows: {type: integer}
         line: {type: integer, description: 'Of the first of them.'}
-        code: {type: string, description: 'Of that row, beside a remark.'}
+        code: {type: string, description: 'Of that row, where single rows are shown.'}
         new: {type: boolean, description: 'The answer that is remembered does not cover it.'}
     ImportChoice:
       description: 'ImportChoice is an answer that can be given.'

@@ -201,12 +201,12 @@ func (e *Engine) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bo
 }
 
 // ImportHistory takes a file of orders or redemptions that another system has exported, and a job writes them down as past.
-// dates is wire.DatesDMY or wire.DatesMDY where the file does not tell, else "".
-func (e *Engine) ImportHistory(ctx context.Context, c Call, dates string, body io.Reader) (*wire.Accepted, error) {
-	return e.bulk.ImportHistory(ctx, c, dates, body)
+// Of how it takes Dates and Answers.
+func (e *Engine) ImportHistory(ctx context.Context, c Call, how wire.ImportHints, body io.Reader) (*wire.Accepted, error) {
+	return e.bulk.ImportHistory(ctx, c, how, body)
 }
 
 // TryHistory says what would come of such a file, and changes nothing.
-func (e *Engine) TryHistory(ctx context.Context, c Call, dates string, body io.Reader) (*wire.ImportReport, error) {
-	return e.bulk.TryHistory(ctx, c, dates, body)
+func (e *Engine) TryHistory(ctx context.Context, c Call, how wire.ImportHints, body io.Reader) (*wire.ImportReport, error) {
+	return e.bulk.TryHistory(ctx, c, how, body)
 }

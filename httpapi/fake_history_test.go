@@ -10,10 +10,10 @@ import (
 
 var _ historyKeeper = (*fake)(nil)
 
-func (f *fake) ImportHistory(ctx context.Context, c engine.Call, dates string, body io.Reader) (*wire.Accepted, error) {
-	return f.ImportRows(ctx, c, wire.AsyncHistoryImport, dates, body)
+func (f *fake) ImportHistory(ctx context.Context, c engine.Call, how wire.ImportHints, body io.Reader) (*wire.Accepted, error) {
+	return f.ImportRows(ctx, c, wire.AsyncHistoryImport, how.Dates, body)
 }
 
-func (f *fake) TryHistory(ctx context.Context, c engine.Call, dates string, body io.Reader) (*wire.ImportReport, error) {
-	return f.TryRows(ctx, c, wire.AsyncHistoryImport, dates, body)
+func (f *fake) TryHistory(ctx context.Context, c engine.Call, how wire.ImportHints, body io.Reader) (*wire.ImportReport, error) {
+	return f.TryRows(ctx, c, wire.AsyncHistoryImport, how.Dates, body)
 }

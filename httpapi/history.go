@@ -9,25 +9,25 @@ import (
 )
 
 type historyKeeper interface {
-	ImportHistory(ctx context.Context, c engine.Call, dates string, body io.Reader) (*wire.Accepted, error)
-	TryHistory(ctx context.Context, c engine.Call, dates string, body io.Reader) (*wire.ImportReport, error)
+	ImportHistory(ctx context.Context, c engine.Call, how wire.ImportHints, body io.Reader) (*wire.Accepted, error)
+	TryHistory(ctx context.Context, c engine.Call, how wire.ImportHints, body io.Reader) (*wire.ImportReport, error)
 }
 
 // importHistoryCSV is POST /v1/history/importCSV: the orders or redemptions that another system has exported.
 func importHistoryCSV(x *exchange) error {
 	q := x.query()
-	dry, dates := q.oneOf("dry", "true", "false") == "true", q.oneOf("dates", wire.DatesDMY, wire.DatesMDY)
+	dry, how := q.oneOf("dry", "true", "false") == "true", wire.ImportHints{Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY), Answers: q.text("answers")}
 	switch {
 	case q.err != nil:
 		return q.err
 	case !dry:
 		return x.receive(func(file io.Reader) (*wire.Accepted, error) {
-			return x.server.engine.ImportHistory(x.server.base, x.call, dates, file)
+			return x.server.engine.ImportHistory(x.server.base, x.call, how, file)
 		})
 	}
 	var report *wire.ImportReport
 	err := x.takeFile(func(file io.Reader) (err error) {
-		report, err = x.server.engine.TryHistory(x.server.base, x.call, dates, file)
+		report, err = x.server.engine.TryHistory(x.server.base, x.call, how, file)
 		return err
 	})
 	if err != nil {

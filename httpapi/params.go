@@ -64,7 +64,7 @@ type query struct {
 func (x *exchange) query() *query {
 	q := &query{args: x.http.QueryArgs(), zone: func() *time.Location { return x.server.engine.Zone(x.call) }}
 	x.asked = q
-	if q.args.Len() > queryParamsMax {
+	if q.args.Len()-min(len(q.args.PeekMulti(repeated)), wire.FixesMax) > queryParamsMax {
 		q.fail(wire.KeyQueryTooLarge, "", fmt.Sprintf("A query has at most %d parameters", queryParamsMax))
 		return q
 	}
@@ -81,12 +81,15 @@ func (x *exchange) query() *query {
 			}
 		case nearFilter(name) != "":
 			q.fail(wire.KeyInvalidQueryParams, name, name+" is not known; did you mean "+strconv.Quote(nearFilter(name))+"?")
-		case len(q.args.PeekMulti(name)) > 1:
+		case name != repeated && len(q.args.PeekMulti(name)) > 1:
 			q.fail(wire.KeyInvalidQueryParams, name, name+" is given twice")
 		}
 	}
 	return q
 }
+
+// repeated is the one parameter that may be given several times.
+const repeated = "fix"
 
 // nearFilter returns the parameter that a misspelt name was probably meant for, or "". Without
 // it a list would show the objects of all customers, and a redemption that was to be simulated
@@ -138,6 +141,15 @@ func (q *query) text(name string) string {
 		q.read = append(q.read, other)
 	}
 	return value
+}
+
+// texts reads a parameter that may be repeated.
+func (q *query) texts(name string) (all []string) {
+	q.read = append(q.read, name)
+	for _, value := range q.args.PeekMulti(name) {
+		all = append(all, string(value))
+	}
+	return all
 }
 
 // alsoCalled are parameters that mean the same where a list has the first.

@@ -42,6 +42,7 @@ type source struct {
 	talk    *questions.Talk
 	doubts  []wire.Doubt
 	watched watched
+	twice   *twice
 }
 
 // record is one row of a file: an item, or what is wrong with it.
@@ -53,6 +54,10 @@ type record struct {
 	unseen int
 	bad    *wire.FieldError
 	code   string // of a bad one, as far as it could be read
+	// Of a table that is studied: where the row begins, what its remarks say, and whether the request corrects it.
+	line      int
+	remark    string
+	corrected bool
 }
 
 // openSource reads the file through once: its digest must be the one that was

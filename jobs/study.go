@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -20,6 +21,7 @@ type Asked struct {
 	Format  string
 	Reading wire.ImportReading // what is known of it before it is read
 	Named   bool               // the codes go to the campaigns that the rows name
+	Cased   bool               // capitals make another code
 	Now     wire.Time
 	// Memory is what the project remembers of answers, by the keys of Studied.Learned.
 	Memory map[string]wire.ImportAnswer
@@ -32,7 +34,7 @@ type Asked struct {
 }
 
 // RowCheck says why a row would not become a code. Of a code that is there, or stands in the file before, differs says in what
-// the row is not the same.
+// the row is not the same, a line for each.
 type RowCheck func(*wire.VoucherImport) (bad *wire.Error, differs string)
 
 // Studied is what was found out about a file.
@@ -66,7 +68,9 @@ func (r *Runner) Study(ctx context.Context, name string, q *Asked) (*Studied, er
 	if q.Format == FormatJSON {
 		talk := questions.NewTalk(ListOfCodes, nil, q.Reading.Answers, nil) // a list in JSON has no questions
 		talk.Read(p.Reading)
-		err = s.studyJSON(&p, t, add)
+		if err = s.studyJSON(&p, t, add); len(q.Reading.Fix) > 0 {
+			t.report.Refused = append(t.report.Refused, "corrections are for tables: make them in the list")
+		}
 		TellQuestions(talk, &t.report)
 	} else {
 		learned, err = s.studyAsking(&p, t, add, r.paced(ctx, func(record) error { return nil }))
@@ -167,7 +171,7 @@ func (s *source) studyTable(p *ImportParams, t *tally, add func(record) error) e
 			if t.header = s.header; t.check == nil {
 				codes.Unseen()
 			}
-			if err := s.eachRow(codes, s.withMoney(p.Reading, add)); err != nil {
+			if err := s.eachRow(codes, s.watching(t, codes, add)); err != nil {
 				return err
 			}
 			if study {
@@ -178,6 +182,9 @@ func (s *source) studyTable(p *ImportParams, t *tally, add func(record) error) e
 						texts[i] = s.from.inTheirs(texts[i])
 					}
 				}
+			}
+			if s.doubts = slices.DeleteFunc(s.doubts, func(d wire.Doubt) bool { return d.Kind == wire.QuestionTwice }); len(refused) == 0 {
+				s.doubts = append(s.doubts, s.twice.doubts()...) // of the last reading, which knows the money
 			}
 			t.report.Notes, t.report.Columns = append(append([]string{}, rows.Notes()...), found...), codes.Columns()
 			t.report.MetadataColumns, t.report.Refused = append([]string{}, codes.Metadata()...), append(t.report.Refused, refused...)

@@ -17,8 +17,8 @@ import (
 // ListOfCodes is wire.ImportAnswer.List of what is answered about a file of codes.
 const ListOfCodes = "codes"
 
-// studyAsking is studyTable with what is asked and answered about the file. An answer about its money or its days
-// has it read once more.
+// studyAsking is studyTable with what is asked and answered about the file. An answer about its money, its days or
+// the gaps of its rows has it read once more.
 func (s *source) studyAsking(p *ImportParams, t *tally, add func(record) error, pace func(record) error) (learned map[string]wire.ImportAnswer, err error) {
 	if s.talk, err = s.survey(t.q, pace); err != nil {
 		return nil, err
@@ -106,13 +106,30 @@ func (w *watched) Read() (_ []string, err error) {
 	return w.cells, err
 }
 
-// withMoney has the gift cards of a reading added to the answers that concern them.
-func (s *source) withMoney(how *wire.ImportReading, add func(record) error) func(record) error {
+// watching has the gift cards of a reading added to the answers that concern them, and its rows compared.
+func (s *source) watching(t *tally, codes *wire.VoucherCSV, add func(record) error) func(record) error {
+	how := &t.q.Reading
 	s.talk.BeginMoney()
+	s.twice = newTwice()
 	return func(rec record) error {
-		if rec.item != nil && rec.item.Gift != nil && s.from == nil {
+		rec.line, rec.corrected = codes.Line(), codes.Corrected()
+		if s.from != nil || rec.bare {
+			return add(rec)
+		}
+		if t.check != nil && len(t.report.Review) < reviewMax {
+			rec.remark = s.talk.Remark(s.watched.cells)
+		}
+		if rec.item == nil {
+			return add(rec)
+		}
+		if rec.item.Gift != nil {
 			s.talk.AddMoney(s.watched.cells, moneyLeft(rec.item), cmp.Or(rec.item.Gift.Currency, how.Currency))
 		}
+		code := rec.item.Code
+		if !t.q.Cased {
+			code = strings.ToUpper(code)
+		}
+		s.twice.add(code, &rec, s.watched.cells, how.Currency)
 		return add(rec)
 	}
 }

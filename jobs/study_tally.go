@@ -73,11 +73,15 @@ func (t *tally) add(rec record) error {
 	}
 	if rec.bad != nil {
 		t.reject(rec.row, rec.code, rec.bad.Key, rec.bad.Error())
+		t.review(&rec, rec.bad.Error())
 		return nil
 	}
 	if t.check != nil {
 		if bad := t.ask(t.check, rec.item); bad != nil {
 			t.reject(rec.row, rec.item.Code, bad.Key, inColumns(bad, t.header))
+			if bad.Key != wire.KeyDuplicateFound {
+				t.review(&rec, inColumns(bad, t.header))
+			}
 			return nil
 		}
 	}
@@ -85,10 +89,9 @@ func (t *tally) add(rec record) error {
 	t.weigh(&rec)
 	t.campaigns.add(rec.item)
 	if len(t.report.First) < firstRows {
-		first := *keep(rec.item)
-		first.PIN, first.HasPIN = "", first.PIN != "" // a report is shown to whoever stands by
-		t.report.First = append(t.report.First, first)
+		t.report.First = append(t.report.First, *shownAs(rec.item))
 	}
+	t.review(&rec, "")
 	if says := rec.item.Gift != nil || rec.item.Discount != nil; t.sums == nil || !says || t.ask(t.sums, rec.item) == nil {
 		t.sumUp(rec.item)
 	}
@@ -100,7 +103,9 @@ func (t *tally) ask(check RowCheck, v *wire.VoucherImport) *wire.Error {
 	bad, differs := check(v)
 	if differs != "" {
 		if t.differing++; t.differing <= differencesMax {
-			t.differences = append(t.differences, v.Code+": "+differs)
+			for one := range strings.SplitSeq(differs, "\n") {
+				t.differences = append(t.differences, v.Code+": "+one)
+			}
 		}
 	}
 	return bad

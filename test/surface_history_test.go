@@ -9,11 +9,11 @@ import (
 // tellHistory is an order of another system that comes along.
 func tellHistory(s *surface) {
 	const file = "Name,Email,Financial Status,Total,Created at\nmoved-1,moved@customer.example,paid,12.50,03/04/2025 10:00\n"
-	report, err := s.c.TryHistory(s.ctx, strings.NewReader(file), "")
+	report, err := s.c.TryHistory(s.ctx, strings.NewReader(file), wire.ImportHints{})
 	if s.ok(err); len(report.Refused) != 1 {
 		s.Errorf("a date that may be two days is read: %+v", report)
 	}
-	job, err := s.c.ImportHistory(s.ctx, strings.NewReader(file), wire.DatesDMY)
+	job, err := s.c.ImportHistory(s.ctx, strings.NewReader(file), wire.ImportHints{Dates: wire.DatesDMY})
 	s.ok(err)
 	eventually(s.T, "the import", func() bool {
 		now, err := s.c.AsyncAction(s.ctx, job.AsyncActionID)

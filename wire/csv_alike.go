@@ -22,7 +22,8 @@ type alikeRow struct {
 
 // verdict is what is known of a row once its cells are read.
 type verdict struct {
-	bare bool   // nothing stands beside the code
+	bare bool // nothing stands beside the code
+	gap  gap
 	no   string // why the row is no code, if it is one at all and does not stand below the table
 }
 
@@ -76,7 +77,7 @@ func (a *alikeRows) add(m *alikeRow) {
 
 // like makes the row of an earlier one that had the same cells but for the code. known is false if there was none.
 func (v *VoucherCSV) like(out *VoucherImport, cells []string) (says verdict, no string, known bool) {
-	if v.alike == nil || v.codeText == "" || len(v.codeText) > CodeBytesMax {
+	if v.alike == nil || v.Corrected() || v.codeText == "" || len(v.codeText) > CodeBytesMax {
 		return says, "", false
 	}
 	found := v.alike.find(cells, v.code)
@@ -90,7 +91,7 @@ func (v *VoucherCSV) like(out *VoucherImport, cells []string) (says verdict, no 
 
 // remember keeps what a row said for those that are like it.
 func (v *VoucherCSV) remember(row *csvRow, says verdict) {
-	if v.alike == nil || !v.alike.open || says.no != "" {
+	if v.alike == nil || !v.alike.open || v.Corrected() || says.no != "" {
 		return
 	}
 	v.keep(row)

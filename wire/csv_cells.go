@@ -42,7 +42,7 @@ func csvMoneyIn(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError 
 		if f.currency == "" && row.column.unit != "%" {
 			f.currency = row.column.unit
 		}
-		f.cents = row.column.cents
+		f.cents, f.major = row.column.cents, row.column.fixed
 		row.money = append(row.money, csvMoney{row.column, cell, f, at})
 		return nil
 	}
@@ -180,7 +180,7 @@ func (u *understanding) money(f *numeral, currency string) (v int64, wrong strin
 	if !ok {
 		return 0, "may be a thousand or a fraction: write it without thousands marks"
 	}
-	major := u.Amounts == AmountsMajor && !f.cents
+	major := f.major || u.Amounts == AmountsMajor && !f.cents
 	if major {
 		v, ok = d.scaled(u.digits(currency))
 	} else {
@@ -224,7 +224,7 @@ func (row *csvRow) settleValue(currency string) *FieldError {
 		return under(row.valued.header, fieldErr(KeyInvalidPayload, "", "is %q, and nothing says of what: write 10 %% or 10 EUR, or call the column gift_amount if these are cards", shown(row.value)))
 	}
 	f.in(currency)
-	f.cents, f.byPeople = row.valued.cents, row.inWords
+	f.cents, f.major, f.byPeople = row.valued.cents, row.valued.fixed, row.inWords
 	var bad *FieldError
 	switch {
 	case kind == VoucherLoyalty, kind != VoucherGift && row.discountType == DiscountUnit:
@@ -315,7 +315,12 @@ func (row *csvRow) date(cell string, end bool, at func(*csvRow) *Time) *FieldErr
 	if row.column.utc && strings.Contains(cell, ":") {
 		cell += "Z" // which says nothing beside another zone
 	}
-	t, wrong := row.how.date(row.column.header, cell, row.line, end)
+	t, wrong := Time(0), ""
+	if row.column.fixed {
+		t, wrong = row.how.fixedDate(cell, end)
+	} else {
+		t, wrong = row.how.date(row.column.header, cell, row.line, end)
+	}
 	if wrong != "" {
 		return says(cell, wrong)
 	}

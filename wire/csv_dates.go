@@ -148,7 +148,8 @@ func cutClock(text string) (date, clock string) {
 	return strings.TrimRightFunc(text[:at], func(c rune) bool { return unicode.IsSpace(c) || c == ',' }), text[at+1:]
 }
 
-// wholeMonth reads the end that stands on a card: 12/2028, 2028-12, Dec 2028. Of 12/28 nobody knows whether it is a day.
+// wholeMonth reads the end that stands on a card: 12/2028, 2028-12, Dec 2028, and Dec-28 as a spreadsheet shows it.
+// Of 12/28 and Dec 28 nobody knows whether it is a day.
 func (w *written) wholeMonth(date string) bool {
 	cells := strings.FieldsFunc(date, func(c rune) bool { return unicode.IsSpace(c) || strings.ContainsRune("/-.,", c) })
 	if len(cells) != 2 {
@@ -157,6 +158,9 @@ func (w *written) wholeMonth(date string) bool {
 	year, month := cells[1], cells[0]
 	if len(month) == 4 && strings.Trim(month, digits) == "" {
 		year, month = month, year
+	}
+	if short := strings.TrimLeft(year, "'’"); len(short) == 2 && short >= "20" && monthOf(strings.ToLower(month)) > 0 && (short != year || strings.Contains(date, "-")) {
+		year = "20" + short
 	}
 	if len(year) != 4 || strings.Trim(year, digits) != "" {
 		return false

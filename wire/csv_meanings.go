@@ -99,6 +99,9 @@ func (v *VoucherCSV) switchedOff(cells []string) bool {
 
 // skipped says why a row is left out by what was said; "" for one that is not.
 func (v *VoucherCSV) skipped(cells []string) string {
+	if v.Corrected() {
+		return ""
+	}
 	for i, cell := range cells {
 		if c := &v.columns[i]; c.state != nil && c.state.Means == MeansSkip && CellValue(cell) != "" {
 			return fmt.Sprintf("%s says %q, and by your answer such rows are left out", c.header, shown(cell))

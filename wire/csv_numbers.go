@@ -19,6 +19,7 @@ type numeral struct {
 	percent      bool
 	marked       bool // it has a mark, if only before zeros
 	cents        bool // its column says that it is in the smallest unit
+	major        bool // it is money as people write it, whatever the file has
 	price        bool // it says that it has no cents: 50,-
 	byPeople     bool // the row has words that no program writes: its unit may be either
 }

@@ -112,18 +112,22 @@ func FormOf(cell string) (form CellForm) {
 	return form
 }
 
-// Doubt is what the rows of a file leave open about all of its money, or all of its days.
+// Doubt is what the rows of a file leave open about all of its money, all of its days, or some of its rows.
 type Doubt struct {
-	Kind         string // QuestionAmounts or QuestionDates
+	Kind         string // of its question
 	Column, Cell string
 	Line         int
 	// Ways have the word for ImportHints in Means, and what the cell is by it in Value.
 	Ways []ImportChoice
+	// Rows is how many leave it open, and Values has the first of them. Lines are those that each way leaves out.
+	Rows   int64
+	Values []ImportValue
+	Lines  map[string][]int
 }
 
-// Doubts are those for which Understood has refused the file, one of each kind.
+// Doubts are those for which Understood has refused the file, one of each kind, and the gaps of its rows.
 func (v *VoucherCSV) Doubts() (doubts []Doubt) {
 	all := slices.Clone(v.how.doubts)
 	slices.SortFunc(all, func(a, b Doubt) int { return strings.Compare(a.Kind+a.Column, b.Kind+b.Column) })
-	return slices.CompactFunc(all, func(a, b Doubt) bool { return a.Kind == b.Kind })
+	return append(slices.CompactFunc(all, func(a, b Doubt) bool { return a.Kind == b.Kind }), v.gapDoubts()...)
 }

@@ -64,7 +64,7 @@ func TestEndsAsPeopleAndDatabasesWriteThem(t *testing.T) {
 	for _, none := range []string{`\N`, "(null)", "[NULL]", "<null>", "NaT", "No", "False", "nein", "∞", "ongoing", "kein", "aucune"} {
 		shopList(t, "Code,Discount,Expires\nA,10%,"+none+"\n", "A-10%")
 	}
-	for _, month := range []string{"12/2028", "12.2028", "2028-12", "2028/12", "Dec 2028", "Dezember 2028", "December, 2028"} {
+	for _, month := range []string{"12/2028", "12.2028", "2028-12", "2028/12", "Dec 2028", "Dezember 2028", "December, 2028", "Dec-28", "dic-28", "Dec '28"} {
 		shopList(t, "Code,Discount,Expires\nA,10%,\""+month+"\"\n", "A-10% 2029-01-01")
 		shopList(t, "Code,Discount,Valid from\nA,10%,\""+month+"\"\n", "A-10% 2028-12-01")
 	}
@@ -73,7 +73,7 @@ func TestEndsAsPeopleAndDatabasesWriteThem(t *testing.T) {
 	} {
 		shopList(t, "Code,Discount,Expires\nA,10%,\""+moment+"\"\n", "A-10% 2028-12-31T23:59")
 	}
-	for _, unclear := range []string{"Dec-28", "12/28", "13/2028", "yes", "2028"} {
+	for _, unclear := range []string{"Dec 28", "12/28", "13/2028", "yes", "2028"} {
 		shopList(t, "Code,Discount,Expires\nA,10%,"+unclear+"\n", fmt.Sprintf(`(Expires is %q, which is no date that can be read…`, unclear))
 	}
 }

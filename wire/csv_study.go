@@ -30,6 +30,9 @@ func ReadVouchers(header []string, rows Rows, how ImportReading, study bool) (*V
 		return nil, err
 	}
 	v.zone = u.zone
+	if bad := v.readFixes(); bad != "" {
+		return nil, &CSVError{Line: rows.Line(), Message: bad}
+	}
 	byPeople := !hasWord(codesOfPrograms, foldName(header[v.code]))
 	for i := range v.columns {
 		v.columns[i].first = v.columns[i].first && !byPeople || v.export // whose money is in minor units everywhere
@@ -44,7 +47,7 @@ func (v *VoucherCSV) Understood() (how ImportReading, again bool, unclear []stri
 	before := v.how.ImportReading
 	v.how.Forms = slices.Clone(before.Forms)
 	unclear = append(append([]string{}, v.how.settleAmounts()...), v.how.settleDates()...)
-	unclear = append(unclear, v.how.losses()...)
+	unclear = slices.Concat(unclear, v.how.losses(), v.strayFixes())
 	if bad := v.unclear(); bad != "" {
 		unclear = append(unclear, bad)
 	}

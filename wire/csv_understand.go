@@ -15,18 +15,19 @@ import (
 // understanding is how the cells of a file are read, and what was seen of them.
 type understanding struct {
 	ImportReading
-	zone     *time.Location
-	studying bool
-	ofCards  bool           // the column of codes is called a card, and none says that they take something off
-	theirs   map[string]int // VoucherCSV.Digits
-	forms    map[dateKey]dateOrder
-	dates    map[dateKey]*datesSeen
-	read     map[string]*readDate // cells that were read before
-	amounts  amountsSeen
-	lost     []loss // in the order in which they were seen
-	doubts   []Doubt
-	morning  place // the first end that is the beginning of a day
-	asked    struct {
+	zone                       *time.Location
+	studying                   bool
+	ofCards                    bool           // the column of codes is called a card, and none says that they take something off
+	theirs                     map[string]int // VoucherCSV.Digits
+	forms                      map[dateKey]dateOrder
+	dates                      map[dateKey]*datesSeen
+	read                       map[string]*readDate // cells that were read before
+	amounts                    amountsSeen
+	lost                       []loss // in the order in which they were seen
+	doubts                     []Doubt
+	noLimit, noBalance, noKind gapSeen
+	morning                    place // the first end that is the beginning of a day
+	asked                      struct {
 		currency string
 		digits   int
 	} // by digits
@@ -190,7 +191,7 @@ func (u *understanding) date(column, cell string, line int, end bool) (t Time, w
 		return 0, noDay
 	}
 	if order&w.orders == 0 && w.several() {
-		return 0, "may be two days: write it like 2026-11-23"
+		return 0, twoDays
 	}
 	as := &read.at[0]
 	if end {
@@ -204,6 +205,8 @@ func (u *understanding) date(column, cell string, line int, end bool) (t Time, w
 	}
 	return as.time, ""
 }
+
+const twoDays = "may be two days: write it like 2026-11-23"
 
 // firstDays are those of 1970 that a program writes of a date that it does not have, in any time zone.
 const firstDays = Time(48 * time.Hour / time.Millisecond)
@@ -278,6 +281,9 @@ func (u *understanding) weighNumber(f *numeral, column, cell string, line int, m
 
 // weighAmount notes what an amount tells of the unit.
 func (u *understanding) weighAmount(f *numeral, of *csvColumn, cell string, line int, currency string) {
+	if of.fixed {
+		return
+	}
 	column := of.header
 	thousand := f.thousand(currency)
 	if thousand >= 0 {

@@ -52,6 +52,7 @@ type VoucherCSV struct {
 	studied                VoucherImport // what it became, where nobody keeps it
 	alike                  *alikeRows    // nil where rows are not remembered
 	bare                   bool          // it has a code and nothing else
+	fixes                  fixes
 }
 
 type csvColumn struct {
@@ -71,6 +72,7 @@ type csvColumn struct {
 	figures  figures                           // what was counted of one that nobody knows
 	somebody bool                              // it is no metadata, since it names persons
 	misspelt bool                              // its name is nearly one that weighs
+	fixed    bool                              // it reads the cell of a correction
 	state    *ColumnMeaning                    // under which of its cells a code works, where somebody has said so
 }
 
@@ -109,6 +111,7 @@ type csvRow struct {
 	usable       csvAside   // a number that may be of all uses, or a 1 that may be yes
 	most         Opt[int64] // the limit that stands beside the uses: 3/100
 	single, once Opt[bool]  // one use, in all or for each customer
+	forEach      bool       // a correction limits it for each customer
 	began        bool       // it says what the card began with
 	asides       []csvAside
 	unseen       bool // as in VoucherCSV
@@ -152,7 +155,11 @@ func (v *VoucherCSV) Read() (*VoucherImport, error) {
 	if err != nil {
 		return nil, err
 	}
-	if v.bare = v.alone && len(cells) == 1 && len(cells[0]) <= CodeBytesMax && isPlainCode(cells[0]); v.bare {
+	cells = v.corrected(cells)
+	if no := v.leftOutByHand(); no != "" {
+		return nil, v.bad(no)
+	}
+	if v.bare = v.alone && !v.Corrected() && len(cells) == 1 && len(cells[0]) <= CodeBytesMax && isPlainCode(cells[0]); v.bare {
 		v.studied = VoucherImport{Code: cells[0]}
 		v.above.add(&v.studied, true)
 		return &v.studied, nil
@@ -174,6 +181,7 @@ func (v *VoucherCSV) Read() (*VoucherImport, error) {
 	if !known {
 		says, no = v.understand(out, cells)
 	}
+	v.noteGap(says.gap)
 	if no == "" {
 		no = cmp.Or(v.besideTable(out, says.bare), says.no)
 	}
@@ -190,7 +198,11 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 		metadata: row.metadata[:0], money: row.money[:0], asides: row.asides[:0], text: row.text[:0]}
 	failed, refused, filled := v.fill(row, cells)
 	row.off = row.off || v.switchedOff(cells)
-	if bad := row.settle(); bad != nil && failed == "" { // in any case: what stands in a bad row tells the unit, too
+	failed = cmp.Or(v.applyFixes(row), failed)
+	if says.gap = v.lacksMoney(row); says.gap == noGap {
+		says.gap = v.fillKind(row)
+	}
+	if bad := row.settleWithGap(says.gap); bad != nil && failed == "" { // in any case: what stands in a bad row tells the unit, too
 		failed = bad.Error()
 	}
 	if bad := row.losePersons(); bad != nil && failed == "" {
@@ -214,13 +226,18 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	if v.unlimited && !out.Redemption.Quantity.Set {
 		out.Redemption.Quantity = Cleared[int64]()
 	}
+	if says.gap == noGap {
+		says.gap = row.fillLimit()
+	} else if row.out.Type == VoucherDiscount { // by an answer
+		row.fillLimit()
+	}
 	if bad := row.finish(); bad != nil {
 		return says, cmp.Or(card, bad.Error())
 	}
 	if bad := row.finishTargets(); bad != nil {
 		return says, bad.Error()
 	}
-	says = verdict{filled == 1, cmp.Or(card, v.noBalance(row, cells), v.skipped(cells))}
+	says.bare, says.no = filled == 1 && !v.Corrected(), cmp.Or(card, v.noBalance(row, cells), v.skipped(cells))
 	v.remember(row, says)
 	if out != &v.studied {
 		v.keep(row)
@@ -283,7 +300,7 @@ func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, refused [
 
 // read returns the cells of the next row.
 func (v *VoucherCSV) read() (cells []string, err error) {
-	v.codeText, v.bare = "", false
+	v.codeText, v.bare, v.fixes.now = "", false, nil
 	cells, err = v.rows.Read()
 	var bad *csvrows.Error
 	if errors.As(err, &bad) {

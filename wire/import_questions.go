@@ -11,6 +11,9 @@ const (
 	QuestionDay     = "day"     // days that may be its end
 	QuestionNumber  = "number"  // numbers that may be a limit or money
 	QuestionLimit   = "limit"   // whether an empty cell is one use, or no limit
+	QuestionBalance = "balance" // what cards have left whose cell is empty
+	QuestionGives   = "gives"   // whether a value is on a card, money off or per cent
+	QuestionTwice   = "twice"   // which row holds of a code that has several
 	QuestionType    = "type"    // words that may say which codes are gift cards
 	QuestionRemarks = "remarks" // free text beside some codes
 	QuestionCommon  = "common"  // whether one of the remaining columns matters
@@ -31,14 +34,21 @@ const (
 	MeansAmount    = "amount_off"  // or in money
 	MeansUnlimited = "unlimited"   // of the limit of uses: an empty cell is none
 	MeansOnce      = "once"        // or one use
-	MeansAsk       = "ask"         // of the common question: the column gets a question of its own
+	MeansOnceEach  = "once_each"   // or one for each customer
+	MeansFull      = "full"        // of a balance: an empty cell is what the card had at first, less what was spent
+	MeansSpent     = "spent"       // or nothing
+	MeansCard      = "card"        // of a value: it is on a gift card
+	MeansDiscount  = "discount"    // or money off an order
+	MeansFirst     = "first"       // of the rows of one code
+	MeansLast      = "last"
+	MeansAsk       = "ask" // of the common question: the column gets a question of its own
 )
 
 // ImportQuestion asks what a list does not tell, and what could change what its codes are worth.
 type ImportQuestion struct {
 	// ID has four digits. They follow from the column and the answers, and stay when the counts change.
 	ID     string `json:"id"`
-	Kind   string `json:"kind" enum:"column,worth,secret,state,filled,person,day,number,limit,type,remarks,common,amounts,dates"`
+	Kind   string `json:"kind" enum:"column,worth,secret,state,filled,person,day,number,limit,type,remarks,common,amounts,dates,balance,twice,gives"`
 	Column string `json:"column,omitempty"`
 	Text   string `json:"text"`
 	// Values are all that the column has, or some samples. Those of a secret are never told.
@@ -49,6 +59,8 @@ type ImportQuestion struct {
 	// Answer is the one that was given, as ImportHints.Answers takes it; Remembered says that it was with an earlier list.
 	Answer     string `json:"answer,omitempty"`
 	Remembered bool   `json:"remembered,omitempty"`
+	// Rows is how many codes it concerns, where Values has the first of them.
+	Rows int64 `json:"rows,omitempty"`
 }
 
 // ImportValue is what stands in some rows of a column; "" is nothing.
@@ -56,7 +68,7 @@ type ImportValue struct {
 	Value string `json:"value"`
 	Rows  int64  `json:"rows"`
 	Line  int    `json:"line,omitempty"` // of the first of them
-	Code  string `json:"code,omitempty"` // of that row, beside a remark
+	Code  string `json:"code,omitempty"` // of that row, where single rows are shown
 	// New says that the answer which is remembered does not cover it.
 	New bool `json:"new,omitempty"`
 }
@@ -89,7 +101,7 @@ type ColumnMeaning struct {
 // ImportAnswer is an answer that a project remembers, so that the next list is not asked again.
 type ImportAnswer struct {
 	ID   string `json:"id,omitempty"`
-	List string `json:"list"` // codes, customers, products or skus
+	List string `json:"list"` // codes, customers, products, skus or orders
 	Kind string `json:"kind"` // of the question
 	ColumnMeaning
 	CreatedAt Time   `json:"created_at,omitzero"`

@@ -23,6 +23,9 @@ type ImportHints struct {
 	// Answers are those to the questions about the file, with a hyphen between them: 4821b-0937a. Each is the id of a
 	// question and the letters of its answers.
 	Answers string `json:"answers,omitempty"`
+	// Fix corrects single rows of a table of codes: FIVER:minimum_order_amount=20, line 7:skip. Before the colon stands the code or
+	// the line, and behind it FixOn, FixOff, FixSkip, or a column of the file or of the docs with its cell.
+	Fix []string `json:"fix,omitempty"`
 }
 
 // Skips reports a column whose codes are left out where they would lose what it says.
@@ -53,6 +56,17 @@ type ImportReading struct {
 	Type     string     `json:"type,omitempty"`
 	Discount string     `json:"discount,omitempty"`
 	Quantity Opt[int64] `json:"quantity,omitzero"`
+	// NoLimit, NoBalance and NoKind are what was answered about rows that leave these open. Outdated are the lines that are left out, since
+	// another row has their code.
+	NoLimit   string `json:"no_limit,omitempty"`
+	NoBalance string `json:"no_balance,omitempty"`
+	NoKind    string `json:"no_kind,omitempty"`
+	Outdated  []int  `json:"outdated,omitempty"`
+}
+
+// Answered reports that somebody has said more of the file than the first releases could be told.
+func (r *ImportReading) Answered() bool {
+	return len(r.Meanings)+len(r.Fix)+len(r.Outdated) > 0 || r.NoLimit+r.NoBalance+r.NoKind != ""
 }
 
 // DateForm is the order of dates in one column, where their numbers have this sign between them.
@@ -98,6 +112,27 @@ type ImportReport struct {
 	Answered  []ImportQuestion `json:"answered,omitempty"`
 	// Inactive is how many of the codes are switched off.
 	Inactive int64 `json:"inactive_count,omitempty"`
+	// Review has the first rows of a table of codes that have a remark or a correction, or would be rejected.
+	Review []ImportRow `json:"review,omitempty"`
+}
+
+// ImportRow is a row that somebody may want to correct.
+type ImportRow struct {
+	Line   int    `json:"line"`
+	Code   string `json:"code,omitempty"`
+	Remark string `json:"remark,omitempty"`
+	// Rejected is why it would not become a code. Else As is that code.
+	Rejected string         `json:"rejected,omitempty"`
+	As       *VoucherImport `json:"as,omitempty"`
+	// Money is what its card has left or its discount takes off, Least what an order must cost, and Most what it takes off at most, all
+	// written as people do.
+	Money      string `json:"money,omitempty"`
+	Least      string `json:"least,omitempty"`
+	Most       string `json:"most,omitempty"`
+	FirstOrder bool   `json:"first_order,omitempty"`
+	// FirstDay and LastDay are those on which it works, in the time zone of its campaign or project: 2027-01-31.
+	FirstDay string `json:"first_day,omitempty"`
+	LastDay  string `json:"last_day,omitempty"`
 }
 
 // ImportCampaign is a campaign that codes of a file go to.

@@ -79,6 +79,11 @@ func (a *app) say(format string, args ...any) {
 
 // prompt reads a line of whoever sits at the terminal, in small letters. ok is false after an interrupt, and at the end of the input.
 func (a *app) prompt(text string) (line string, ok bool) {
+	line, ok = a.promptAsTyped(text)
+	return strings.ToLower(line), ok
+}
+
+func (a *app) promptAsTyped(text string) (line string, ok bool) {
 	if a.lines == nil {
 		a.lines = bufio.NewReader(a.answers)
 	}
@@ -95,7 +100,7 @@ func (a *app) prompt(text string) (line string, ok bool) {
 	if line == "" {
 		a.say("")
 	}
-	return strings.ToLower(strings.TrimSpace(line)), line != ""
+	return strings.TrimSpace(line), line != ""
 }
 
 // show prints a result: v as JSON, or what text writes.

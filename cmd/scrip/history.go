@@ -21,6 +21,7 @@ type historyImportCmd struct {
 	File      string `arg:"" help:"Orders or redemptions as Shopify, WooCommerce, Magento, Stripe or Voucherify export them, or a list of your own: CSV or .xlsx."`
 	DryRun    bool   `help:"Show how the file is understood and what would come of it. Nothing is changed."`
 	Dates     string `help:"The order of the numbers in dates, if the file does not tell: dmy or mdy." enum:",dmy,mdy" default:""`
+	Answers   string `help:"Answers to the questions about the file, such as 4821b-0937a. A terminal asks for those that are missing."`
 	Customers string `help:"For the orders of Voucherify: its export of customers, with id and source_id." placeholder:"FILE"`
 }
 
@@ -36,25 +37,31 @@ func (c *historyImportCmd) Run(a *app) (err error) {
 		return usage(err)
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
-	sent := io.Reader(file)
+	sent := io.ReadSeeker(file)
 	if c.Customers != "" {
 		if sent, err = c.withCustomers(); err != nil {
 			return usage(err)
 		}
 	}
+	command := "scrip history import " + quoted(c.File)
+	for _, flag := range [...][2]string{{"dates", c.Dates}, {"customers", c.Customers}} {
+		if flag[1] != "" {
+			command += " --" + flag[0] + " " + quoted(flag[1])
+		}
+	}
+	try := trial(func(answers string) (*wire.ImportReport, error) {
+		return cl.TryHistory(a.ctx, sent, wire.ImportHints{Dates: c.Dates, Answers: answers})
+	}).from(sent)
 	if c.DryRun {
-		return tryRows(a, func(string) (*wire.ImportReport, error) { return cl.TryHistory(a.ctx, sent, c.Dates) }, "", "")
+		return tryRows(a, try, c.Answers, command+" --dry-run")
 	}
-	job, err := cl.ImportHistory(a.ctx, sent, c.Dates)
-	if err != nil {
-		return err
-	}
-	a.tellRead(job)
-	return followRows(a, cl, job, c.File)
+	return importAsking(a, cl, try, c.Answers, command, c.File, func(answers string) (*wire.Accepted, error) {
+		return cl.ImportHistory(a.ctx, sent, wire.ImportHints{Dates: c.Dates, Answers: answers})
+	})
 }
 
 // withCustomers is the file with the shop's own ids of its customers.
-func (c *historyImportCmd) withCustomers() (io.Reader, error) {
+func (c *historyImportCmd) withCustomers() (io.ReadSeeker, error) {
 	var tables [2]*rows.Table
 	for i, path := range [...]string{c.File, c.Customers} {
 		text, err := os.ReadFile(path)

@@ -27,6 +27,7 @@ type importCmd struct {
 	Drop     []string `help:"Import the codes without what this column says. May be repeated." placeholder:"COLUMN" sep:"none"`
 	Skip     []string `help:"Leave out the codes that would lose what this column says. May be repeated." placeholder:"COLUMN" sep:"none"`
 	Answers  string   `help:"Answers to the questions about the file, such as 4821b-0937a. A terminal asks for those that are missing."`
+	Fix      []string `help:"Correct one row without changing the file: CODE:column=value, CODE:off, CODE:on or CODE:skip. 'line 7' may stand for the code. May be repeated." placeholder:"CODE:WHAT" sep:"none"`
 	Create   string   `help:"If there is no such campaign, create it from this JSON file." placeholder:"FILE"`
 	Again    bool     `help:"Import the file once more, though it was imported before: codes were deleted since, or the import was undone."`
 	Rejects  string   `help:"Write the rows that were not imported to this file; without it, FILE.rejects.csv." placeholder:"FILE"`
@@ -57,7 +58,7 @@ func (c *importCmd) Run(a *app) (err error) {
 	if c.DryRun {
 		return c.try(a, try)
 	}
-	if c.Answers, err = a.interview(try, c.Answers); err != nil {
+	if c.Answers, err = a.interview(try, c.Answers, &c.Fix); err != nil {
 		return err
 	}
 	return c.send(a, cl, create, file, try)

@@ -29,15 +29,22 @@ func (try trial) from(file io.Seeker) trial {
 var errUnanswered = errors.New("a question has no answer; nothing was imported")
 
 // interview asks whoever sits at the terminal until nothing is open. It returns all answers, also those that the project
-// remembers: so the same file is the same import when the command is run again.
-func (a *app) interview(try trial, answers string) (string, error) {
+// remembers: so the same file is the same import when the command is run again. fixes are the corrections that try sends; nil for a
+// list that takes none.
+func (a *app) interview(try trial, answers string, fixes *[]string) (string, error) {
 	if a.answers == nil || a.json {
 		return answers, nil
 	}
+	sound := -1 // how many of the corrections a dry run has taken, once more were typed
 	for typed, asked := partsOf(answers), false; ; typed, asked = nil, true {
 		r, err := try(answers)
 		if err != nil {
 			return "", err
+		}
+		if sound >= 0 && len(r.Refused) > 0 && len(r.Questions) == 0 && len(*fixes) > sound {
+			a.say("\n%s. The last corrections are forgotten.", oneLine(strings.Join(r.Refused, ". ")))
+			*fixes = (*fixes)[:sound]
+			continue
 		}
 		var known []string
 		for _, q := range r.Answered {
@@ -49,10 +56,16 @@ func (a *app) interview(try trial, answers string) (string, error) {
 			return answers, nil // the import says what is wrong with them
 		}
 		if len(r.Questions) == 0 {
-			if asked && !a.agreesTo(r) {
-				return "", errNotAgreed
+			unread := answers == "" && fixes != nil && len(*fixes) == 0 && slices.ContainsFunc(r.Review, func(row wire.ImportRow) bool { return row.Remark != "" })
+			if !asked && !unread {
+				return settledAnswers(r), nil
 			}
-			return settledAnswers(r), nil
+			more, again, err := a.agreesTo(r)
+			if !again || err != nil {
+				return settledAnswers(r), err
+			}
+			sound, *fixes = len(*fixes), append(*fixes, more...)
+			continue
 		}
 		a.say("%d rows. Before they are imported:", r.Rows)
 		for i := range r.Questions {
@@ -68,10 +81,11 @@ func (a *app) interview(try trial, answers string) (string, error) {
 
 var errNotAgreed = errors.New("nothing was imported")
 
-// agreesTo shows what the answers make of a list, and asks a last time where there is something to read.
-func (a *app) agreesTo(r *wire.ImportReport) bool {
-	if len(r.Refused) > 0 || len(r.Notes)+len(r.Rejects) == 0 { // the import says why it refuses
-		return true
+// agreesTo shows what the answers make of a list, and asks a last time where there is something to read. again says that
+// somebody has gone through its rows instead.
+func (a *app) agreesTo(r *wire.ImportReport) (fixes []string, again bool, err error) {
+	if len(r.Refused) > 0 || len(r.Notes)+len(r.Rejects)+len(r.Review) == 0 { // the import says why it refuses
+		return nil, false, nil
 	}
 	a.say("")
 	for _, note := range r.Notes {
@@ -80,12 +94,23 @@ func (a *app) agreesTo(r *wire.ImportReport) bool {
 	for _, no := range r.Rejects {
 		a.say("%d rejected, as row %d, %s", no.Count, no.Row, oneLine(no.Code+": "+no.Details))
 	}
+	ways := "yes or no"
+	if len(r.Review) > 0 {
+		ways = "yes, no, or fix to correct these rows one by one"
+		a.say("\nRows to look at. Scrip does not read remarks:")
+	}
+	for i := range r.Review {
+		a.say("  %s", oneLine(rowWords(&r.Review[i])))
+	}
 	for {
-		switch line, ok := a.prompt(fmt.Sprintf("Import %d of %d rows? (yes or no): ", r.Rows-r.Rejected, r.Rows)); {
+		switch line, ok := a.prompt(fmt.Sprintf("Import %d of %d rows? (%s): ", r.Rows-r.Rejected, r.Rows, ways)); {
 		case !ok, line == "no", line == "n":
-			return false
+			return nil, false, errNotAgreed
 		case line == "yes", line == "y":
-			return true
+			return nil, false, nil
+		case len(r.Review) > 0 && (line == "fix" || line == "f"):
+			fixes, err = a.correct(r.Review)
+			return fixes, true, err
 		}
 	}
 }
@@ -135,7 +160,7 @@ func (a *app) sayQuestion(q *wire.ImportQuestion) {
 	a.say("\n%s  %s", q.ID, oneLine(q.Text))
 	var samples []string
 	for _, v := range q.Values {
-		if q.Kind == wire.QuestionRemarks {
+		if q.Kind == wire.QuestionRemarks || q.Rows > 0 {
 			a.say("      %s", oneLine(remarkOf(v)))
 		} else if v.Value != "" && !slices.Contains([]string{wire.QuestionState, wire.QuestionAmounts, wire.QuestionDates}, q.Kind) {
 			samples = append(samples, v.Value)
@@ -162,7 +187,7 @@ func remarkOf(v wire.ImportValue) string {
 	if v.Rows > 1 {
 		row += fmt.Sprintf(" and %d more", v.Rows-1)
 	}
-	return row + ": " + v.Value
+	return strings.TrimSuffix(row+": "+v.Value, ": ")
 }
 
 // sayQuestions prints what is open, and the commands that answer it. The last one gets the answers behind those that were given.
@@ -182,6 +207,9 @@ func (a *app) sayQuestions(open []wire.ImportQuestion, given string, commands ..
 			command += " --answers " + quoted(strings.Join(answers, "-"))
 		}
 		a.say("  %s", command)
+	}
+	if slices.ContainsFunc(open, func(q wire.ImportQuestion) bool { return q.Kind == wire.QuestionRemarks }) {
+		a.say("With the answers, --dry-run shows what becomes of each row with a remark, and how --fix corrects it.")
 	}
 }
 

@@ -75,3 +75,21 @@ func TestThePrintedCommandCarriesTheAnswers(t *testing.T) {
 		t.Error(pasted)
 	}
 }
+
+// Without this what somebody types about a row does not reach the import, or reaches it in small letters.
+func TestATerminalGoesThroughRows(t *testing.T) {
+	report := reply{200, `{"rows_count":3,"review":[{"line":2,"code":"FIVER","remark":"min spend 20","as":{}},{"line":3,"code":"COFFEE","rejected":"no number"},{"line":4,"remark":"family","as":{}},{"line":5,"rejected":"no number"}]}`}
+	const fixes = "fix=line+2%3Aminimum_order_amount%3D20&fix=line+2%3Aredemption_per_customer%3D1&fix=line+3%3AValue%3D3+EUR&fix=line+5%3AValue%3D3+EUR"
+	server := newFake(t, map[string]reply{
+		"POST /v1/vouchers/importCSV?dry=true":          report,
+		"POST /v1/vouchers/importCSV?dry=true&" + fixes: report,
+		"POST /v1/vouchers/importCSV?" + fixes:          {202, `{"async_action_id":"aa_1"}`},
+		"GET /v1/async-actions/aa_1":                    done(`{"id":"aa_1","status":"DONE","result":{"done_count":3}}`),
+	})
+	var out, said bytes.Buffer
+	typed := strings.NewReader("fix\n?\ne h\n20\no\nValue=3 EUR\nyes\nz\nyes\n")
+	got := run(&app{ctx: t.Context(), out: &out, err: &said, answers: typed}, server.connected(t, "import", write(t, "codes.csv", "Code\nFIVER\n")))
+	if got != 0 || server.requests[len(server.requests)-2].line != "POST /v1/vouchers/importCSV?"+fixes {
+		t.Errorf("exit %d\n%s", got, &said)
+	}
+}

@@ -35,12 +35,18 @@ func (c *listFlags) run(a *app, list, verb, path string) (err error) {
 	if c.DryRun {
 		return tryRows(a, try, c.Answers, command+" --dry-run")
 	}
-	if c.Answers, err = a.interview(try, c.Answers); err != nil {
+	return importAsking(a, cl, try, c.Answers, command, path, func(answers string) (*wire.Accepted, error) { return cl.ImportList(a.ctx, list, file, answers) })
+}
+
+// importAsking asks what is open about the file at path, sends it, and follows its job. command is the one that takes answers.
+func importAsking(a *app, cl *client.Client, try trial, answers, command, path string, send func(answers string) (*wire.Accepted, error)) error {
+	answers, err := a.interview(try, answers, nil)
+	if err != nil {
 		return err
 	}
-	job, err := cl.ImportList(a.ctx, list, file, c.Answers)
+	job, err := send(answers)
 	if isRefusedFile(err) && !a.json {
-		if r, also := try(c.Answers); also == nil { // the refusal is told in any case
+		if r, also := try(answers); also == nil { // the refusal is told in any case
 			a.sayQuestions(r.Questions, answersIn(r), command)
 		}
 	}
@@ -49,7 +55,7 @@ func (c *listFlags) run(a *app, list, verb, path string) (err error) {
 	}
 	if a.tellRead(job); job.Questions != nil && !a.json {
 		a.say("The rows are imported without an answer to these questions:")
-		a.sayQuestions(*job.Questions, c.Answers, command)
+		a.sayQuestions(*job.Questions, answers, command)
 	}
 	return followRows(a, cl, job, path)
 }

@@ -15,7 +15,7 @@ import (
 )
 
 func (c *importCmd) hints() wire.ImportHints {
-	return wire.ImportHints{From: c.From, Amounts: c.Amounts, Dates: c.Dates, Drop: c.Drop, Skip: c.Skip, Answers: c.Answers}
+	return wire.ImportHints{From: c.From, Amounts: c.Amounts, Dates: c.Dates, Drop: c.Drop, Skip: c.Skip, Answers: c.Answers, Fix: c.Fix}
 }
 
 // trial asks what the server would make of the file.
@@ -38,6 +38,9 @@ func (c *importCmd) try(a *app, try trial) error {
 		return err
 	}
 	if err = showTried(a, r, func(t *table) { showSums(t, r) }); err == nil || errors.Is(err, errRefusedFile) {
+		if len(r.Refused) == 0 {
+			a.sayReview(r.Review)
+		}
 		c.saySettling(a, r)
 	}
 	return err
@@ -243,6 +246,9 @@ func (c *importCmd) said() (text string) {
 	}
 	for _, name := range c.Skip {
 		text += " --skip " + quoted(name)
+	}
+	for _, fix := range c.Fix {
+		text += " --fix " + quoted(fix)
 	}
 	return text
 }

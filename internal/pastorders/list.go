@@ -2,7 +2,9 @@ package pastorders
 
 import (
 	"fmt"
+	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -34,6 +36,18 @@ func listPlaces(header []string) map[field][]int {
 	return places
 }
 
+// FieldsOfList says what each column is by its name; nil for the export of a known system.
+func FieldsOfList(header []string) []string {
+	if formatOf(header) != nil {
+		return nil
+	}
+	fields := make([]string, len(header))
+	for what, places := range listPlaces(header) {
+		fields[places[0]] = string(what)
+	}
+	return fields
+}
+
 // lacks names the columns without which a list has no orders that count.
 func lacks(places map[field][]int) (names []string) {
 	if places[number] == nil {
@@ -51,6 +65,13 @@ func lacks(places map[field][]int) (names []string) {
 // beList reads the header of a file that is of no known format.
 func (f *File) beList() error {
 	f.format, f.places = &format{title: "a list of orders", list: true}, listPlaces(f.header)
+	for _, m := range f.options.Meanings {
+		at := slices.IndexFunc(f.header, func(name string) bool { return strings.TrimSpace(name) == m.Column })
+		maps.DeleteFunc(f.places, func(_ field, places []int) bool { return places[0] == at })
+		if at >= 0 && m.Means != wire.MeansNote {
+			f.places[field(m.Means)] = []int{at}
+		}
+	}
 	if missing := lacks(f.places); missing != nil {
 		var known []string
 		for i := range formats {
@@ -61,7 +82,7 @@ func (f *File) beList() error {
 	}
 	for _, at := range slices.Concat(f.places[total], f.places[gross]) {
 		_, unit, cents := wire.ColumnUnit(f.header[at])
-		f.format.minor, f.unitTold = cents, cents || unit != ""
+		f.format.minor, f.unitTold = cents || f.options.Amounts == wire.AmountsMinor, cents || unit != "" || f.options.Amounts != ""
 		if _, err := coupon.ParseCurrency(wire.CurrencyOf(unit)); err == nil {
 			f.options.Currency = wire.CurrencyOf(unit)
 		} else if _, wrong := wire.MajorAmount("1 "+unit, f.options.Currency); wrong != "" {
@@ -80,11 +101,16 @@ func (r *row) noteUnit() {
 		cell := r.get(what)
 		switch in, _ := coupon.ParseCurrency(r.currency()); { // a wrong one is told with its order
 		case wire.FormOf(cell).Fraction:
-			r.unitTold, r.unitOpen = true, ""
+			r.unitTold, r.unitOpen, r.doubts = true, "", nil
 		case r.unitOpen == "" && in.Exponent() > 0 && strings.Trim(cell, "0") != "" && strings.Trim(cell, spelling.Digits) == "":
 			name := r.header[r.places[what][0]]
 			r.unitOpen = fmt.Sprintf("%s is %q in line %d, and no row tells in which unit money is: call the column %q or %q",
 				name, cell, r.line, name+" ("+in.String()+")", name+" (cents)")
+			if major, wrong := wire.MajorAmount(cell, in.String()); wrong == "" {
+				minor, _ := strconv.ParseInt(cell, 10, 64) // digits, and no more than an amount has
+				r.doubts = []wire.Doubt{{Kind: wire.QuestionAmounts, Column: name, Cell: cell, Line: r.line,
+					Ways: []wire.ImportChoice{{Means: wire.AmountsMajor, Value: wire.Money(major, in.String())}, {Means: wire.AmountsMinor, Value: wire.Money(minor, in.String())}}}}
+			}
 		}
 	}
 }

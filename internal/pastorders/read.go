@@ -19,6 +19,9 @@ type Options struct {
 	Currency string         // of amounts without one
 	Zone     *time.Location // of times without one
 	Dates    string         // wire.DatesDMY or wire.DatesMDY; "" where the file tells
+	// Amounts and Meanings are what was answered about a list that no known system has written.
+	Amounts  string
+	Meanings []wire.ColumnMeaning
 }
 
 // File is a list whose columns are known.
@@ -35,6 +38,7 @@ type File struct {
 	unitOpen  string
 	rollbacks rollbacks
 	notes     []string
+	doubts    []wire.Doubt
 }
 
 // IsHeader reports the header of a file that Open reads.
@@ -45,7 +49,7 @@ func refuse(format string, args ...any) error {
 }
 
 // Open finds out who wrote a file, and reads it once for what no row tells alone. open begins the file anew each time. A file
-// that cannot be read is a *table.FileError.
+// that cannot be read is a *table.FileError; where an answer would settle that, Doubts of the file says so.
 func Open(open func() (*table.Table, error), o Options) (*File, error) {
 	t, err := open()
 	if err != nil {
@@ -155,6 +159,7 @@ func (f *File) eachRow(yield func(*row, *table.RowError) error) (notes []string,
 func (f *File) study() error {
 	f.witness = witnesses[f.options.Dates]
 	unclear := ""
+	var days *wire.Doubt
 	_, err := f.eachRow(func(r *row, bad *table.RowError) error {
 		if bad != nil {
 			return nil
@@ -165,11 +170,16 @@ func (f *File) study() error {
 			f.witness = cell
 		case unclear == "":
 			_, unclear = wire.ParseDates([]string{cell}, time.UTC)
+			_, days = wire.OrderOfDays(f.header[f.places[placed][0]], []string{cell})
 		}
 		r.noteUnit()
 		return f.rollbacks.note(r)
 	})
 	if err == nil && f.witness == "" && unclear != "" {
+		if days != nil {
+			days.Ways = slices.DeleteFunc(days.Ways, func(way wire.ImportChoice) bool { return witnesses[way.Means] == "" })
+			f.doubts = append(f.doubts, *days)
+		}
 		return refuse("%s, and no other date of the file tells which number is the month: say dates=dmy or dates=mdy", unclear)
 	}
 	if err == nil && f.unitOpen != "" {
@@ -243,6 +253,14 @@ func (f *File) counted(left, nobodys int) []string {
 		notes = append(notes, fmt.Sprintf("orders that name no customer, and count for nobody: %d", nobodys))
 	}
 	return notes
+}
+
+// Doubts are what Open has refused the file for, and somebody can answer.
+func (f *File) Doubts() []wire.Doubt {
+	if f == nil {
+		return nil
+	}
+	return f.doubts
 }
 
 // Notes say how the file was read, after Each.

@@ -18,7 +18,7 @@ func opened(text string) (*table.Table, error) {
 // told is each order of a file in one line, or why the file is refused. The project has euros, and is an hour ahead of UTC.
 func told(t *testing.T, text, dates string) (lines []string, notes string) {
 	t.Helper()
-	f, err := Open(func() (*table.Table, error) { return opened(text) }, Options{"EUR", time.FixedZone("", 3600), dates})
+	f, err := Open(func() (*table.Table, error) { return opened(text) }, Options{Currency: "EUR", Zone: time.FixedZone("", 3600), Dates: dates})
 	if refused := (*table.FileError)(nil); errors.As(err, &refused) {
 		return []string{refused.Message}, ""
 	}

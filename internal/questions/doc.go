@@ -18,7 +18,8 @@
 //	form.go      whether they are days, numbers, people, a few words
 //	rule.go      which columns of a list of codes get a question, and which the common one
 //	choices.go   the answers that each question has
-//	objects.go   the same for lists of customers and products
+//	objects.go   the same for lists of customers and products; orders.go of past orders
 //	talk.go      takes answers, of the request and of earlier ones, and says what they mean
+//	doubts.go    what only a reading finds: the unit of money, empty cells, a code twice
 //	text.go      the questions in words
 package questions

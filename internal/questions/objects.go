@@ -50,13 +50,7 @@ func (l *Objects) Ask(t *Talk, how *wire.ImportReading) {
 		if len(among) == 0 {
 			continue
 		}
-		q := whichColumn(member, among, !slices.Contains(l.needs, member))
-		if one := t.putChoice(q); one != nil && one.of != nil {
-			if taken[one.of] {
-				t.wrong = append(t.wrong, q.id+one.ID)
-			}
-			taken[one.of] = true
-		}
+		t.putColumn(whichColumn(member, among, !slices.Contains(l.needs, member)), taken)
 	}
 	t.Read(how)
 	for _, c := range l.columns {
@@ -74,6 +68,16 @@ func (l *Objects) Ask(t *Talk, how *wire.ImportReading) {
 		if how.Dates == "" && doubt != nil {
 			t.Doubts([]wire.Doubt{*doubt}, how)
 		}
+	}
+}
+
+// putColumn puts one of several questions that choose among the same columns. A column is taken once.
+func (t *Talk) putColumn(q *question, taken map[*column]bool) {
+	if one := t.putChoice(q); one != nil && one.of != nil {
+		if taken[one.of] {
+			t.wrong = append(t.wrong, q.id+one.ID)
+		}
+		taken[one.of] = true
 	}
 }
 

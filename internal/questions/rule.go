@@ -88,6 +88,9 @@ func (l *Codes) Ask(t *Talk) {
 		if c.field == "" && c.says(vocabulary.Secret) {
 			t.secrets = append(t.secrets, c.header)
 		}
+		if c.hasRemarks() {
+			t.remarks = append(t.remarks, c)
+		}
 	}
 	rest, open := l.askCode(t, rest)
 	rest = slices.DeleteFunc(rest, func(c *column) bool {

@@ -20,9 +20,10 @@ type Talk struct {
 
 	survey   *Survey
 	ids      map[string]bool
-	doubts   map[string]string // the ids of the questions about all money and all days, which other answers may settle
+	doubts   map[string]string // the ids of the questions of doubtKinds, which other answers may settle
 	put      []*question
 	secrets  []string // columns that are called so
+	remarks  []*column
 	meanings []wire.ColumnMeaning
 	learned  map[string]wire.ImportAnswer
 	currency string // of all gift cards; "" where they have several, or none
@@ -42,7 +43,7 @@ func NewTalk(list string, header []string, answers string, memory map[string]wir
 	slices.Sort(names)
 	t.header = fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(strings.Join(names, "\x00"))))
 	t.doubts = map[string]string{}
-	for _, kind := range [...]string{wire.QuestionAmounts, wire.QuestionDates} {
+	for _, kind := range doubtKinds {
 		t.doubts[kind] = t.newID(crc32.ChecksumIEEE([]byte(kind + t.header)))
 	}
 	for _, part := range strings.FieldsFunc(strings.ToLower(answers), func(c rune) bool { return c == '-' }) {
@@ -267,44 +268,11 @@ func (t *Talk) Read(how *wire.ImportReading) (leftOut []string) {
 	return leftOut
 }
 
-// doubtLetters are the same whichever cell is asked about (Q2).
-var doubtLetters = map[string]string{wire.AmountsMajor: "a", wire.AmountsMinor: "b", wire.DatesDMY: "a", wire.DatesMDY: "b", wire.DatesYMD: "c"}
-
-// Doubts puts what a reading has left open about all money or all days. It reports that answers have changed how, by which the
-// list is to be read again. These answers hold for the same header alone: 50 of one till may be the 5000 of another.
-func (t *Talk) Doubts(doubts []wire.Doubt, how *wire.ImportReading) (again bool) {
-	for _, d := range doubts {
-		if slices.ContainsFunc(t.put, func(q *question) bool { return q.kind == d.Kind }) {
-			continue
-		}
-		q := &question{id: t.doubts[d.Kind], kind: d.Kind, doubt: &d}
-		for _, way := range d.Ways {
-			one := q.add(way.Means)
-			one.ID, one.Value = doubtLetters[way.Means], way.Value
-		}
-		t.put = append(t.put, q)
-		key := t.key(fmt.Sprintf("%s %s %t", d.Kind, t.header, wire.FormOf(d.Cell).Fraction), "")
-		if t.hear(q) {
-			t.learn(key, q.kind, wire.ColumnMeaning{Column: d.Column, Means: q.chosen[0].Means})
-		} else if at := slices.IndexFunc(q.choices, func(one *choice) bool { return one.Means == t.memory[key].Means }); at >= 0 {
-			q.chosen, q.remembered = q.choices[at:at+1], true
-		}
-		switch {
-		case q.chosen == nil:
-		case d.Kind == wire.QuestionAmounts:
-			how.Amounts, again = q.chosen[0].Means, true
-		default:
-			how.Dates, again = q.chosen[0].Means, true
-		}
-	}
-	return again
-}
-
 // Wrong returns the answers of the request that belong to no question (Q2), after the last one was put.
 func (t *Talk) Wrong() []string {
 	wrong := slices.Clone(t.wrong)
 	for id, letters := range t.said {
-		if id != t.doubts[wire.QuestionAmounts] && id != t.doubts[wire.QuestionDates] { // which the rows may have settled
+		if !slices.ContainsFunc(doubtKinds[:], func(kind string) bool { return id == t.doubts[kind] }) { // which the rows may have settled
 			wrong = append(wrong, id+letters)
 		}
 	}

@@ -21,7 +21,7 @@ func (c *column) samples() []*value {
 
 // remarksMeans say what becomes of the codes with a remark.
 var remarksMeans = map[string]string{
-	wire.MeansNote:  "they are only notes",
+	wire.MeansNote:  "they are only notes, but for the rows that I correct",
 	wire.MeansEmpty: "bring these codes in switched off, so that I can look at them",
 	wire.MeansSkip:  "leave these codes out",
 }
@@ -29,6 +29,7 @@ var remarksMeans = map[string]string{
 // fields say what a column is that an answer makes one of the docs.
 var fields = map[string]string{
 	"code": "the code", "source_id": "what each row is known by", "name": "the name", "email": "the e-mail address", "phone": "the phone", "price": "the price", "product_id": "the product of a SKU",
+	"created_at": "the date of an order", "total_amount": "what was paid", "customer.source_id": "what your shop knows the customer by", "customer.email": "the customer's e-mail address",
 	"expiration_date": "the last day on which a code works", "start_date": "the first day on which a code works",
 	"gift_balance": "the money that a card has left", "gift_amount": "the money that a card had at first", "redeemed_amount": "the money that was spent of a card",
 	"loyalty_balance": "the points that a card has left", wire.MeansPercent: "per cent off", wire.MeansAmount: "money off", "value": "what a code takes off",
@@ -54,7 +55,8 @@ func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 		case q.of != nil:
 			out.Column = q.of.header
 		case q.doubt != nil:
-			out.Column = q.doubt.Column
+			out.Column, out.Rows = q.doubt.Column, q.doubt.Rows
+			out.Stops = q.kind != wire.QuestionLimit && q.kind != wire.QuestionGives // one use, and a discount, give nothing away
 		}
 		for _, one := range q.choices {
 			if !one.hidden || slices.Contains(q.chosen, one) {
@@ -78,6 +80,8 @@ func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 func (q *question) shown() (all []wire.ImportValue) {
 	values := q.values
 	switch {
+	case q.doubt != nil && q.doubt.Rows > 0:
+		return q.doubt.Values
 	case q.doubt != nil:
 		return []wire.ImportValue{{Value: q.doubt.Cell, Rows: 1, Line: q.doubt.Line}}
 	case q.of == nil || q.kind == wire.QuestionSecret:
@@ -103,6 +107,9 @@ func (q *question) shown() (all []wire.ImportValue) {
 func (q *question) text() string {
 	const redeemed = "Which of these can be redeemed?"
 	c := q.of
+	if q.doubt != nil && q.doubt.Rows > 0 {
+		return gapText(q.doubt)
+	}
 	switch q.kind {
 	case wire.QuestionColumn:
 		if q.field == "code" {
@@ -191,6 +198,8 @@ func (t *Talk) worded(q *question, one *choice, priced bool) wire.ImportChoice {
 
 func (q *question) answerText(one *choice) string {
 	switch {
+	case q.doubt != nil && q.doubt.Rows > 0:
+		return gapMeans[one.Means]
 	case q.doubt != nil:
 		return one.Value
 	case q.kind == wire.QuestionRemarks:
@@ -244,8 +253,8 @@ func ForJob(open []wire.ImportQuestion) []wire.ImportQuestion {
 				q.Values = q.Values[:min(len(q.Values), samplesMax)]
 			}
 			for v := range q.Values {
-				if q.Values[v].Value != "" {
-					q.Values[v].Value, q.Values[v].Code = "…", ""
+				if q.Values[v].Code = ""; q.Values[v].Value != "" {
+					q.Values[v].Value = "…"
 				}
 			}
 		}

@@ -30,7 +30,7 @@ const EitherNames = " percentoff percentageoff percent percentage percentdiscoun
 const AmountOffNames = " amountoff discountamount "
 
 // UnitNames: A column that says what the number beside it is: %, EUR.
-const UnitNames = " unit discountunit valueunit amountunit einheit art unité unidad tipo unità eenheid soort jednostka rodzaj tür druh egység típus fajta jelleg "
+const UnitNames = " unit discountunit valueunit amountunit einheit art gutscheinart gutscheintyp unité unidad tipo unità eenheid soort jednostka rodzaj tür druh egység típus fajta jelleg "
 
 // ValidNames: Whether a code works, until when, or from when to when.
 const ValidNames = " valid validity validitydates validitydate validdates validityperiod isvalid gültigkeit gültigkeitszeitraum gültig validité valide validez válido validità valido geldigheid geldig ważność ważny validade geçerli érvényesség érvényes "
@@ -298,7 +298,7 @@ const GiftKinds = " giftcard giftcertificate storecredit giftvoucher egiftcard e
 const CouponKinds = " coupon couponcode discountcode promocode promotioncode rabattgutschein rabattcode rabatt codepromo codederéduction bonderéduction codicesconto buonosconto codicepromozionale sconto cupón códigodedescuento kortingscode kortingsbon "
 
 // PercentKinds: Words for a discount in per cent.
-const PercentKinds = " pct prozentual prozentuell prozentrabatt prozentsatz pourcent porcentual percentueel procentowy procentowa percentual procentní procento procentuell procentuel prosentvis százalékos " + PercentWords
+const PercentKinds = " pct prozentual prozentualer prozentuell prozentrabatt prozentsatz pourcent porcentual percentueel procentowy procentowa percentual procentní procento procentuell procentuel prosentvis százalékos " + PercentWords
 
 // MoneyKinds: Words for a discount of an amount.
 const MoneyKinds = " money flat dollar dollars euro euros pound pounds geldbetrag festbetrag kwotowy kwotowa összegű pénz " + AmountNames
@@ -410,13 +410,13 @@ var Codes = []Column{
 
 // Customers are the sections whose names begin with "customers".
 var Customers = []Column{
-	{"source_id", " customerid customernumber customerno clientid userid memberid membernumber externalid customercode customerref customerreference clientcode clientnumber clientno membercode identifier kundennummer kundennr kundenid kundencode kundenkennung kundennum mitgliedsnummer identifikator codeclient numéroclient numérodeclient identifiantclient identifiant códigocliente códigodecliente númerodecliente idcliente identificador codicecliente numerocliente identificativo klantcode klantnummer klantnr klantid kodklienta numerklienta idklienta identyfikator códigodocliente númerodocliente müşterikodu müşterino müşterinumarası kódzákazníka číslozákazníka idzákazníka identifikátor kundkod kundnummer kundnr kundid kundekode kundenummer kundenr kundeid ügyfélszám vásárlóazonosító vevőkód vevőszám vevőazonosító ügyfélkód ügyfélazonosító vásárlókód vásárlószám partnerkód törzsvásárlókód azonosító "},
+	{"source_id", " customerid customernumber customerno clientid userid memberid membernumber externalid customercode customerref customerreference clientcode clientnumber clientno membercode identifier kundennummer kundennr kundenid kundencode kundenkennung kundennum mitgliedsnummer identifikator codeclient numéroclient numérodeclient identifiantclient identifiant códigocliente códigodecliente númerodecliente idcliente identificador codicecliente numerocliente identificativo codcliente ncliente nrcliente klantcode klantnummer klantnr klantid kodklienta numerklienta idklienta identyfikator códigodocliente númerodocliente müşterikodu müşterino müşterinumarası kódzákazníka číslozákazníka idzákazníka identifikátor kundkod kundnummer kundnr kundid kundekode kundenummer kundenr kundeid ügyfélszám vásárlóazonosító vevőkód vevőszám vevőazonosító ügyfélkód ügyfélazonosító vásárlókód vásárlószám partnerkód törzsvásárlókód azonosító "},
 	{"name", " fullname customername displayname nomcomplet nometprénom nombrecompleto nomeecognome nominativo naam imięinazwisko nomecompleto adsoyad adısoyadı jménoapříjmení namn navn név teljesnév "},
 	{"name.first", " firstname givenname vorname prénom nombre nome voornaam imię ad adı jméno förnamn fornavn keresztnév "},
 	{"name.last", " lastname familyname surname nachname familienname nom nomdefamille apellido apellidos cognome achternaam nazwisko sobrenome soyad soyadı příjmení efternamn efternavn etternavn vezetéknév családnév "},
 	{"email", " emailaddress mail customeremail billingemail emailadresse courriel adresseemail adressemail correoelectrónico correo indirizzoemail emailadres adresemail eposta epostaadresi epost epostadress epostadresse emailcím "},
-	{"birthdate", " dateofbirth dob geburtsdatum geburtstag datedenaissance fechadenacimiento geboortedatum dataurodzenia születésidátum "},
-	{"phone", " phonenumber telephone mobile mobilephone billingphone telefon telefonnummer mobil téléphone teléfono telefoon telefonszám "},
+	{"birthdate", " dateofbirth dob geburtsdatum geburtstag datedenaissance fechadenacimiento datadinascita datanascita datadenascimento geboortedatum dataurodzenia születésidátum "},
+	{"phone", " phonenumber telephone mobile mobilephone billingphone telefon telefonnummer mobil téléphone teléfono móvil celular cellulare telefoon telefonszám "},
 	{"address.line_1", " address1 street streetaddress billingaddress1 defaultaddressaddress1 straße strasse "},
 	{"address.line_2", " address2 billingaddress2 defaultaddressaddress2 "},
 	{"address.postal_code", " postalcode zip zipcode postcode billingpostcode defaultaddresszip plz postleitzahl codepostal irányítószám "},

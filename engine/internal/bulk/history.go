@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -19,15 +20,15 @@ import (
 )
 
 // ImportHistory takes a file of orders or redemptions that another system has exported, and a job writes them down as past.
-// dates is wire.DatesDMY or wire.DatesMDY where the file does not tell, else "".
-func (e *Bulk) ImportHistory(ctx context.Context, c core.Call, dates string, body io.Reader) (*wire.Accepted, error) {
+// Of how it takes Dates and Answers.
+func (e *Bulk) ImportHistory(ctx context.Context, c core.Call, how wire.ImportHints, body io.Reader) (*wire.Accepted, error) {
 	if err := e.mayImportHistory(ctx, &c); err != nil {
 		return nil, err
 	}
 	if err := e.core.VersionFor(ctx, catalog.OrdersVersion); err != nil {
 		return nil, core.Replication(&c, err)
 	}
-	put, read, err := e.spoolHistory(ctx, &c, dates, body)
+	put, read, learned, err := e.spoolHistory(ctx, &c, how, body)
 	if err != nil {
 		return nil, err
 	}
@@ -37,19 +38,24 @@ func (e *Bulk) ImportHistory(ctx context.Context, c core.Call, dates string, bod
 		return nil, err
 	}
 	e.Jobs.wake()
-	return &wire.Accepted{AsyncActionID: reply.ID, Replayed: reply.Replayed, Notes: &read.Notes}, nil
+	accepted := &wire.Accepted{AsyncActionID: reply.ID, Replayed: reply.Replayed}
+	if !reply.Replayed {
+		read.Notes = append(read.Notes, e.remember(ctx, &c, learned)...)
+	}
+	tell(accepted, read)
+	return accepted, nil
 }
 
 // TryHistory says what would come of such a file, and changes nothing.
-func (e *Bulk) TryHistory(ctx context.Context, c core.Call, dates string, body io.Reader) (*wire.ImportReport, error) {
+func (e *Bulk) TryHistory(ctx context.Context, c core.Call, how wire.ImportHints, body io.Reader) (*wire.ImportReport, error) {
 	if err := e.mayImportHistory(ctx, &c); err != nil {
 		return nil, err
 	}
-	put, report, err := e.spoolHistory(ctx, &c, dates, body)
+	put, report, _, err := e.spoolHistory(ctx, &c, how, body)
 	var refused *wire.Error
 	switch {
 	case errors.As(err, &refused) && refused.Key == wire.KeyInvalidPayload:
-		report.Refused = append(report.Refused, jobs.Sentence(refused))
+		report.Refused = []string{jobs.Sentence(refused)}
 		return report, nil
 	case err != nil:
 		return nil, err
@@ -70,18 +76,27 @@ func (e *Bulk) mayImportHistory(ctx context.Context, c *core.Call) error {
 	return e.core.MayChange(c)
 }
 
-// spoolHistory reads an upload, and spools its orders for a job. The report says how it was read, also with an error.
-func (e *Bulk) spoolHistory(ctx context.Context, c *core.Call, dates string, body io.Reader) (*catalog.PutJob, *wire.ImportReport, error) {
+// spoolHistory reads an upload, and spools its orders for a job. The report says how it was read, also with an error; learned
+// is what the project is to remember.
+func (e *Bulk) spoolHistory(ctx context.Context, c *core.Call, how wire.ImportHints, body io.Reader) (put *catalog.PutJob, report *wire.ImportReport, learned map[string]wire.ImportAnswer, err error) {
 	r, report, p := e.Jobs.Runner, jobs.NewReport(), offers.ProjectOf(c, e.core.Catalog.View())
 	report.Format = FormatCSV
 	upload, _, _, err := r.Spool(ctx, body, coupon.UploadBytesMax)
 	if err != nil {
-		return nil, report, spoolError(c, err, FormatCSV, coupon.UploadBytesMax)
+		return nil, report, nil, spoolError(c, err, FormatCSV, coupon.UploadBytesMax)
 	}
 	defer r.Discard(upload)
-	put := &catalog.PutJob{Project: p.Ordinal, NewJob: catalog.NewJob{Kind: wire.AsyncHistoryImport}}
+	put = &catalog.PutJob{Project: p.Ordinal, NewJob: catalog.NewJob{Kind: wire.AsyncHistoryImport}}
 	err = r.ReadTable(ctx, upload, table.Options{IsHeader: pastorders.IsHeader}, func(open func() (*table.Table, error)) error {
-		file, err := pastorders.Open(open, pastorders.Options{Currency: p.Currency, Zone: e.offers.ZoneOf(p, new(catalog.Campaign)), Dates: dates})
+		file, talk, err := openAsking(open, pastorders.Options{Currency: p.Currency, Zone: e.offers.ZoneOf(p, new(catalog.Campaign)), Dates: how.Dates}, how.Answers, e.memory(c))
+		if talk != nil {
+			jobs.TellQuestions(talk, report)
+			e.stopAtQuestions(c, report)
+			learned = talk.Learned()
+		}
+		if len(report.Refused) > 0 {
+			return &table.FileError{Message: strings.Join(report.Refused, ". ")}
+		}
 		if err == nil {
 			err = e.spoolOrders(ctx, file, &put.NewJob)
 			report.Columns, report.Notes = file.Columns(), append(report.Notes, file.Notes()...)
@@ -92,13 +107,13 @@ func (e *Bulk) spoolHistory(ctx context.Context, c *core.Call, dates string, bod
 		put.Params, err = (&jobs.ImportParams{Format: jobs.FormatLines, Rows: put.Total}).Encode()
 	}
 	if err == nil {
-		return put, report, nil
+		return put, report, learned, nil
 	}
 	r.Discard(put.Spool)
 	if bad := (*table.FileError)(nil); errors.As(err, &bad) {
-		return nil, report, core.Fail(c, wire.KeyInvalidPayload, bad.Message)
+		return nil, report, nil, core.Fail(c, wire.KeyInvalidPayload, bad.Message)
 	}
-	return nil, report, spoolError(c, err, FormatCSV, coupon.UploadBytesMax)
+	return nil, report, nil, spoolError(c, err, FormatCSV, coupon.UploadBytesMax)
 }
 
 // spoolOrders writes the file of the job, one order a line.

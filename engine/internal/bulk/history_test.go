@@ -23,7 +23,7 @@ func byMail(name string) string { return `,"customer":{"email":"` + name + `@x.e
 // history imports a file, and returns the orders that the job has named, each with its reason.
 func (w *world) history(file string) (rejects []string) {
 	w.Helper()
-	job, err := w.ImportHistory(w.Context(), w.Call, "", strings.NewReader(file))
+	job, err := w.ImportHistory(w.Context(), w.Call, wire.ImportHints{}, strings.NewReader(file))
 	w.OK(err)
 	w.awaitJobs()
 	done, err := w.AsyncAction(w.Context(), w.Call, job.AsyncActionID)
@@ -71,7 +71,7 @@ func TestImportedHistoryCountsForItsCustomers(t *testing.T) {
 5,2025-03-04 09:00:00,lost,1.00,5.00,eva@x.example,,,,,
 6,2025-03-04 09:00:00,completed,1.00,5.00,eva@x.example,,,,,
 `
-		report, err := w.TryHistory(t.Context(), w.Call, "", strings.NewReader(file))
+		report, err := w.TryHistory(t.Context(), w.Call, wire.ImportHints{}, strings.NewReader(file))
 		if w.OK(err); report.Rows != 6 || report.Rejected != 3 || len(report.Objects) != 3 || !w.Validate("FIRST", byMail("bob")).Valid {
 			t.Fatalf("a dry run says %s", jsonOf(t, report))
 		}
@@ -189,14 +189,40 @@ func TestWhatHistoryIsRefused(t *testing.T) {
 	w := newWorld(t, 1)
 	support := w.Call
 	support.Caller.Staff = staff.Support
-	_, err := w.ImportHistory(t.Context(), support, "", strings.NewReader(wooHeader+"1,2025-03-01 09:00:00,completed,0,5.00,ann@x.example,,,,,\n"))
+	_, err := w.ImportHistory(t.Context(), support, wire.ImportHints{}, strings.NewReader(wooHeader+"1,2025-03-01 09:00:00,completed,0,5.00,ann@x.example,,,,,\n"))
 	w.Wants(err, wire.KeyForbidden)
 	for _, file := range []string{"", "Code\nA\n", wooHeader} {
-		_, err := w.ImportHistory(t.Context(), w.Call, "", strings.NewReader(file))
+		_, err := w.ImportHistory(t.Context(), w.Call, wire.ImportHints{}, strings.NewReader(file))
 		w.Wants(err, wire.KeyInvalidPayload)
-		report, err := w.TryHistory(t.Context(), w.Call, "", strings.NewReader(file))
+		report, err := w.TryHistory(t.Context(), w.Call, wire.ImportHints{}, strings.NewReader(file))
 		if w.OK(err); len(report.Refused) != 1 {
 			t.Error(jsonOf(t, report))
 		}
 	}
+}
+
+// Without this a list of orders with names of its own is refused, or its orders count for nobody.
+func TestListOfOrdersIsAskedAbout(t *testing.T) {
+	w := newWorld(t, 1)
+	try := func(file, answers string) *wire.ImportReport {
+		r, err := w.TryHistory(t.Context(), w.Call, wire.ImportHints{Answers: answers}, strings.NewReader(file))
+		w.OK(err)
+		return r
+	}
+	w.hasAll(try("N. ordine;Data;Cod. cliente;Cliente;Totale\n1;14/02/2025;C001;Giulia Rossi;89,90\n", ""), `"source_id":"C001"`, `!questions`, `!customer.email`)
+
+	const file = "Tilaus,Päivä,Customer,Total\nT-1,04/02/2025,K-17,90\n"
+	answers := ""
+	for _, want := range [...]string{"Tilaus", "Päivä", "Customer", "90.00 USD", "2025-02-04"} {
+		r := try(file, answers)
+		q := r.Questions[slices.IndexFunc(r.Questions, func(q wire.ImportQuestion) bool {
+			return slices.ContainsFunc(q.Answers, func(a wire.ImportChoice) bool { return a.Text == want })
+		})]
+		answers += "-" + q.ID + q.Answers[slices.IndexFunc(q.Answers, func(a wire.ImportChoice) bool { return a.Text == want })].ID
+	}
+	w.hasAll(try(file, answers), `"amount":9000`, `"created_at":"2025-02-04`, `"source_id":"K-17"`, `"refused":[]`)
+	w.hasAll(try(file, "1111z").Refused, "other questions")
+	_, err := w.ImportHistory(t.Context(), w.Call, wire.ImportHints{Answers: answers}, strings.NewReader(file))
+	w.OK(err)
+	w.hasAll(try(file, ""), `"amount":9000`, `"remembered":true`, `!"questions"`)
 }

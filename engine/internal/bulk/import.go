@@ -269,7 +269,7 @@ func (e *Bulk) asked(c *core.Call, req *ImportRequest, campaign *catalog.Campaig
 			how.Discount = d.Kind.String()
 		}
 	}
-	q := &jobs.Asked{Format: req.Format, Reading: how, Named: campaign == nil, Now: wire.Time(e.core.Clock.UnixMilli()), Memory: e.memory(c)}
+	q := &jobs.Asked{Format: req.Format, Reading: how, Named: campaign == nil, Now: wire.Time(e.core.Clock.UnixMilli()), Memory: e.memory(c), Cased: p.CaseSensitive}
 	check := func() jobs.RowCheck { return e.rowCheck(c, p, campaign) }
 	if req.DryRun {
 		q.Check = check

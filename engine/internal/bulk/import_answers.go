@@ -100,7 +100,7 @@ func (e *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
 
 // withQuestions gives the job what is open, once all nodes can read that. What was answered cannot be left out.
 func (e *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportParams, open []wire.ImportQuestion) error {
-	answered := p.Reading != nil && len(p.Reading.Meanings) > 0
+	answered := p.Reading != nil && p.Reading.Answered()
 	if len(open) == 0 && !answered {
 		return nil
 	}

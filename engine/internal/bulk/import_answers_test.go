@@ -39,6 +39,9 @@ func (w *world) answersTo(kind, file string, texts ...string) (answers string) {
 			answers += q.Answers[at].ID
 		}
 	}
+	if r := w.dry(kind, file, answers); len(r.Questions) == 1 && r.Questions[0].Kind == wire.QuestionLimit && r.Questions[0].Rows > 0 {
+		answers += "-" + r.Questions[0].ID + "a" // once, which most lists of these tests mean
+	}
 	if r := w.dry(kind, file, answers); len(r.Questions)+len(r.Refused)+len(r.Rejects) > 0 {
 		w.Fatalf("%s\nstill open: %+v %v %v", file, r.Questions, r.Refused, r.Rejects)
 	}

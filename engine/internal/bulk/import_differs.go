@@ -45,7 +45,8 @@ func standingOfCode(v *shard.CodeView) standing {
 	return s
 }
 
-// differences says in what a row is not as the code that stays; "" for nothing. What the row leaves open is not compared.
+// differences says in what a row is not as the code that stays; a line for each, and "" for nothing.
+// What the row leaves open is not compared.
 func (row standing) differences(stays standing) string {
 	var all []string
 	say := func(what string, said, kept any) {
@@ -66,7 +67,7 @@ func (row standing) differences(stays standing) string {
 	if row.discount != 0 && (stays.card || stays.discount != 0 && row.discount != stays.discount) || row.card && !stays.card {
 		all = append(all, "this row gives something else")
 	}
-	return strings.Join(all, "; ")
+	return strings.Join(all, "\n")
 }
 
 func (s standing) money() string { return wire.Money(s.balance, coupon.Currency(s.currency).String()) }

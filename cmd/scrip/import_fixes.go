@@ -1,0 +1,173 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Corrections of single rows: a terminal goes through the rows that a dry run lists, and others get the flag.
+
+// correction is what can be said of a row. One that asks takes a cell for its column.
+type correction struct{ text, says, asks string }
+
+var corrections = []correction{
+	{text: "as it is"},
+	{text: "switched off", says: wire.FixOff},
+	{text: "switched on", says: wire.FixOn},
+	{text: "leave it out", says: wire.FixSkip},
+	{"least order", "minimum_order_amount", "The least that an order must cost, as 20.00"},
+	{"most off", "discount_amount_limit", "The most that it takes off, as 40.00"},
+	{"uses in all", "redemption_quantity", "How often it can be used: a number, or unlimited"},
+	{text: "once for each customer", says: "redemption_per_customer=1"},
+	{text: "first order only", says: "first_order=yes"},
+	{"first day", "start_date", "Its first day, as 2027-01-31"},
+	{"last day", "expiration_date", "Its last day, as 2027-01-31"},
+	{"money left", "gift_balance", "What the card has left, as 12.50"},
+	{"what it gives", "value", "What it gives, as 10% or 5.00 EUR"},
+	{"only some products", "applicable_to", "The ids that they have in your orders, with | between them"},
+	{"another cell", "", "A column of the file and what belongs there, as Status=active; nothing behind = empties it"},
+}
+
+// correct goes through rows, and returns the corrections that somebody has typed.
+func (a *app) correct(rows []wire.ImportRow) (fixes []string, err error) {
+	a.say("\nFor each row type one letter or several. a keeps it as it is, and z all that follow.")
+	rows = slices.Clone(rows)
+	for i := 0; i < len(rows); i++ {
+		if i%10 == 0 {
+			a.sayCorrections()
+		}
+		row := rows[i]
+		a.say("\n%s", oneLine(rowWords(&row)))
+		said, last, err := a.askCorrections(fmt.Sprintf("Row %d of %d", i+1, len(rows)))
+		if last || err != nil {
+			return fixes, err
+		}
+		isAlike := func(other wire.ImportRow) bool {
+			return other.Line > row.Line && row.Remark+row.Rejected != "" && other.Remark == row.Remark && reasonOf(&other) == reasonOf(&row)
+		}
+		these := []wire.ImportRow{row}
+		if alike := slices.DeleteFunc(slices.Clone(rows), func(other wire.ImportRow) bool { return !isAlike(other) }); said != nil && len(alike) > 0 {
+			if line, _ := a.prompt(fmt.Sprintf("  Other rows that say the same: %d. For them, too? (yes or no): ", len(alike))); line == "yes" || line == "y" {
+				these, rows = append(these, alike...), slices.DeleteFunc(rows, isAlike)
+			}
+		}
+		for _, one := range these {
+			for _, what := range said {
+				fixes = append(fixes, wire.FixOfLine(one.Line)+what)
+			}
+		}
+	}
+	return fixes, nil
+}
+
+// askCorrections returns what stands behind the colon of each that is typed for a row. last says that no more rows are to be asked.
+func (a *app) askCorrections(which string) (said []string, last bool, err error) {
+	letters := ""
+	for letters == "" || strings.ContainsFunc(letters, func(c rune) bool { return c < 'a' || int(c-'a') >= len(corrections) }) {
+		line, ok := a.prompt(fmt.Sprintf("%s (a to %c, or z): ", which, 'a'+len(corrections)-1))
+		if !ok {
+			return nil, true, errUnanswered
+		}
+		if letters = strings.NewReplacer(" ", "", ",", "", "+", "").Replace(line); letters == "z" {
+			return nil, true, nil
+		}
+	}
+	for _, letter := range letters {
+		one := corrections[letter-'a']
+		if one.asks != "" {
+			cell, ok := a.promptAsTyped("  " + one.asks + ": ")
+			if !ok {
+				return nil, true, errUnanswered
+			}
+			one.says = strings.TrimPrefix(one.says+"="+cell, "=")
+		}
+		if one.says != "" {
+			said = append(said, one.says)
+		}
+	}
+	return said, false, nil
+}
+
+// reasonOf is why a row would be rejected, without its line.
+func reasonOf(row *wire.ImportRow) string {
+	return strings.TrimPrefix(row.Rejected, wire.FixOfLine(row.Line)+" ")
+}
+
+func (a *app) sayCorrections() {
+	const perLine = 5
+	for i := 0; i < len(corrections); i += perLine {
+		text := ""
+		for n, one := range corrections[i:min(i+perLine, len(corrections))] {
+			text += fmt.Sprintf("  %c  %-22s", 'a'+i+n, one.text)
+		}
+		a.say("  %s", strings.TrimRight(text, " "))
+	}
+}
+
+// rowWords says a row with its remark, and what would become of it.
+func rowWords(row *wire.ImportRow) string {
+	text := strings.TrimSpace(fmt.Sprintf("line %d  %s", row.Line, row.Code))
+	if row.Remark != "" {
+		text += fmt.Sprintf("  %q", row.Remark)
+	}
+	if row.As == nil {
+		return text + "  → rejected: " + reasonOf(row)
+	}
+	return text + "  → " + worthWords(row)
+}
+
+// worthWords says what a code gives, how often and when.
+func worthWords(row *wire.ImportRow) string {
+	v := row.As
+	var said []string
+	add := func(when bool, format string, args ...any) {
+		if when {
+			said = append(said, fmt.Sprintf(format, args...))
+		}
+	}
+	add(!v.Active.Or(true), "switched off")
+	add(v.Gift != nil, "a card with %s", row.Money)
+	if d := v.Discount; d != nil {
+		add(d.AmountOff.Set, "%s off", row.Money)
+		add(d.PercentOff.Set, "%g %% off", float64(d.PercentOff.Value)/100)
+		add(len(d.ApplicableTo) > 0, "for some products")
+	}
+	r := &v.Redemption
+	uses, limited := r.Quantity.Get()
+	add(limited || v.Discount != nil && !r.Quantity.Set, "uses left: %d", max(uses, 1)-r.RedeemedQuantity.Or(0))
+	add(r.Quantity.Null && v.Discount != nil, "no limit in all")
+	add(r.PerCustomer.Set, "%d for each customer", r.PerCustomer.Value)
+	add(row.Least != "", "for orders from %s", row.Least)
+	add(row.FirstOrder, "for a first order")
+	add(row.Most != "", "at most %s", row.Most)
+	add(row.FirstDay != "", "first day %s", row.FirstDay)
+	add(row.LastDay != "", "last day %s", row.LastDay)
+	return cmp.Or(strings.Join(said, ", "), "a code")
+}
+
+// sayReview lists the rows that somebody may want to correct, and says how.
+func (a *app) sayReview(rows []wire.ImportRow) {
+	if len(rows) == 0 || a.json {
+		return
+	}
+	a.say("\nRows to look at. Scrip does not read remarks:")
+	for i := range rows {
+		a.say("  %s", oneLine(rowWords(&rows[i])))
+	}
+	code := cmp.Or(rows[max(0, slices.IndexFunc(rows, func(row wire.ImportRow) bool { return row.As != nil && row.As.Discount != nil }))].Code, "CODE")
+	a.say("To correct a row without changing the file, add flags like --fix %s or --fix %s.", quoted(code+":minimum_order_amount=20.00"), quoted(wire.FixOfLine(rows[0].Line)+wire.FixOff))
+	var known []string
+	for _, one := range corrections {
+		if one.asks != "" && one.says != "" {
+			one.says += "=…"
+		}
+		if one.says != "" {
+			known = append(known, one.says)
+		}
+	}
+	a.say("Behind the colon stands a column of the file with its cell, or one of: %s", strings.Join(known, ", "))
+}

@@ -1,0 +1,129 @@
+package questions
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/vocabulary"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// doubtKinds are the questions that a reading brings up. Their ids follow from the header.
+var doubtKinds = [...]string{wire.QuestionAmounts, wire.QuestionDates, wire.QuestionBalance, wire.QuestionLimit, wire.QuestionTwice, wire.QuestionGives}
+
+// doubtLetters are the same whichever cell is asked about (Q2).
+var doubtLetters = map[string]string{
+	wire.AmountsMajor: "a", wire.AmountsMinor: "b", wire.DatesDMY: "a", wire.DatesMDY: "b", wire.DatesYMD: "c",
+	wire.MeansFull: "a", wire.MeansSpent: "b", wire.MeansSkip: "c", wire.MeansAmount: "d",
+	wire.MeansOnce: "a", wire.MeansUnlimited: "b", wire.MeansOnceEach: "c", wire.MeansFirst: "a", wire.MeansLast: "b",
+	wire.MeansCard: "a", wire.MeansDiscount: "b", wire.MeansPercent: "c",
+}
+
+// Doubts puts what a reading has left open about all money, all days or some rows. It reports that answers have changed how, by which
+// the list is to be read again. These answers hold for the same header alone: 50 of one till may be the 5000 of another.
+func (t *Talk) Doubts(doubts []wire.Doubt, how *wire.ImportReading) (again bool) {
+	for _, d := range doubts {
+		if d.Rows > 0 && again {
+			break // the rows may be others by that answer
+		}
+		if slices.ContainsFunc(t.put, func(q *question) bool { return q.kind == d.Kind }) || d.Rows > 0 && t.waitsFor(d.Kind) {
+			continue
+		}
+		q := &question{id: t.doubts[d.Kind], kind: d.Kind, doubt: &d}
+		for _, way := range d.Ways {
+			one := q.add(way.Means)
+			one.ID, one.Value = doubtLetters[way.Means], way.Value
+		}
+		t.put = append(t.put, q)
+		key := t.key(fmt.Sprintf("%s %s %t", d.Kind, t.header, wire.FormOf(d.Cell).Fraction), "")
+		if t.hear(q) {
+			t.learn(key, q.kind, wire.ColumnMeaning{Column: d.Column, Means: q.chosen[0].Means})
+		} else if at := slices.IndexFunc(q.choices, func(one *choice) bool { return one.Means == t.memory[key].Means }); at >= 0 {
+			q.chosen, q.remembered = q.choices[at:at+1], true
+		}
+		if q.chosen == nil {
+			continue
+		}
+		switch means := q.chosen[0].Means; d.Kind {
+		case wire.QuestionAmounts:
+			how.Amounts = means
+		case wire.QuestionDates:
+			how.Dates = means
+		case wire.QuestionBalance:
+			how.NoBalance = means
+		case wire.QuestionLimit:
+			how.NoLimit = means
+		case wire.QuestionGives:
+			how.NoKind = means
+		case wire.QuestionTwice:
+			how.Outdated = d.Lines[means]
+		}
+		again = true
+	}
+	return again
+}
+
+// waitsFor reports that a question about some rows is not put yet, since an open one about a column may settle it.
+func (t *Talk) waitsFor(kind string) bool {
+	return t.said[t.doubts[kind]] == "" && slices.ContainsFunc(t.put, func(q *question) bool {
+		switch {
+		case q.chosen != nil || q.doubt != nil:
+			return false
+		case kind == wire.QuestionGives:
+			return q.kind == wire.QuestionType || q.offers("gift_balance")
+		case kind == wire.QuestionLimit:
+			return q.kind == wire.QuestionType || q.offers("redemption_quantity") || q.offers("single_use") || q.offers("gift_balance")
+		}
+		return q.kind == wire.QuestionType || q.offers("redeemed_amount")
+	})
+}
+
+// gapText is the question about some rows.
+func gapText(d *wire.Doubt) string {
+	switch {
+	case d.Kind == wire.QuestionBalance:
+		return fmt.Sprintf("%s: empty in %s. What do these cards have left?", d.Column, counted(d.Rows, "row"))
+	case d.Kind == wire.QuestionGives:
+		return fmt.Sprintf("%s: nothing says what it is in %s. What do these codes give?", d.Column, counted(d.Rows, "row"))
+	case d.Kind == wire.QuestionTwice:
+		return fmt.Sprintf("Codes that stand in several rows which differ: %d. Which row holds?", d.Rows)
+	case d.Column != "":
+		return fmt.Sprintf("%s: empty beside %s. How often can these codes be used?", d.Column, counted(d.Rows, "discount"))
+	}
+	return fmt.Sprintf("The list has no limit for %s. How often can these codes be used?", counted(d.Rows, "discount"))
+}
+
+// gapMeans say what follows from its answers.
+var gapMeans = map[string]string{
+	wire.MeansFull:      "what they had at first, less what the list says was spent",
+	wire.MeansSpent:     "nothing",
+	wire.MeansSkip:      "leave these codes out",
+	wire.MeansAmount:    "they are no cards, but money off an order, unless their row calls them cards",
+	wire.MeansOnce:      "once: the first order uses a code up",
+	wire.MeansUnlimited: "without a limit, by anybody, until they end. Those that the list calls used stay so",
+	wire.MeansOnceEach:  "once by each customer. Uses before the import count for nobody",
+	wire.MeansCard:      "money on a gift card: what an order leaves stays on it",
+	wire.MeansDiscount:  "money off an order: what an order leaves is gone",
+	wire.MeansPercent:   "per cent off an order, unless a currency stands there",
+	wire.MeansFirst:     "the first",
+	wire.MeansLast:      "the last, as where a row is added for each visit",
+}
+
+// Remark returns what the remarks of a row say; "" for nothing.
+func (t *Talk) Remark(cells []string) string {
+	const bytesMax = 200
+	var said []string
+	for _, c := range t.remarks {
+		if c.keyOf(cells) != "" {
+			said = append(said, strings.TrimSpace(wire.FromSheet(cells[c.at])))
+		}
+	}
+	return strings.Clone(cut(strings.Join(said, "; "), bytesMax))
+}
+
+// hasRemarks reports a column of sentences that may say something of single codes.
+func (c *column) hasRemarks() bool {
+	return c.field == "" && !c.says(vocabulary.Secret) && (c.isRemarks() ||
+		(c.says(vocabulary.Remarks) || c.says(vocabulary.Limit)) && len(c.values) > 1 && c.most(func(v *value) bool { return strings.Contains(v.key, " ") && !isNumber(v) && !isDay(v) }))
+}

@@ -1,0 +1,149 @@
+package jobs
+
+import (
+	"cmp"
+	"hash/maphash"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Single rows of a table that somebody should look at: those with a remark, those that would be rejected, and two of one code.
+
+const (
+	// reviewMax is how many rows a dry run lists. Who has more corrects the file.
+	reviewMax = 100
+	// comparedMax bounds memory: a row is compared with the first ones of its file.
+	comparedMax = 100_000
+	// outdatedMax is how many lines a job can keep to leave them out.
+	outdatedMax = 500
+	// twiceShownMax is how many rows of codes that stand twice a question shows.
+	twiceShownMax = 12
+)
+
+// review adds a row of a dry run to those that can be corrected. no is why it would be rejected.
+func (t *tally) review(rec *record, no string) {
+	if t.check == nil || rec.line == 0 || len(t.report.Review) == reviewMax || no == "" && rec.remark == "" && !rec.corrected {
+		return
+	}
+	row := wire.ImportRow{Line: rec.line, Code: rec.code, Remark: rec.remark, Rejected: no}
+	if rec.item != nil {
+		row.Code = rec.item.Code
+	}
+	if row.Code = strings.Clone(cutText(row.Code, wire.CodeBytesMax)); no == "" {
+		row.As = shownAs(rec.item)
+		writeTerms(&row, t.q.Reading.Currency)
+		writeDays(&row, t.q.Reading.Zone)
+	}
+	t.report.Review = append(t.report.Review, row)
+}
+
+// writeTerms says the money of a row, and its conditions. currency is that of amounts without one.
+func writeTerms(row *wire.ImportRow, currency string) {
+	written := func(amount wire.Opt[int64], own string) string {
+		if money, has := amount.Get(); has {
+			return wire.Money(money, cmp.Or(own, currency))
+		}
+		return ""
+	}
+	switch v := row.As; {
+	case v.Gift != nil:
+		row.Money = written(wire.Some(moneyLeft(v)), v.Gift.Currency)
+	case v.Discount != nil:
+		row.Money, row.Most = written(v.Discount.AmountOff, v.Discount.Currency), written(v.Discount.AmountLimit, v.Discount.Currency)
+	}
+	if c := row.As.Conditions; c != nil {
+		row.Least, row.FirstOrder = written(c.MinimumAmount, ""), c.FirstOrder
+	}
+}
+
+// writeDays says the first and the last day of a row.
+func writeDays(row *wire.ImportRow, zone string) {
+	in, err := time.LoadLocation(zone)
+	if err != nil {
+		return // no row of the file is read then
+	}
+	if from := int64(row.As.StartDate); from != 0 {
+		row.FirstDay = time.UnixMilli(from).In(in).Format(time.DateOnly)
+	}
+	if end := int64(row.As.ExpirationDate); end != 0 {
+		row.LastDay = time.UnixMilli(end - 1).In(in).Format(time.DateOnly)
+	}
+}
+
+// shownAs is a row for a report, which is shown to whoever stands by.
+func shownAs(item *wire.VoucherImport) *wire.VoucherImport {
+	as := keep(item)
+	as.PIN, as.HasPIN = "", as.PIN != ""
+	return as
+}
+
+// twice finds the codes that stand in several rows which differ.
+type twice struct {
+	seed  maphash.Seed
+	rows  map[uint64]rowSeen // the last of each code
+	same  map[uint64][]int   // the lines of codes that stand several times
+	open  []uint64           // those of them whose rows differ, in the order of the file
+	shown []wire.ImportValue
+}
+
+type rowSeen struct {
+	line  int
+	cells uint64
+	worth int64 // of a gift card; -1 for another code
+}
+
+func newTwice() *twice {
+	return &twice{seed: maphash.MakeSeed(), rows: map[uint64]rowSeen{}, same: map[uint64][]int{}}
+}
+
+// add notes a row that can be read. code is as the project compares it.
+func (t *twice) add(code string, rec *record, cells []string, currency string) {
+	key, row := maphash.String(t.seed, code), rowSeen{line: rec.line, worth: -1}
+	before, met := t.rows[key]
+	if !met && len(t.rows) == comparedMax || len(t.same) > outdatedMax {
+		return
+	}
+	for _, cell := range cells {
+		row.cells = 31*row.cells + maphash.String(t.seed, cell)
+	}
+	if rec.item.Gift != nil {
+		row.worth = moneyLeft(rec.item)
+	}
+	if t.rows[key] = row; !met || len(t.same[key]) > outdatedMax {
+		return
+	}
+	if t.same[key] == nil {
+		t.same[key] = []int{before.line}
+	}
+	if t.same[key] = append(t.same[key], row.line); before.cells == row.cells || slices.Contains(t.open, key) {
+		return
+	}
+	t.open = append(t.open, key)
+	for _, one := range [...]rowSeen{before, row} {
+		v := wire.ImportValue{Rows: 1, Line: one.line, Code: strings.Clone(rec.item.Code)}
+		if one.worth >= 0 && rec.item.Gift != nil {
+			v.Value = wire.Money(one.worth, cmp.Or(rec.item.Gift.Currency, currency))
+		}
+		if len(t.shown) < twiceShownMax {
+			t.shown = append(t.shown, v)
+		}
+	}
+}
+
+// doubts asks which of the rows holds. Of more than a job can keep the first one does, unasked.
+func (t *twice) doubts() []wire.Doubt {
+	d := wire.Doubt{Kind: wire.QuestionTwice, Rows: int64(len(t.open)), Values: t.shown,
+		Ways: []wire.ImportChoice{{Means: wire.MeansFirst}, {Means: wire.MeansLast}, {Means: wire.MeansSkip}}, Lines: map[string][]int{}}
+	for _, key := range t.open {
+		lines := t.same[key]
+		d.Lines[wire.MeansLast] = append(d.Lines[wire.MeansLast], lines[:len(lines)-1]...)
+		d.Lines[wire.MeansSkip] = append(d.Lines[wire.MeansSkip], lines...)
+	}
+	if len(t.open) == 0 || len(t.same) > outdatedMax || len(d.Lines[wire.MeansSkip]) > outdatedMax {
+		return nil
+	}
+	return []wire.Doubt{d}
+}

@@ -1,0 +1,187 @@
+package wire
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Corrections of single rows, which a request brings beside the file (ImportHints.Fix). What they say is read by itself:
+// money as people write it, and a day only where it can be no other. They tell nothing about the cells of the file.
+
+// What a correction says in place of a column and its cell.
+const (
+	FixOn   = "on"   // the code works, whatever its row says
+	FixOff  = "off"  // it is switched off
+	FixSkip = "skip" // the row is left out
+)
+
+// FixesMax bounds the corrections of a request, and FixBytesMax all of them together: they stand in its query, and its job keeps them.
+const (
+	FixesMax    = 200
+	FixBytesMax = 4000
+)
+
+// FixOfLine is what a correction of a line begins with.
+func FixOfLine(line int) string { return "line " + strconv.Itoa(line) + ":" }
+
+// fix is one correction.
+type fix struct {
+	text   string
+	does   string    // FixOn, FixOff or FixSkip; "" for one that has a cell
+	column csvColumn // that reads the cell
+	at     int       // the column of the file into which it is written instead; -1 for none
+	cell   string
+	met    bool
+}
+
+// fixes are those of a file.
+type fixes struct {
+	all   []*fix
+	byRow map[string][]*fix // by FixOfLine, or by the code in small letters
+	now   []*fix            // of the row that is being read
+}
+
+// readFixes returns why one of them cannot be understood.
+func (v *VoucherCSV) readFixes() (bad string) {
+	said := v.how.Fix
+	if len(said) > FixesMax || len(strings.Join(said, "")) > FixBytesMax {
+		return fmt.Sprintf("an import takes %d corrections, of %d bytes together: make the others in the file", FixesMax, FixBytesMax)
+	}
+	for _, text := range said {
+		where, cell, sets := strings.Cut(text, "=")
+		colon := strings.LastIndexByte(where, ':')
+		row, name := strings.ToLower(strings.TrimSpace(where[:max(colon, 0)])), strings.TrimSpace(where[colon+1:])
+		f := &fix{text: text, at: -1, cell: strings.TrimSpace(cell)}
+		switch {
+		case row == "", !sets && !slices.Contains([]string{FixOn, FixOff, FixSkip}, name):
+			return fmt.Sprintf("the correction %q is not understood: write CODE:column=value, CODE:off, CODE:on or CODE:skip", shown(text))
+		case !sets:
+			f.does = name
+		case !v.placeFix(f, name):
+			return fmt.Sprintf("the correction %q names no column of the file, and none that Scrip knows, such as minimum_order_amount", shown(text))
+		}
+		if v.fixes.byRow == nil {
+			v.fixes.byRow = map[string][]*fix{}
+		}
+		v.fixes.all, v.fixes.byRow[row+":"] = append(v.fixes.all, f), append(v.fixes.byRow[row+":"], f)
+	}
+	return ""
+}
+
+// placeFix finds the column that a correction names.
+func (v *VoucherCSV) placeFix(f *fix, name string) bool {
+	c, _ := newColumn(name, false) // one that is refused has no name
+	at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return foldName(c.header) == foldName(name) })
+	if at >= 0 {
+		c = v.columns[at]
+	} else if c.name == "code" {
+		at = v.code
+	}
+	switch {
+	case foldName(name) == "", c.name == MeansPIN: // a job would keep it
+		return false
+	case at >= 0 && (c.set == nil || c.name == "" || c.name == "code"):
+		f.at = at
+	case c.set == nil || c.name == "":
+		return false
+	}
+	c.fixed, c.cents = true, false
+	f.column = c
+	return true
+}
+
+// corrected finds the corrections of a row, and returns its cells without those that they replace.
+func (v *VoucherCSV) corrected(cells []string) []string {
+	if v.fixes.byRow == nil {
+		return cells
+	}
+	code := strings.ToLower(strings.TrimSpace(FromSheet(v.codeText)))
+	if v.fixes.now = slices.Concat(v.fixes.byRow[code+":"], v.fixes.byRow[FixOfLine(v.rows.Line())]); len(v.fixes.now) == 0 {
+		return cells
+	}
+	own := make([]string, max(len(cells), len(v.columns)))
+	copy(own, cells)
+	for _, f := range v.fixes.now {
+		f.met = true
+		for i := range v.columns {
+			if f.at == i {
+				own[i] = f.cell
+			} else if f.replaces(&v.columns[i], own[i]) {
+				own[i] = ""
+			}
+		}
+	}
+	v.codeText = own[v.code]
+	return own
+}
+
+// replaces reports a cell that says the same thing. 10 % and 5 EUR say the type of the discount, too.
+func (f *fix) replaces(c *csvColumn, cell string) bool {
+	if f.does != "" || f.at >= 0 {
+		return false
+	}
+	if f.column.name == "value" && hasWord(" discount_type type unit ", c.name) && kindOfCode(cell) == "" {
+		figure, wrong := parseFigure(f.cell)
+		return wrong == "" && (figure.percent || figure.currency != "")
+	}
+	return c.name == f.column.name
+}
+
+// applyFixes reads the cells of the row's corrections. Of two for the same the later one holds.
+func (v *VoucherCSV) applyFixes(row *csvRow) (failed string) {
+	for i, f := range v.fixes.now {
+		switch {
+		case f.does == FixOn:
+			row.off, row.notYet, row.out.Active = false, false, Opt[bool]{}
+		case f.does == FixOff:
+			row.off = true
+		case f.does != "", f.at >= 0, f.cell == "":
+		case !slices.ContainsFunc(v.fixes.now[i+1:], func(later *fix) bool { return later.column.name == f.column.name }):
+			row.column = &f.column
+			if bad := f.column.set(row, f.cell); bad != nil {
+				failed = cmp.Or(failed, under(f.column.header, bad).Error())
+			}
+			row.forEach = row.forEach || f.column.name == "redemption_per_customer" || row.once.Value && f.column.name == "once_per_customer"
+		}
+	}
+	return failed
+}
+
+// leftOutByHand says why a row is not read at all; "" for one that is.
+func (v *VoucherCSV) leftOutByHand() string {
+	switch {
+	case slices.ContainsFunc(v.fixes.now, func(f *fix) bool { return f.does == FixSkip }):
+		return "is left out by your correction"
+	case v.how != nil && slices.Contains(v.how.Outdated, v.rows.Line()):
+		return "has a code that stands in another row, too, and by your answer this row is left out"
+	}
+	return ""
+}
+
+// Corrected reports that the row which was read last has corrections.
+func (v *VoucherCSV) Corrected() bool { return len(v.fixes.now) > 0 }
+
+// strayFixes refuses corrections that belong to no row, after the last one.
+func (v *VoucherCSV) strayFixes() (unclear []string) {
+	for _, f := range v.fixes.all {
+		if !f.met {
+			unclear = append(unclear, fmt.Sprintf("the correction %q names no row of the file: begin it with the code as it stands there, or with line and its number", shown(f.text)))
+		}
+	}
+	return unclear
+}
+
+// fixedDate reads the day of a correction.
+func (u *understanding) fixedDate(cell string, end bool) (t Time, wrong string) {
+	w, none, wrong := parseDate(cell)
+	switch {
+	case none || wrong != "":
+		return 0, wrong
+	case w.several() || w.turned:
+		return 0, twoDays
+	}
+	return w.at(0, u.zone, end), ""
+}

@@ -1,0 +1,204 @@
+package wire
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/vocabulary"
+)
+
+// Gaps: what single rows leave open by an empty cell. People mean something else by it than programs, so they are asked, and
+// ImportReading has the answers.
+
+// gap is what a row leaves open.
+type gap uint8
+
+const (
+	noGap      gap = iota
+	gapOfLimit     // how often a discount can be used
+	gapOfMoney     // what a card has left
+	gapOfKind      // the same, of a row that may be a discount, too
+	gapOfValue     // whether its money is on a card or off an order
+	gapOfUnit      // the same, of a number that may be per cent, too
+)
+
+const (
+	// gapSamplesMax is how many rows with a gap are shown.
+	gapSamplesMax = 12
+	// drawnMin is how many codes of one length are taken for drawn ones, which are for one use each.
+	drawnMin = 20
+)
+
+// gapSeen is the rows that have one kind of gap.
+type gapSeen struct {
+	rows    int64
+	first   []ImportValue
+	unsure  bool // one may be a discount, or per cent
+	lengths bool // their codes have several
+}
+
+// noteGap adds a row that has one.
+func (v *VoucherCSV) noteGap(g gap) {
+	if g == noGap || !v.how.studying {
+		return
+	}
+	s := &v.how.noBalance
+	switch g {
+	case gapOfLimit:
+		s = &v.how.noLimit
+	case gapOfValue, gapOfUnit:
+		s = &v.how.noKind
+	}
+	code := strings.TrimSpace(v.codeText)
+	if s.rows++; len(s.first) < gapSamplesMax {
+		s.first = append(s.first, ImportValue{Rows: 1, Line: v.rows.Line(), Code: strings.Clone(shown(code))})
+	}
+	s.unsure, s.lengths = s.unsure || g == gapOfKind || g == gapOfUnit, s.lengths || len(shown(code)) != len(s.first[0].Code)
+}
+
+// gapDoubts are the questions about them.
+func (v *VoucherCSV) gapDoubts() (all []Doubt) {
+	if s := &v.how.noKind; s.rows > 0 {
+		ways := []ImportChoice{{Means: MeansCard}, {Means: MeansDiscount}}
+		if s.unsure {
+			ways = append(ways, ImportChoice{Means: MeansPercent})
+		}
+		all = append(all, Doubt{Kind: QuestionGives, Column: v.Header("value"), Rows: s.rows, Values: s.first, Ways: ways})
+	}
+	if s := &v.how.noBalance; s.rows > 0 {
+		ways := []ImportChoice{{Means: MeansFull}, {Means: MeansSpent}, {Means: MeansSkip}}
+		if s.unsure {
+			ways = append(ways, ImportChoice{Means: MeansAmount})
+		}
+		all = append(all, Doubt{Kind: QuestionBalance, Column: v.Header("gift_balance"), Rows: s.rows, Values: s.first, Ways: ways})
+	}
+	s, column := &v.how.noLimit, v.Header("redemption_quantity")
+	ofProgram := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.header == "discount_type" || c.header == "discount" })
+	if s.rows > 0 && !v.paths && (column != "" || !ofProgram && (v.has(" redeemed_quantity ") || s.rows < drawnMin || s.lengths)) {
+		all = append(all, Doubt{Kind: QuestionLimit, Column: column, Rows: s.rows, Values: s.first,
+			Ways: []ImportChoice{{Means: MeansOnce}, {Means: MeansUnlimited}, {Means: MeansOnceEach}}})
+	}
+	return all
+}
+
+// lacksMoney finds a card that says what it had at first, and has nothing in the column of what is left. The amounts of the row
+// are not settled yet.
+func (v *VoucherCSV) lacksMoney(row *csvRow) gap {
+	has := func(names string) bool {
+		return slices.ContainsFunc(row.money, func(m csvMoney) bool { return hasWord(names, m.column.name) })
+	}
+	if row.how == nil || row.gift.Balance.Set || has(" gift_balance ") || row.value == "" && !has(" gift_amount ") || !v.has(" gift_balance ") {
+		return noGap
+	}
+	switch kind := cmp.Or(row.out.Type, row.how.Type); {
+	case kind == VoucherGift:
+		return gapOfMoney
+	case kind != "", row.discountType != "", row.discount != nil:
+		return noGap
+	case row.value == "":
+		return gapOfMoney
+	}
+	if f, wrong := parseFigure(row.value); wrong != "" || f.percent || row.valued.unit == "%" {
+		return noGap
+	}
+	if _, called := row.calledCard(v.columns); called || row.how.ofCards {
+		return gapOfMoney
+	}
+	if row.calledDiscount() || has(" minimum_order_amount maximum_order_amount discount_amount_limit ") {
+		return noGap
+	}
+	return gapOfKind
+}
+
+// fillKind finds a value of which nothing says what it is, and makes of it what was answered.
+func (v *VoucherCSV) fillKind(row *csvRow) gap {
+	if row.how == nil || v.paths || row.value == "" || row.out.Type+row.how.Type+row.discountType != "" || row.discount != nil || row.gift.Balance.Set ||
+		row.card.Balance.Set || row.card.Points.Set || slices.ContainsFunc(row.money, func(m csvMoney) bool { return hasWord(" gift_balance gift_amount ", m.column.name) }) {
+		return noGap
+	}
+	f, wrong := parseFigure(row.withoutMinus())
+	if wrong != "" || f.percent || row.valued.unit == "%" || hasWord(vocabulary.AmountOffNames, foldName(row.valued.plain)) {
+		return noGap
+	}
+	_, card := row.calledCard(v.columns)
+	off, money := row.calledDiscount(), f.currency+row.valued.unit+row.unit != ""
+	switch answer := row.how.NoKind; {
+	case money && (off || card || row.how.ofCards):
+	case answer == "" && money:
+		return gapOfValue
+	case answer == "":
+		return gapOfUnit
+	case answer == MeansCard:
+		row.out.Type, row.inWords = VoucherGift, true
+	case answer == MeansPercent && !money:
+		row.out.Type, row.discountType = VoucherDiscount, DiscountPercent
+	default:
+		row.out.Type, row.discountType, row.inWords = VoucherDiscount, DiscountAmount, true
+	}
+	return noGap
+}
+
+// settleWithGap is settle for a row that may lack its balance.
+func (row *csvRow) settleWithGap(g gap) *FieldError {
+	if g != gapOfMoney && g != gapOfKind {
+		return row.settle()
+	}
+	answer := row.how.NoBalance
+	if answer == MeansAmount && g == gapOfKind {
+		row.out.Type, row.discountType = VoucherDiscount, DiscountAmount
+	}
+	if answer != MeansFull && answer != MeansSpent {
+		return row.settle()
+	}
+	row.out.Type = VoucherGift
+	if bad := row.settle(); bad != nil {
+		return bad
+	}
+	first, spent := row.gift.Amount.Or(row.settled), &row.out.Redemption.RedeemedAmount
+	switch {
+	case answer == MeansSpent, row.usedUp != "" && spent.Or(0) == 0:
+		row.gift.Balance, *spent = Some[int64](0), Opt[int64]{}
+	case spent.Or(0) > 0 || row.usedPart+row.usedAt == "" && row.out.Redemption.RedeemedQuantity.Or(0) == 0: // else nobody knows how much
+		row.gift.Balance = Some(max(0, first-spent.Or(0)))
+	}
+	return nil
+}
+
+// fillLimit finds a discount of which nothing says how often it can be used, and gives it the limit that was answered.
+func (row *csvRow) fillLimit() gap {
+	r := &row.out.Redemption
+	if row.how == nil {
+		return noGap
+	}
+	if row.forEach && r.RedeemedQuantity.Or(0) > 0 && r.RedeemedBy == nil {
+		r.RedeemedBy = &Users{} // whoever corrects a row knows that the file does not say who has used it
+	}
+	kind := cmp.Or(row.out.Type, row.how.Type)
+	if r.Quantity.Set || row.how.Quantity.Set || row.most.Set || row.usesLeft.Set || row.single.Set || row.out.Campaign != "" ||
+		kind != "" && kind != VoucherDiscount || row.discountType == "" && row.discount == nil {
+		return noGap
+	}
+	switch answer := row.how.NoLimit; {
+	case row.usedUp != "":
+		if answer != "" {
+			r.Quantity = Some(max(1, r.RedeemedQuantity.Or(0)))
+		}
+		return noGap
+	case row.forEach:
+		r.Quantity = Cleared[int64]()
+		return noGap
+	case answer == MeansOnce:
+		r.Quantity = Some(max(1, r.RedeemedQuantity.Or(0)))
+	case answer == MeansUnlimited:
+		r.Quantity = Cleared[int64]()
+	case answer == MeansOnceEach:
+		if r.Quantity = Cleared[int64](); !r.PerCustomer.Set && !row.once.Set {
+			r.PerCustomer = Some[int64](1)
+		}
+		if r.RedeemedQuantity.Or(0) > 0 && r.RedeemedBy == nil {
+			r.RedeemedBy = &Users{}
+		}
+	}
+	return gapOfLimit
+}
