@@ -34,7 +34,7 @@ await test(async () => {
   await olga.getByText(/^Taken so, BOOTS20 gives 20/).waitFor()
   await olga.getByRole('button', { name: 'Leave these codes out' }).click()
   await olga.getByRole('button', { name: /^Create/ }).waitFor()
-  expect('the code is not left out', (await olga.getByText('BOOTS20').count()) === 1) // as the example of what is
+  expect('the code is not left out', (await olga.getByText('BOOTS20').count()) === 2) // as the example of what is, and as a row to look at
   await olga.getByRole('button', { name: 'Another file' }).click()
 
   // Whole amounts are read in the smallest unit. She sees the card of 50 cents, and says that it has fifty.
@@ -53,6 +53,8 @@ await test(async () => {
   await examine(olga, 'questions')
   await april.focus()
   await olga.keyboard.press('Enter')
+  await olga.getByRole('button', { name: '3 April 2031', pressed: true }).waitFor()
+  await olga.getByRole('button', { name: /^Once The first order/ }).press('Enter')
   await olga.getByRole('button', { name: 'Create 3 codes' }).waitFor()
   await olga.getByText('1,012.40').first().waitFor()
   await olga.getByRole('cell', { name: '3 Apr 2031' }).first().waitFor()

@@ -16,9 +16,9 @@ await test(async () => {
   await examine(olga, 'questions about columns')
 
   // The sums follow the answer, and an answer can be changed.
-  await sold.getByRole('button', { name: /^no: 1 code, .*50\.00$/ }).click()
+  await sold.getByRole('button', { name: /^no 1 code, .*50\.00$/ }).click()
   await olga.getByText(/32\.50 of it switched off/).waitFor()
-  await sold.getByRole('button', { name: /^yes: 2 codes, .*32\.50$/ }).press('Enter')
+  await sold.getByRole('button', { name: /^yes 2 codes, .*32\.50$/ }).press('Enter')
   await olga.getByText(/50\.00 of it switched off/).waitFor()
   await olga.getByLabel('Occasion (Wedding, Birthday)').check()
   await olga.getByRole('button', { name: 'Take the ticked ones' }).click()
@@ -39,4 +39,32 @@ await test(async () => {
   await choose(stock('FEB'))
   await sold.waitFor()
   expect('a forgotten answer still holds', (await olga.getByRole('button', { name: /^Create/ }).count()) === 0)
+
+  // A list that somebody keeps by hand: empty cells, a code in two rows, and remarks that matter.
+  await choose(['Code,Value,Balance,Remarks', 'HAND-1,€25.00,,', 'HAND-2,€20.00,€16.00,', 'HAND-2,€20.00,€9.00,came again', 'FIVER,€5 off,,min spend 20', 'COFFEE,free coffee,,'].join('\n'))
+  for (const answer of [/^They are only notes/, /^What they had at first/, /^Without a limit/, /^The last row/]) {
+    await olga.getByRole('button', { name: answer }).click()
+    await olga.getByRole('button', { name: answer, pressed: true }).waitFor()
+  }
+  await olga.getByRole('button', { name: 'Correct FIVER' }).click()
+  await olga.getByLabel('What should hold?').selectOption('Least order')
+  await olga.getByLabel('What it should be').fill('20')
+  await examine(olga, 'rows to look at')
+  await olga.getByRole('button', { name: 'Apply' }).click()
+  await olga.getByText(/No limit in all · Orders from .*20\.00/).waitFor()
+  await olga.getByRole('button', { name: 'Correct HAND-2' }).last().click()
+  await olga.getByRole('button', { name: 'Apply' }).click()
+  await olga.getByRole('button', { name: 'Take back: Switched off' }).waitFor()
+  await olga.getByRole('button', { name: 'Create 3 codes' }).click()
+  await olga.getByText(/Value is "free coffee", which is no number/).waitFor()
+  const left = async (code) => (await asks(olga, 'GET', `/v1/vouchers/${code}`)).gift.balance
+  expect('a card has something else than its list says', (await left('HAND-1')) === 2500 && (await left('HAND-2')) === 900)
+
+  await olga.goto(`${address}/console/jobs/import`)
+  await olga.getByRole('radiogroup', { name: 'What is in the file?' }).getByText('Customers').click()
+  await olga.getByLabel('Drop a file here, or choose one').first().setInputFiles({ name: 'people.csv', mimeType: 'text/csv', buffer: Buffer.from('Asiakas,Email\nK-901,k901@shop.example\nK-902,k902@shop.example') })
+  await olga.getByRole('button', { name: /^Asiakas/ }).click()
+  await olga.getByRole('button', { name: 'Import 2 rows' }).click()
+  await olga.getByText('All of it is done.').waitFor()
+  expect('a customer is not known by her number', (await asks(olga, 'GET', '/v1/customers/K-901')).email === 'k901@shop.example')
 })

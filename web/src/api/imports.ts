@@ -1,24 +1,30 @@
-import { queryOptions } from '@tanstack/react-query'
+import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import { change, type Key } from './change'
 import { api, ask } from './client'
 import type { components } from './schema'
 
 /** What somebody has said of a file beside its content. */
-export type Hints = { amounts?: 'major' | 'minor'; answers?: string[]; drop: string[]; skip: string[] }
+export type Hints = { amounts?: 'major' | 'minor'; answers?: string[]; drop: string[]; skip: string[]; fix: string[] }
+
+export const lists = ['codes', 'customers', 'products', 'orders'] as const
+export type List = (typeof lists)[number]
 
 /** A file for a campaign, or for none. The id stands for it and what was said of it, and has a second press make no second import. */
-export type Import = { file: File; id: string; campaign: string; hints: Hints }
+export type Import = { file: File; id: string; list: List; campaign: string; hints: Hints }
 
-const keys = { trial: (i: Import | undefined): Key => ['imports', i?.id, i?.campaign], remembered: ['imports', 'answers'] as Key }
+const keys = { trial: (i: Import | undefined): Key => ['imports', i?.id, i?.list, i?.campaign], remembered: ['imports', 'answers'] as Key }
 
 /** Sends the file. The server tells a table from a workbook and a list in JSON by itself. */
-function send({ file, campaign: campaignId, hints }: Import, more: { dry: true; signal: AbortSignal } | { key: string }) {
+function send({ file, list, campaign: campaignId, hints }: Import, more: { dry: true; signal: AbortSignal } | { key: string }) {
   const form = new FormData()
   form.append('file', file)
-  const query = { ...(hints.amounts && { amounts: hints.amounts }), ...(hints.answers?.length && { answers: hints.answers.join('-') }), ...(hints.drop.length > 0 && { drop: hints.drop.join(',') }), ...(hints.skip.length > 0 && { skip: hints.skip.join(',') }), ...('dry' in more && { dry: true }) }
+  const query = { ...(hints.amounts && { amounts: hints.amounts }), ...(hints.answers?.length && { answers: hints.answers.join('-') }), ...(hints.drop.length > 0 && { drop: hints.drop.join(',') }), ...(hints.skip.length > 0 && { skip: hints.skip.join(',') }), ...(hints.fix.length > 0 && { fix: hints.fix }), ...('dry' in more && { dry: true }) }
   const header = 'key' in more ? { 'Idempotency-Key': more.key } : {}
   const body = form as unknown as { file: string } // what the description calls a binary text
   const signal = 'dry' in more ? more.signal : null
+  if (list === 'customers') return ask(api.POST('/v1/customers/importCSV', { signal, params: { query, header }, body }))
+  if (list === 'products') return ask(api.POST('/v1/products/importCSV', { signal, params: { query, header }, body }))
+  if (list === 'orders') return ask(api.POST('/v1/history/importCSV', { signal, params: { query, header }, body }))
   return campaignId
     ? ask(api.POST('/v1/campaigns/{campaignId}/importCSV', { signal, params: { path: { campaignId }, query, header }, body }))
     : ask(api.POST('/v1/vouchers/importCSV', { signal, params: { query, header }, body }))
@@ -32,12 +38,12 @@ export const trial = (i: Import | undefined) => queryOptions({
     if (!report || !('columns' in report)) throw new Error('a dry run has made a job')
     return report
   },
-  enabled: i !== undefined, staleTime: Infinity, retry: false,
+  enabled: i !== undefined, staleTime: Infinity, retry: false, placeholderData: keepPreviousData,
 })
 
 /** Answers with the id of the job. */
 export const begin = change(async (i: Import) => {
-  const job = await send(i, { key: `console-${i.id}-${i.campaign}` })
+  const job = await send(i, { key: `console-${i.id}-${i.list}-${i.campaign}` })
   if (!('async_action_id' in job)) throw new Error('an import has made no job')
   return job.async_action_id
 }, 'jobs', keys.remembered)

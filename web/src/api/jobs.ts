@@ -27,3 +27,13 @@ export const undo = (id: string) => change(() => ask(api.POST('/v1/async-actions
 /** The file of what a job has left out. */
 export const pins = (id: string) => question(() => ask(api.GET('/v1/async-actions/{asyncActionId}/pins.csv', { params: { path: { asyncActionId: id }, query: { for: 'spreadsheet' } }, parseAs: 'blob' })))
 export const rejects = (id: string) => question(() => ask(api.GET('/v1/async-actions/{asyncActionId}/rejects.csv', { params: { path: { asyncActionId: id }, query: { for: 'spreadsheet' } }, parseAs: 'blob' })))
+/** Why each row was left out, in words, by its number. The file has a row, a code, a key and these words. */
+export const reasons = (id: string, enabled: boolean) => queryOptions({
+  queryKey: ['jobs', 'reasons', id] as Key,
+  queryFn: async ({ signal }) => {
+    const text = await ask(api.GET('/v1/async-actions/{asyncActionId}/rejects.csv', { signal, ...at(id), parseAs: 'text' }))
+    const rows = text.matchAll(/^(\d+),(?:"(?:[^"]|"")*"|[^,\n]*),\w+,(?:"((?:[^"]|"")*)"|(.*))/gm)
+    return Object.fromEntries(Array.from(rows, ([, row = '', quoted, plain = '']) => [row, quoted?.replaceAll('""', '"') ?? plain]))
+  },
+  enabled, staleTime: Infinity,
+})

@@ -1,3 +1,4 @@
+import * as lists from './lists'
 import { plural } from './plural'
 import * as questions from './questions'
 
@@ -35,6 +36,7 @@ export const en = {
     emptyHelp: 'Nothing would be created. The reasons stand below.',
     questions: 'Questions',
     q: questions.en,
+    l: lists.en,
     questionsAside: 'Asked once, for every row like it',
     mustChange: 'This has to be changed in the file, or its columns need other names:',
     howMoney: 'In which unit is the money?',
@@ -199,6 +201,7 @@ export const de: typeof en = {
     emptyHelp: 'Es würde nichts angelegt. Die Gründe stehen unten.',
     questions: 'Fragen',
     q: questions.de,
+    l: lists.de,
     questionsAside: 'Einmal gefragt, für jede solche Zeile',
     mustChange: 'Das muss in der Datei geändert werden, oder Spalten brauchen andere Namen:',
     howMoney: 'In welcher Einheit ist das Geld?',

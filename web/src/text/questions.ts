@@ -29,7 +29,7 @@ export const en = {
   forget: 'Forget',
   forgetOf: (column: string) => `Forget the answer about ${column}`,
   works: (values: string) => `Codes work under: ${values}`,
-  notes: { common: 'No, keep them as notes', remarks: 'They are only notes', status: 'All of these', all: 'All; it is only a note', end: 'Only a note: the codes do not end by it', everything: 'All, and for everything; it is only a note' },
+  notes: { common: 'No, keep them as notes', remarks: 'They are only notes, but for the rows that I correct below', status: 'All of these', all: 'All; it is only a note', end: 'Only a note: the codes do not end by it', everything: 'All, and for everything; it is only a note' },
   means: {
     note: 'Only a note', nothing: 'None of them', secret: 'Leave it out: the code alone pays', pin: 'Yes: the card asks for it', none: 'None: switch the codes off', filled: 'Only those where it is filled work', empty: 'Only those where it is empty work',
     code: 'The code', source_id: 'What each row is known by', product_id: 'The product of a SKU', name: 'The name', email: 'The e-mail address', phone: 'The phone', price: 'The price',
@@ -41,6 +41,7 @@ export const en = {
     minimum_order_amount: 'The least that an order must cost', maximum_order_amount: 'The most that an order may cost', discount_amount_limit: 'The most that a code takes off',
     applicable_to: 'The products that a code is for, by their ids', holder: 'All, and a code with a name only by who is named',
     voucher_type: 'It says which codes are gift cards, and which are discounts', skip: 'Leave the codes out that have something there',
+    'customer.source_id': 'The customer’s number', 'customer.email': 'The customer’s e-mail address', created_at: 'The date of an order', total_amount: 'What was paid',
     once: 'Once', unlimited: 'Without a limit, as an export means it',
     major: 'Money as people write it', minor: 'Money in the smallest unit', dmy: 'Day, month, year', mdy: 'Month, day, year', ymd: 'Year, month, day',
   } as Record<string, string>,
@@ -71,7 +72,7 @@ export const de: typeof en = {
   forget: 'Vergessen',
   forgetOf: (column) => `Die Antwort zu ${column} vergessen`,
   works: (values) => `Codes gelten bei: ${values}`,
-  notes: { common: 'Nein, das sind Notizen', remarks: 'Es sind nur Notizen', status: 'Alle davon', all: 'Alle; es ist nur eine Notiz', end: 'Nur eine Notiz: Die Codes enden dadurch nicht', everything: 'Alle, und für alles; es ist nur eine Notiz' },
+  notes: { common: 'Nein, das sind Notizen', remarks: 'Es sind nur Notizen, außer in den Zeilen, die ich unten korrigiere', status: 'Alle davon', all: 'Alle; es ist nur eine Notiz', end: 'Nur eine Notiz: Die Codes enden dadurch nicht', everything: 'Alle, und für alles; es ist nur eine Notiz' },
   means: {
     note: 'Nur eine Notiz', nothing: 'Keine davon', secret: 'Weglassen: Der Code allein zahlt', pin: 'Ja: Die Karte fragt danach', none: 'Keine: die Codes ausschalten', filled: 'Nur die gelten, bei denen etwas steht', empty: 'Nur die gelten, bei denen nichts steht',
     code: 'Der Code', source_id: 'Woran jede Zeile erkannt wird', product_id: 'Das Produkt einer Variante', name: 'Der Name', email: 'Die E-Mail-Adresse', phone: 'Das Telefon', price: 'Der Preis',
@@ -83,6 +84,7 @@ export const de: typeof en = {
     minimum_order_amount: 'Was eine Bestellung mindestens kosten muss', maximum_order_amount: 'Was eine Bestellung höchstens kosten darf', discount_amount_limit: 'Was ein Code höchstens abzieht',
     applicable_to: 'Die Produkte, für die ein Code gilt, nach ihren Kennungen', holder: 'Alle, und ein Code mit Namen nur von der genannten Person',
     voucher_type: 'Sie sagt, welche Codes Geschenkkarten sind und welche Rabatte', skip: 'Die Codes weglassen, bei denen dort etwas steht',
+    'customer.source_id': 'Die Kundennummer', 'customer.email': 'Die E-Mail-Adresse des Kunden', created_at: 'Das Datum einer Bestellung', total_amount: 'Was bezahlt wurde',
     once: 'Einmal', unlimited: 'Unbegrenzt, wie ein Export es meint',
     major: 'Geld, wie man es schreibt', minor: 'Geld in der kleinsten Einheit', dmy: 'Tag, Monat, Jahr', mdy: 'Monat, Tag, Jahr', ymd: 'Jahr, Monat, Tag',
   },

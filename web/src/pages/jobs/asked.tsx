@@ -38,8 +38,8 @@ function useWorded() {
     const which = q.answers[0]?.means ?? ''
     return {
       column: which === 'code' ? w.code : `${field(which)}?`, worth: w.worth, common: w.common, amounts: t.j.howMoney, dates: t.j.howDates, secret: w.secret(column),
-      state: w.redeemed(column), filled: w.redeemed(column), person: w.redeemed(column), day: w.what(column), number: w.what(column), limit: w.limit(column),
-      type: w.what(column), remarks: w.remarks(column),
+      state: w.redeemed(column), filled: w.redeemed(column), person: w.redeemed(column), day: w.what(column), number: w.what(column), limit: q.rows ? t.j.l.limit : w.limit(column),
+      type: w.what(column), remarks: w.remarks(column), balance: t.j.l.balance(column), twice: t.j.l.twice, gives: t.j.l.gives(column),
     }[q.kind]
   }
   const note = (q: Question) => {
@@ -51,6 +51,7 @@ function useWorded() {
     return offers('applicable_to') ? w.notes.everything : w.notes.all
   }
   const label = (q: Question, a: Choice) => {
+    if (q.rows) return t.j.l.gaps[a.means]?.[0] ?? a.text
     if (q.kind === 'amounts') return written(a.value)
     if (q.kind === 'dates') return dayInWords(locale, a.value ?? '')
     if (a.means === 'note') return note(q)
@@ -59,40 +60,62 @@ function useWorded() {
     if (a.column && !q.column) return `${a.column}${a.samples ? ` (${a.samples.join(', ')})` : ''}${q.kind === 'worth' ? `: ${field(a.means)}` : ''}`
     if (!['values', 'filled', 'empty'].includes(a.means)) return field(a.means)
     if (!a.rows) return field('none')
-    return `${a.means === 'values' ? a.value || w.empty : field(a.means)}: ${w.cards(a.rows)}${a.money ? `, ${written(a.money)}` : ''}`
+    return a.means === 'values' ? a.value || w.empty : field(a.means)
   }
+  const follows = (q: Question, a: Choice) => (q.rows ? t.j.l.gaps[a.means]?.[1] : a.rows ? `${w.cards(a.rows)}${a.money ? `, ${written(a.money)}` : ''}${q.kind === 'state' ? '' : `. ${w.others}`}` : undefined)
   const seen = (q: Question) => q.kind === 'amounts' || q.kind === 'dates'
     ? `${q.column}: ${q.values?.[0]?.value ?? ''}`
     : (q.values ?? []).map((v) => `${v.code ? `${v.code}: ` : ''}${v.value || w.empty} (${f.count(v.rows)}${v.new ? `, ${w.fresh}` : ''})`).join(' · ')
-  return { title, label, seen, field }
+  return { title, label, follows, seen, field }
 }
+
+/** How many cells show what a question is about. A state shows all of its values. */
+const cellsMax = 4
 
 /** One question. Nothing is chosen beforehand; an answer that was given can be changed. */
 export function Asks({ q, answer }: { q: Question; answer: (letters: string) => void }) {
   const { t } = useText()
-  const { title, label, seen } = useWorded()
+  const { title, label, follows } = useWorded()
   const given = q.answer?.slice(q.id.length) ?? ''
   const several = q.answers.filter((a) => a.several)
   const ticks = several.length > 2 || q.kind === 'common' ? several : []
   const [ticked, setTicked] = useState(ticks.map((a) => a.id).filter((id) => given.includes(id)))
+  const values = q.values?.slice(0, q.kind === 'state' ? undefined : cellsMax) ?? []
   return (
     <li className="asks">
+      <div>{values.length > 0 && <Cells q={q} values={values} />}</div>
       <div role="group" aria-label={title(q)}>
-        <div>
-          <b>{title(q)}</b>
-          <span className="sub">{seen(q)}</span>
-          {q.answers.some((a) => a.rows) && <span className="sub">{t.j.q.others}</span>}
-          {q.remembered && <span className="sub">{t.j.q.before}</span>}
-        </div>
-        {ticks.length > 0 && <Checkbox.Group value={ticked} onChange={setTicked} aria-label={title(q)}>{ticks.map((a) => <Checkbox key={a.id} my={8} value={a.id} label={label(q, a)} />)}</Checkbox.Group>}
-        <div className="acts">
-          {ticks.length > 0 && <Button variant="default" disabled={ticked.length === 0} onClick={() => answer(ticked.toSorted().join(''))}>{t.j.q.ticked}</Button>}
+        <b>{title(q)}</b>
+        {q.rows && <span className="sub">{t.j.l.concerns(q.rows)}</span>}
+        {q.kind === 'state' && <span className="sub">{t.j.q.others}</span>}
+        {q.remembered && <span className="sub">{t.j.q.before}</span>}
+        {ticks.length > 0 && <Checkbox.Group value={ticked} onChange={setTicked} aria-label={title(q)}>{ticks.map((a) => <Checkbox key={a.id} my={8} value={a.id} label={[label(q, a), follows(q, a)].filter(Boolean).join(': ')} />)}</Checkbox.Group>}
+        {ticks.length > 0 && <Button variant="default" disabled={ticked.length === 0} onClick={() => answer(ticked.toSorted().join(''))}>{t.j.q.ticked}</Button>}
+        <div className="ways">
           {q.answers.filter((a) => !ticks.includes(a)).map((a) => (
-            <Button key={a.id} variant={given.includes(a.id) ? 'filled' : 'default'} aria-pressed={given.includes(a.id)} onClick={() => answer(a.id)}>{label(q, a)}</Button>
+            <button key={a.id} type="button" className="way" aria-pressed={given.includes(a.id)} onClick={() => answer(a.id)}>{label(q, a)} <span className="sub">{follows(q, a)}</span></button>
           ))}
         </div>
       </div>
     </li>
+  )
+}
+
+/** A piece of the column that a question is about, or the rows that it concerns. */
+function Cells({ q, values }: { q: Question; values: NonNullable<Question['values']> }) {
+  const { t } = useText()
+  const f = useFormat()
+  const written = useWritten()
+  return (
+    <dl className="cells">
+      <dt className="mono">{q.rows ? t.code : q.column}</dt>
+      {values.map((v) => (
+        <dd key={`${v.line} ${v.value}`}>
+          {q.rows ? <span className="mono">{v.code}</span> : <span className={v.value ? 'mono' : 'dim'}>{v.value || t.j.q.empty}</span>}
+          <span className="dim">{q.rows ? written(v.value) : `${v.rows > 1 ? `${f.count(v.rows)} ×` : ''}${v.new ? ` ${t.j.q.fresh}` : ''}`}</span>
+        </dd>
+      ))}
+    </dl>
   )
 }
 
@@ -103,7 +126,7 @@ export function Unanswered({ questions }: { questions: Question[] }) {
   return (
     <Section title={t.j.q.open}>
       <ul className="plain-list">
-        {questions.map((q) => <li key={q.id}>{title(q)}<span className="sub">{q.column ? seen(q) : [...new Set(q.answers.flatMap((a) => a.column ?? []))].join(', ')}</span></li>)}
+        {questions.map((q) => <li key={q.id}>{title(q)}<span className="sub">{q.rows ? t.j.l.concerns(q.rows) : q.column ? seen(q) : [...new Set(q.answers.flatMap((a) => a.column ?? []))].join(', ')}</span></li>)}
       </ul>
       <p className="dim pad">{t.j.q.openHelp}</p>
     </Section>
@@ -124,7 +147,7 @@ export function Remembered() {
       <ul className="asked">
         {all.data.map((a) => (
           <li key={a.id}>
-            <div>{a.column}<span className="sub">{a.means !== 'values' ? field(a.means) : a.works ? t.j.q.works(a.works.map((v) => v || t.j.q.empty).join(', ')) : field('none')}</span></div>
+            <div>{a.column || (a.kind === 'twice' ? t.j.l.twice : a.kind === 'limit' ? t.j.l.limit : '')}<span className="sub">{['balance', 'twice', 'limit', 'gives'].includes(a.kind) ? t.j.l.gaps[a.means]?.[0] : a.means !== 'values' ? field(a.means) : a.works ? t.j.q.works(a.works.map((v) => v || t.j.q.empty).join(', ')) : field('none')}</span></div>
             <Button variant="subtle" aria-label={t.j.q.forgetOf(a.column)} onClick={() => forget.mutate(a.id ?? '')}>{t.j.q.forget}</Button>
           </li>
         ))}

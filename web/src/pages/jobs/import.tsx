@@ -1,25 +1,27 @@
-import { Button, Loader } from '@mantine/core'
+import { Button, CopyButton, Loader, SegmentedControl } from '@mantine/core'
 import { IconFileImport } from '@tabler/icons-react'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router'
 import { useEffect, useState } from 'react'
 import * as imports from '../../api/imports'
+import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { Failed, PageHead } from '../../parts'
 import { useText } from '../../text'
 import { CampaignPick } from '../service/parts'
 import { Remembered } from './asked'
+import { commandOf } from './questions'
 import { Understood } from './understood'
 import './jobs.css'
 
 const route = getRouteApi('/in/jobs/import')
 
 /** Nothing was said of the file yet. */
-const none: imports.Hints = { drop: [], skip: [] }
+const none: imports.Hints = { drop: [], skip: [], fix: [] }
 
 const drawn = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (b) => b.toString(16).padStart(2, '0')).join('')
 
-/** Codes of another system move in: drop the file, see what it would become, import it. */
+/** Lists of another system move in: drop the file, see what it would become, import it. */
 export function MoveIn() {
   const { t } = useText()
   const f = useFormat()
@@ -27,32 +29,45 @@ export function MoveIn() {
   const navigate = useNavigate({ from: '/jobs/import' })
   const [dropped, setDropped] = useState<Pick<imports.Import, 'file' | 'id'>>()
   const [hints, setHints] = useState(none)
-  const whole = dropped && { ...dropped, campaign, hints }
+  const [list, setList] = useState<imports.List>('codes')
+  const whole = dropped && { ...dropped, list, campaign, hints }
+  const [shown, setShown] = useState<components['schemas']['ImportReport']>()
   const tried = useQuery(imports.trial(whole))
   const begin = useMutation({ ...imports.begin, onSuccess: (id) => navigate({ to: '/jobs/$id', params: { id } }) })
   const choose = (file: File | undefined) => {
     if (!file) return
     setDropped({ file, id: drawn() })
+    setShown(undefined)
     setHints(none)
     begin.reset()
   }
-  const report = tried.data
-  const ready = report && report.refused.length === 0 && !report.questions && report.codes_count > 0
+  // While an answer is tried, the page keeps what it showed of the same file.
+  const report = dropped && (tried.isPlaceholderData ? shown : tried.data)
+  const count = report ? report.rows_count - report.rejected_count : 0
+  const ready = report && !tried.isFetching && report.refused.length === 0 && !report.questions && count > 0
+  const say = (more: Partial<imports.Hints>) => {
+    setShown(report)
+    setDropped(dropped && { ...dropped, id: drawn() })
+    setHints({ ...hints, ...more })
+    begin.reset()
+  }
   const size = `${f.count(Math.ceil((dropped?.file.size ?? 0) / 1000))} kB`
   return (
     <>
-      <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={dropped ? t.j.checkTitle : t.j.moveIn}
-        lead={dropped ? `${dropped.file.name}, ${report ? t.j.rows(report.rows_count) : size}. ${t.j.nothingYet}` : t.j.moveInLead}>
+      <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={report?.questions ? t.j.l.open(report.questions.length) : dropped ? t.j.checkTitle : t.j.moveIn}
+        lead={dropped ? `${dropped.file.name}, ${report ? t.j.rows(report.rows_count) : size}. ${t.j.nothingYet}` : list === 'codes' ? t.j.moveInLead : t.j.l.leads[list]}>
         {dropped && <Button variant="default" onClick={() => setDropped(undefined)}>{t.j.otherFile}</Button>}
-        {whole && ready && <Button loading={begin.isPending} onClick={() => begin.mutate(whole)}>{t.j.create(report.codes_count)}</Button>}
+        {whole && report && <CopyButton value={commandOf(whole)}>{({ copied, copy }) => <Button variant="default" onClick={copy}>{copied ? t.j.l.copied : t.j.l.command}</Button>}</CopyButton>}
+        {whole && ready && <Button loading={begin.isPending} onClick={() => begin.mutate(whole)}>{list === 'codes' ? t.j.create(count) : t.j.l.bring(count)}</Button>}
       </PageHead>
       {begin.error && <Failed error={begin.error} />}
-      {!dropped && <Drop onFile={choose} />}
-      <div className="into"><CampaignPick label={t.j.into} value={campaign} onPick={(id) => { setHints({ ...hints, answers: [] }); void navigate({ search: { campaign: id } }) }} /><p className="sub">{t.j.intoHelp}</p></div>
+      {!dropped && <SegmentedControl className="kinds" aria-label={t.j.l.what} value={list} onChange={setList} data={imports.lists.map((value) => ({ value, label: t.j.l.lists[value] }))} />}
+      {!dropped && <Drop onFile={choose} help={list === 'codes' ? t.j.dropHelp : t.j.l.dropHelp} />}
+      {list === 'codes' && <div className="into"><CampaignPick label={t.j.into} value={campaign} onPick={(id) => { setHints({ ...hints, answers: [] }); void navigate({ search: { campaign: id } }) }} /><p className="sub">{t.j.intoHelp}</p></div>}
       {!dropped && <Remembered />}
       {tried.error && <Failed error={tried.error} again={() => void tried.refetch()} />}
-      {dropped && tried.isFetching && <p className="reading" role="status"><Loader size="sm" /> {t.j.reading(dropped.file.name)}</p>}
-      {dropped && report && !tried.isFetching && <Understood report={report} hints={hints} say={(more) => { setDropped({ ...dropped, id: drawn() }); setHints({ ...hints, ...more }); begin.reset() }} />}
+      {dropped && !report && tried.isFetching && <p className="reading" role="status"><Loader size="sm" /> {t.j.reading(dropped.file.name)}</p>}
+      {report && <div className="tried" aria-busy={tried.isFetching}><Understood list={list} report={report} hints={hints} say={tried.isFetching ? () => undefined : say} /></div>}
     </>
   )
 }
@@ -61,7 +76,7 @@ export function MoveIn() {
  * The place for a file. It is a field for files, so that a keyboard opens it, too. A file that misses it is taken as
  * well: a browser would show it in place of the page.
  */
-function Drop({ onFile }: { onFile: (file: File | undefined) => void }) {
+function Drop({ onFile, help }: { onFile: (file: File | undefined) => void; help: string }) {
   const { t } = useText()
   const [over, setOver] = useState(false)
   useEffect(() => {
@@ -82,7 +97,7 @@ function Drop({ onFile }: { onFile: (file: File | undefined) => void }) {
     <label className={over ? 'drop over' : 'drop'} onDragEnter={() => setOver(true)} onDragLeave={() => setOver(false)}>
       <IconFileImport size={32} stroke={1.4} aria-hidden="true" />
       <b>{t.j.dropHere}</b>
-      <span>{t.j.dropHelp}</span>
+      <span>{help}</span>
       <input type="file" className="hidden" aria-label={t.j.dropHere} accept=".csv,.tsv,.txt,.xlsx,.json,text/csv,application/json" onChange={(e) => onFile(e.currentTarget.files?.[0])} />
     </label>
   )

@@ -16,6 +16,9 @@ import './jobs.css'
 
 type Job = components['schemas']['AsyncAction']
 
+/** Of more rows the file with their reasons is too long to be read for a page. */
+const reasonsMax = 10_000
+
 export function JobState({ job: j }: { job: Job }) {
   const { t } = useText()
   if (j.cancelled_at && j.status !== 'DONE') return <span className="state warn">{jobs.isOver(j) ? t.j.cancelled : t.j.cancelling}</span>
@@ -49,6 +52,8 @@ export function OneJob() {
   })
   const pins = useMutation({ ...jobs.pins(id), onSuccess: (file) => saveFile(`${id}.pins.csv`, file as unknown as Blob) })
   const j = job.data
+  const failed = j && jobs.isOver(j) ? (j.result?.failed_count ?? 0) : 0
+  const reasons = useQuery(jobs.reasons(id, failed > 0 && failed <= reasonsMax && may('exports')))
   if (job.error) return <Failed error={job.error} again={() => void job.refetch()} />
   if (!j) return null
   const r = j.result
@@ -83,7 +88,7 @@ export function OneJob() {
         <Section title={t.j.notDone} aside={r.failed_truncated && t.j.notDoneFirst}>
           <table className="stack">
             <thead><tr><th className="num">{t.j.row}</th><th>{t.code}</th><th>{t.j.why}</th></tr></thead>
-            <tbody>{r.failed.map((one, i) => <tr key={i}><td className="num a2">{one.row != null && f.count(one.row)}</td><td className="mono a1">{one.code}</td><td className="a5">{t.refusals[one.reason] ?? t.errors[one.reason] ?? one.reason}</td></tr>)}</tbody>
+            <tbody>{r.failed.map((one, i) => <tr key={i}><td className="num a2">{one.row != null && f.count(one.row)}</td><td className="mono a1">{one.code}</td><td className="a5">{(one.reason === 'invalid_payload' && said(reasons.data?.[one.row ?? 0])) || (t.refusals[one.reason] ?? t.errors[one.reason] ?? one.reason)}</td></tr>)}</tbody>
           </table>
           {may('exports') && <footer className="more"><Button variant="default" loading={rejects.isPending} onClick={() => rejects.mutate()}>{t.j.rejects}</Button></footer>}
           {rejects.error && <Failed error={rejects.error} />}

@@ -1,3 +1,4 @@
+import type { Import } from '../../api/imports'
 import type { components } from '../../api/schema'
 
 type Report = components['schemas']['ImportReport']
@@ -44,4 +45,22 @@ export function answersWith(report: Report, q: components['schemas']['ImportQues
   const given = (report.answered ?? []).filter((other) => !other.remembered)
   const first = q.answer !== undefined && (q.kind === 'column' || q.kind === 'worth')
   return [...given.filter((other) => other.id !== q.id && (!first || other.kind === 'column')).map((other) => other.answer ?? ''), q.id + letters]
+}
+
+/** A word that a shell leaves as it is. */
+const word = (text: string) => (/^[\w./:,@%+=-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`)
+
+/** The same import for a terminal. */
+export function commandOf({ file, list, campaign, hints }: Import) {
+  const flag = (name: string, values: (string | undefined)[]) => values.flatMap((value) => (value ? [`--${name}=${word(value)}`] : []))
+  return [
+    { codes: 'scrip import', customers: 'scrip customers import', products: 'scrip products import', orders: 'scrip history import' }[list], word(file.name.replace(/^-/, './-')),
+    ...flag('campaign', [list === 'codes' ? campaign : '']), ...flag('amounts', [hints.amounts]), ...flag('answers', [hints.answers?.join('-')]), ...flag('drop', hints.drop), ...flag('skip', hints.skip), ...flag('fix', hints.fix),
+  ].join(' ')
+}
+
+/** Questions stay where they are when they get an answer: by the columns of the file, and those about single rows behind them. */
+export function inOrder(all: components['schemas']['ImportQuestion'][], { columns }: Report) {
+  const place = (q: (typeof all)[number]) => (q.rows || q.kind === 'common' ? columns.length : columns.findIndex((c) => c.name === q.column))
+  return all.toSorted((a, b) => place(a) - place(b) || a.kind.localeCompare(b.kind) || a.id.localeCompare(b.id))
 }

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core'
 import { IconX } from '@tabler/icons-react'
-import type { Hints } from '../../api/imports'
+import type { Hints, List } from '../../api/imports'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { useGives } from '../../gives'
@@ -8,33 +8,36 @@ import { Note, Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
 import { Asks, useWritten } from './asked'
-import { answersWith, isAsked, questionOf, questionsOf, type Question } from './questions'
+import { answersWith, inOrder, isAsked, questionOf, questionsOf, type Question } from './questions'
+import { Review } from './review'
 
 type Report = components['schemas']['ImportReport']
 type Shown = { report: Report; hints: Hints; say: (more: Partial<Hints>) => void }
 
 /** What a dry run says of a file: the figures that would hurt first, then what is open, then how it was read. */
-export function Understood({ report: r, hints, say }: Shown) {
+export function Understood({ list, report: r, hints, say }: Shown & { list: List }) {
   const { t } = useText()
   const said = useSaid()
   const f = useFormat()
   const written = useWritten()
   const notes = r.notes.filter((note) => !isAsked(note))
+  const count = list === 'codes' || r.refused.length > 0 ? r.codes_count : r.rows_count - r.rejected_count
   const cards = r.money.filter((m) => m.of === 'gift_cards')
   return (
     <>
-      {r.codes_count === 0 && r.refused.length === 0 && !r.questions && <Note tone="warn"><b>{t.j.empty}.</b> {t.j.emptyHelp}</Note>}
+      {count === 0 && r.refused.length === 0 && !r.questions && <Note tone="warn"><b>{list === 'codes' ? t.j.empty : t.j.l.none}.</b> {t.j.emptyHelp}</Note>}
       <dl className="figs">
-        <div><dt>{t.j.codes}</dt><dd>{f.count(r.codes_count)}</dd></div>
+        <div><dt>{list === 'codes' ? t.j.codes : t.j.l.taken}</dt><dd>{f.count(count)}</dd></div>
         {cards.map((m) => <div key={m.sum}><dt>{t.j.owe}</dt><dd>{written(m.sum)}{m.inactive && <small>{t.j.q.ofThat(written(m.inactive))}</small>}</dd></div>)}
         {r.inactive_count && <div><dt>{t.j.q.off}</dt><dd>{f.count(r.inactive_count)}</dd></div>}
         {r.points > 0 && <div><dt>{t.j.points}</dt><dd>{f.count(r.points)}</dd></div>}
         <div><dt>{t.j.leftOut}</dt><dd>{f.count(r.rejected_count)}<small>{t.j.rows(r.rejected_count).replace(/^\S+ /, '')}</small></dd></div>
       </dl>
       <Questions report={r} hints={hints} say={say} />
+      {r.review && !r.questions?.some((q) => q.kind === 'column' || q.kind === 'worth') && <Review report={r} fixes={hints.fix} say={(fix) => say({ fix })} />}
       <div className="cols">
         <div>
-          {r.columns.length > 0 && <Columns report={r} />}
+          {r.columns.length > 0 && <Columns report={r} kept={list === 'codes' ? t.j.keptAs : t.j.l.keptAs} />}
           {r.first.length > 0 && <First report={r} />}
         </div>
         <div>
@@ -69,7 +72,7 @@ function Questions({ report, hints, say }: Shown) {
   const gives = useGives()
   // What refuses a file with open questions, their answers may settle.
   const all = report.questions ? [] : questionsOf(report, hints.skip)
-  const asked = [...(report.questions ?? []), ...(report.answered ?? []).filter((q) => q.kind !== 'common')]
+  const asked = inOrder([...(report.questions ?? []), ...(report.answered ?? []).filter((q) => q.kind !== 'common')], report)
   const open = all.filter((q) => q.about !== 'file')
   const wrong = all.filter((q) => q.about === 'file')
   /** What a code gives that would lose something, if the report has it. */
@@ -112,7 +115,7 @@ function Asked({ q, worth, hints, say }: { q: Question; worth: string | undefine
   )
 }
 
-function Columns({ report }: { report: Report }) {
+function Columns({ report, kept }: { report: Report; kept: string }) {
   const { t } = useText()
   const said = useSaid()
   return (
@@ -124,7 +127,7 @@ function Columns({ report }: { report: Report }) {
             <tr key={c.name}>
               <td className="mono wide">{c.name}</td>
               <td className="wide">
-                {!c.field ? <span className="dim">{t.j.nothing}</span> : c.field.startsWith('metadata.') ? t.j.keptAs : (t.j.fields[c.field] ?? said(c.field))}
+                {!c.field ? <span className="dim">{t.j.nothing}</span> : c.field.startsWith('metadata.') ? kept : (t.j.fields[c.field] ?? t.j.l.fields[c.field] ?? said(c.field))}
                 {c.form && <span className="sub">{said(c.form)}</span>}
               </td>
             </tr>

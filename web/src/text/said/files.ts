@@ -1,5 +1,22 @@
 // What the server says of a file that somebody moves in.
 export const files: Record<string, string> = {
+  // Corrections of single rows.
+  'an import takes {} corrections, of {} bytes together: make the others in the file': 'Ein Import nimmt {1} Korrekturen mit zusammen {2} Bytes: Machen Sie die anderen in der Datei',
+  'the correction {} is not understood: write CODE:column=value, CODE:off, CODE:on or CODE:skip': 'Die Korrektur {1} ist unverständlich: Schreiben Sie CODE:Spalte=Wert, CODE:off, CODE:on oder CODE:skip',
+  'the correction {} names no column of the file, and none that Scrip knows, such as minimum_order_amount': 'Die Korrektur {1} nennt keine Spalte der Datei und keine, die Scrip kennt, etwa minimum_order_amount',
+  'the correction {} names no row of the file: begin it with the code as it stands there, or with line and its number': 'Die Korrektur {1} nennt keine Zeile der Datei: Beginnen Sie mit dem Code, wie er dort steht, oder mit line und der Nummer',
+  'corrections are for tables: make them in the list': 'Korrekturen gibt es für Tabellen: Machen Sie sie in der Liste',
+  'is left out by your correction': 'wird nach Ihrer Korrektur weggelassen',
+  'has a code that stands in another row, too, and by your answer this row is left out': 'hat einen Code, der auch in einer anderen Zeile steht, und wird nach Ihrer Antwort weggelassen',
+
+  // What differs from the code that stays.
+  '{}: balance: {} in this row, and it stays {}': '{1}: Guthaben: {2} in dieser Zeile, und es bleibt bei {3}',
+  '{}: end: {} in this row, and it stays {}': '{1}: Ende: {2} in dieser Zeile, und es bleibt bei {3}',
+  '{}: times used: {} in this row, and it stays {}': '{1}: Einlösungen: {2} in dieser Zeile, und es bleibt bei {3}',
+  '{}: active: true in this row, and it stays false': '{1}: in dieser Zeile eingeschaltet, und er bleibt ausgeschaltet',
+  '{}: active: false in this row, and it stays true': '{1}: in dieser Zeile ausgeschaltet, und er bleibt eingeschaltet',
+  '{}: this row gives something else': '{1}: Diese Zeile gibt etwas anderes',
+
   // The file as a whole.
   'the file is empty': 'Die Datei ist leer',
   'this is a workbook and no text: save it as CSV UTF-8': 'Das ist eine Arbeitsmappe und kein Text: Speichern Sie sie als CSV UTF-8',

@@ -1,0 +1,93 @@
+import { Button, Checkbox, NativeSelect, TextInput } from '@mantine/core'
+import { IconX } from '@tabler/icons-react'
+import { useState } from 'react'
+import type { components } from '../../api/schema'
+import { useFormat } from '../../format'
+import { useGives } from '../../gives'
+import { Section } from '../../parts'
+import { useSaid } from '../../said'
+import { useText } from '../../text'
+import { useWritten } from './asked'
+
+type Report = components['schemas']['ImportReport']
+type Row = components['schemas']['ImportRow']
+
+/** Corrections that say all by their name. The others take a cell. */
+const isWhole = (what: string) => ['off', 'on', 'skip'].includes(what) || what.includes('=')
+const ofLine = (row: Row) => `line ${row.line}:`
+const reasonOf = (row: Row) => row.rejected?.replace(`${ofLine(row)} `, '')
+
+/** The rows that have a remark or would be left out, each with what it will be and the way to correct it. */
+export function Review({ report, fixes, say }: { report: Report; fixes: string[]; say: (fixes: string[]) => void }) {
+  const { t } = useText()
+  const w = t.j.l
+  const [open, setOpen] = useState<number>()
+  const worded = (fix: string) => {
+    const what = fix.slice(fix.indexOf(':') + 1)
+    const [column = '', ...cell] = what.split('=')
+    return w.fixes[what] ?? `${w.fixes[column] ?? column}: ${cell.join('=')}`
+  }
+  const alike = (row: Row) => report.review?.filter((other) => other !== row && (row.remark || row.rejected) && other.remark === row.remark && reasonOf(other) === reasonOf(row)) ?? []
+  const take = (what: string, rows: Row[]) => {
+    const taken = rows.map((row) => ofLine(row) + what)
+    setOpen(undefined)
+    say([...fixes.filter((fix) => !taken.some((one) => one.split('=')[0] === fix.split('=')[0])), ...taken])
+  }
+  return (
+    <Section title={w.review} aside={t.j.rows(report.review?.length ?? 0)}>
+      <p className="dim pad">{w.reviewHelp}</p>
+      <ul className="review">
+        {report.review?.map((row) => (
+          <li key={row.line}>
+            <div><span className="mono">{row.code}</span><span className="sub">{w.line(row.line)}</span></div>
+            <div>{row.remark && <q>{row.remark}</q>}</div>
+            <div>
+              <Becomes row={row} />
+              {fixes.filter((fix) => fix.startsWith(ofLine(row))).map((fix) => (
+                <Button key={fix} size="compact-sm" variant="light" rightSection={<IconX size={14} aria-hidden="true" />} aria-label={w.takeBack(worded(fix))} onClick={() => say(fixes.filter((other) => other !== fix))}>{worded(fix)}</Button>
+              ))}
+            </div>
+            <Button variant="subtle" aria-label={w.correctOf(row.code || w.line(row.line))} aria-expanded={open === row.line} onClick={() => setOpen(open === row.line ? undefined : row.line)}>{w.correct}</Button>
+            {open === row.line && <Correct report={report} others={alike(row).length} take={(what, all) => take(what, all ? [row, ...alike(row)] : [row])} />}
+          </li>
+        ))}
+      </ul>
+    </Section>
+  )
+}
+
+function Becomes({ row }: { row: Row }) {
+  const { t } = useText()
+  const f = useFormat()
+  const gives = useGives()
+  const written = useWritten()
+  const said = useSaid()
+  const w = t.j.l
+  const v = row.as
+  if (!v) return <div><span className="state bad">{t.j.leftOut}</span><span className="sub">{said(reasonOf(row))}</span></div>
+  const { quantity = 1, redeemed_quantity: used = 0, per_customer: each } = v.redemption ?? {}
+  const terms = [
+    v.discount && (quantity === null ? w.noLimit : w.usesLeft(quantity - used)), each && w.each(each), row.least && w.least(written(row.least)), row.first_order && w.fixes['first_order=yes'],
+    v.start_date && w.from(f.day(v.start_date)), v.expiration_date && w.until(f.lastDay(v.expiration_date)),
+  ]
+  return <div>{gives(v as Parameters<typeof gives>[0])} {v.active === false && <span className="state warn">{w.off}</span>}<span className="sub">{terms.filter(Boolean).join(' · ')}</span></div>
+}
+
+function Correct({ report, others, take }: { report: Report; others: number; take: (what: string, all: boolean) => void }) {
+  const { t } = useText()
+  const w = t.j.l
+  const [what, setWhat] = useState('off')
+  const [column, setColumn] = useState(report.columns[0]?.name ?? '')
+  const [cell, setCell] = useState('')
+  const [all, setAll] = useState(false)
+  const isDay = what.endsWith('_date')
+  return (
+    <form className="correct" onSubmit={(e) => { e.preventDefault(); take(isWhole(what) ? what : `${what === 'other' ? column.replace(/[:=]/g, ' ') : what}=${cell}`, all) }}>
+      <NativeSelect label={w.how} value={what} onChange={(e) => { setWhat(e.currentTarget.value); setCell('') }} data={Object.entries(w.fixes).map(([value, label]) => ({ value, label }))} />
+      {what === 'other' && <NativeSelect label={w.column} value={column} onChange={(e) => setColumn(e.currentTarget.value)} data={[...new Set(report.columns.map((c) => c.name))]} />}
+      {!isWhole(what) && <TextInput label={w.cell} type={isDay ? 'date' : 'text'} placeholder={isDay ? '' : (w.forms[what] ?? w.forms['money'])} value={cell} onChange={(e) => setCell(e.currentTarget.value)} />}
+      {others > 0 && <Checkbox mb={8} label={w.alike(others)} checked={all} onChange={(e) => setAll(e.currentTarget.checked)} />}
+      <Button type="submit" variant="default">{w.apply}</Button>
+    </form>
+  )
+}
