@@ -46,7 +46,7 @@ var hiddenFields = [...]string{"id", "ordinal", "project", "kind", "created", "u
 
 // auditedDocuments are the kinds whose values are recorded. Others may hold customers: of these the names of
 // fields are, so that a customer can be erased.
-var auditedDocuments = [...]DocumentKind{DocumentProduct, DocumentSKU, DocumentCategory, DocumentSchema, DocumentTier, DocumentStack,
+var auditedDocuments = [...]DocumentKind{DocumentBranch, DocumentTill, DocumentProduct, DocumentSKU, DocumentCategory, DocumentSchema, DocumentTier, DocumentStack,
 	DocumentReward, DocumentEarningRule, DocumentAssignment, DocumentTerms, DocumentStaff, DocumentMailText, DocumentWebhook, DocumentSink, DocumentSource,
 	DocumentAutomations, DocumentLoyaltyTier}
 

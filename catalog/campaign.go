@@ -32,6 +32,7 @@ type CreateCampaign struct {
 	Schedule    json.RawMessage `json:"schedule,omitempty"`
 	PublicCodes bool            `json:"public_codes,omitempty"`
 	AskPIN      string          `json:"ask_pin,omitempty" since:"3"`
+	Branches    []string        `json:"branch_ids,omitempty" since:"3"`
 	Publishing
 	// Draft: the campaign is not enabled before SetCampaignEnabled, and says so.
 	Draft bool `json:"draft,omitempty"`
@@ -157,7 +158,7 @@ func (x *txn) addCampaign(b *CreateCampaign, mint func(prefix string, campaign u
 		Category: b.Category, CategoryID: b.CategoryID, Start: b.Start, End: b.End, Active: !b.Inactive && !b.Draft, Draft: b.Draft,
 		Protected: b.Protected, Metadata: b.Metadata, Voucher: b.Voucher, VouchersCount: b.VouchersCount,
 		Limits: b.Limits, TimeZone: b.TimeZone, SessionSeconds: b.SessionSeconds, Schedule: b.Schedule, PublicCodes: b.PublicCodes,
-		AskPIN: b.AskPIN, Publishing: b.Publishing, Created: x.next.now, Updated: x.next.now, CreatedIndex: x.next.index, Version: x.next.index,
+		AskPIN: b.AskPIN, Branches: b.Branches, Publishing: b.Publishing, Created: x.next.now, Updated: x.next.now, CreatedIndex: x.next.index, Version: x.next.index,
 	}
 	for _, rule := range b.rules() {
 		added := x.newAssignment(rule, m.Ordinal)

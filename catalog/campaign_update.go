@@ -38,6 +38,7 @@ type UpdateCampaign struct {
 	Schedule     Patch[json.RawMessage] `json:"schedule,omitzero"`
 	PublicCodes  Patch[bool]            `json:"public_codes,omitzero"`
 	AskPIN       Patch[string]          `json:"ask_pin,omitzero" since:"3"`
+	Branches     Patch[[]string]        `json:"branch_ids,omitzero" since:"3"`
 	JoinOnce     Patch[bool]            `json:"join_once,omitzero"`
 	AutoJoin     Patch[bool]            `json:"auto_join,omitzero" since:"3"`
 	Tiers        Patch[json.RawMessage] `json:"tiers,omitzero" since:"3"`
@@ -165,6 +166,7 @@ func (b *UpdateCampaign) onto(m *Campaign) []string {
 	b.Schedule.onto(&m.Schedule, "schedule", &changed)
 	b.PublicCodes.onto(&m.PublicCodes, "public_codes", &changed)
 	b.AskPIN.onto(&m.AskPIN, "ask_pin", &changed)
+	b.Branches.onto(&m.Branches, "branch_ids", &changed)
 	b.JoinOnce.onto(&m.JoinOnce, "join_once", &changed)
 	b.AutoJoin.onto(&m.AutoJoin, "auto_join", &changed)
 	b.Tiers.onto(&m.Tiers, "loyalty_tiers_expiration", &changed)

@@ -78,6 +78,9 @@ const (
 	DocumentLoyaltyTier  DocumentKind = 40 // of a loyalty program
 	DocumentImportAnswer DocumentKind = 41 // what somebody has said of a column of a list
 	DocumentBeyondLimit  DocumentKind = 42 // what a shop has given for a code that could not be redeemed
+
+	DocumentBranch DocumentKind = 50 // a store of the shop
+	DocumentTill   DocumentKind = 51 // of a branch, with its keys and cashiers
 )
 
 // documentKinds has the prefix of the ids, and the name in the catalog's journal. quiet is the active
@@ -129,6 +132,8 @@ var documentKinds = [...]struct {
 	DocumentLoyaltyTier:  {prefix: coupon.PrefixLoyaltyTier, name: "loyalty_tier"},
 	DocumentImportAnswer: {prefix: coupon.PrefixImportAnswer, name: "import_answer"},
 	DocumentBeyondLimit:  {prefix: coupon.PrefixBeyondLimit, name: "sold_beyond_limit", quiet: 1},
+	DocumentBranch:       {prefix: coupon.PrefixBranch, name: "branch"},
+	DocumentTill:         {prefix: coupon.PrefixTill, name: "till"},
 }
 
 func (k DocumentKind) known() bool { return int(k) < len(documentKinds) && documentKinds[k].name != "" }

@@ -147,6 +147,8 @@ type Campaign struct {
 	PublicCodes bool `json:"public_codes,omitempty"`
 	// AskPIN says when its cards with a PIN need that, in the API's words; empty was not said.
 	AskPIN string `json:"ask_pin,omitempty"`
+	// Branches has the ids of those in which its codes hold; none is everywhere.
+	Branches []string `json:"branch_ids,omitempty"`
 	Publishing
 	// VouchersCount is what was asked for at creation. How many codes there are
 	// is counted in the shards.

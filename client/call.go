@@ -29,6 +29,7 @@ type call struct {
 	changes  bool
 	key      string // of a POST that changes something
 	minimal  bool
+	branch   string
 	transfer bool // of any length: bounded by progress, not by time
 	stale    *Stale
 }
@@ -133,6 +134,9 @@ func (c *Client) request(ctx context.Context, q *call) (*http.Request, error) {
 	}
 	if q.key != "" {
 		r.Header.Set("Idempotency-Key", q.key)
+	}
+	if q.branch != "" {
+		r.Header.Set(wire.HeaderBranch, q.branch)
 	}
 	if q.minimal {
 		r.Header.Set("Prefer", "return=minimal")

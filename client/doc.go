@@ -56,6 +56,7 @@
 //	sold_cards.go        gift cards that orders and tills sell
 //	pins.go              the wait of a card after wrong PINs, and the PINs that a job has drawn
 //	liability.go         the gift cards that had money at a date
+//	branches.go          branches, tills, and their sums of a day
 //	catalog.go           products, collections, segments, categories, schemas
 //	loyalty_tiers.go     the tiers of loyalty programs
 //	loyalties.go         loyalty programs; earning_rules.go for what there are points, rewards.go what there is for

@@ -83,6 +83,8 @@ const (
 	PrefixWebhookState     = "webhs_"
 	PrefixSink             = "sink_"
 	PrefixSinkState        = "sinks_"
+	PrefixBranch           = "brn_"
+	PrefixTill             = "till_"
 	PrefixSource           = "src_"
 	PrefixSourceState      = "srcs_"
 	PrefixDeadLetter       = "dead_"

@@ -26,6 +26,7 @@ tags:
   - {name: redemptions}
   - {name: customers}
   - {name: orders}
+  - {name: branches}
   - {name: products}
   - {name: metadata schemas}
   - {name: management}
@@ -536,6 +537,219 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Liability'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/branches:
+    post:
+      operationId: putBranch
+      tags: [branches]
+      summary: Create a branch, or change the one with that source id
+      description: 'An addition to the Voucherify API.'
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BranchPut'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Branch'}
+        default: {$ref: '#/components/responses/Error'}
+    get:
+      operationId: listBranches
+      tags: [branches]
+      summary: List branches
+      description: 'An addition to the Voucherify API. Also those that are closed.'
+      parameters:
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Page'
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/Order'
+        - $ref: '#/components/parameters/Filters'
+        - $ref: '#/components/parameters/Search'
+        - $ref: '#/components/parameters/UpdatedAfter'
+        - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BranchList'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/branches/{branchId}:
+    get:
+      operationId: getBranch
+      tags: [branches]
+      summary: Read a branch
+      description: 'An addition to the Voucherify API.'
+      parameters:
+        - {name: branchId, in: path, required: true, schema: {type: string}, description: 'Its id or source id.'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Branch'}
+        default: {$ref: '#/components/responses/Error'}
+    put:
+      operationId: updateBranch
+      tags: [branches]
+      summary: Change or close a branch
+      description: 'An addition to the Voucherify API. What is absent stays. No sum of the past changes.'
+      parameters:
+        - {name: branchId, in: path, required: true, schema: {type: string}, description: 'Its id or source id.'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BranchPut'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Branch'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/tills:
+    post:
+      operationId: putTill
+      tags: [branches]
+      summary: Create a till, or change the one with that source id
+      description: 'An addition to the Voucherify API.'
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/TillPut'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Till'}
+        default: {$ref: '#/components/responses/Error'}
+    get:
+      operationId: listTills
+      tags: [branches]
+      summary: List tills
+      description: 'An addition to the Voucherify API. Also those that are closed.'
+      parameters:
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Page'
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/Order'
+        - $ref: '#/components/parameters/Filters'
+        - $ref: '#/components/parameters/Search'
+        - $ref: '#/components/parameters/UpdatedAfter'
+        - $ref: '#/components/parameters/UpdatedBefore'
+        - $ref: '#/components/parameters/EndDate'
+        - $ref: '#/components/parameters/StartDate'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TillList'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/tills/{tillId}:
+    get:
+      operationId: getTill
+      tags: [branches]
+      summary: Read a till
+      description: 'An addition to the Voucherify API.'
+      parameters:
+        - {name: tillId, in: path, required: true, schema: {type: string}, description: 'Its id or source id.'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Till'}
+        default: {$ref: '#/components/responses/Error'}
+    put:
+      operationId: updateTill
+      tags: [branches]
+      summary: Change or close a till
+      description: 'An addition to the Voucherify API. What is absent stays. No sum of the past changes.'
+      parameters:
+        - {name: tillId, in: path, required: true, schema: {type: string}, description: 'Its id or source id.'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/TillPut'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Till'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/campaigns/{campaignId}/branches:
+    get:
+      operationId: listBranchBudgets
+      tags: [branches]
+      summary: The branches of a campaign, with what each has taken of its limits
+      description: 'An addition to the Voucherify API.'
+      parameters:
+        - $ref: '#/components/parameters/CampaignId'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BranchBudgetList'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/day-sums:
+    get:
+      operationId: getDaySums
+      tags: [branches]
+      summary: What was redeemed, sold and undone on a day, by branch and by till
+      description: 'An addition to the Voucherify API.'
+      parameters:
+        - {name: date, in: query, schema: {type: string, format: date}, description: 'A day of the project''s time zone; without it, today.'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DaySums'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/day-sums.csv:
+    get:
+      operationId: exportDaySums
+      tags: [branches]
+      summary: The sums of a day as a file
+      description: 'An addition to the Voucherify API. The first column says of what a row is the sum. Amounts have decimals.'
+      parameters:
+        - {name: date, in: query, schema: {type: string, format: date}, description: 'A day of the project''s time zone; without it, today.'}
+        - $ref: '#/components/parameters/ForSpreadsheet'
+      responses:
+        '200':
+          description: Done.
+          content:
+            text/csv:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/till/day:
+    get:
+      operationId: getTillDay
+      tags: [branches]
+      summary: The sums of today at the till of the caller
+      description: 'An addition to the Voucherify API. Who is at no till gets no rows.'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DaySums'}
         default: {$ref: '#/components/responses/Error'}
   /v1/liability/cards:
     get:
@@ -6960,7 +7174,7 @@ components:
     LimitScope:
       description: 'An addition to the Voucherify API. What the limit that is reached counts: all uses of one code, those of one customer of one code or of a campaign, all uses of a campaign, those under one value of an identifier, or the open sessions of a customer.'
       type: string
-      enum: [per_code, per_customer_per_code, per_customer_per_campaign, per_campaign, per_identifier, sessions_per_customer]
+      enum: [per_code, per_customer_per_code, per_customer_per_campaign, per_campaign, per_identifier, per_branch, sessions_per_customer]
     LimitPeriod:
       description: 'An addition to the Voucherify API. The span of the calendar within which a limit counts, by the clocks of the campaign''s time zone; weeks begin on Monday. Absent: all time.'
       type: string
@@ -7157,6 +7371,8 @@ components:
         past: {type: boolean, description: 'An addition to the Voucherify API. It is from before the shop moved here, and took nothing here.'}
         rolled_back_amount: {type: integer, description: 'An addition to the Voucherify API. What rollbacks have given back of amount.'}
         replaced_by: {type: string, description: 'An addition to the Voucherify API. The order was changed since, and this redemption has its place.'}
+        branch_id: {type: string, description: 'An addition to the Voucherify API. Where it was done.'}
+        till_id: {type: string}
     GiftTaken:
       description: 'GiftTaken is what a redemption took from a gift card, or a rollback gave back.'
       type: object
@@ -7437,6 +7653,8 @@ components:
         notice: {type: string, description: 'An addition to the Voucherify API. Why what came back to a card cannot be spent as the card is now.'}
         idempotency_key: {$ref: '#/components/schemas/ShownKey'}
         replayed: {type: boolean}
+        branch_id: {type: string, description: 'An addition to the Voucherify API. Where it was done.'}
+        till_id: {type: string}
     RollbacksResponse:
       description: 'RollbacksResponse is the answer of POST /v1/redemptions/{id}/rollbacks.'
       type: object
@@ -7489,6 +7707,8 @@ components:
         idempotency_key: {$ref: '#/components/schemas/ShownKey'}
         replayed: {type: boolean}
         dry: {type: boolean, description: 'Nothing of this happened, and there is no id.'}
+        branch_id: {type: string, description: 'An addition to the Voucherify API. Where it was done.'}
+        till_id: {type: string}
     ReturnedItem:
       description: 'ReturnedItem is a line of which units came back, or whose price was refunded in part.'
       type: object
@@ -8208,6 +8428,7 @@ components:
         public_codes: {type: boolean, description: 'An addition to the Voucherify API. The codes are no secret: public keys learn why one is refused.'}
         claimable: {type: boolean, description: 'An addition to the Voucherify API. Customers can claim a code on their own page, one each.'}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'An addition to the Voucherify API. When cards that have a PIN need it. Absent at first means TYPED: unless a server or a till says scanned.'}
+        branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'An addition to the Voucherify API. The branches in which its codes hold, by ids or source ids; without any, everywhere.'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
         validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
@@ -8280,6 +8501,7 @@ components:
         public_codes: {type: boolean, description: 'An addition to the Voucherify API. The codes are no secret: public keys learn why one is refused.'}
         claimable: {type: boolean, description: 'An addition to the Voucherify API. Customers can claim a code on their own page, one each.'}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'An addition to the Voucherify API. When cards that have a PIN need it. Absent at first means TYPED: unless a server or a till says scanned.'}
+        branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'An addition to the Voucherify API. The branches in which its codes hold, by ids or source ids; without any, everywhere.'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
         validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
@@ -8306,6 +8528,7 @@ components:
         public_codes: {type: [boolean, 'null']}
         claimable: {type: [boolean, 'null']}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER]}
+        branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'An addition to the Voucherify API. The branches in which its codes hold, by ids or source ids; without any, everywhere.'}
         validity_timeframe: {oneOf: [{$ref: '#/components/schemas/ValidityTimeframe'}, {type: 'null'}]}
         validity_day_of_week: {type: [array, 'null'], items: {type: integer}}
         validity_hours: {oneOf: [{$ref: '#/components/schemas/ValidityHours'}, {type: 'null'}]}
@@ -9197,19 +9420,20 @@ components:
       type: object
       required: [scope]
       properties:
-        scope: {type: string, enum: [per_campaign, per_customer_per_campaign, per_code, per_customer_per_code, per_identifier]}
+        scope: {type: string, enum: [per_campaign, per_customer_per_campaign, per_code, per_customer_per_code, per_identifier, per_branch]}
         identifier: {type: string, maxLength: 64, description: 'With per_identifier, the name of what is counted by, as requests have it in identifiers.'}
         period: {$ref: '#/components/schemas/LimitPeriod'}
         redemptions: {type: integer, minimum: 1, description: 'How many redemptions.'}
         discount_amount: {type: integer, minimum: 1, description: 'How much is taken off orders, in minor units.'}
         gift_amount: {type: integer, minimum: 1, description: 'How much is taken from gift cards, in minor units.'}
         order_amount: {type: integer, minimum: 1, description: 'What the orders cost before discounts, in minor units.'}
+        branch_id: {type: string, maxLength: 255, description: 'With per_branch, the one branch that has this number in place of that for all.'}
     LimitUsage:
       description: 'An addition to the Voucherify API. How much of a limit is taken, in the present period.'
       type: object
       required: [locked, scope, used]
       properties:
-        scope: {type: string, enum: [per_campaign, per_customer_per_campaign, per_code, per_customer_per_code, per_identifier]}
+        scope: {type: string, enum: [per_campaign, per_customer_per_campaign, per_code, per_customer_per_code, per_identifier, per_branch]}
         identifier: {type: string, maxLength: 64, description: 'With per_identifier, the name of what is counted by, as requests have it in identifiers.'}
         period: {$ref: '#/components/schemas/LimitPeriod'}
         redemptions: {type: integer, minimum: 1, description: 'How many redemptions.'}
@@ -9219,6 +9443,7 @@ components:
         used: {type: integer}
         locked: {type: integer, description: 'What sessions have reserved. What is left beside both is free.'}
         until: {type: string, format: date-time, description: 'The end of the period.'}
+        branch_id: {type: string, maxLength: 255, description: 'With per_branch, the one branch that has this number in place of that for all.'}
     GenerateRequest:
       description: 'GenerateRequest is the body of POST /v1/campaigns/{id}/vouchers and of …/vouchers/{code}; what is absent is taken from the campaign.'
       type: object
@@ -11815,6 +12040,120 @@ components:
         as_of: {type: string, format: date-time, description: 'The instant up to which nothing is missing. Once it has reached to, the answer never changes.'}
         data: {type: array, items: {$ref: '#/components/schemas/CurrencyLiability'}}
         origins: {type: array, items: {$ref: '#/components/schemas/OriginLiability'}, description: 'The same by where the money came from: the rows of a currency sum up to that in data.'}
+    Branch:
+      description: 'A store of the shop. Nothing is redeemed or sold in one that is not active. A server names the one that it asks for in the header X-Scrip-Branch.'
+      type: object
+      required: [active, created_at, id, name, object]
+      properties:
+        id: {type: string}
+        object: {type: string, enum: [branch]}
+        source_id: {type: string}
+        name: {type: string}
+        active: {type: boolean}
+        created_at: {type: string, format: date-time}
+    BranchPut:
+      type: object
+      properties:
+        source_id: {type: string, maxLength: 255}
+        name: {type: string, maxLength: 100}
+        active: {type: boolean}
+    Till:
+      description: 'A checkout of a branch. Whoever asks with one of its keys, or is one of its members, is at it.'
+      type: object
+      required: [active, branch_id, created_at, id, key_ids, member_ids, name, object]
+      properties:
+        id: {type: string}
+        object: {type: string, enum: [till]}
+        source_id: {type: string}
+        name: {type: string}
+        branch_id: {type: string}
+        key_ids: {type: array, items: {type: string}}
+        member_ids: {type: array, items: {type: string}}
+        active: {type: boolean}
+        created_at: {type: string, format: date-time}
+    TillPut:
+      description: 'A list is replaced as a whole. A key or a member is at one till of a project.'
+      type: object
+      properties:
+        source_id: {type: string, maxLength: 255}
+        name: {type: string, maxLength: 100}
+        branch_id: {type: string, maxLength: 255}
+        key_ids: {type: array, items: {type: string, maxLength: 255}}
+        member_ids: {type: array, items: {type: string, maxLength: 255}}
+        active: {type: boolean}
+    BranchBudget:
+      description: 'Without branch_id it is of all that was redeemed in no branch.'
+      type: object
+      required: [limits]
+      properties:
+        branch_id: {type: string}
+        branch: {type: string}
+        limits: {type: array, items: {$ref: '#/components/schemas/LimitUsage'}}
+    DaySums:
+      description: 'In each currency the tills sum up to their branch, and the branches to the total. Once as_of has reached to, the numbers never change. till and branch name where the caller is, in the day of a till.'
+      type: object
+      required: [as_of, branches, date, from, object, tills, to, total]
+      properties:
+        object: {type: string, enum: [day_sums]}
+        date: {type: string, format: date}
+        from: {type: string, format: date-time}
+        to: {type: string, format: date-time}
+        as_of: {type: string, format: date-time}
+        till: {type: string}
+        branch: {type: string}
+        total: {type: array, items: {$ref: '#/components/schemas/DayRow'}}
+        branches: {type: array, items: {$ref: '#/components/schemas/DayRow'}}
+        tills: {type: array, items: {$ref: '#/components/schemas/DayRow'}}
+    DayRow:
+      description: 'Sums in minor units. Among branches a row without branch_id is of no branch; among tills one without till_id is of no till. What is undone counts where and when it is undone.'
+      type: object
+      required: [canceled_amount, cards_canceled, cards_sold, currency, discount_amount, discount_back_amount, gift_amount, gift_back_amount, redemptions, rollbacks, sold_amount]
+      properties:
+        branch_id: {type: string}
+        branch: {type: string}
+        till_id: {type: string}
+        till: {type: string}
+        currency: {type: string}
+        redemptions: {type: integer, format: int64}
+        discount_amount: {type: integer, format: int64}
+        gift_amount: {type: integer, format: int64}
+        cards_sold: {type: integer, format: int64}
+        sold_amount: {type: integer, format: int64}
+        rollbacks: {type: integer, format: int64}
+        discount_back_amount: {type: integer, format: int64}
+        gift_back_amount: {type: integer, format: int64}
+        cards_canceled: {type: integer, format: int64}
+        canceled_amount: {type: integer, format: int64}
+    BranchList:
+      type: object
+      required: [data, data_ref, has_more, object, total]
+      properties:
+        object: {type: string, enum: [list]}
+        data_ref: {type: string, enum: [data]}
+        data: {type: array, items: {$ref: '#/components/schemas/Branch'}}
+        total: {type: integer, format: int64}
+        has_more: {type: boolean}
+        next_cursor: {type: string}
+    TillList:
+      type: object
+      required: [data, data_ref, has_more, object, total]
+      properties:
+        object: {type: string, enum: [list]}
+        data_ref: {type: string, enum: [data]}
+        data: {type: array, items: {$ref: '#/components/schemas/Till'}}
+        total: {type: integer, format: int64}
+        has_more: {type: boolean}
+        next_cursor: {type: string}
+    BranchBudgetList:
+      type: object
+      required: [data, data_ref, has_more, object, total]
+      properties:
+        object: {type: string, enum: [list]}
+        data_ref: {type: string, enum: [data]}
+        data: {type: array, items: {$ref: '#/components/schemas/BranchBudget'}}
+        total: {type: integer, format: int64}
+        has_more: {type: boolean}
+        next_cursor: {type: string}
     OwedCards:
       type: object
       required: [object, data_ref, data, has_more]

@@ -107,3 +107,18 @@ func BenchmarkExportCodes(b *testing.B) {
 	}
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/codes, "ns/code")
 }
+
+// BenchmarkOwedCards writes the file by card, of cards that nobody has used.
+func BenchmarkOwedCards(b *testing.B) {
+	const cards = 100_000
+	e, call := benchEngine(b)
+	w := &world{t: b, Engine: e, c: call}
+	w.shop().Campaign(fmt.Sprintf(`{"name":"Many","vouchers_count":%d,"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`, cards))
+	w.awaitJobs()
+	for b.Loop() {
+		if err := e.OwedCardsCSV(context.Background(), call, OwedCardsQuery{}, io.Discard); err != nil {
+			b.Fatal(err)
+		}
+	}
+	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/cards, "ns/card")
+}

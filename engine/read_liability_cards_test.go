@@ -6,9 +6,27 @@ import (
 	"maps"
 	"strconv"
 	"strings"
+	"testing"
 
 	"github.com/scrip-engine/scrip/wire"
 )
+
+// Without this the file of a closed month loses the cards of a customer who has asked to be erased since.
+func TestTheCardsOfAnErasedCustomerWereOwed(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Create("ANNS-CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
+	w.publish(`{"customer":{"source_id":"ann"},"voucher":"ANNS-CARD"}`)
+	w.shop().Redeem("ANNS-CARD", `,"customer":{"source_id":"ann"},"order":{"amount":1250}`)
+	w.advance(day)
+	closing := wire.Time(w.clock.UnixMilli())
+	w.shop().Redeem("ANNS-CARD", `,"customer":{"source_id":"ann"},"order":{"amount":3750}`)
+	w.ok(w.DeleteCustomer(t.Context(), w.c, "ann"))
+	owed, err := w.OwedCards(t.Context(), w.c, OwedCardsQuery{To: closing})
+	w.ok(err)
+	if len(owed.Data) != 1 || owed.Data[0].Owed != 3750 {
+		t.Errorf("%+v", owed.Data)
+	}
+}
 
 // askByCard compares the file by card with the books, with the closing of the report, and with the pages of the list.
 func (k *clerk) askByCard(campaign string, to int64) {

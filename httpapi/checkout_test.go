@@ -49,6 +49,9 @@ var checkoutCases = []givingCase{
 	{"oauth.introspect", post, "/v1/oauth/introspect", `token=sat_1`},
 	{"oauth.revoke", post, "/v1/oauth/token/revoke", `token=sat_1`},
 	{"project.get", get, "/v1/project", ``},
+	{"branches.list", get, "/v1/branches", ``},
+	{"branches.get", get, "/v1/branches/north", ``},
+	{"till.day", get, "/v1/till/day", ``},
 
 	{"redemptions.create", post, "/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"SAVE"}],"order":{"amount":2000},` + annSent + `}`},
 	{"redemptions.create", post, "/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"SAVE"},{"object":"voucher","id":"SAVE-2"}],"order":{"amount":2000},` + annSent + `}`},
@@ -70,6 +73,7 @@ var checkoutCases = []givingCase{
 func (n *realServer) prepareAnn() {
 	n.t.Helper()
 	n.must("ANN", "id", post, "/v1/customers", annWhole)
+	n.must("", "", post, "/v1/branches", `{"source_id":"north","name":"North"}`)
 	n.must("RULE", "id", post, "/v1/validation-rules", `{"name":"r","rules":{"1":{"name":"customer.metadata","property":"size","conditions":{"$is":["L"]}},"logic":"1"}}`)
 	const named = `"metadata":{"Recipient name":"told Ann Lee","card":"blue"}` // as lists of cards were imported
 	const discount = `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`

@@ -66,6 +66,7 @@
 //	due.go               gift cards that are sold, automations, and their pages
 //	pins.go              the wait of a card after wrong PINs, and the PINs that a job has drawn
 //	liability.go         the gift cards that had money at a date, and who sees their codes
+//	branches.go          branches, tills, and their sums of a day
 //	publications.go      codes that are given to customers; a customer's wallet
 //	loyalties.go         loyalty programs and their members
 //	earning_rules.go     for what there are points; rewards.go what there is for them

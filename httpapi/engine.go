@@ -38,6 +38,7 @@ type Engine interface {
 	dueKeeper
 	pinKeeper
 	owedKeeper
+	branchKeeper
 	historyKeeper
 	staffKeeper
 	portalKeeper

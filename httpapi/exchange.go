@@ -162,6 +162,9 @@ func (x *exchange) headers() error {
 			x.call.Languages = string(languages)
 		}
 	}
+	if branch := h.Peek(wire.HeaderBranch); len(branch) > 0 {
+		x.call.Branch = string(branch)
+	}
 	if x.route.stale {
 		if err := x.consistency(); err != nil {
 			return err

@@ -6,6 +6,7 @@ import (
 
 	"github.com/valyala/fasthttp"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -32,7 +33,8 @@ func (x *exchange) seesListedCodes() bool {
 // listOwedCards is GET /v1/liability/cards.
 func listOwedCards(x *exchange) error {
 	q := x.query()
-	find := engine.OwedCardsQuery{Campaign: q.text("campaign"), To: q.instant("to"), Cursor: q.text("cursor"), Limit: q.page().Limit}
+	find := engine.OwedCardsQuery{Campaign: q.text("campaign"), To: q.instant("to"), Cursor: q.text("cursor"),
+		Limit: int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault))}
 	x.hidden.codes = !x.seesListedCodes()
 	return found(x, q, find, x.server.engine.OwedCards)
 }

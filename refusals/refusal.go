@@ -68,7 +68,7 @@ type Record struct {
 
 // scopes are wire's, by the number that the ring keeps.
 var scopes = [...]string{"", wire.ScopePerCode, wire.ScopePerCustomerPerCode, wire.ScopePerCustomerPerCampaign,
-	wire.ScopePerCampaign, wire.ScopePerIdentifier, wire.ScopeSessionsPerCustomer}
+	wire.ScopePerCampaign, wire.ScopePerIdentifier, wire.ScopeSessionsPerCustomer, wire.ScopePerBranch}
 
 func scopeNumber(scope string) uint8 {
 	for i, s := range scopes {

@@ -31,6 +31,7 @@ func (s *Shard) apply(cmd []byte, r *Reply) error {
 func (s *Shard) owns(slot uint16) bool { return slot >= s.cfg.First && slot <= s.cfg.Last }
 
 func (s *Shard) decide(h *Header, body []byte, r *Reply) error {
+	s.spot = h.At
 	switch h.Kind {
 	case KindRedeem:
 		return s.applyRedeem(h, body, r)

@@ -121,6 +121,8 @@ const (
 	EntryFormat    = 1
 	CommandVersion = 1
 	HeaderBytes    = 89
+	// versionWithSpot is that of a command whose header has a Spot behind it.
+	versionWithSpot = 2
 )
 
 // Always is a validity interval without end on either side.
@@ -136,6 +138,7 @@ const (
 //	20 catalog index u64  28 valid from i64 ms    36 valid until i64 ms
 //	44 basis version u32  48 basis mask u32       52 key hash 16 bytes
 //	68 fingerprint version u8   69 fingerprint u64   77 actor u32   81 seen u64
+//	89 branch u32  93 till u32, only in command version 2
 type Header struct {
 	Kind  Kind
 	Flags uint16
@@ -167,6 +170,8 @@ type Header struct {
 	Seen uint64
 	// Message is the one that the command carries out; nil for a command that came from no queue. It stands around the header.
 	Message *Message
+	// At is where the command was given.
+	At Spot
 }
 
 // ErrFormat is wrapped by every error about bytes that are not a command,
@@ -179,7 +184,11 @@ func AppendHeader(dst []byte, h *Header) []byte {
 		dst = h.Message.appendAround(dst, h)
 	}
 	le := binary.LittleEndian
-	dst = append(dst, EntryFormat, CommandVersion)
+	version := byte(CommandVersion)
+	if h.At.Branch != 0 {
+		version = versionWithSpot
+	}
+	dst = append(dst, EntryFormat, version)
 	dst = le.AppendUint16(dst, uint16(h.Kind))
 	dst = le.AppendUint16(dst, h.Flags)
 	dst = le.AppendUint16(dst, h.Slot)
@@ -194,7 +203,10 @@ func AppendHeader(dst []byte, h *Header) []byte {
 	dst = append(dst, h.FingerprintVersion)
 	dst = le.AppendUint64(dst, h.Fingerprint)
 	dst = le.AppendUint32(dst, h.Actor)
-	return le.AppendUint64(dst, h.Seen)
+	if dst = le.AppendUint64(dst, h.Seen); version == versionWithSpot {
+		return h.At.appendTo(dst)
+	}
+	return dst
 }
 
 // headerKeyAt is where the key lies in a header.
@@ -205,7 +217,7 @@ func DecodeHeader(b []byte, h *Header) (body []byte, err error) {
 	if len(b) < HeaderBytes {
 		return nil, fmt.Errorf("command of %d bytes: %w", len(b), ErrFormat)
 	}
-	if b[0] != EntryFormat || b[1] != CommandVersion {
+	if b[0] != EntryFormat || b[1] != CommandVersion && b[1] != versionWithSpot {
 		return nil, fmt.Errorf("command format %d version %d: %w", b[0], b[1], ErrFormat)
 	}
 	le := binary.LittleEndian
@@ -229,7 +241,14 @@ func DecodeHeader(b []byte, h *Header) (body []byte, err error) {
 	if h.Slot >= coupon.Slots {
 		return nil, fmt.Errorf("slot %d: %w", h.Slot, ErrFormat)
 	}
-	return b[HeaderBytes:], nil
+	if body = b[HeaderBytes:]; b[1] == CommandVersion {
+		return body, nil
+	}
+	if len(body) < spotBytes || spotAt(body).Branch == 0 {
+		return nil, fmt.Errorf("spot of a command: %w", ErrFormat)
+	}
+	h.At = spotAt(body)
+	return body[spotBytes:], nil
 }
 
 func appendHash(dst []byte, h coupon.Hash) []byte {

@@ -79,6 +79,7 @@
 //	record_earned.go          why an order changed the points of a card
 //	record_cards.go           the gift cards that an order has sold
 //	record_deed.go            what the server has done since it was due
+//	record_spot.go            in which branch and at which till something was done
 //	record_referred.go        who has brought a customer
 //	record_import.go          codes of an import that have something of their own
 //	record_former.go          ids from before a restore

@@ -128,7 +128,7 @@ func (s *Shard) prefetchImport(codes []NewCode) {
 
 // placeOfRedeem reads which code a redemption is about, without a look at the rest.
 func placeOfRedeem(cmd []byte) (slot uint16, ordinal uint32, ok bool) {
-	if len(cmd) < HeaderBytes+5 || Kind(binary.LittleEndian.Uint16(cmd[2:])) != KindRedeem {
+	if len(cmd) < HeaderBytes+5 || cmd[1] != CommandVersion || Kind(binary.LittleEndian.Uint16(cmd[2:])) != KindRedeem {
 		return 0, 0, false
 	}
 	slot = binary.LittleEndian.Uint16(cmd[6:])

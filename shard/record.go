@@ -297,6 +297,7 @@ const (
 	TagCards         Tag = 55 // of a sale: the gift cards that the order has sold, see SoldCard
 	TagAdded         Tag = 63 // of a redemption of one code alone: what the free units cost that it has put into the order, a uvarint
 	TagDeed          Tag = 56 // of a message that the server gave itself: what it has done, see Deed
+	TagSpot          Tag = 70 // of what was redeemed, given back or sold in a branch: see Spot
 )
 
 // The details are the variable end of a record: fields of one tag byte, a length and

@@ -86,6 +86,7 @@ type Shard struct {
 	snapshot                 *Snapshot
 	record                   Record
 	header, inner            Header // inner is that of a command in a message
+	spot                     Spot   // where the command was given that is being decided
 	redeemBody               Redeem
 	customerBody             Customer
 	importBody               Import

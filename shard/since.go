@@ -15,7 +15,7 @@ const (
 
 // Since returns the first active version in which every node can read the command, which has a header.
 func Since(cmd []byte) uint32 {
-	if Kind(binary.LittleEndian.Uint16(cmd[2:])) > kindsOfReleases {
+	if Kind(binary.LittleEndian.Uint16(cmd[2:])) > kindsOfReleases || cmd[1] == versionWithSpot {
 		return newestVersion
 	}
 	return 1

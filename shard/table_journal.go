@@ -140,6 +140,9 @@ func (s *Shard) commit(slot uint16, r *Record) coupon.ID {
 	t := &s.slots[slot]
 	r.ID = s.nextID(slot, uint32(t.events.len())+1)
 	r.Seq = s.journal.rows.len() + 1
+	if s.spot.Branch != 0 {
+		r.noteSpot(s.spot)
+	}
 	s.noteNewest(r) // first: a reader who finds the journal this long takes for granted that these tables know the record
 	s.journal.append(r)
 	s.weigh(s.journal.scratch, 1)

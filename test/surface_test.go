@@ -46,6 +46,7 @@ func TestGoClient(t *testing.T) {
 		{"redemptions", tellRedemptions},
 		{"rollbacks", tellRollbacks},
 		{"returns", tellReturns},
+		{"branches", tellBranches},
 		{"sales that are made", tellSold},
 		{"idempotency", tellIdempotency},
 		{"batch", tellBatch},

@@ -49,6 +49,7 @@
 //	rollup.go               sums by minute, hour and day, for reports
 //	liability.go            what was owed on gift cards at a date; flow.go what moved it
 //	owed.go                 what each card held at a date
+//	takings.go              what was redeemed, given back and sold, by branch and till
 //	position.go             where a page ended
 //
 // What a record changes in lists and counts:

@@ -24,6 +24,7 @@ import (
 //	23 shard scope currency16 01 stamp48  a chunk of that, which begins then
 //	24 shard order64                      what was given back of an order, while something is left
 //	25 shard part8 block32                which codes of a block end how: see endings.go
+//	26 shard project32 quarter32 branch32 till32 currency16  takings of a quarter of an hour
 //
 // A list is a scope and a class byte. A scope is one of
 //
@@ -46,6 +47,7 @@ const (
 	keyFlow      = 0x23
 	keyReturned  = 0x24
 	keyEnding    = 0x25
+	keyTakings   = 0x26
 
 	partHead  = 0x00
 	partEntry = 0x01
@@ -222,6 +224,11 @@ func appendCounts(dst []byte, shard int, s scope) []byte {
 func appendMinute(dst []byte, shard int, s scope, minute uint32) []byte {
 	dst = append(appendShard(dst, keyMinute, shard), s.bytes()...)
 	return binary.BigEndian.AppendUint32(dst, minute)
+}
+
+// appendQuarter appends the common front of the takings of a quarter of an hour.
+func appendQuarter(dst []byte, shard int, project uint32, quarter int64) []byte {
+	return binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(appendShard(dst, keyTakings, shard), project), uint32(quarter))
 }
 
 // appendFlow appends the common front of a flow's keys.

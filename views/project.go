@@ -155,6 +155,11 @@ func (p *projector) redeem(rec *shard.Record) error {
 			}
 		}
 	}
+	if !past {
+		if err := p.took(rec, again); err != nil {
+			return err
+		}
+	}
 	if err := p.paidApart(rec, rec.Gift); err != nil {
 		return err
 	}
@@ -211,6 +216,11 @@ func (p *projector) rollback(rec *shard.Record) error {
 			if err := p.minute(s, rec.Stamp, func(m *Bucket) { m.rolledBack(rec, &red, over) }); err != nil {
 				return err
 			}
+		}
+	}
+	if !past {
+		if err := p.gaveBack(rec, &red); err != nil {
+			return err
 		}
 	}
 	if err := p.paidApart(&red, -rec.Gift); err != nil {

@@ -23,6 +23,9 @@ func (p *projector) sale(rec *shard.Record) error {
 	if err != nil {
 		return err
 	}
+	if err := p.soldCards(rec, order, known); err != nil {
+		return err
+	}
 	wasForeign := int64(0)
 	if before.Orders > 0 && known > 0 {
 		var last shard.Record

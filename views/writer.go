@@ -20,6 +20,7 @@ const (
 	statesMax  = 16 << 10
 	flowsMax   = 512 // 2 KB each
 	backMax    = 1 << 10
+	takingsMax = 8 << 10
 )
 
 // commitKeys bound one write: it takes some milliseconds, and 8 MB with what Pebble
@@ -54,6 +55,7 @@ type projector struct {
 	states      cache[codeState, *codeState]
 	flows       cache[flow, *flow]
 	returned    cache[returned, *returned]
+	takings     cache[Takings, *Takings]
 	exists      *existenceFilter
 	all         []anyCache
 
@@ -77,10 +79,11 @@ func newProjector(shard int, src Source, db *pebble.DB, mark watermark, follower
 		exists:  newExistenceFilter(shard, followers),
 
 		returned: newCache[returned](backMax / followers),
+		takings:  newCache[Takings](takingsMax / followers),
 	}
 	p.once.exists, p.heads.exists, p.counts.exists = p.exists, p.exists, p.exists
 	p.once.buffer = &p.buffer
-	p.all = []anyCache{&p.heads, &p.once, &p.counts, &p.minutes, &p.blocks, &p.sums, &p.states, &p.flows, &p.returned}
+	p.all = []anyCache{&p.heads, &p.once, &p.counts, &p.minutes, &p.blocks, &p.sums, &p.states, &p.flows, &p.returned, &p.takings}
 	return p
 }
 

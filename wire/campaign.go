@@ -131,6 +131,8 @@ type CampaignTerms struct {
 	Claimable Opt[bool] `json:"claimable,omitzero"`
 	// AskPIN says when cards that have a PIN need it; absent means AskPINTyped.
 	AskPIN string `json:"ask_pin,omitempty" enum:"TYPED,ALWAYS,NEVER"`
+	// BranchIDs are the branches in which its codes hold; absent means everywhere.
+	BranchIDs []string `json:"branch_ids,omitempty" max:"255"`
 }
 
 // When a card needs its PIN.
@@ -162,6 +164,7 @@ type CampaignUpdate struct {
 	TiersExpiration   Opt[TiersExpiration]   `json:"loyalty_tiers_expiration,omitzero" null:"keep"`
 	Claimable         Opt[bool]              `json:"claimable,omitzero" null:"keep"`
 	AskPIN            string                 `json:"ask_pin,omitempty" enum:"TYPED,ALWAYS,NEVER"`
+	BranchIDs         Opt[[]string]          `json:"branch_ids,omitzero" null:"keep" max:"255"`
 
 	ActivityDurationAfterPublishing Opt[string] `json:"activity_duration_after_publishing,omitzero" null:"keep" max:"64"`
 	// ValidationRules has the ids of the validation rules that the campaign follows from now on.

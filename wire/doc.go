@@ -102,6 +102,7 @@
 //	publication.go        codes that are given to customers; a customer's wallet
 //	report.go             a campaign by day; preflight.go before it starts
 //	liability.go          what is owed on gift cards
+//	branch.go             branches, tills, and their sums of a day
 //	transaction.go        the ledger of a card
 //
 // Customers, points, products:

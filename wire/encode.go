@@ -64,6 +64,8 @@ func (v *Redemption) append(w *writer) {
 	w.ifTrue("past", v.Past)
 	w.optInt("rolled_back_amount", v.RolledBackAmount)
 	w.optStr("replaced_by", v.ReplacedBy)
+	w.optStr("branch_id", v.BranchID)
+	w.optStr("till_id", v.TillID)
 	w.close()
 }
 
@@ -176,6 +178,8 @@ func (v *Rollback) append(w *writer) {
 	w.optStr("notice", v.Notice)
 	w.optStr("idempotency_key", v.IdempotencyKey)
 	w.ifTrue("replayed", v.Replayed)
+	w.optStr("branch_id", v.BranchID)
+	w.optStr("till_id", v.TillID)
 	w.close()
 }
 

@@ -4,7 +4,7 @@ package wire
 // several; a redemption must be within all of them. Limits of one scope, identifier,
 // period and measure are one limit: a new number counts on from what was taken.
 type CampaignLimit struct {
-	Scope string `json:"scope" enum:"per_campaign,per_customer_per_campaign,per_code,per_customer_per_code,per_identifier"`
+	Scope string `json:"scope" enum:"per_campaign,per_customer_per_campaign,per_code,per_customer_per_code,per_identifier,per_branch"`
 	// Identifier is the name of what ScopePerIdentifier counts by.
 	Identifier string `json:"identifier,omitempty" max:"64"`
 	// Period is absent for all time.
@@ -15,6 +15,8 @@ type CampaignLimit struct {
 	DiscountAmount Opt[int64] `json:"discount_amount,omitzero"`
 	GiftAmount     Opt[int64] `json:"gift_amount,omitzero"`
 	OrderAmount    Opt[int64] `json:"order_amount,omitzero"`
+	// BranchID gives one branch a number of its own, with ScopePerBranch.
+	BranchID string `json:"branch_id,omitempty" max:"255"`
 }
 
 // LimitUsage is how much of a limit is taken, in the present period.
@@ -40,6 +42,8 @@ const (
 	// ScopePerIdentifier: all uses of a campaign's codes under one value of an
 	// identifier that requests name: a device, an address, the hash of an e-mail.
 	ScopePerIdentifier = "per_identifier"
+	// ScopePerBranch: all uses of a campaign's codes in one branch.
+	ScopePerBranch = "per_branch"
 	// ScopeSessionsPerCustomer is no limit of a campaign but the project's, of the
 	// sessions that one customer has open.
 	ScopeSessionsPerCustomer = "sessions_per_customer"

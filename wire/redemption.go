@@ -55,6 +55,9 @@ type Redemption struct {
 	RolledBackAmount Opt[int64] `json:"rolled_back_amount,omitzero"`
 	// ReplacedBy is ours: the order was changed since, and this redemption has its place.
 	ReplacedBy string `json:"replaced_by,omitempty"`
+	// BranchID and TillID are ours: where it was done.
+	BranchID string `json:"branch_id,omitempty"`
+	TillID   string `json:"till_id,omitempty"`
 }
 
 // GiftTaken is what a redemption took from a gift card, or a rollback gave back.

@@ -61,6 +61,9 @@ type Return struct {
 	IdempotencyKey string `json:"idempotency_key,omitempty"`
 	Replayed       bool   `json:"replayed,omitempty"`
 	Dry            bool   `json:"dry,omitempty"` // nothing of this happened, and there is no id
+	// BranchID and TillID are ours: where it was done.
+	BranchID string `json:"branch_id,omitempty"`
+	TillID   string `json:"till_id,omitempty"`
 }
 
 // ReturnedItem is a line of which units came back, or whose price was refunded in part.

@@ -31,6 +31,9 @@ type Rollback struct {
 	// IdempotencyKey is as in Redemption.
 	IdempotencyKey string `json:"idempotency_key,omitempty"`
 	Replayed       bool   `json:"replayed,omitempty"`
+	// BranchID and TillID are ours: where it was done.
+	BranchID string `json:"branch_id,omitempty"`
+	TillID   string `json:"till_id,omitempty"`
 }
 
 // RollbacksResponse is the answer of POST /v1/redemptions/{id}/rollbacks.

@@ -91,6 +91,7 @@ func (a *campaignCopy) differs(b *campaignCopy) string {
 		{"active", x.Active.Or(true) == y.Active.Or(true) && x.Draft.Or(false) == y.Draft.Or(false)},
 		{"limits", len(x.Limits)+len(y.Limits) == 0 || reflect.DeepEqual(x.Limits, y.Limits)},
 		{"time_zone", x.TimeZone == y.TimeZone},
+		{"branch_ids", reflect.DeepEqual(x.BranchIDs, y.BranchIDs)},
 		{"ask_pin", cmp.Or(x.AskPIN, wire.AskPINTyped) == cmp.Or(y.AskPIN, wire.AskPINTyped)},
 		{"schedule", reflect.DeepEqual(x.Schedule, y.Schedule)},
 		{"validation_rules", reflect.DeepEqual(rules(a), rules(b))},

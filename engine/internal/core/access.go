@@ -14,7 +14,10 @@ func (e *Core) Admit(ctx context.Context, c *Call, role string) error {
 	if err := e.Allow(c, role); err != nil {
 		return err
 	}
-	return e.Current(ctx, c, e.CatLog)
+	if err := e.Current(ctx, c, e.CatLog); err != nil {
+		return err
+	}
+	return e.checkBranch(c)
 }
 
 // Current makes what is read of a log from here on as new as the request (P1), unless the caller

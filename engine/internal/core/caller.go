@@ -98,6 +98,8 @@ type Call struct {
 	// Stale asks for what this node holds, without a word of the others. It is for reads only,
 	// and may be as old as Engine.DataAge says.
 	Stale bool
+	// Branch is the id or the source id of the one that a server asks for. That of a till is known.
+	Branch string
 }
 
 // AsShopper is who asks with a public key, or on her own page; nil for everybody else.

@@ -53,6 +53,8 @@ type Core struct {
 
 	kick       chan struct{} // wakes the fence driver
 	succession succession
+
+	spots spots
 }
 
 // New returns a core that has opened nothing yet.

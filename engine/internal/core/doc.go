@@ -22,6 +22,7 @@
 //	access.go         whether a caller may do this now, and how new the data is that is read
 //	caller.go         who calls: roles of keys, and what a request allows itself
 //	actor.go          the number by which records name who made a change
+//	spot.go           in which branch and at which till a caller is
 //	secrets.go        random tokens, how long bearer tokens last
 //
 // The way to change something:

@@ -86,6 +86,9 @@ const (
 	OpLoyaltyTier  Operation = 75
 	OpImportAnswer Operation = 69
 	OpBeyondLimit  Operation = 76
+
+	OpBranch Operation = 90
+	OpTill   Operation = 91
 )
 
 // KeyHash hashes (project, operation, key). The anchor is not part of it: the
@@ -129,14 +132,18 @@ func (e *Core) Command(c *Call, kind shard.Kind, slot uint16, id Identity, catal
 // it is about.
 func (e *Core) Header(c *Call, kind shard.Kind, slot uint16, id Identity, catalogIndex uint64) shard.Header {
 	flags := id.Flags
+	var at shard.Spot
 	switch kind {
 	case shard.KindRollback, shard.KindOrderRollback, shard.KindReturn:
 		flags |= shard.FlagShown
+		fallthrough
+	case shard.KindSale: // a redemption has found its spot before
+		at, _ = e.SpotOf(c, e.Catalog.View()) // Admit has refused a wrong name, and a closed till still gives back
 	case shard.KindCreate, shard.KindImport:
 		flags |= shard.FlagFree
 	}
 	return shard.Header{
-		Kind: kind, Flags: flags, Slot: slot, Epoch: SlotMapEpoch,
+		At: at, Kind: kind, Flags: flags, Slot: slot, Epoch: SlotMapEpoch,
 		NotAfter:     e.notAfterOn(e.ShardOf(slot).State.Now()),
 		CatalogIndex: catalogIndex, ValidFrom: shard.AlwaysFrom, ValidUntil: shard.AlwaysUntil,
 		Key: id.Key, FingerprintVersion: id.Version(), Fingerprint: id.Fingerprint,

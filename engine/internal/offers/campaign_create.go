@@ -142,6 +142,9 @@ func (e *Offers) CompileCampaign(c *core.Call, p *catalog.Project, req *wire.Cam
 		VouchersCount: req.VouchersCount.Or(0), TimeZone: req.TimeZone, SessionSeconds: req.SessionTTLMax.Or(0),
 		PublicCodes: req.PublicCodes.Or(false), AskPIN: req.AskPIN,
 	}
+	if body.Branches, err = e.compileBranches(c, req.BranchIDs); err != nil {
+		return nil, err
+	}
 	if body.Limits, err = e.compileTerms(c, voucher.Type, &req.CampaignTerms); err != nil {
 		return nil, err
 	}

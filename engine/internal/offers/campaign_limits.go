@@ -69,6 +69,9 @@ func (e *Offers) compileLimit(c *core.Call, voucherType, path string, w *wire.Ca
 		out.Measure == wire.MeasureOrderAmount && voucherType == wire.VoucherLoyalty:
 		return bad("."+out.Measure, "is never reached by codes that are "+voucherType)
 	}
+	if err := e.compileBranchLimit(c, path, w, &out); err != nil {
+		return out, err
+	}
 	perCode := w.Scope == wire.ScopePerCode || w.Scope == wire.ScopePerCustomerPerCode
 	if len(e.core.Shards) > 1 && !perCode {
 		return out, core.Field(c, wire.KeyNotSupported, path+".scope",
@@ -92,7 +95,7 @@ func renderTerms(m *catalog.Campaign) (out wire.CampaignTerms) {
 	for i := range m.Limits {
 		out.Limits = append(out.Limits, renderLimit(&m.Limits[i]))
 	}
-	out.TimeZone, out.AskPIN = m.TimeZone, m.AskPIN
+	out.TimeZone, out.AskPIN, out.BranchIDs = m.TimeZone, m.AskPIN, m.Branches
 	if m.SessionSeconds != 0 {
 		out.SessionTTLMax = wire.Some(m.SessionSeconds)
 	}
@@ -107,6 +110,9 @@ func renderTerms(m *catalog.Campaign) (out wire.CampaignTerms) {
 
 func renderLimit(l *catalog.Limit) wire.CampaignLimit {
 	out := wire.CampaignLimit{Scope: l.Scope, Identifier: l.Identifier, Period: l.Period}
+	if l.Scope == wire.ScopePerBranch {
+		out.BranchID, out.Identifier = l.Identifier, ""
+	}
 	for _, m := range limitMeasures(&out) {
 		if m.name == l.Measure {
 			*m.most = wire.Some(l.Most)

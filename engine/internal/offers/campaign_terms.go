@@ -103,7 +103,8 @@ func (e *Offers) campaignShown(m *catalog.Campaign) any {
 		Start, End, Session                   int64
 		Zone, AskPIN                          string
 		Public                                bool
-	}{e.RenderCampaignVoucher(m), m.Limits, m.Schedule, m.Publishing, m.Start, m.End, m.SessionSeconds, m.TimeZone, m.AskPIN, m.PublicCodes}
+		Branches                              []string
+	}{e.RenderCampaignVoucher(m), m.Limits, m.Schedule, m.Publishing, m.Start, m.End, m.SessionSeconds, m.TimeZone, m.AskPIN, m.PublicCodes, m.Branches}
 }
 
 // editOf begins an update of a campaign.

@@ -22,7 +22,7 @@ func (r *Redemption) Command() ([]byte, error) {
 		id = core.Identity{} // reserving twice is reserving once
 	}
 	h := r.E.core.Header(r.C, shard.KindOrder, r.anchor.slot, id, r.View.Index())
-	h.Seen = r.seen
+	h.Seen, h.At = r.seen, r.at
 	h.Flags |= r.pastFlag()
 	r.markListed(&h)
 	if r.cart.isForeign() {

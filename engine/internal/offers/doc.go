@@ -111,6 +111,8 @@
 //	transactions.go           the ledger of a card, and of all cards of a campaign
 //	liability.go              what is owed on gift cards at a date
 //	liability_cards.go        the same by card, as a list and as a file
+//	branch.go                 branches and tills; branch_day.go their sums of a day
+//	branch_terms.go           codes that hold in some branches, and the budget of each
 //	giving.go                 who may give money or points away
 //	giving_cards.go           who may make, change or hand out cards that have money or points
 //

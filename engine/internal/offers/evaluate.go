@@ -117,7 +117,7 @@ func (r *Redemption) apply(p *part) {
 		if p.closed {
 			p.breaks(coupon.VoucherNotActiveNow)
 		}
-		if p.lacks != "" || !p.pointsFit() {
+		if p.lacks != "" || p.elsewhere || !p.pointsFit() {
 			p.breaks(coupon.RedemptionRules)
 		}
 		if r.isCancelled() || r.paid.isLess {

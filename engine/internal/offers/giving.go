@@ -131,7 +131,7 @@ func campaignGives(v catalog.View, m *catalog.Campaign) *giving {
 		g.rules = append(g.rules, v.ValidationRule(m.Rules[i].Rule).ID)
 	}
 	terms := catalog.Campaign{Type: m.Type, Voucher: m.Voucher, Limits: m.Limits, Schedule: m.Schedule, TimeZone: m.TimeZone,
-		PublicCodes: m.PublicCodes, AskPIN: m.AskPIN, Publishing: m.Publishing}
+		PublicCodes: m.PublicCodes, AskPIN: m.AskPIN, Branches: m.Branches, Publishing: m.Publishing}
 	terms.Claimable, terms.Voucher.Discount = false, nil
 	g.terms = textOf(&terms)
 	return g

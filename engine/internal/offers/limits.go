@@ -47,6 +47,7 @@ func LimitAt(l *catalog.Limit, at int64, zone *time.Location) *limit {
 var scopes = map[string]shard.Scope{
 	wire.ScopePerCode: shard.ScopeCode, wire.ScopePerCampaign: shard.ScopeCampaign, wire.ScopePerIdentifier: shard.ScopeIdentifier,
 	wire.ScopePerCustomerPerCode: shard.ScopeCustomer, wire.ScopePerCustomerPerCampaign: shard.ScopeCustomerCampaign,
+	wire.ScopePerBranch: shard.ScopeIdentifier, // to the shard a branch is one more value that is counted by
 }
 
 var measures = map[string]shard.Measure{
@@ -58,7 +59,7 @@ var measures = map[string]shard.Measure{
 // taken.
 func (r *Redemption) readLimits(p *part) {
 	p.limits, p.takes, p.meters, p.reserved, p.lacks = p.limits[:0], p.takes[:0], p.meters[:0], p.reserved[:0], ""
-	if !p.there {
+	if p.elsewhere = p.there && r.isElsewhere(p); !p.there {
 		return
 	}
 	own := p.limitsOf(r.Reads)
@@ -70,6 +71,11 @@ func (r *Redemption) readLimits(p *part) {
 		l, subject := &own[i], ""
 		if r.anyCustomer && byCustomer(l) {
 			continue
+		}
+		if l.Scope == wire.ScopePerBranch {
+			if l, subject = limitOfBranch(own, l, r.branch), r.branch; l == nil {
+				continue
+			}
 		}
 		if l.Scope == wire.ScopePerIdentifier {
 			typed := r.req.Identifiers[l.Identifier]
@@ -141,26 +147,23 @@ func (e *Offers) meterOf(l *limit, v *shard.CodeView, subject string) coupon.Has
 // A day, week or month is that of replicated time, in which the next redemption counts.
 func (e *Offers) LimitsUsed(ctx context.Context, call *core.Call, p *catalog.Project, c *catalog.Campaign) (out []wire.LimitUsage) {
 	g, zone := e.core.Shards[0], e.ZoneOf(p, c)
+	e.passPeriods(ctx, call, g, c, zone)
 	for i := range c.Limits {
-		if LimitAt(&c.Limits[i], g.State.Now(), zone).within.Until <= e.core.Clock.UnixMilli() {
-			e.tickToShow(ctx, call, g) // nothing has happened since the period ended
-			break
+		if l := LimitAt(&c.Limits[i], g.State.Now(), zone); l.Scope == wire.ScopePerCampaign { // one shard has them
+			out = append(out, e.usageOf(c, l, ""))
 		}
-	}
-	for i := range c.Limits {
-		l := LimitAt(&c.Limits[i], g.State.Now(), zone)
-		if l.Scope != wire.ScopePerCampaign { // one shard has them
-			continue
-		}
-		take := e.TakeOf(l, &shard.CodeView{Campaign: c.Ordinal}, "")
-		m := e.core.Shards[0].State.LookTakes(nil, c.Ordinal, []shard.Take{take}, coupon.ID{}, coupon.Hash{})[0]
-		one := wire.LimitUsage{CampaignLimit: renderLimit(l.Limit), Used: m.Used, Locked: m.Reserved}
-		if l.within.Until != coupon.ForEver {
-			one.Until = wire.Time(l.within.Until)
-		}
-		out = append(out, one)
 	}
 	return out
+}
+
+// passPeriods moves replicated time on if nothing has happened since the period of a limit ended.
+func (e *Offers) passPeriods(ctx context.Context, call *core.Call, g *core.ShardGroup, c *catalog.Campaign, zone *time.Location) {
+	for i := range c.Limits {
+		if LimitAt(&c.Limits[i], g.State.Now(), zone).within.Until <= e.core.Clock.UnixMilli() {
+			e.tickToShow(ctx, call, g)
+			return
+		}
+	}
 }
 
 // refusalOf turns what the shard says of one code into the answer, which names the code
@@ -173,6 +176,8 @@ func (r *Redemption) refusalOf(p *part, c *shard.Check) *wire.Error {
 		e.Details = "The customer has " + strconv.FormatInt(c.Actual, 10) + " sessions open"
 	case c.Outcome == coupon.OrderRules && p.Look.View.IsGift && r.takesNoCard():
 		e.Details = noCardForCards
+	case c.Outcome == coupon.RedemptionRules && p.elsewhere:
+		e.Field, e.Details = "branch", r.whereItHolds(p.campaign)
 	case c.Outcome == coupon.RedemptionRules && p.lacks != "":
 		e.Field, e.LimitScope = "identifiers."+p.lacks, wire.ScopePerIdentifier
 		e.Details = fmt.Sprintf("The campaign has a limit for each %s, and the request does not name one", p.lacks)
@@ -203,6 +208,8 @@ func takenWords(l *limit) (text string) {
 		text += " by the whole campaign"
 	case wire.ScopePerCustomerPerCode, wire.ScopePerCustomerPerCampaign:
 		text += " by this customer"
+	case wire.ScopePerBranch:
+		text += " by this branch"
 	case wire.ScopePerIdentifier:
 		text += " for this " + l.Identifier
 	}

@@ -56,6 +56,9 @@ func (r *Redemption) LookUp(ctx context.Context) (Verdict, error) {
 	if err := core.StillAllowed(r.C, r.View); err != nil {
 		return 0, err
 	}
+	if err := r.findSpot(); err != nil {
+		return 0, err
+	}
 	r.project = ProjectOf(r.C, r.View) // its settings may have changed
 	r.readRules()
 	if err := r.spreadAgain(); err != nil {

@@ -115,6 +115,9 @@ func (r *Redemption) BeginOffers(ctx context.Context) error {
 	if err := core.StillAllowed(r.C, r.View); err != nil {
 		return err
 	}
+	if err := r.findSpot(); err != nil {
+		return err
+	}
 	r.project = ProjectOf(r.C, r.View)
 	if err := r.findCustomer(); err != nil {
 		return err

@@ -38,6 +38,7 @@ type part struct {
 	lent      *lentPoints // what a loyalty card needs of other cards; nil for nothing
 	pin       triedPIN    // what the shard has said of the PIN that the request gives
 	lacks     string      // the identifier that a limit wants and that the request does not have
+	elsewhere bool        // its campaign holds only in other branches
 	converted bool        // its discount has several currencies, and is used in one of them
 
 	left  int64      // the most that a card may pay, see leftToPay

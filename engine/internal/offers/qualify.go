@@ -124,7 +124,7 @@ func (r *Redemption) gain() (sum int64) {
 // else is in the way.
 func (r *Redemption) lacking() (more int64) {
 	p := &r.Parts[0]
-	if len(r.Parts) != 1 || p.check.Outcome != coupon.OrderRules || p.broken.refusal != coupon.OrderRules || p.closed || p.lacks != "" {
+	if len(r.Parts) != 1 || p.check.Outcome != coupon.OrderRules || p.broken.refusal != coupon.OrderRules || p.closed || p.lacks != "" || p.elsewhere {
 		return 0
 	}
 	facts := p.facts

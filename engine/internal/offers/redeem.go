@@ -63,7 +63,9 @@ type Redemption struct {
 
 	View    catalog.View // that everything is evaluated with
 	project *catalog.Project
-	partial bool // codes that are refused are left out
+	partial bool       // codes that are refused are left out
+	at      shard.Spot // where the caller is
+	branch  string     // the id of that branch
 
 	wanted  []wire.Redeemable // what is to be redeemed
 	stacked coupon.Hash       // of the first promotion stack that the request names; zero for none

@@ -125,7 +125,7 @@ func (r *Redemption) countPast(p *part) []shard.Take {
 	limits, takes := p.limits[:0], p.takes[:0]
 	for i, l := range p.limits {
 		t := p.takes[i]
-		ofPerson := t.ByCustomer && r.customer.Who() != (coupon.ID{}) || t.Scope == shard.ScopeIdentifier && l.Identifier != promo.IdentifierAccessKey
+		ofPerson := t.ByCustomer && r.customer.Who() != (coupon.ID{}) || l.Scope == wire.ScopePerIdentifier && l.Identifier != promo.IdentifierAccessKey
 		counts := l.Period == "" || r.req.CreatedAt != 0 && l.within.Until > r.Now
 		if ofPerson && counts && t.Measure == shard.MeasureUses {
 			limits, takes = append(limits, l), append(takes, t)

@@ -42,6 +42,7 @@ func (e *Offers) fillFrom(out *wire.Redemption, c *core.Call, g *core.ShardGroup
 		Channel: e.Channel(c, v, rec.Actor),
 		Order:   order,
 	}
+	out.BranchID, out.TillID = spotIDs(v, rec.Spot())
 	fillAmount(out, rec)
 	if err := e.rolledBack(g, rec, out); err != nil {
 		return HistoryError(c, err)

@@ -48,6 +48,7 @@ func (e *Offers) renderReturn(s *storedOrder, rec *shard.Record, r *returned, ba
 		TrackingID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagTracking)),
 		Metadata:   MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata)),
 	}
+	out.BranchID, out.TillID = spotIDs(e.core.Catalog.View(), rec.Spot())
 	if r.Policy == promo.Recompute {
 		out.Policy = wire.PolicyRecompute
 	}

@@ -268,6 +268,7 @@ func (e *Offers) rollbackOf(c *core.Call, g *core.ShardGroup, rec *shard.Record)
 		Result:     wire.ResultSuccess, Status: wire.StatusSucceeded,
 		Channel: e.Channel(c, v, rec.Actor),
 	}
+	out.BranchID, out.TillID = spotIDs(v, rec.Spot())
 	if rec.Kind == shard.KindOrderRollback {
 		out.RelatedObjectType, out.RelatedObjectID = "redemption", out.Redemption
 	} else if out.PromotionTier = e.tierThen(v, g, rec); out.PromotionTier != nil {

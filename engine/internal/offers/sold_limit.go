@@ -47,8 +47,11 @@ func maySell(c *core.Call, p *catalog.Project) error {
 
 // countSold takes what a change of an order sells from what the caller may sell today.
 func (e *Offers) countSold(ctx context.Context, c *core.Call, p *catalog.Project, ch *OrderChange, was *ShopOrder) error {
-	if ch.sells == 0 || sellsFreely(c) || core.Proof(&c.Caller).Tries {
+	if ch.sells == 0 {
 		return nil
+	}
+	if _, err := e.core.SpotOf(c, e.core.Catalog.View()); err != nil || sellsFreely(c) || core.Proof(&c.Caller).Tries {
+		return err // a closed till sells none
 	}
 	seller, name := strconv.FormatUint(uint64(e.core.Doer(c)), 10), e.nameOfSale(ch, was)
 	day := e.core.Clock.Now().In(e.ZoneOf(p, new(catalog.Campaign))).Format(time.DateOnly)

@@ -1,0 +1,172 @@
+package offers
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// No redemption overtakes the change of a branch or a till: once one is closed or moved, nothing counts where it was (P7).
+var (
+	branchKind = core.DocumentKind{Kind: catalog.DocumentBranch, Name: "branch", Op: core.OpBranch, Invalid: wire.KeyInvalidPayload, Fence: catalog.ProjectFence}
+	tillKind   = core.DocumentKind{Kind: catalog.DocumentTill, Name: "till", Op: core.OpTill, Invalid: wire.KeyInvalidPayload, Fence: catalog.ProjectFence}
+)
+
+const (
+	// spotsMax bounds the branches of a project, and its tills: who is at which is found anew after each change of the catalog.
+	spotsMax = 5000
+	// tillCallersMax bounds the keys of a till, and its cashiers.
+	tillCallersMax = 100
+)
+
+// PutBranch changes the branch that ref names. Without ref it creates one, or changes the one with that source id.
+func (e *Offers) PutBranch(ctx context.Context, c core.Call, ref string, req *wire.BranchPut) (*wire.Branch, error) {
+	d, err := e.putSpot(ctx, &c, branchKind, Upsert{ref: ref, Key: req.SourceID, Said: req}, req.Name, req.Active, nil)
+	if err != nil {
+		return nil, err
+	}
+	out := e.renderBranch(catalog.View{}, d)
+	return &out, nil
+}
+
+// PutTill is PutBranch for a till.
+func (e *Offers) PutTill(ctx context.Context, c core.Call, ref string, req *wire.TillPut) (*wire.Till, error) {
+	u := Upsert{ref: ref, Key: req.SourceID, Said: req}
+	d, err := e.putSpot(ctx, &c, tillKind, u, req.Name, req.Active, func(till *core.SpotContent) (err error) {
+		v := e.core.Catalog.View()
+		if req.BranchID == "" && till.Branch == "" {
+			return core.Field(&c, wire.KeyInvalidPayload, "branch_id", "is required")
+		}
+		branch, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentBranch, cmp.Or(req.BranchID, till.Branch))
+		if !ok {
+			return core.MissingRef(&c, "branch", req.BranchID, "branch_id")
+		}
+		till.Branch = branch.ID
+		if till.Keys, err = e.callersOfTill(&c, v, "key_ids", till.Keys, req.KeyIDs); err == nil {
+			till.Members, err = e.callersOfTill(&c, v, "member_ids", till.Members, req.MemberIDs)
+		}
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	out := e.renderTill(catalog.View{}, d)
+	return &out, nil
+}
+
+// putSpot writes what branches and tills have in common; more is the rest.
+func (e *Offers) putSpot(ctx context.Context, c *core.Call, k core.DocumentKind, u Upsert, name string, active wire.Opt[bool], more func(*core.SpotContent) error) (*catalog.Document, error) {
+	if err := e.core.Admit(ctx, c, core.RoleAdmin); err != nil {
+		return nil, err
+	}
+	u.Edit = func(body []byte) ([]byte, error) {
+		var content core.SpotContent
+		if err := ReadContent(body, &content); err != nil {
+			return nil, err
+		}
+		content.Name, content.Closed = cmp.Or(strings.TrimSpace(name), content.Name), !active.Or(!content.Closed)
+		switch {
+		case content.Name == "":
+			return nil, core.Field(c, wire.KeyInvalidPayload, "name", "is required")
+		case len(body) == 0 && e.core.Catalog.View().CountDocuments(c.Caller.Project, k.Kind) >= spotsMax:
+			return nil, core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A project has at most %d branches, and as many tills", spotsMax))
+		case more != nil:
+			if err := more(&content); err != nil {
+				return nil, err
+			}
+		}
+		return json.Marshal(&content)
+	}
+	return e.UpsertDocument(ctx, c, k, u)
+}
+
+// callersOfTill checks who comes to a till anew: she is known, and at no other one.
+func (e *Offers) callersOfTill(c *core.Call, v catalog.View, field string, had []string, said wire.Opt[[]string]) ([]string, error) {
+	if !said.Set {
+		return had, nil
+	}
+	ids := slices.Compact(slices.Sorted(slices.Values(said.Value)))
+	if len(ids) > tillCallersMax {
+		return nil, core.Field(c, wire.KeyInvalidPayload, field, fmt.Sprintf("has more than %d entries", tillCallersMax))
+	}
+	team, _ := v.ProjectByRef(DefaultProject) // one team is for all projects
+	for _, id := range ids {
+		if slices.Contains(had, id) {
+			continue
+		}
+		if field == "key_ids" {
+			if k, ok := v.KeyByID(id); !ok || k.Project != c.Caller.Project {
+				return nil, core.MissingRef(c, "key", id, field)
+			}
+		} else if d, ok := v.DocumentByRef(team.Ordinal, catalog.DocumentStaff, id); !ok || d.ID != id {
+			return nil, core.MissingRef(c, "member", id, field)
+		}
+		if other := e.core.TillOf(v, c.Caller.Project, id); other != nil {
+			return nil, core.Field(c, wire.KeyInvalidPayload, field, "has one who is at another till, and has to be taken off there first: "+e.core.SpotContent(other).Name)
+		}
+	}
+	return ids, nil
+}
+
+// Branch reads a branch by its id or source id.
+func (e *Offers) Branch(ctx context.Context, c core.Call, ref string) (*wire.Branch, error) {
+	d, err := e.core.FindDocument(ctx, &c, branchKind, ref, core.RoleViewer)
+	if err != nil {
+		return nil, err
+	}
+	out := e.renderBranch(catalog.View{}, d)
+	return &out, nil
+}
+
+// Branches lists branches, also those that are closed.
+func (e *Offers) Branches(ctx context.Context, c core.Call, p Page) (*wire.List[wire.Branch], error) {
+	return ListDocuments(ctx, e, &c, branchKind, p, wire.ListData, nil, e.renderBranch)
+}
+
+// Till reads a till by its id or source id.
+func (e *Offers) Till(ctx context.Context, c core.Call, ref string) (*wire.Till, error) {
+	d, err := e.core.FindDocument(ctx, &c, tillKind, ref, core.RoleViewer)
+	if err != nil {
+		return nil, err
+	}
+	out := e.renderTill(catalog.View{}, d)
+	return &out, nil
+}
+
+// Tills lists tills, also those that are closed.
+func (e *Offers) Tills(ctx context.Context, c core.Call, p Page) (*wire.List[wire.Till], error) {
+	return ListDocuments(ctx, e, &c, tillKind, p, wire.ListData, nil, e.renderTill)
+}
+
+func (e *Offers) renderBranch(_ catalog.View, d *catalog.Document) wire.Branch {
+	content := e.core.SpotContent(d)
+	return wire.Branch{ID: d.ID, Object: "branch", SourceID: d.Key, Name: content.Name, Active: !content.Closed, CreatedAt: wire.Time(d.Created)}
+}
+
+func (e *Offers) renderTill(_ catalog.View, d *catalog.Document) wire.Till {
+	content := e.core.SpotContent(d)
+	return wire.Till{ID: d.ID, Object: "till", SourceID: d.Key, Name: content.Name, BranchID: content.Branch, KeyIDs: append([]string{}, content.Keys...),
+		MemberIDs: append([]string{}, content.Members...), Active: !content.Closed, CreatedAt: wire.Time(d.Created)}
+}
+
+// spotIDs are the ids of a branch and a till; "" for none.
+func spotIDs(v catalog.View, at shard.Spot) (branch, till string) {
+	if at.Branch == 0 {
+		return "", ""
+	}
+	if d := v.Document(at.Branch); d != nil {
+		branch = d.ID
+	}
+	if d := v.Document(at.Till); d != nil {
+		till = d.ID
+	}
+	return branch, till
+}

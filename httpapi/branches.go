@@ -1,0 +1,79 @@
+package httpapi
+
+import (
+	"context"
+
+	"github.com/valyala/fasthttp"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+type branchKeeper interface {
+	PutBranch(ctx context.Context, c engine.Call, ref string, req *wire.BranchPut) (*wire.Branch, error)
+	Branch(ctx context.Context, c engine.Call, ref string) (*wire.Branch, error)
+	Branches(ctx context.Context, c engine.Call, p engine.Page) (*wire.List[wire.Branch], error)
+	PutTill(ctx context.Context, c engine.Call, ref string, req *wire.TillPut) (*wire.Till, error)
+	Till(ctx context.Context, c engine.Call, ref string) (*wire.Till, error)
+	Tills(ctx context.Context, c engine.Call, p engine.Page) (*wire.List[wire.Till], error)
+	BranchBudgets(ctx context.Context, c engine.Call, campaign string) (*wire.List[wire.BranchBudget], error)
+	DaySums(ctx context.Context, c engine.Call, date string) (*wire.DaySums, error)
+	TillDay(ctx context.Context, c engine.Call) (*wire.DaySums, error)
+}
+
+func branchRoutes() []route {
+	return []route{
+		{method: post, path: "/v1/branches", name: "branches.put", access: accessAdmin, area: staff.Project, body: bodyJSON, handle: putBranch},
+		{method: get, path: "/v1/branches", name: "branches.list", access: accessRead, area: staff.Project, body: bodyNone, handle: listBranches},
+		{method: get, path: "/v1/branches/{branchId}", name: "branches.get", access: accessRead, area: staff.Project, body: bodyNone, handle: getBranch},
+		{method: put, path: "/v1/branches/{branchId}", name: "branches.update", access: accessAdmin, area: staff.Project, body: bodyJSON, handle: putBranch},
+		// A till names keys and members of the team.
+		{method: post, path: "/v1/tills", name: "tills.put", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: putTill},
+		{method: get, path: "/v1/tills", name: "tills.list", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listTills},
+		{method: get, path: "/v1/tills/{tillId}", name: "tills.get", access: accessAdmin, area: staff.Access, body: bodyNone, handle: getTill},
+		{method: put, path: "/v1/tills/{tillId}", name: "tills.update", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: putTill},
+
+		{method: get, path: "/v1/campaigns/{campaignId}/branches", name: "campaigns.branches", access: accessRead, area: staff.Offers, body: bodyNone, handle: listBranchBudgets},
+		{method: get, path: "/v1/day-sums", name: "day_sums.get", access: accessRead, area: staff.Liability, body: bodyNone, handle: getDaySums},
+		{method: get, path: "/v1/day-sums.csv", name: "day_sums.export", access: accessRead, area: staff.Liability, body: bodyNone, handle: exportDaySums},
+		{method: get, path: "/v1/till/day", name: "till.day", access: accessRead, area: staff.Redeem, body: bodyNone, handle: getTillDay},
+	}
+}
+
+func putBranch(x *exchange) error    { return putOne(x, x.server.engine.PutBranch) }
+func getBranch(x *exchange) error    { return readOne(x, x.server.engine.Branch) }
+func listBranches(x *exchange) error { return listAll(x, x.server.engine.Branches) }
+func putTill(x *exchange) error      { return putOne(x, x.server.engine.PutTill) }
+func getTill(x *exchange) error      { return readOne(x, x.server.engine.Till) }
+func listTills(x *exchange) error    { return listAll(x, x.server.engine.Tills) }
+func getTillDay(x *exchange) error   { return x.answer(x.server.engine.TillDay(x.ctx, x.call)) }
+
+// listBranchBudgets is GET /v1/campaigns/{campaignId}/branches.
+func listBranchBudgets(x *exchange) error { return readOne(x, x.server.engine.BranchBudgets) }
+
+// getDaySums is GET /v1/day-sums.
+func getDaySums(x *exchange) error {
+	q := x.query()
+	return found(x, q, q.text("date"), x.server.engine.DaySums)
+}
+
+// exportDaySums is GET /v1/day-sums.csv: the same answer as a file.
+func exportDaySums(x *exchange) error {
+	sheet, err := x.forSpreadsheet()
+	if err != nil {
+		return err
+	}
+	q := x.query()
+	date := q.text("date")
+	if q.err != nil {
+		return q.err
+	}
+	sums, err := x.server.engine.DaySums(x.ctx, x.call, date)
+	if err != nil {
+		return err
+	}
+	x.http.Response.Header.Set(fasthttp.HeaderContentDisposition, `attachment; filename="day-sums-`+sums.Date+`.csv"`)
+	x.http.SetContentType(contentCSV)
+	return sums.WriteCSV(sheet(x.http))
+}

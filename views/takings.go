@@ -1,0 +1,165 @@
+package views
+
+import (
+	"encoding/binary"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/binread"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// What was redeemed, given back and sold is counted where its record says, and by quarters of an hour: midnight is at one
+// of them in every time zone. So nothing that becomes of a branch or a till later changes a day.
+
+const quarterMillis = 15 * minuteMillis
+
+// Takings are the sums of one spot in one currency, in minor units. They count as a Bucket does.
+type Takings struct {
+	Redemptions, Discount, Gift         int64
+	Rollbacks, DiscountBack, GiftBack   int64 // given back here, wherever and whenever it was redeemed
+	CardsSold, Sold, CardsEnded, Unsold int64 // how many gift cards, and for how much
+}
+
+func (t *Takings) list() [10]*int64 {
+	return [...]*int64{&t.Redemptions, &t.Discount, &t.Gift, &t.Rollbacks, &t.DiscountBack, &t.GiftBack, &t.CardsSold, &t.Sold, &t.CardsEnded, &t.Unsold}
+}
+
+func (t *Takings) appendTo(dst []byte) []byte {
+	if *t == (Takings{}) {
+		return dst
+	}
+	for _, v := range t.list() {
+		dst = binary.AppendVarint(dst, *v)
+	}
+	return dst
+}
+
+func (t *Takings) decode(b []byte) error {
+	in := binread.New(b)
+	for _, v := range t.list() {
+		*v = in.Varint()
+	}
+	return end(&in)
+}
+
+// TakingsOf says whose they are. Currency is 0 for discounts in that of the project.
+type TakingsOf struct {
+	shard.Spot
+	Currency uint16
+}
+
+// takingsAt is what a record counts in, for change.
+func (p *projector) takingsAt(rec *shard.Record, currency uint16) (*Takings, error) {
+	be, at := binary.BigEndian, rec.Spot()
+	p.key = appendQuarter(p.key[:0], p.shard, rec.Project, rec.Stamp/quarterMillis)
+	p.key = be.AppendUint16(be.AppendUint32(be.AppendUint32(p.key, at.Branch), at.Till), currency)
+	return p.takings.edit(p.db, p.key)
+}
+
+// takingsCurrency is the currency of a redemption's money. What points took off an order in another currency than the
+// project's is in no sum: the record does not have that currency.
+func takingsCurrency(red *shard.Record) uint16 {
+	if red.Currency == coupon.Points.Numeric() || red.Flags&(shard.RecordIsGift|shard.RecordForeign) == 0 {
+		return 0
+	}
+	return red.Currency
+}
+
+// inTakings is what an amount of a discount counts there.
+func inTakings(red *shard.Record, amount int64) int64 {
+	if takingsCurrency(red) == 0 {
+		return red.Summed(amount)
+	}
+	return amount
+}
+
+// took counts a redemption that is not of the past.
+func (p *projector) took(rec *shard.Record, again int64) error {
+	t, err := p.takingsAt(rec, takingsCurrency(rec))
+	if err == nil {
+		t.Redemptions += 1 - again
+		t.Discount += inTakings(rec, rec.Applied)
+		t.Gift += rec.Money()
+	}
+	return err
+}
+
+// gaveBack counts a rollback. A code that stays with a changed order has given nothing back: it takes another amount.
+func (p *projector) gaveBack(back, red *shard.Record) error {
+	t, err := p.takingsAt(back, takingsCurrency(red))
+	if err != nil {
+		return err
+	}
+	off := inTakings(red, back.Discount)
+	if by, ok := back.Replaced(); ok && by.Next != (coupon.ID{}) {
+		t.Discount, t.Gift = t.Discount-off, t.Gift-back.Money()
+		return nil
+	}
+	t.Rollbacks, t.DiscountBack, t.GiftBack = t.Rollbacks+1, t.DiscountBack+off, t.GiftBack+back.Money()
+	return nil
+}
+
+// soldCards counts the gift cards that an order has sold anew, or ended, since its record before. known is how many it has.
+func (p *projector) soldCards(rec *shard.Record, order scope, known int64) error {
+	now, err := rec.Cards()
+	if err != nil || len(now) == 0 {
+		return err
+	}
+	var last shard.Record
+	if known > 0 {
+		if err := p.newestSale(order, &last); err != nil {
+			return err
+		}
+	}
+	was, err := last.Cards()
+	if err != nil {
+		return err
+	}
+	t, err := p.takingsAt(rec, rec.Currency)
+	for n := 0; err == nil && n < len(now); n++ {
+		switch stood := n < len(was) && !was[n].Ended; {
+		case !stood && !now[n].Ended:
+			t.CardsSold, t.Sold = t.CardsSold+1, t.Sold+now[n].Amount
+		case stood && now[n].Ended:
+			t.CardsEnded, t.Unsold = t.CardsEnded+1, t.Unsold+now[n].Amount
+		}
+	}
+	return err
+}
+
+// Takings sums up the quarters of an hour that begin in [from, until), which are unix milliseconds.
+func (v *Views) Takings(project uint32, from, until int64) (map[TakingsOf]*Takings, error) {
+	if from < 0 || until <= from {
+		return nil, fmt.Errorf("%w: takings from %d until %d", ErrQuery, from, until)
+	}
+	be, sums := binary.BigEndian, map[TakingsOf]*Takings{}
+	first, last := (from+quarterMillis-1)/quarterMillis, (until+quarterMillis-1)/quarterMillis
+	return sums, v.read(func(sn *snapshot) error {
+		for i := range v.followers {
+			front := appendQuarter(nil, i, project, first)
+			it, err := sn.iter(front, appendQuarter(nil, i, project, last))
+			if err != nil {
+				return err
+			}
+			for ok := it.First(); ok; ok = it.Next() {
+				var one Takings
+				if err := one.decode(it.Value()); err != nil {
+					return err
+				}
+				key := it.Key()[len(front):]
+				of := TakingsOf{shard.Spot{Branch: be.Uint32(key), Till: be.Uint32(key[4:])}, be.Uint16(key[8:])}
+				if sums[of] == nil {
+					sums[of] = new(Takings)
+				}
+				for k, sum := range sums[of].list() {
+					*sum += *one.list()[k]
+				}
+			}
+			if err := it.Error(); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
