@@ -1,6 +1,6 @@
 import { ActionIcon, Drawer, Menu, useComputedColorScheme, useMantineColorScheme } from '@mantine/core'
 import { useDisclosure } from '@mantine/hooks'
-import { IconHistory, IconMail, IconActivity, IconAlertTriangle, IconArrowsExchange, IconBolt, IconBuildingStore, IconCalendarRepeat, IconChevronDown, IconFileImport, IconFlask, IconListCheck, IconGift, IconHome, IconKey, IconLanguage, IconLogout, IconMenu2, IconMoon, IconReceipt, IconServer, IconSettings, IconShieldCheck, IconShoppingBag, IconSpeakerphone, IconStack2, IconStackPush, IconSun, IconTicket, IconUser, IconUserHeart, IconUsers, IconWebhook } from '@tabler/icons-react'
+import { IconHistory, IconMail, IconActivity, IconAlertTriangle, IconArrowsExchange, IconBolt, IconBuildingStore, IconCalendarRepeat, IconChevronDown, IconFileImport, IconFlask, IconListCheck, IconGift, IconHome, IconKey, IconLanguage, IconLogout, IconMapPin, IconMenu2, IconMoon, IconReceipt, IconServer, IconSettings, IconShieldCheck, IconShoppingBag, IconSpeakerphone, IconStack2, IconStackPush, IconSun, IconTicket, IconUser, IconUserHeart, IconUsers, IconWebhook } from '@tabler/icons-react'
 import { useQuery } from '@tanstack/react-query'
 import { Link, Outlet, useMatches, useRouterState } from '@tanstack/react-router'
 import { useEffect, type MouseEvent } from 'react'
@@ -35,6 +35,7 @@ const groups = [
     ['redemptions', '/redemptions', IconArrowsExchange, 'redemptions'],
     ['beyondLimit', '/sold-beyond-limit', IconAlertTriangle, 'redemptions'],
     ['giftCards', '/gift-cards', IconGift, 'liability'],
+    ['branches', '/branches', IconMapPin, 'liability'],
   ] },
   { title: 'runningIt', items: [
     ['jobs', '/jobs', IconFileImport, 'offers'],

@@ -1,6 +1,6 @@
 /** What the server has. The key of a read begins with one of these, so that a change can say which reads it outdates. */
 type Resource =
-  | 'audit' | 'automations' | 'beyond-limit' | 'campaigns' | 'codes' | 'collections' | 'consents' | 'customers' | 'events' | 'exports' | 'filters' | 'found'
+  | 'audit' | 'automations' | 'beyond-limit' | 'branches' | 'campaigns' | 'codes' | 'collections' | 'consents' | 'customers' | 'events' | 'exports' | 'filters' | 'found'
   | 'gift-cards' | 'guessers' | 'imports' | 'jobs' | 'keys' | 'links' | 'mail-texts' | 'mails' | 'nodes' | 'orders'
   | 'preflight' | 'products' | 'project' | 'projects' | 'promotions' | 'provider' | 'publications' | 'redemptions'
   | 'refusals' | 'rules' | 'segments' | 'session' | 'sessions' | 'sinks' | 'sources' | 'team' | 'webhooks' | 'words'

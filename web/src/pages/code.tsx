@@ -14,6 +14,8 @@ import { endOf } from '../zone'
 import { useWhen } from './offers/sentence'
 import { Goodwill } from './service/goodwill'
 import { Life } from './service/life'
+import { useNames } from './service/orders'
+import { CustomerLink } from './service/parts'
 import { PIN } from './service/pin'
 import { RollBack } from './service/redemption'
 import { Statement } from './service/statement'
@@ -30,13 +32,14 @@ export function Code() {
   const uses = useQuery(codes.uses(code))
   const v = voucher.data
   const state = useCodeState(v ? [v] : [])
+  const holder = useNames([v?.holder_id ?? undefined])
   if (voucher.error) return <Failed error={voucher.error} again={() => void voucher.refetch()} />
   if (!v) return null
   const entries = uses.data?.redemption_entries ?? []
   return (
     <>
       <PageHead crumb={v.campaign_id ? (may('offers') ? <Link to="/campaigns/$id" params={{ id: v.campaign_id }}>{v.campaign}</Link> : v.campaign) : may('codes') ? <Link to="/codes">{t.codes}</Link> : t.codes}
-        title={v.code === '…' ? `… #${v.id.slice(-4)}` : v.code} state={<StateWord state={state(v)} />} lead={gives(v)}>
+        title={v.code === '…' ? `… #${v.id.slice(-4)}` : v.code} state={<StateWord state={state(v)} />} lead={<>{gives(v)}{v.holder_id && <>. {t.closing.belongsTo} <CustomerLink customer={holder(v.holder_id)} /></>}</>}>
         {v.gift && may('goodwill', 'change') && <Goodwill card={v.id} currency={v.gift.currency} />}
         {may('codes', 'change') && <ActButton label={v.active === false ? t.switchOn : t.switchOff} change={codes.turn(code, v.active === false)} />}
       </PageHead>

@@ -11,6 +11,7 @@ import { de as webhooks } from './webhooks'
 import { de as sinks } from './sinks'
 import { de as beyond } from './beyond'
 import { de as due } from './due'
+import { de as branches } from './branches'
 import { de as closing } from './closing'
 import { de as pins } from './pins'
 import { plural } from './plural'
@@ -34,6 +35,7 @@ export const de: Text = {
   ...due,
   ...pins,
   ...closing,
+  ...branches,
   o: offersText,
   toPage: 'Zur Seite',
   pages: 'Seiten',

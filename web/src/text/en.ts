@@ -11,6 +11,7 @@ import { en as webhooks } from './webhooks'
 import { en as sinks } from './sinks'
 import { en as beyond } from './beyond'
 import { en as due } from './due'
+import { en as branches } from './branches'
 import { en as closing } from './closing'
 import { en as pins } from './pins'
 import { plural } from './plural'
@@ -33,6 +34,7 @@ export const en = {
   ...due,
   ...pins,
   ...closing,
+  ...branches,
   o: offersText,
   toPage: 'To the page',
   pages: 'Pages',

@@ -57,13 +57,13 @@ export const en = {
   auditFields: {
     active: 'active', amount_limit: 'at most', amount_off: 'off', balance: 'on the card', codes: 'codes', currency: 'currency', discount_amount: 'limit for discounts', expiration_date: 'ends', fixed_amount: 'for',
     gift_amount: 'on new cards', goodwill_a_day: 'goodwill a day', card_sales_a_day: 'gift cards sold a day', holder_id: 'for', name: 'name', per_customer: 'uses for each customer', percent_off: 'per cent off', points: 'points', price: 'price', quantity: 'uses', role: 'role',
-    start_date: 'begins', validation_rules: 'validation rules',
+    closed: 'closed', branch_id: 'branch', branch_ids: 'branches', key_ids: 'keys', member_ids: 'cashiers', start_date: 'begins', validation_rules: 'validation rules',
     description: 'description', disabled: 'disabled', email: 'e-mail address', phone: 'phone', metadata: 'notes', limits: 'limits', rules: 'conditions', time_zone: 'time zone', category: 'category', draft: 'draft', type: 'kind',
     redemptions: 'uses', reason: 'reason', status: 'state', url: 'address', events: 'events', subject: 'subject', body: 'text', scopes: 'rights', networks: 'networks', banner: 'banner', pattern: 'look of codes',
   } as Record<string, string>,
   auditAreas: {
     campaign: 'Campaigns', voucher: 'Codes and balances', vouchers: 'Many codes at once', validation_rule: 'Rules', promotion_tier: 'Promotions', product: 'Products', segment: 'Segments',
-    customer: 'Customers', project: 'Settings', key: 'Keys', staff_member: 'Team', staff_session: 'Sign-ins', mail_text: 'Texts of mails', automations: 'Automations', job: 'Jobs', code_list: 'Lists of codes', pin_list: 'Lists of PINs',
+    customer: 'Customers', project: 'Settings', key: 'Keys', staff_member: 'Team', staff_session: 'Sign-ins', mail_text: 'Texts of mails', automations: 'Automations', branch: 'Branches', till: 'Tills', job: 'Jobs', code_list: 'Lists of codes', pin_list: 'Lists of PINs',
   } as Record<string, string>,
   /** What the log has, and nobody looks for. */
   auditOthers: {
@@ -190,13 +190,13 @@ export const de: typeof en = {
   auditFields: {
     active: 'aktiv', amount_limit: 'höchstens', amount_off: 'Rabatt', balance: 'auf der Karte', codes: 'Codes', currency: 'Währung', discount_amount: 'Grenze für Rabatte', expiration_date: 'endet', fixed_amount: 'für',
     gift_amount: 'auf neuen Karten', goodwill_a_day: 'Kulanz am Tag', card_sales_a_day: 'verkaufte Geschenkkarten am Tag', holder_id: 'für', name: 'Name', per_customer: 'Einlösungen je Kunde', percent_off: 'Rabatt in Prozent', points: 'Punkte', price: 'Preis', quantity: 'Einlösungen', role: 'Rolle',
-    start_date: 'beginnt', validation_rules: 'Validierungsregeln',
+    closed: 'geschlossen', branch_id: 'Filiale', branch_ids: 'Filialen', key_ids: 'Schlüssel', member_ids: 'Kassenkräfte', start_date: 'beginnt', validation_rules: 'Validierungsregeln',
     description: 'Beschreibung', disabled: 'gesperrt', email: 'E-Mail-Adresse', phone: 'Telefon', metadata: 'Notizen', limits: 'Grenzen', rules: 'Bedingungen', time_zone: 'Zeitzone', category: 'Kategorie', draft: 'Entwurf', type: 'Art',
     redemptions: 'Einlösungen', reason: 'Grund', status: 'Stand', url: 'Adresse', events: 'Ereignisse', subject: 'Betreff', body: 'Text', scopes: 'Rechte', networks: 'Netze', banner: 'Banner', pattern: 'Aussehen der Codes',
   },
   auditAreas: {
     campaign: 'Kampagnen', voucher: 'Codes und Guthaben', vouchers: 'Viele Codes auf einmal', validation_rule: 'Regeln', promotion_tier: 'Aktionen', product: 'Produkte', segment: 'Segmente',
-    customer: 'Kunden', project: 'Einstellungen', key: 'Schlüssel', staff_member: 'Team', staff_session: 'Anmeldungen', mail_text: 'Texte der Mails', automations: 'Automatik', job: 'Aufgaben', code_list: 'Listen von Codes', pin_list: 'Listen von PINs',
+    customer: 'Kunden', project: 'Einstellungen', key: 'Schlüssel', staff_member: 'Team', staff_session: 'Anmeldungen', mail_text: 'Texte der Mails', automations: 'Automatik', branch: 'Filialen', till: 'Kassen', job: 'Aufgaben', code_list: 'Listen von Codes', pin_list: 'Listen von PINs',
   },
   auditOthers: {
     cluster: 'Server', node: 'Server', sku: 'Varianten', product_collection: 'Sammlungen', former_collection: 'Sammlungen', members: 'Einträge einer Liste', category: 'Kategorien', metadata_schema: 'Felder der Notizen',

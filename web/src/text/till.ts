@@ -1,6 +1,8 @@
 import * as errors from './errors'
+import { dayDe, dayEn } from './branches'
 
 export const en = {
+  day: dayEn,
   till: 'Till',
   signIn: 'Sign in',
   email: 'E-mail address',
@@ -151,6 +153,7 @@ export const en = {
 }
 
 export const de: typeof en = {
+  day: dayDe,
   till: 'Kasse',
   signIn: 'Anmelden',
   email: 'E-Mail-Adresse',

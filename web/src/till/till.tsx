@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import { api, ask, Refused, root, workIn, type Project, type Session } from '../api/client'
 import { formats } from '../formats'
+import { Day } from './day'
 import { NewTill, scannerKnown } from './new-till'
 import { Sale } from './sale-page'
 import { SignIn } from './sign-in'
@@ -25,6 +26,7 @@ export function Till() {
   const { t, locale } = useText()
   const [who, setWho] = useState<Who>({ is: 'asking' })
   const [trying, setTrying] = useState(!scannerKnown())
+  const [showsDay, showDay] = useState(false)
   const find = useCallback(async () => {
     try {
       const session = await ask(api.GET('/staff/v1/session'))
@@ -69,7 +71,8 @@ export function Till() {
   const nameOf = (id: string | undefined) => (who.projects.length > 1 ? who.projects.find((p) => p.id === id)?.name : undefined)
   return (
     <main className="hand">
-      <Top name={who.project.name === 'default' ? t.till : who.project.name} member={member.name || member.email} onLeave={() => void leave()} onTry={() => setTrying(true)} projects={who.projects} here={who.project.id} onProject={sellFor} />
+      <Top name={who.project.name === 'default' ? t.till : who.project.name} member={member.name || member.email} onLeave={() => void leave()} onTry={() => setTrying(true)} onDay={rights['redeem'] === 'change' ? () => showDay(true) : undefined} projects={who.projects} here={who.project.id} onProject={sellFor} />
+      {showsDay && <Day format={format} onClose={() => showDay(false)} />}
       <Unsettled format={format} nameOf={nameOf} mayGiveBack={rights['roll_back'] === 'change' && member.role !== 'till'} />
       {rights['redeem'] !== 'change' ? (
         <div className="result plain"><h1>{t.till}</h1><p>{t.notYours}</p><p><a href={new URL('console/', root).href}>{t.toConsole}</a></p></div>
@@ -82,9 +85,9 @@ export function Till() {
   )
 }
 
-type Bar = { name: string; member: string; projects: Named[]; here: string; onProject: (id: string) => void; onLeave: () => void; onTry: () => void }
+type Bar = { name: string; member: string; projects: Named[]; here: string; onProject: (id: string) => void; onLeave: () => void; onTry: () => void; onDay: (() => void) | undefined }
 
-function Top({ name, member, projects, here, onProject, onLeave, onTry }: Bar) {
+function Top({ name, member, projects, here, onProject, onLeave, onTry, onDay }: Bar) {
   const { t, language, speak } = useText()
   return (
     <header className="top">
@@ -93,6 +96,7 @@ function Top({ name, member, projects, here, onProject, onLeave, onTry }: Bar) {
         <summary>{member}</summary>
         <div className="menu" onClick={(e) => e.currentTarget.closest('details')?.removeAttribute('open')}>
           {projects.map((p, i) => p.id !== here && <button type="button" key={p.id} onClick={() => onProject(i === 0 ? '' : p.id)}>{t.sellFor(p.name)}</button>)}
+          {onDay && <button type="button" onClick={onDay}>{t.day.today}</button>}
           <button type="button" onClick={onTry}>{t.testScanner}</button>
           <OtherLanguages language={language} speak={speak} />
           <button type="button" onClick={onLeave}>{t.signOut}</button>

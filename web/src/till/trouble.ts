@@ -1,5 +1,6 @@
 import type { ApiError } from '../api/client'
 import type { en } from '../text/till'
+import { ofBranch } from './branch'
 
 type Texts = typeof en
 
@@ -17,7 +18,7 @@ export function inWords(t: Texts, { status, answer }: Trouble): [title: string, 
 /** Why the server has refused. */
 export function whyOf(t: Texts, error: ApiError | undefined): string | undefined {
   if (error?.key === 'resource_not_found' && error.resource_type === 'customer') return t.customerGone
-  return t.reasons[error?.key ?? ''] ?? t.errors[error?.key ?? ''] ?? error?.message
+  return ofBranch(error, t.day) ?? t.reasons[error?.key ?? ''] ?? t.errors[error?.key ?? ''] ?? error?.message
 }
 
 /** A refusal that stays one when the same is asked again. What has no key is not of this server, but of something on the way. */

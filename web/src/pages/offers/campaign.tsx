@@ -11,6 +11,7 @@ import { Failed, Note, PageHead, Section, stateOf, StateWord } from '../../parts
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { endOf } from '../../zone'
+import { InBranches } from '../branches/campaign'
 import { usesOf } from '../live/budget'
 import { Settings } from './edit'
 import { isPlain } from './form'
@@ -91,6 +92,7 @@ function Overview({ c, summary: s, error }: { c: Shown; summary: Summary | undef
         <div>
           {(s?.limits ?? []).map((l, i) => <Budget key={i} limit={l} />)}
           <Terms c={c} codes={s?.vouchers.total} />
+          <InBranches campaign={c} />
         </div>
       </div>
     </>

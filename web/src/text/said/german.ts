@@ -1,3 +1,4 @@
+import { branches } from './branches'
 import { columns } from './columns'
 import { counter } from './counter'
 import { files } from './files'
@@ -8,4 +9,4 @@ import { refused } from './refused'
 import { systems } from './systems'
 
 /** What the server says, in German. web/said_test.go says which sentences have none. */
-export const germanSentences: Record<string, string> = { ...counter, ...office, ...refused, ...rarely, ...forms, ...columns, ...files, ...systems }
+export const germanSentences: Record<string, string> = { ...branches, ...counter, ...office, ...refused, ...rarely, ...forms, ...columns, ...files, ...systems }

@@ -1,0 +1,89 @@
+import { Button } from '@mantine/core'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useNavigate, useSearch } from '@tanstack/react-router'
+import * as branches from '../../api/branches'
+import type { components } from '../../api/schema'
+import { DayInput } from '../../day-input'
+import { beginOf, dayOf, isDay } from '../../days'
+import { useFormat } from '../../format'
+import { Failed, PageHead, Section } from '../../parts'
+import { saveFile } from '../../save'
+import { useText } from '../../text'
+import './branches.css'
+import { Places } from './places'
+
+type Schemas = components['schemas']
+
+/** The sums of a day by branch and by till, and the branches and tills themselves. */
+export function Branches() {
+  const { t } = useText()
+  const f = useFormat()
+  const asked = useSearch({ from: '/in/branches' })
+  const navigate = useNavigate({ from: '/branches' })
+  const today = dayOf(Date.now(), f.zone)
+  const day = isDay(asked.day) ? asked.day : today
+  const show = (other: string) => void navigate({ search: { day: other } })
+  const sums = useQuery(branches.day(day))
+  const file = useMutation({ ...branches.dayFile(day), onSuccess: (content) => saveFile(`day-sums-${day}.csv`, content as unknown as Blob) })
+  const data = sums.data
+  return (
+    <>
+      <PageHead title={t.branches} lead={t.br.lead}><Button loading={file.isPending} onClick={() => file.mutate()}>{t.br.file}</Button></PageHead>
+      <div className="filters">
+        <DayInput label={t.br.day} value={day} max={today} onDay={show} />
+        <div className="acts">
+          <Button variant="default" onClick={() => show(today)}>{t.br.thisDay}</Button>
+          <Button variant="default" onClick={() => show(dayOf(Date.parse(beginOf(today, f.zone) ?? '') - 1, f.zone))}>{t.br.dayBefore}</Button>
+        </div>
+      </div>
+      {file.error && <Failed error={file.error} />}
+      {sums.error && <Failed error={sums.error} again={() => void sums.refetch()} />}
+      <div aria-busy={sums.isPlaceholderData}>
+        {data?.total.length === 0 && <p className="dim pad">{t.br.nothing}</p>}
+        {data?.total.map((total) => <Sums key={total.currency} day={data} total={total} />)}
+      </div>
+      <Places />
+    </>
+  )
+}
+
+/** One currency: each branch with its tills, and all together. */
+function Sums({ day, total }: { day: Schemas['DaySums']; total: Schemas['DayRow'] }) {
+  const { t } = useText()
+  const f = useFormat()
+  const final = Date.parse(day.as_of) >= Date.parse(day.to)
+  const rows = day.branches.filter((b) => b.currency === total.currency).flatMap((b) => {
+    const tills = day.tills.filter((one) => one.currency === b.currency && one.branch_id === b.branch_id)
+    return [
+      <Row key={b.branch_id ?? ''} name={b.branch ?? t.br.noBranch} row={b} />,
+      ...(tills.some((one) => one.till_id) ? tills : []).map((one) => <Row key={`${b.branch_id} ${one.till_id}`} name={one.till ?? t.br.withoutTill} row={one} inBranch={b.branch} />),
+    ]
+  })
+  return (
+    <Section title={t.br.sums(total.currency)} aside={final ? t.desk.finalSince : t.asOf(f.time(day.as_of))}>
+      <table className="stack day-sums" aria-label={t.br.sums(total.currency)}>
+        <thead><tr><th>{t.br.where}</th>{[t.br.redemptions, t.br.discounts, t.br.paid, t.br.sold, t.br.undone].map((name) => <th key={name} className="num">{name}</th>)}</tr></thead>
+        <tbody>{rows}</tbody>
+        <tfoot><Row name={t.br.all} row={total} /></tfoot>
+      </table>
+      {total.rollbacks + total.cards_canceled > 0 && <p className="sub">{t.br.undoneThere}</p>}
+    </Section>
+  )
+}
+
+function Row({ name, row: r, inBranch }: { name: string; row: Schemas['DayRow']; inBranch?: string | undefined }) {
+  const { t } = useText()
+  const f = useFormat()
+  const money = (minor: number) => f.money(minor, r.currency)
+  const undone = [[t.br.discountsBack, r.discount_back_amount], [t.br.paidBack, r.gift_back_amount], [t.br.canceled, r.canceled_amount]] as const
+  return (
+    <tr className={inBranch && 'of-till'}>
+      <th scope="row">{inBranch && <span className="hidden">{inBranch}, </span>}{name}</th>
+      <td className="num" data-l={t.br.redemptions}>{f.count(r.redemptions)}</td>
+      <td className="num" data-l={t.br.discounts}>{money(r.discount_amount)}</td>
+      <td className="num" data-l={t.br.paid}>{money(r.gift_amount)}</td>
+      <td className="num" data-l={t.br.sold}>{money(r.sold_amount)}{r.cards_sold > 0 && <span className="sub">{t.br.cards(r.cards_sold)}</span>}</td>
+      <td className="num" data-l={t.br.undone}>{f.count(r.rollbacks + r.cards_canceled)}{undone.map(([what, sum]) => sum !== 0 && <span key={what} className="sub">{what} {money(sum)}</span>)}</td>
+    </tr>
+  )
+}

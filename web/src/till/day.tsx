@@ -1,0 +1,44 @@
+import { useEffect, useRef, useState } from 'react'
+import { api, ask, Refused } from '../api/client'
+import type { components } from '../api/schema'
+import type { Formats } from '../formats'
+import './day.css'
+import { useText } from './text'
+import { inWords, type Trouble } from './trouble'
+
+type Sums = components['schemas']['DaySums']
+
+/** What this till has taken today, as the server counts it. It lies above the sale, which stays as it is. */
+export function Day({ format, onClose }: { format: Formats; onClose: () => void }) {
+  const { t } = useText()
+  const box = useRef<HTMLDialogElement>(null)
+  const [day, setDay] = useState<Sums>()
+  const [trouble, setTrouble] = useState<Trouble>()
+  useEffect(() => {
+    box.current?.showModal()
+    ask(api.GET('/v1/till/day')).then(setDay, (e: unknown) => setTrouble(e instanceof Refused ? e : { status: 0 }))
+  }, [])
+  return (
+    <dialog ref={box} className="day" aria-labelledby="day-title" onClose={onClose}>
+      <h2 id="day-title">{t.day.today}</h2>
+      <div aria-live="polite">
+        {trouble && <p className="wrong">{inWords(t, trouble)[0]}</p>}
+        {day && <p className="small">{day.till ? `${day.branch}, ${day.till}. ${t.day.asOf(format.time(day.as_of))}` : t.day.noTill}</p>}
+        {day?.till && day.total.length === 0 && <p>{t.day.nothing}</p>}
+        {day?.total.map((row) => <Figures key={row.currency} row={row} format={format} />)}
+      </div>
+      <form method="dialog"><button type="submit" className="big">{t.day.back}</button></form>
+    </dialog>
+  )
+}
+
+function Figures({ row: r, format }: { row: components['schemas']['DayRow']; format: Formats }) {
+  const { t } = useText()
+  const money = (minor: number) => format.money(minor, r.currency)
+  const lines = [
+    [t.day.redemptions, format.count(r.redemptions)], [t.day.discounts, money(r.discount_amount)], [t.day.paid, money(r.gift_amount)],
+    [`${t.day.sold} (${format.count(r.cards_sold)})`, money(r.sold_amount)], [t.day.undone, format.count(r.rollbacks + r.cards_canceled)],
+    ...([[t.day.discountsBack, r.discount_back_amount], [t.day.paidBack, r.gift_back_amount], [t.day.canceled, r.canceled_amount]] as const).filter(([, sum]) => sum !== 0).map(([what, sum]) => [what, money(sum)]),
+  ]
+  return <dl>{lines.map(([what, figure]) => <div key={what}><dt>{what}</dt><dd>{figure}</dd></div>)}</dl>
+}

@@ -1,0 +1,84 @@
+// An owner sets up branches and tills and keeps a campaign to one; a cashier is told where a code holds and sees her day; the file has the page's sums.
+import { readFile } from 'node:fs/promises'
+import { address, asks, examine, expect, opened, owner, person, test } from './browser.mjs'
+
+/** Chooses from a list by keys. */
+async function choose(box, label, name) {
+  const page = box.page()
+  await box.getByRole('combobox', { name: label, exact: true }).pressSequentially(name)
+  await page.getByRole('option', { name }).waitFor()
+  for (const key of ['ArrowDown', 'Enter', 'Tab']) await page.keyboard.press(key)
+}
+
+await test(async () => {
+  const olga = await owner()
+  const { token } = await asks(olga, 'POST', '/staff/v1/members', { email: 'kim@shop.example', name: 'Kim', role: 'till' })
+  const fill = async (button, steps) => {
+    await olga.getByRole('button', { name: button, exact: true }).press('Enter')
+    const box = await opened(olga)
+    await steps(box)
+    await box.getByRole('button', { name: 'Save' }).press('Enter')
+    await box.waitFor({ state: 'detached' })
+  }
+  await olga.getByRole('link', { name: 'Branches' }).click()
+  for (const name of ['Harbour', 'Market']) {
+    await fill('New branch', async () => {
+      await olga.keyboard.type(name)
+      await olga.keyboard.press('Tab')
+      await olga.keyboard.type(name[0])
+    })
+  }
+  await fill('New till in Harbour', async (box) => {
+    await olga.keyboard.type('Door')
+    await choose(box, 'Cashiers', 'Kim')
+    await examine(olga, 'a new till')
+  })
+  await olga.getByRole('listitem').filter({ hasText: /Door.*Kim/ }).waitFor()
+
+  const voucher = { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 }, redemption: { quantity: null } }
+  const campaign = await asks(olga, 'POST', '/v1/campaigns', { name: 'Opening', voucher })
+  await asks(olga, 'POST', '/v1/campaigns/Opening/vouchers/OPENING', {})
+  await olga.goto(`${address}/console/campaigns/${campaign.id}`)
+  await fill('Change Branches', async (box) => {
+    await box.getByLabel('Only in some branches').press('Space')
+    await choose(box, 'Branches', 'Market')
+    await box.getByLabel('Budget of each branch').fill('20')
+    await box.getByLabel('Begins anew').selectOption('day')
+    await examine(olga, 'the branches of a campaign')
+  })
+  const sale = { redeemables: [{ object: 'voucher', id: 'OPENING' }], order: { amount: 4000 } }
+  await olga.request.post(`${address}/v1/redemptions`, { headers: { 'X-Scrip-Console': '1', 'X-Scrip-Branch': 'M' }, data: sale })
+  await olga.reload()
+  await olga.getByText('US$5.00 of US$20.00 a day').waitFor()
+  await examine(olga, 'the budgets of branches')
+
+  const kim = await person({ locale: 'de-DE' })
+  await kim.goto(`${address}/console/welcome#${token}`)
+  await kim.getByLabel('Neues Passwort').fill('another good password')
+  await kim.getByRole('button', { name: 'Passwort setzen und anmelden' }).click()
+  await kim.getByRole('button', { name: /keinen Scanner/ }).click()
+  await kim.getByLabel('Code', { exact: true }).fill('OPENING')
+  await kim.keyboard.press('Enter')
+  await kim.getByText('Der Code gilt nur in diesen Filialen: Market').waitFor()
+  await examine(kim, 'a code of another branch')
+  await asks(olga, 'POST', '/v1/vouchers/HARBOUR-CARD', { type: 'GIFT_VOUCHER', gift: { amount: 5000 } })
+  const pay = (amount) => asks(kim, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'HARBOUR-CARD' }], order: { amount } })
+  await pay(1250)
+  await asks(kim, 'POST', `/v1/redemptions/${(await pay(300)).redemptions[0].id}/rollback`, {})
+  await kim.locator('summary', { hasText: 'Kim' }).press('Enter')
+  await kim.getByRole('button', { name: 'Heute an dieser Kasse' }).press('Enter')
+  await kim.getByRole('dialog').filter({ hasText: /Harbour, Door.*Mit Karten bezahlt15,50.*Zurück auf Karten3,00/ }).waitFor()
+  await examine(kim, 'the day of a till')
+  await kim.keyboard.press('Escape')
+  await kim.getByRole('dialog').waitFor({ state: 'detached' })
+
+  await olga.getByRole('link', { name: 'Branches' }).click()
+  await olga.getByRole('row', { name: /^Harbour, Door.*15\.50.*Back on cards US\$3\.00/ }).waitFor()
+  await olga.getByRole('row', { name: /^Market.*5\.00/ }).waitFor()
+  await examine(olga, 'the sums of a day')
+  const saved = olga.waitForEvent('download')
+  await olga.getByRole('button', { name: 'File of the day' }).press('Enter')
+  const total = (await readFile(await (await saved).path(), 'utf8')).split(/\r?\n/).find((row) => row.startsWith('project,')).split(',')
+  const cells = await olga.getByRole('row', { name: /^All together/ }).getByRole('cell').allInnerTexts()
+  expect(`the page says ${cells}, and the file ${total}`, [0, 1, 2].every((i) => cells[i].replace(/[^\d.]/g, '') === total[7 + i]))
+})
