@@ -154,8 +154,8 @@ export const draftKey = 'draft'
 /** What the form does not ask about. */
 function restOf(c: Campaign): Partial<Create> {
   const { [draftKey]: _, ...metadata } = (c.metadata ?? {}) as Record<string, unknown>
-  const { description, category, time_zone, session_ttl_max, public_codes, ask_pin, validity_timeframe, validity_day_of_week, validity_hours, join_once, activity_duration_after_publishing } = c
-  const all = { description, category, metadata, time_zone, session_ttl_max, public_codes, ask_pin, validity_timeframe, validity_day_of_week, validity_hours, join_once, activity_duration_after_publishing }
+  const { description, category, time_zone, session_ttl_max, public_codes, ask_pin, branch_ids, validity_timeframe, validity_day_of_week, validity_hours, join_once, activity_duration_after_publishing } = c
+  const all = { description, category, metadata, time_zone, session_ttl_max, public_codes, ask_pin, branch_ids, validity_timeframe, validity_day_of_week, validity_hours, join_once, activity_duration_after_publishing }
   const set = Object.fromEntries(Object.entries(all).filter(([, v]) => v && JSON.stringify(v) !== '{}')) as Partial<Create>
   const limits = (c.limits ?? []).filter((l) => !isAsked(l, c))
   const v = c.voucher
