@@ -42,13 +42,14 @@ const formerField = "former"
 
 // hiddenFields say nothing of what somebody did, or would tell a secret.
 var hiddenFields = [...]string{"id", "ordinal", "project", "kind", "created", "updated", "version",
-	"token", "previous", "previous_until", "ended", "password", "link", "factor", "step", "backup", "digest", "secret", "from"}
+	"token", "previous", "previous_until", "ended", "password", "link", "factor", "step", "backup", "digest", "secret", "from",
+	"maker", "asker", "person", "decider"}
 
 // auditedDocuments are the kinds whose values are recorded. Others may hold customers: of these the names of
 // fields are, so that a customer can be erased.
 var auditedDocuments = [...]DocumentKind{DocumentBranch, DocumentTill, DocumentProduct, DocumentSKU, DocumentCategory, DocumentSchema, DocumentTier, DocumentStack,
 	DocumentReward, DocumentEarningRule, DocumentAssignment, DocumentTerms, DocumentStaff, DocumentMailText, DocumentWebhook, DocumentSink, DocumentSource,
-	DocumentAutomations, DocumentLoyaltyTier}
+	DocumentAutomations, DocumentLoyaltyTier, DocumentRequest, DocumentKept}
 
 // Note records what a shard did, or a customer's change: what no command of the catalog says.
 type Note struct {

@@ -49,6 +49,8 @@ type SetCampaignEnabled struct {
 	Project  uint32 `json:"project"`
 	Campaign uint32 `json:"campaign"`
 	Enabled  bool   `json:"enabled"`
+	// Basis, when not 0, is the version that the caller looked at; another one is Reevaluate.
+	Basis uint64 `json:"basis,omitempty" since:"3"`
 }
 
 // DeleteCampaign leaves a tombstone: the name is free again, the id and the
@@ -187,6 +189,9 @@ func (b *SetCampaignEnabled) apply(x *txn) Reply {
 	old := x.campaign(b.Project, b.Campaign)
 	if old == nil {
 		return refuse(coupon.ResourceNotFound)
+	}
+	if b.Basis != 0 && b.Basis != old.Version {
+		return refuse(coupon.Reevaluate)
 	}
 	x.raise(CampaignFence, old.Ordinal)
 	if old.Active == b.Enabled {

@@ -78,6 +78,8 @@ const (
 	DocumentLoyaltyTier  DocumentKind = 40 // of a loyalty program
 	DocumentImportAnswer DocumentKind = 41 // what somebody has said of a column of a list
 	DocumentBeyondLimit  DocumentKind = 42 // what a shop has given for a code that could not be redeemed
+	DocumentRequest      DocumentKind = 43 // what one person has asked for, and another one decides
+	DocumentKept         DocumentKind = 44 // the files for which a campaign keeps codes
 
 	DocumentBranch DocumentKind = 50 // a store of the shop
 	DocumentTill   DocumentKind = 51 // of a branch, with its keys and cashiers
@@ -132,6 +134,8 @@ var documentKinds = [...]struct {
 	DocumentLoyaltyTier:  {prefix: coupon.PrefixLoyaltyTier, name: "loyalty_tier"},
 	DocumentImportAnswer: {prefix: coupon.PrefixImportAnswer, name: "import_answer"},
 	DocumentBeyondLimit:  {prefix: coupon.PrefixBeyondLimit, name: "sold_beyond_limit", quiet: 1},
+	DocumentRequest:      {prefix: coupon.PrefixAsked, name: "request"},
+	DocumentKept:         {prefix: coupon.PrefixKept, name: "kept_codes"},
 	DocumentBranch:       {prefix: coupon.PrefixBranch, name: "branch"},
 	DocumentTill:         {prefix: coupon.PrefixTill, name: "till"},
 }

@@ -35,6 +35,8 @@ type Key struct {
 	Created int64  `json:"created"`
 	Updated int64  `json:"updated"`
 	Version uint64 `json:"version"`
+	// Maker is the document of the member who has made the key, herself or by another key; 0 is not known.
+	Maker uint32 `json:"maker,omitempty" since:"3"`
 }
 
 // Accepts reports whether a token with this SHA-256 opens the key at time now
@@ -80,6 +82,7 @@ type CreateKey struct {
 	Networks []string  `json:"networks,omitempty" since:"2"`
 	Token    Digest256 `json:"token"`
 	Expires  int64     `json:"expires,omitempty"`
+	Maker    uint32    `json:"maker,omitempty" since:"3"`
 }
 
 // RotateKey puts a new token in force. The one it replaces is accepted before
@@ -92,6 +95,8 @@ type RotateKey struct {
 	PreviousUntil int64     `json:"previous_until,omitempty"`
 	// NoteEnded keeps in the key which token this ends.
 	NoteEnded bool `json:"note_ended,omitempty"`
+	// Unmade: somebody else than its maker gets the token, so the key is nobody's from now on.
+	Unmade bool `json:"unmade,omitempty" since:"3"`
 }
 
 // RevokeKey ends a key for ever, or with PreviousOnly just its older token.
@@ -166,7 +171,7 @@ func (b *CreateKey) apply(x *txn) Reply {
 	}
 	k := &Key{
 		ID: id, Ordinal: uint32(x.next.keys.size()) + 1, Project: b.Project, AppID: appID, Name: b.Name,
-		Class: b.Class, Role: b.Role, Scopes: b.Scopes, Networks: b.Networks, Token: b.Token, Expires: b.Expires,
+		Class: b.Class, Role: b.Role, Scopes: b.Scopes, Networks: b.Networks, Token: b.Token, Expires: b.Expires, Maker: b.Maker,
 		Created: x.next.now, Updated: x.next.now, Version: x.next.index,
 	}
 	x.next.putKey(nil, k)
@@ -183,6 +188,9 @@ func (b *RotateKey) apply(x *txn) Reply {
 	k.Token, k.Previous, k.PreviousUntil = b.Token, old.Token, b.PreviousUntil
 	if b.PreviousUntil <= x.next.now {
 		k.Previous, k.PreviousUntil = Digest256{}, 0
+	}
+	if b.Unmade {
+		k.Maker = 0
 	}
 	if b.NoteEnded {
 		k.Ended = old.Previous

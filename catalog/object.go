@@ -79,7 +79,8 @@ type Project struct {
 	// QuestionsStop: a list with open questions is not imported.
 	QuestionsStop bool `json:"questions_stop_imports,omitempty" since:"3"`
 	// SessionsTakeOver: a session takes over what others of the same customer have reserved.
-	SessionsTakeOver bool `json:"sessions_take_over,omitempty" since:"3"`
+	SessionsTakeOver bool     `json:"sessions_take_over,omitempty" since:"3"`
+	Releases         Releases `json:"releases,omitzero" since:"3"`
 	// Evaluation is by which rules new discounts are computed, where they do not say it; 0 is 1.
 	Evaluation uint8 `json:"evaluation,omitempty" since:"3"`
 	// Defaults says whose defaults hold where a request says nothing, in the API's word; empty is Scrip's.
@@ -93,6 +94,14 @@ type Project struct {
 	Created    int64      `json:"created"`
 	Updated    int64      `json:"updated"`
 	Version    uint64     `json:"version"`
+}
+
+// Releases say what a second person has to release: campaigns, and budgets, cards and numbers of codes from a bound on. 0 is none.
+type Releases struct {
+	Campaigns  bool  `json:"campaigns,omitempty"`
+	BudgetFrom int64 `json:"budget_from,omitempty"`
+	CardFrom   int64 `json:"card_from,omitempty"`
+	CodesFrom  int64 `json:"codes_from,omitempty"`
 }
 
 // KeyClass says which surface a key opens.

@@ -51,6 +51,7 @@ type UpdateProject struct {
 	Defaults            Patch[string]   `json:"defaults,omitzero" since:"3"`
 	QuestionsStop       Patch[bool]     `json:"questions_stop_imports,omitzero" since:"3"`
 	SessionsTakeOver    Patch[bool]     `json:"sessions_take_over,omitzero" since:"3"`
+	Releases            Patch[Releases] `json:"releases,omitzero" since:"3"`
 }
 
 func (*Init) kind() Kind          { return KindInit }
@@ -169,6 +170,7 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	b.CardSalesADay.onto(&p.CardSalesADay, "card_sales_a_day", &changed)
 	b.QuestionsStop.onto(&p.QuestionsStop, "questions_stop_imports", &changed)
 	b.SessionsTakeOver.onto(&p.SessionsTakeOver, "sessions_take_over", &changed)
+	b.Releases.onto(&p.Releases, "releases", &changed)
 	b.Evaluation.onto(&p.Evaluation, "evaluation", &changed)
 	b.Defaults.onto(&p.Defaults, "defaults", &changed)
 	switches := len(changed)

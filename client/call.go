@@ -2,6 +2,7 @@ package client
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -137,6 +138,9 @@ func (c *Client) request(ctx context.Context, q *call) (*http.Request, error) {
 	}
 	if q.branch != "" {
 		r.Header.Set(wire.HeaderBranch, q.branch)
+	}
+	if reason, asks := ctx.Value(askKey{}).(string); asks && q.changes {
+		r.Header.Set(wire.HeaderAsk, url.PathEscape(cmp.Or(reason, " "))) // an empty header says nothing
 	}
 	if q.minimal {
 		r.Header.Set("Prefer", "return=minimal")

@@ -53,6 +53,7 @@
 //	orders.go            orders, and events that a shop sends
 //	import_answers.go    lists with answers to their questions, and what a project remembers of these
 //	automations.go       what happens by itself: birthdays, reminders, budgets
+//	requests.go          what a second person releases, and codes that are kept for files
 //	sold_cards.go        gift cards that orders and tills sell
 //	pins.go              the wait of a card after wrong PINs, and the PINs that a job has drawn
 //	liability.go         the gift cards that had money at a date

@@ -91,6 +91,8 @@ const (
 	PrefixDue              = "due_"
 	PrefixImportAnswer     = "ians_"
 	PrefixBeyondLimit      = "sbl_"
+	PrefixAsked            = "ask_"
+	PrefixKept             = "kept_"
 )
 
 const (

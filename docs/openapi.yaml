@@ -31,6 +31,7 @@ tags:
   - {name: metadata schemas}
   - {name: management}
   - {name: publications}
+  - {name: requests}
   - {name: loyalty}
   - {name: referrals}
   - {name: jobs}
@@ -518,6 +519,143 @@ paths:
       summary: Delete an export with its file
       parameters:
         - $ref: '#/components/parameters/ExportId'
+      responses:
+        '204': {description: Done.}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/requests:
+    get:
+      operationId: listRequests
+      tags: [requests]
+      summary: List requests
+      description: 'An addition to the Voucherify API. A change that is refused with release_required becomes one if it is sent with the header X-Scrip-Ask, whose value is the reason, percent-encoded: the answer is then release_requested, with its id as resource_id.'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Requests'}
+        default: {$ref: '#/components/responses/Error'}
+    post:
+      operationId: askForFile
+      tags: [requests]
+      summary: Ask for a file of the free codes of a campaign
+      description: 'An addition to the Voucherify API.'
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/FileRequest'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Request'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/requests/{requestId}:
+    get:
+      operationId: getRequest
+      tags: [requests]
+      summary: Read a request
+      description: 'An addition to the Voucherify API.'
+      parameters:
+        - $ref: '#/components/parameters/AskedId'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Request'}
+        default: {$ref: '#/components/responses/Error'}
+    delete:
+      operationId: withdrawRequest
+      tags: [requests]
+      summary: Take a request back
+      description: 'An addition to the Voucherify API.'
+      parameters:
+        - $ref: '#/components/parameters/AskedId'
+      responses:
+        '204': {description: Done.}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/requests/{requestId}/release:
+    post:
+      operationId: releaseRequest
+      tags: [requests]
+      summary: Release a request, and carry it out
+      description: 'An addition to the Voucherify API. For an owner or admin who has not asked for it, or a key that she has made.'
+      parameters:
+        - $ref: '#/components/parameters/AskedId'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Request'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/requests/{requestId}/decline:
+    post:
+      operationId: declineRequest
+      tags: [requests]
+      summary: Decline a request
+      description: 'An addition to the Voucherify API.'
+      parameters:
+        - $ref: '#/components/parameters/AskedId'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RequestDecline'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Request'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/requests/{requestId}/file:
+    get:
+      operationId: getRequestedFile
+      tags: [requests]
+      summary: Load the file that was given
+      description: 'An addition to the Voucherify API. For who has asked, and nobody else.'
+      parameters:
+        - $ref: '#/components/parameters/AskedId'
+        - $ref: '#/components/parameters/ForSpreadsheet'
+      responses:
+        '200':
+          description: Done.
+          content:
+            text/csv:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/campaigns/{campaignId}/kept-codes:
+    get:
+      operationId: getKeptCodes
+      tags: [exports]
+      summary: Count the free codes of a campaign, and those that files keep
+      description: 'An addition to the Voucherify API.'
+      parameters:
+        - $ref: '#/components/parameters/CampaignId'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeptCodes'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/campaigns/{campaignId}/kept-codes/{fileId}:
+    delete:
+      operationId: freeKeptCodes
+      tags: [exports]
+      summary: Let the codes of a file be handed out again
+      description: 'An addition to the Voucherify API.'
+      parameters:
+        - $ref: '#/components/parameters/CampaignId'
+        - {name: fileId, in: path, required: true, schema: {type: string}}
       responses:
         '204': {description: Done.}
         default: {$ref: '#/components/responses/Error'}
@@ -7066,6 +7204,7 @@ components:
     MetadataSchemaId: {name: metadataSchemaId, in: path, required: true, description: 'The id of the schema, or what it is about.', schema: {type: string}}
     Code: {name: code, in: path, required: true, schema: {type: string}, description: 'A code, or the id of a voucher; a code wins over an id of the same text.'}
     CampaignId: {name: campaignId, in: path, required: true, schema: {type: string}, description: The id or the name of a campaign.}
+    AskedId: {name: requestId, in: path, required: true, schema: {type: string}, description: The id of a request.}
     RedemptionId: {name: redemptionId, in: path, required: true, schema: {type: string}}
     CustomerId: {name: customerId, in: path, required: true, schema: {type: string}, description: The id or the source_id of a customer.}
     OrderId: {name: orderId, in: path, required: true, schema: {type: string}, description: The id or the source_id of an order.}
@@ -10111,6 +10250,10 @@ components:
         parameters: {$ref: '#/components/schemas/ExportParameters'}
         format: {type: string, enum: [csv, jsonl], description: 'An addition to the Voucherify API. jsonl has one JSON object a line.'}
         amounts: {type: string, enum: [minor, major], description: 'An addition to the Voucherify API. The unit of amounts in CSV: major writes 12.50, minor 1250, which is the default.'}
+        free_codes: {type: boolean, description: 'An addition to the Voucherify API. Of the codes of parameters.campaign_id only those that nobody has, and that no file keeps.'}
+        keep_codes: {type: boolean, description: 'An addition to the Voucherify API. As free_codes, and they are not handed out any more.'}
+        purpose: {type: string, maxLength: 500, description: 'What the codes are kept for.'}
+        kept_id: {type: string, maxLength: 255, description: 'A file for which codes are kept: it is made again, with those that are still unused.'}
     ExportParameters:
       description: 'ExportParameters say what is in the file.'
       type: object
@@ -10136,6 +10279,115 @@ components:
         format: {type: string, enum: [csv, jsonl]}
         rows: {type: integer, description: 'How many objects are in the file.'}
         reason: {type: string, description: 'Why the status is ERROR.'}
+        kept_id: {type: string, description: 'Names the file among those for which its campaign keeps codes.'}
+    Releases:
+      description: 'Releases say what a second person has to release. A bound that is null asks for nobody.'
+      type: object
+      required: [budget_above, campaigns, card_above, codes_above]
+      properties:
+        campaigns: {type: boolean, description: 'A campaign that starts, and one that runs and is to give more.'}
+        budget_above: {type: [integer, 'null'], description: 'A budget that is set or raised above this amount, or taken away.'}
+        card_above: {type: [integer, 'null'], description: 'A gift card that would have more than this amount.'}
+        codes_above: {type: [integer, 'null'], description: 'One change of more codes than these.'}
+    ReleasesUpdate:
+      description: 'ReleasesUpdate changes those that it names; null switches one off. To ask for more takes two owners or admins, and to ask for less a release.'
+      type: object
+      properties:
+        campaigns: {type: [boolean, 'null']}
+        budget_above: {type: [integer, 'null'], minimum: 0}
+        card_above: {type: [integer, 'null'], minimum: 0}
+        codes_above: {type: [integer, 'null'], minimum: 0}
+    Request:
+      description: 'Request is something that one person has asked for, and another one decides.'
+      type: object
+      required: [about, asked_by, changes, created_at, id, kind, may_decide, mine, object, status]
+      properties:
+        id: {type: string}
+        object: {type: string, const: request}
+        status: {type: string, enum: [waiting, released, done, failed, declined, withdrawn, stale, expired]}
+        kind: {type: string, enum: [campaign, budget, card, codes, setting, file]}
+        about: {$ref: '#/components/schemas/RequestAbout'}
+        changes: {type: array, items: {$ref: '#/components/schemas/RequestChange'}}
+        codes_count: {type: integer, description: 'How many codes it concerns.'}
+        money: {type: integer, description: 'What comes onto cards, in minor units.'}
+        currency: {type: string}
+        reason: {type: string}
+        asked_by: {$ref: '#/components/schemas/Actor'}
+        mine: {type: boolean, description: 'Who reads it has asked.'}
+        may_decide: {type: boolean, description: 'It waits, and who reads it can release it.'}
+        decided_by: {$ref: '#/components/schemas/Actor'}
+        decided_at: {type: string, format: date-time}
+        answer: {type: string, description: 'Why it was declined, or could not be carried out.'}
+        result_id: {type: string, description: 'What came of it: a campaign, a voucher, an async action, an export.'}
+        kept_id: {type: string, description: 'Names a file that was given among those for which its campaign keeps codes.'}
+        send_again: {type: boolean, description: 'It came with a file, which is not kept. Once it is released, who asked sends the same file again.'}
+        created_at: {type: string, format: date-time}
+        expires_at: {type: string, format: date-time, description: 'Until when it waits, or its file can be loaded or sent.'}
+    RequestAbout:
+      description: 'RequestAbout names a campaign, a card by the end of its code, or the project. What is not there yet has no id.'
+      type: object
+      required: [type]
+      properties:
+        type: {type: string, enum: [campaign, voucher, project]}
+        id: {type: string}
+        name: {type: string}
+    RequestChange:
+      description: 'RequestChange is what becomes of a field. What is not there before, or afterwards, is left out.'
+      type: object
+      required: [field]
+      properties:
+        field: {type: string}
+        before: {}
+        after: {}
+    Requests:
+      description: 'Requests are those of a project that somebody may see, the newest first.'
+      type: object
+      required: [data, deciders, object]
+      properties:
+        object: {type: string, const: requests}
+        data: {type: array, items: {$ref: '#/components/schemas/Request'}}
+        deciders: {type: array, items: {$ref: '#/components/schemas/Actor'}, description: 'The owners and admins, but for who reads.'}
+    FileRequest:
+      description: 'FileRequest asks for a file of the free codes of a campaign.'
+      type: object
+      required: [campaign_id]
+      properties:
+        campaign_id: {type: string, maxLength: 255}
+        reason: {type: string, maxLength: 500}
+        keep_codes: {type: boolean, description: 'Once the file is given, its codes are not handed out any more.'}
+    RequestDecline:
+      description: 'RequestDecline says why not.'
+      type: object
+      properties:
+        reason: {type: string, maxLength: 500}
+    KeptCodes:
+      description: 'KeptCodes says which codes of a campaign are kept for files.'
+      type: object
+      required: [files, free_count, kept_count, object, taken_count]
+      properties:
+        object: {type: string, const: kept_codes}
+        free_count: {type: integer, description: 'They may be handed out.'}
+        kept_count: {type: integer}
+        taken_count: {type: integer, description: 'With customers, used, switched off or over.'}
+        files: {type: array, items: {$ref: '#/components/schemas/KeptFile'}}
+    KeptSpan:
+      description: 'KeptSpan is a time after one instant, and up to another.'
+      type: object
+      required: [until]
+      properties:
+        after: {type: string, format: date-time}
+        until: {type: string, format: date-time}
+    KeptFile:
+      description: 'KeptFile is a file for which codes are kept.'
+      type: object
+      required: [codes_count, codes_made, created_at, id]
+      properties:
+        codes_made: {type: array, items: {$ref: '#/components/schemas/KeptSpan'}, description: 'When its codes were made. Those of them that nobody has or has used are the kept ones.'}
+        id: {type: string}
+        purpose: {type: string}
+        codes_count: {type: integer, description: 'How many of them nobody has used so far.'}
+        by: {$ref: '#/components/schemas/Actor'}
+        created_at: {type: string, format: date-time}
     ExportResult:
       description: 'ExportResult is where the file is.'
       type: object
@@ -10227,7 +10479,7 @@ components:
     Project:
       description: 'Project is the tenant that a key belongs to.'
       type: object
-      required: [cancel_rolls_back, card_sales_a_day, case_sensitive, created_at, currency, defaults, email_identity, evaluation, goodwill_a_day, id, idempotency_source, name, not_goods, object, public_keys, questions_stop_imports, rollback_window_seconds, sessions_per_customer, sessions_take_over, stacking_rules, time_zone]
+      required: [cancel_rolls_back, card_sales_a_day, case_sensitive, created_at, currency, defaults, email_identity, evaluation, goodwill_a_day, id, idempotency_source, name, not_goods, object, public_keys, questions_stop_imports, releases, rollback_window_seconds, sessions_per_customer, sessions_take_over, stacking_rules, time_zone]
       properties:
         id: {type: string}
         name: {type: string}
@@ -10251,6 +10503,7 @@ components:
         updated_at: {type: string, format: date-time}
         object: {type: string, const: project}
         sessions_take_over: {type: boolean, description: 'A session takes over what others of the same customer have reserved, unless these are being paid.'}
+        releases: {$ref: '#/components/schemas/Releases'}
     NotGoods:
       description: 'An addition to the Voucherify API. NotGoods are lines of orders that no discount of goods touches, by the name that the shop gives them as product, SKU or source id.'
       type: object
@@ -10285,6 +10538,7 @@ components:
         stacking_rules: {oneOf: [{$ref: '#/components/schemas/StackingRulesUpdate'}, {type: 'null'}]}
         public_keys: {oneOf: [{$ref: '#/components/schemas/PublicKeysUpdate'}, {type: 'null'}]}
         sessions_take_over: {type: [boolean, 'null']}
+        releases: {oneOf: [{$ref: '#/components/schemas/ReleasesUpdate'}, {type: 'null'}]}
     PublicKeys:
       description: 'PublicKeys is what a project lets pages in shoppers'' browsers do with public keys. An addition to the Voucherify API.'
       type: object

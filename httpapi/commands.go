@@ -54,8 +54,7 @@ func (s *Server) CarryOut(ctx context.Context, caller engine.Caller, key string,
 		return refuseField(wire.KeyInvalidPayload, "body", "body is missing")
 	}
 	line := s.commands[as.path]
-	http := new(fasthttp.RequestCtx)
-	http.Init(new(fasthttp.Request), nil, fasthttpLog{s.log})
+	http := s.deputyRequest(line, cmd.Body)
 	if as.of != nil {
 		id := as.of(cmd)
 		if id == "" {
@@ -63,17 +62,28 @@ func (s *Server) CarryOut(ctx context.Context, caller engine.Caller, key string,
 		}
 		http.SetUserValue(line.idName, url.PathEscape(id))
 	}
+	http.Request.Header.Set("Idempotency-Key", key)
+	return s.runAs(ctx, engine.Call{Caller: caller}, line, http)
+}
+
+// deputyRequest is a request that nobody has sent.
+func (s *Server) deputyRequest(line *route, body []byte) *fasthttp.RequestCtx {
+	http := new(fasthttp.RequestCtx)
+	http.Init(new(fasthttp.Request), nil, fasthttpLog{s.log})
 	req := &http.Request
 	req.Header.SetMethod(line.method)
 	req.Header.SetContentType(contentJSON)
-	req.Header.Set("Idempotency-Key", key)
-	req.SetBodyStream(bytes.NewReader(cmd.Body), len(cmd.Body))
+	req.SetBodyStream(bytes.NewReader(body), len(body))
+	return http
+}
 
+// runAs takes such a request through its steps, with the rights and the key of a call.
+func (s *Server) runAs(ctx context.Context, c engine.Call, line *route, http *fasthttp.RequestCtx) error {
 	x := s.begin(line, http)
 	defer s.end(x)
 	ctx, cancel := context.WithTimeout(ctx, s.limits.RequestTimeout)
 	defer cancel()
-	x.ctx, x.deputy = ctx, &caller
+	x.ctx, x.deputy, x.call.Key = ctx, &c.Caller, c.Key
 	err := x.run()
 	if err != nil {
 		x.fail(err)

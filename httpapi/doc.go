@@ -85,6 +85,7 @@
 //	assets.go            pictures of codes
 //	audit.go             the audit log; also of the operators' server
 //	nodes.go             the nodes, for the console; mails.go its mails, saved_filters.go its filters
+//	requests.go          what waits for a second person, and how it is carried out
 //	unsupported.go       paths of Voucherify that are not served
 //
 // Pages and browsers:

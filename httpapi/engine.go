@@ -41,6 +41,7 @@ type Engine interface {
 	branchKeeper
 	historyKeeper
 	staffKeeper
+	requestKeeper
 	portalKeeper
 	shopperServer
 	operations

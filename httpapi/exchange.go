@@ -125,12 +125,12 @@ func setCommonHeaders(h *fasthttp.ResponseHeader, requestID string) {
 // arrived by now, and uploads, which their handlers read, have a bound of their own.
 func (x *exchange) serveBounded() error {
 	if x.route.body.upload() {
-		return x.route.handle(x)
+		return x.handleOrAsk()
 	}
 	if err := x.admit(); err != nil {
 		return err
 	}
-	err := x.route.handle(x)
+	err := x.handleOrAsk()
 	if err == nil && x.asked != nil && x.http.IsGet() && !x.http.Response.IsBodyStream() {
 		err = x.asked.ignored()
 	}

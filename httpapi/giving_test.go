@@ -117,6 +117,7 @@ var givesNothing = map[string]string{
 	"loyalties.delete_assignment": "less", "async_actions.cancel": "less", "validation_rules.create": "nothing follows it yet",
 	"validation_rules.assign": "less", "validation_rules.delete": "nothing follows it any more", "vouchers.metadata": "texts",
 	"project.stacking_create": "what goes together", "project.stacking_update": "what goes together", "project.stacking_delete": "what goes together",
+	"requests": "what is released is done with the rights of who has asked", "campaigns.free_codes": "codes that were there",
 	"campaigns.export_transactions": "a file", "vouchers.export_transactions": "a file", "loyalties.export_transactions": "a file",
 	"loyalties.export_points_expiration": "a file", "members.export_transactions": "a file", "members.of_program.export_transactions": "a file",
 }
@@ -154,6 +155,13 @@ type realServer struct {
 
 func startReal(t *testing.T) *realServer {
 	t.Helper()
+	n, serve := startWith(t, Limits{}, realEngine{openReal(t)})
+	serve()
+	return &realServer{n, map[string]string{}}
+}
+
+func openReal(t *testing.T) *engine.Engine {
+	t.Helper()
 	e, err := engine.Open(engine.Config{Dir: "data", FS: vfs.NewMem(), HeartbeatTimeout: 50 * time.Millisecond, Logger: slog.New(slog.DiscardHandler),
 		AppID: "first", AppToken: goodToken, Exit: func(code int, reason string) { t.Errorf("the engine wanted to exit %d: %s", code, reason) }})
 	if err != nil {
@@ -164,9 +172,7 @@ func startReal(t *testing.T) *realServer {
 			t.Error(err)
 		}
 	})
-	n, serve := startWith(t, Limits{}, realEngine{e})
-	serve()
-	return &realServer{n, map[string]string{}}
+	return e
 }
 
 // ask sends a request as a role of the staff, or with the key that who names.

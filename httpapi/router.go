@@ -37,6 +37,9 @@ func (s *Server) router() fasthttp.RequestHandler {
 		if line.method == fasthttp.MethodPost && isForCommands(line.path) {
 			s.commands[line.path] = line
 		}
+		if line.method != fasthttp.MethodGet {
+			s.repeated[line.method+" "+line.path] = line
+		}
 		if line.fast {
 			s.fastRoutes[line.path], s.fastRoutes[line.path+"/"] = line, line
 		}

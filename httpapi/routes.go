@@ -68,7 +68,7 @@ const (
 // routes is the list of everything that is served (H4). To add a path, add a line here, its
 // handler in the file of its object, and its description in docs/openapi.yaml.
 func routes() []route {
-	return slices.Concat(keyRoutes(), memberRoutes(), managementRoutes(), webhookRoutes(), sinkRoutes(), sourceRoutes(), dueRoutes(), pinRoutes(), owedRoutes(), branchRoutes(), staffRoutes(), portalRoutes())
+	return slices.Concat(keyRoutes(), memberRoutes(), managementRoutes(), webhookRoutes(), sinkRoutes(), sourceRoutes(), dueRoutes(), pinRoutes(), requestRoutes(), owedRoutes(), branchRoutes(), staffRoutes(), portalRoutes())
 }
 
 // keyRoutes are for programs, and for people as far as their roles go.

@@ -91,6 +91,7 @@ type Server struct {
 
 	fastRoutes  map[string]*route              // by path
 	commands    map[string]*route              // those that commands from queues take, by path
+	repeated    map[string]*route              // those that a release may be for, by method and path
 	certificate atomic.Pointer[certfiles.Pair] // nil without TLS
 	conns       *conns
 	loops       eventLoops
@@ -120,6 +121,7 @@ func New(c Config) (*Server, error) {
 		conns:       newConns(limits.Connections, limits.ConnectionsPerIP),
 		fastRoutes:  map[string]*route{},
 		commands:    map[string]*route{},
+		repeated:    map[string]*route{},
 		loops:       eventLoops{off: c.NoIOUring, joinAfter: joinAfter, joinAmong: joinAmong, spreadAfter: spreadAfter, spreadBatches: spreadBatches},
 	}
 	s.UseProxies(c.Proxies)

@@ -48,6 +48,8 @@ type Studied struct {
 
 	// CommandBytes is what all codes take in commands at most, and Customers how many customers they name.
 	CommandBytes, Customers int64
+	// LargestCard is the most that one new gift card has, and OnCards what all have, in minor units.
+	LargestCard, OnCards int64
 	// NoRoom: the report has a refusal, since there is no room for them.
 	NoRoom bool
 }
@@ -87,7 +89,13 @@ func (r *Runner) Study(ctx context.Context, name string, q *Asked) (*Studied, er
 		t.report.Refused = append(t.report.Refused, fmt.Sprintf("the rows name more than %d campaigns. To let the codes stand alone, say --drop campaign", CampaignsNamedMax))
 	}
 	p.Rows, p.Named = t.report.Rows, len(t.campaigns.all) > 0
-	return &Studied{Params: p, Report: t.done(&p), Campaigns: t.campaigns.all, Learned: learned, CommandBytes: t.commandBytes, Customers: t.customers}, nil
+	out := &Studied{Params: p, Report: t.done(&p), Campaigns: t.campaigns.all, Learned: learned, CommandBytes: t.commandBytes, Customers: t.customers}
+	for kind, s := range t.money {
+		if kind.of == "gift_cards" {
+			out.LargestCard, out.OnCards = max(out.LargestCard, s.largest), out.OnCards+s.total
+		}
+	}
+	return out, nil
 }
 
 // EachCode reads a file that was studied, as its job will, and hands out the rows that can be read. Each is

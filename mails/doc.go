@@ -4,6 +4,7 @@
 //	text.go            what each mail says, in English and German, and the fields of a text
 //	text_customers.go  those of gift cards that were bought
 //	text_automations.go  those that go out by themselves: birthdays, reminders, budgets
+//	text_requests.go     those between who asks and who releases
 //	render.go          a text with its fields filled in, as plain text and as HTML
 //	forms.go           how a language writes amounts and days
 //	page.go            a text as a page for a browser

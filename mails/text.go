@@ -28,6 +28,9 @@ const (
 	WebhookRefused = "webhook_refused"
 	// SourceStopped goes to them when commands wait in a queue until somebody does something.
 	SourceStopped = "source_stopped"
+	// RequestWaits goes to who can decide a request, and RequestAnswered to who has asked.
+	RequestWaits    = "request_waits"
+	RequestAnswered = "request_answered"
 	// GiftCard goes to whom somebody has bought a gift card for.
 	GiftCard = "gift_card"
 	// GiftCardPage is no mail: it is such a card as a page to print.
@@ -68,7 +71,7 @@ const (
 )
 
 // optional are fields without which a line says nothing: it is left out.
-var optional = [...]string{"from", fieldMessage, "ends", "worth"}
+var optional = [...]string{"from", fieldMessage, "ends", "worth", "about"}
 
 // Bounds of a text that a project has of its own.
 const (
@@ -216,7 +219,9 @@ Keiner geht verloren. Sie werden ausgeführt, wenn das behoben ist: {link}
 }
 
 // Kinds returns all mails, in the order in which people see them.
-func Kinds() []Kind { return slices.Concat(accessKinds[:], customerKinds[:], automationKinds[:]) }
+func Kinds() []Kind {
+	return slices.Concat(accessKinds[:], requestKinds[:], customerKinds[:], automationKinds[:])
+}
 
 // Find returns a mail by its name.
 func Find(name string) (*Kind, error) {

@@ -2,7 +2,9 @@ package shard
 
 import (
 	"encoding/binary"
+	"slices"
 	"sort"
+	"strconv"
 
 	"github.com/scrip-engine/scrip/coupon"
 )
@@ -12,8 +14,35 @@ import (
 type FreeCodes struct {
 	Campaign uint32
 	// Shared: codes that stay everybody's, used or not.
-	Shared    bool
+	Shared bool
+	// Among says which codes are looked at, by the time of their issue; nil is all.
+	Among     func(issued int64) bool
 	issue, at uint32 // the next to look at
+}
+
+// Span is a time in which codes were issued: after one stamp of the log, and up to another.
+type Span struct {
+	After int64 `json:"after"`
+	Until int64 `json:"until"`
+}
+
+// Spans are several of them.
+type Spans []Span
+
+// Has reports a stamp in one of the spans.
+func (s Spans) Has(stamp int64) bool {
+	return slices.ContainsFunc(s, func(one Span) bool { return one.After < stamp && stamp <= one.Until })
+}
+
+// Lacks reports a stamp in none of them.
+func (s Spans) Lacks(stamp int64) bool { return !s.Has(stamp) }
+
+// String tells spans from others.
+func (s Spans) String() (text string) {
+	for _, one := range s {
+		text += strconv.FormatInt(one.After, 10) + "-" + strconv.FormatInt(one.Until, 10) + " "
+	}
+	return text
 }
 
 // searchMax bounds the codes and the commands that one call looks at: some milliseconds.
@@ -29,7 +58,7 @@ func (f *FreeCodes) Find(s *Shard, dst []CodePlace, most int) (found []CodePlace
 		if looked == searchMax {
 			return dst, false
 		}
-		if issueRow(issues.at(s.common, f.issue, issueRowBytes)).campaign() != f.Campaign {
+		if row := issueRow(issues.at(s.common, f.issue, issueRowBytes)); row.campaign() != f.Campaign || f.Among != nil && !f.Among(row.stamp()) {
 			f.issue++
 			continue
 		}

@@ -84,6 +84,7 @@
 //	order_put.go          an order as the shop writes it, and events that a shop sends
 //	order_change.go       a redeemed order that changes
 //	beyond_limit.go       what a shop has given for a sale that is made already, and what of it is no redemption
+//	request.go            what a second person releases, and codes that are kept for files
 //	order_calculated.go   an order as discounts left it
 //	refusal.go            refused requests
 //

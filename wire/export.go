@@ -25,6 +25,12 @@ type ExportCreate struct {
 	Format string `json:"format,omitempty" enum:"csv,jsonl"`
 	// Amounts is ours: in CSV, major writes 12.50 for what is 1250 else.
 	Amounts string `json:"amounts,omitempty" enum:"minor,major"`
+	// FreeCodes is ours: of the codes of a campaign only those that nobody has, and that no file keeps. With KeepCodes they are
+	// not handed out any more; Purpose says what for. KeptID names a file whose codes are kept, to make it again.
+	FreeCodes bool   `json:"free_codes,omitempty"`
+	KeepCodes bool   `json:"keep_codes,omitempty"`
+	Purpose   string `json:"purpose,omitempty" max:"500"`
+	KeptID    string `json:"kept_id,omitempty" max:"255"`
 }
 
 // ExportParameters say what is in the file.
@@ -54,6 +60,8 @@ type Export struct {
 	Rows   int64  `json:"rows"`
 	// Reason says why the status is ERROR.
 	Reason string `json:"reason,omitempty"`
+	// KeptID names the file among those for which its campaign keeps codes.
+	KeptID string `json:"kept_id,omitempty"`
 }
 
 // ExportResult is where the file is.

@@ -66,6 +66,8 @@ const (
 	KeyNotSupported            = "not_supported"
 	KeyUnauthorized            = "unauthorized"
 	KeyForbidden               = "forbidden"
+	KeyReleaseRequired         = "release_required"
+	KeyReleaseRequested        = "release_requested"
 	KeyMethodNotAllowed        = "method_not_allowed"
 	KeyPayloadTooLarge         = "payload_too_large"
 	KeyUnsupportedMediaType    = "unsupported_media_type"

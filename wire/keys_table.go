@@ -124,6 +124,8 @@ var otherKeys = [...]KeyInfo{
 	{KeyMissingOrderItems, 400, FamilyRequest, "The order has no items."},
 	{KeyUnauthorized, 401, FamilyRequest, "The credentials are missing or not valid."},
 	{KeyForbidden, 403, FamilyRequest, "The key is not allowed to do this."},
+	{KeyReleaseRequired, 403, FamilyRequest, "A second person has to release this."},
+	{KeyReleaseRequested, 403, FamilyRequest, "The change waits for a second person."},
 	{KeyMethodNotAllowed, 405, FamilyRequest, "The path does not take this method."},
 	{KeyPayloadTooLarge, 413, FamilyRequest, "The request body is too large."},
 	{KeyUnsupportedMediaType, 415, FamilyRequest, "The content type is not supported."},

@@ -47,6 +47,8 @@ type Project struct {
 	Object     string     `json:"object"` // project
 	// SessionsTakeOver: a session takes over what others of the same customer have reserved, unless these are being paid.
 	SessionsTakeOver bool `json:"sessions_take_over"`
+	// Releases say what a second person has to release.
+	Releases Releases `json:"releases"`
 }
 
 // ProjectUpdate changes settings of a project; absent stays, and null makes a
@@ -67,6 +69,7 @@ type ProjectUpdate struct {
 	Evaluation            Opt[int64]               `json:"evaluation,omitzero"`
 	NotGoods              Opt[NotGoodsUpdate]      `json:"not_goods,omitzero" null:"keep"`
 	SessionsTakeOver      Opt[bool]                `json:"sessions_take_over,omitzero" null:"keep"`
+	Releases              Opt[ReleasesUpdate]      `json:"releases,omitzero" null:"keep"`
 	// Currency and CaseSensitive cannot change. They are here for who sends back what was read.
 	Currency      string    `json:"currency,omitempty"`
 	CaseSensitive Opt[bool] `json:"case_sensitive,omitzero"`

@@ -91,6 +91,7 @@
 //	webhook_listen.go      brings events to a program on this machine
 //	refusals.go            refused requests
 //	guessers.go            who guesses codes
+//	requests.go            what waits for a second person
 //	liability.go           what is owed on gift cards
 //	keys.go                access keys; keys_offline.go for who has none that works; keys_shop.go one to paste into a shop
 //	staff.go               links for the team

@@ -17,6 +17,7 @@ type exportCmd struct {
 	Fields   []string `help:"Columns; without it, the few that identify an object." placeholder:"NAME,…"`
 	Campaign string   `help:"Only what belongs to this campaign."`
 	Filters  string   `help:"Conditions in JSON." placeholder:"JSON"`
+	Keep     string   `help:"Of voucher with --campaign: write only the free codes, and hand them out no more. Say what for." placeholder:"PURPOSE"`
 	Order    string   `help:"Field to sort by, with - before it for descending." placeholder:"FIELD"`
 	Format   string   `help:"csv or jsonl." default:"csv" enum:"csv,jsonl"`
 	For      string   `help:"spreadsheet: text that a spreadsheet would run or change has an apostrophe before it, which an import removes. So are files; standard output is for programs." enum:",programs,spreadsheet" default:""`
@@ -36,7 +37,7 @@ func (c *exportCmd) Run(a *app) error {
 	if c.Object == "codes" {
 		return c.codes(a, cl)
 	}
-	x, err := cl.CreateExport(a.ctx, &wire.ExportCreate{ExportedObject: c.Object, Format: c.Format, Parameters: wire.ExportParameters{
+	x, err := cl.CreateExport(a.ctx, &wire.ExportCreate{ExportedObject: c.Object, Format: c.Format, KeepCodes: c.Keep != "", Purpose: c.Keep, Parameters: wire.ExportParameters{
 		Order: c.Order, Fields: c.Fields, Filters: wire.Raw(c.Filters), CampaignID: c.Campaign}})
 	if err != nil {
 		return err
@@ -74,8 +75,8 @@ func (c *exportCmd) sheet(w io.Writer) io.Writer {
 
 // codes writes all codes with everything that an import reads.
 func (c *exportCmd) codes(a *app, cl *client.Client) error {
-	if len(c.Fields) > 0 || c.Filters != "" || c.Order != "" || c.Format != wire.ExportCSV {
-		return usage(errors.New("codes are written whole, as CSV: of --fields, --filters, --order and --format nothing goes with them. Choose columns of voucher"))
+	if len(c.Fields) > 0 || c.Keep != "" || c.Filters != "" || c.Order != "" || c.Format != wire.ExportCSV {
+		return usage(errors.New("codes are written whole, as CSV: of --fields, --filters, --keep, --order and --format nothing goes with them. Choose columns of voucher"))
 	}
 	err := saveAs(a, c.Output, func(w io.Writer) error { return cl.ExportCSV(a.ctx, c.Campaign, c.sheet(w)) })
 	if err == nil && c.Output != "-" && !a.json {

@@ -13,6 +13,8 @@ import (
 	"github.com/alecthomas/kong"
 	"github.com/willabides/kongplete"
 	_ "golang.org/x/crypto/x509roots/fallback" // for containers, which have no authorities of their own
+
+	"github.com/scrip-engine/scrip/client"
 )
 
 // version is set by the linker; see the Makefile.
@@ -35,6 +37,7 @@ const signalEcho = time.Second
 type grammar struct {
 	Config string `help:"Read settings from this YAML file." placeholder:"FILE" env:"SCRIP_CONFIG"`
 	Output string `short:"o" help:"Print text for people, or JSON (${enum})." enum:"text,json" default:"text" env:"SCRIP_OUTPUT"`
+	Ask    string `help:"If a change needs a second person, ask for the release, with this reason." placeholder:"REASON"`
 
 	AsksVersion versionFlag `name:"version" hidden:"" help:"Print the version."`
 
@@ -58,6 +61,7 @@ type grammar struct {
 	Audit     auditCmd     `cmd:"" help:"Who has changed what."`
 	Staff     staffCmd     `cmd:"" help:"Let people into the console."`
 	Jobs      jobsCmd      `cmd:"" help:"List jobs, or cancel one."`
+	Requests  requestsCmd  `cmd:"" help:"List what waits for a second person, and release or decline it."`
 	Guessers  guessersCmd  `cmd:"" help:"Show who tries codes through public keys, and let somebody go on."`
 	Events    eventsCmds   `cmd:"" help:"Print what happens, one event a line, or try whether events arrive."`
 	Webhook   webhookCmds  `cmd:"" help:"Try a receiver of webhooks on this machine."`
@@ -137,7 +141,10 @@ func run(a *app, args []string) (code int) {
 	}
 	a.parsed, a.files = ctx, &l.files
 	a.warnOfVariables(l.parser.Model, os.Environ())
-	return a.fail(l.otherWay(ctx.Run(a), args))
+	if l.grammar.Ask != "" {
+		a.ctx = client.Asking(a.ctx, l.grammar.Ask)
+	}
+	return a.fail(l.otherWay(withWayToAsk(ctx.Run(a)), args))
 }
 
 // helpColumns is where help is wrapped on a wide terminal, so that it stays

@@ -236,6 +236,7 @@ func (s *server) start() error {
 	s.serving = true
 	s.engine.ServesAt(reachable(s.apiLn.Addr()))
 	s.engine.CarryOut(s.api.CarryOut)
+	s.engine.RepeatBy(s.api.Repeat)
 	go func() { s.failed <- s.api.Serve(s.apiLn) }()
 	if s.tls != nil {
 		go func() { s.failed <- s.api.ServeTLS(s.tls.ln, s.tls.certificate) }()

@@ -48,6 +48,8 @@
 //	export_run.go        which export is written next, and when old ones are removed
 //	export_file.go       the pieces of a file on the disk
 //	export_copies.go     the file on other nodes
+//	export_free.go       a file of the free codes of a campaign, which may keep them
+//	import_release.go    whether a file of codes needs a second person
 //
 // Jobs. Package jobs runs them:
 //

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -41,6 +42,10 @@ type exportContent struct {
 	Bytes  int64  `json:"bytes,omitempty"`
 	Reason string `json:"reason,omitempty"`
 	AppID  string `json:"app_id,omitempty"` // who asked
+	// FreeOf is a campaign of whose codes the file has the free ones, of those that were Issued then. Kept names it there.
+	FreeOf uint32      `json:"free_of,omitempty"`
+	Issued shard.Spans `json:"issued,omitempty"`
+	Kept   string      `json:"kept,omitempty"`
 }
 
 func (x *exportContent) over() bool {
@@ -65,11 +70,17 @@ func (e *Bulk) createExport(ctx context.Context, c core.Call, x *exportContent) 
 		return nil, core.Fail(&c, wire.KeyCapacity, fmt.Sprintf("There are %d exports; delete some, or wait until they are a day old", exportsMax))
 	}
 	x.Status, x.AppID = wire.ExportScheduled, e.offers.Channel(&c, v, c.Caller.Key).ID
+	said := *x // a retry may find other codes free
+	if isOfFreeCodes(req) {
+		if err := e.chooseFree(ctx, &c, x); err != nil {
+			return nil, err
+		}
+	}
 	body, err := json.Marshal(x)
 	if err != nil {
 		return nil, core.AsWire(&c, err)
 	}
-	d, err := e.core.CreateDocument(ctx, &c, exportKind, x, &catalog.PutDocument{Body: body})
+	d, err := e.core.CreateDocument(ctx, &c, exportKind, &said, &catalog.PutDocument{Body: body})
 	if err != nil {
 		return nil, err
 	}
@@ -165,7 +176,7 @@ func (e *Bulk) DeleteExport(ctx context.Context, c core.Call, id string) error {
 func (e *Bulk) renderExport(d *catalog.Document) *wire.Export {
 	x := readExport(d)
 	out := &wire.Export{ID: d.ID, Object: "export", CreatedAt: wire.Time(d.Created), Status: x.Status, Channel: "API",
-		ExportedObject: x.Request.ExportedObject, Parameters: x.Request.Parameters, Format: x.Request.Format, Rows: x.Rows, Reason: x.Reason}
+		ExportedObject: x.Request.ExportedObject, Parameters: x.Request.Parameters, Format: x.Request.Format, Rows: x.Rows, Reason: x.Reason, KeptID: x.Kept}
 	if out.Format == "" {
 		out.Format = wire.ExportCSV
 	}

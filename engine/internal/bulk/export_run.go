@@ -198,6 +198,9 @@ func (e *Bulk) writePieces(ctx context.Context, c core.Call, d *catalog.Document
 		}
 		page.Cursor = s.Next
 		s.Next, err = kind.read(ctx, c, page, func(object []byte) error {
+			if belongs, err := e.belongs(x, object); !belongs {
+				return err
+			}
 			s.Rows++
 			return rows.add(object)
 		})

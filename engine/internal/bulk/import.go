@@ -175,9 +175,11 @@ func (e *Bulk) importStudied(ctx context.Context, c *core.Call, i *fileImport) (
 	for range core.EditAttemptsMax {
 		*i.Report = report
 		e.settleCampaigns(c, i)
-		var refusal error
-		if refusal, err = e.fillJob(ctx, c, i); err != nil {
-			return discard(err)
+		refusal := e.mayImport(c, i)
+		if refusal == nil {
+			if refusal, err = e.fillJob(ctx, c, i); err != nil {
+				return discard(err)
+			}
 		}
 		if reply, err = e.putJob(ctx, c, refusal, said, into, put); len(put.Campaigns) == 0 || !core.IsKey(err, wire.KeyDuplicateFound) {
 			break // else somebody has just made one of the campaigns

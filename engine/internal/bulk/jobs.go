@@ -286,6 +286,9 @@ func (e *Bulk) putJob(ctx context.Context, c *core.Call, refusal error, req any,
 	}
 	e.sharesRoom(ctx)
 	reply, err := e.core.ChangeCatalog(ctx, c, core.OpJob, req, body)
+	if err == nil {
+		e.offers.Above.JobBegun(ctx, c, reply.ID)
+	}
 	if campaign != nil && core.IsKey(err, wire.KeyResourceNotFound) {
 		return reply, core.Missing(c, "campaign", campaign.ID) // deleted since it was found
 	}

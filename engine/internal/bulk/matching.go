@@ -130,6 +130,9 @@ func (e *Bulk) putRows(ctx context.Context, c *core.Call, kind string, said any,
 	if put.Params, err = how.Encode(); err != nil {
 		return nil, core.AsWire(c, err)
 	}
+	if change, _ := said.(*wire.MatchingChange); refusal == nil { // nil takes one back
+		refusal = e.offers.MayChangeMany(c, put, change)
+	}
 	reply, err := e.putJob(ctx, c, refusal, said, nil, put)
 	e.discardUnused(name, &reply, err)
 	if err != nil {

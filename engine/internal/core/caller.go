@@ -55,6 +55,8 @@ type proven struct {
 	Message *Message
 	// Listed is what a list of the shop brings back that a restored state lacks; nil for what happens now.
 	Listed *Listed
+	// Release is what a second person has released; nil for nothing.
+	Release *Release
 }
 
 // Space is what a change leaves free on the disk.
@@ -100,6 +102,8 @@ type Call struct {
 	Stale bool
 	// Branch is the id or the source id of the one that a server asks for. That of a till is known.
 	Branch string
+	// Ask is for Engine.Ask; nil if the caller asks for no release.
+	Ask *Ask
 }
 
 // AsShopper is who asks with a public key, or on her own page; nil for everybody else.

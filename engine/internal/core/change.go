@@ -67,6 +67,13 @@ func (e *Core) ChangeCatalog(ctx context.Context, c *Call, op Operation, req any
 	if err := e.Allows(c, body); err != nil {
 		return catalog.Reply{}, err
 	}
+	if err := e.Releases(c, body); err != nil { // the first attempt may have done it
+		reply, err := e.InsteadOf(ctx, err, c, op, req, body)
+		if err == nil {
+			Proof(&c.Caller).Release = &Release{Met: true}
+		}
+		return reply, err
+	}
 	e.BeginAudit(ctx)
 	h, err := e.CatalogHeader(c, op, req)
 	if err != nil {

@@ -44,6 +44,8 @@ type Core struct {
 
 	// Allows is what a change of the catalog needs beside the role.
 	Allows func(c *Call, b catalog.Body) error
+	// Releases refuses one that needs a second person.
+	Releases func(c *Call, b catalog.Body) error
 	// Owed is what changes of the catalog may have left to do: called until it is done.
 	Owed []func(ctx context.Context)
 

@@ -47,5 +47,6 @@
 //	catalog_proof.go  whether the catalog here is new enough to answer by, on a node that is cut off
 //	bloom_filter.go   denies codes that do not exist without a look at the memory
 //	outbox.go         when a mail or an event is tried again: the pauses in between
+//	release.go        what a call carries that asks for a release, or has one
 //	questions.go      the kinds of questions that nodes ask each other
 package core

@@ -86,6 +86,8 @@ const (
 	OpLoyaltyTier  Operation = 75
 	OpImportAnswer Operation = 69
 	OpBeyondLimit  Operation = 76
+	OpRequest      Operation = 77
+	OpKept         Operation = 78
 
 	OpBranch Operation = 90
 	OpTill   Operation = 91

@@ -31,6 +31,8 @@ type Publishing struct {
 	id       core.Identity
 	pool     *offers.CodePool // nil for a code that the request names
 	want     int
+	kept     shard.Spans       // of the codes that the pool leaves out
+	issued   int64             // when a code was made that the request names and nobody has
 	taken    []shard.CodePlace // out of the pool, and undecided
 	body     shard.Publish
 	spec     shard.Spec        // of new codes
@@ -177,6 +179,9 @@ func (n *Publishing) named(ctx context.Context) error {
 			return core.Field(n.C, wire.KeyInvalidPublishParams, "voucher", "excludes campaign, unless it is one code of that campaign")
 		}
 	}
+	if v.Holder == (coupon.ID{}) {
+		n.issued = v.Created
+	}
 	n.want, n.body.Once, n.body.Named = 1, false, true
 	n.body.Codes = []shard.CodePlace{{Slot: v.Slot, Ordinal: v.Ordinal}}
 	n.body.Shared = v.Holder == (coupon.ID{}) && !v.IsGift && v.Limit != 1 && v.Mask&shard.SpecHolderOnly == 0 &&
@@ -205,7 +210,7 @@ func (n *Publishing) ofCampaign(ctx context.Context) (err error) {
 	case n.body.Once && n.want > 1:
 		return core.Field(n.C, wire.KeyInvalidPublishParams, "campaign.count", "must be 1 where a customer gets one code only (join_once)")
 	}
-	n.pool = n.E.offers.CodePools.Of(n.Group, n.campaign.Ordinal, n.body.Shared)
+	n.openPool(n.E.offers.KeptSpans(n.E.core.Catalog.View(), n.campaign))
 	if n.campaign.Type == wire.CampaignAutoUpdate {
 		if n.spec, err = n.E.offers.CompileSpec(n.C, n.P, n.campaign, &wire.VoucherCreate{}); err != nil {
 			return err
@@ -255,6 +260,9 @@ func (n *Publishing) propose(ctx context.Context) (shard.Reply, error) {
 			return shard.Reply{}, core.Missing(n.C, "campaign", n.campaign.ID)
 		} else if n.campaign = now; !now.Active {
 			return shard.Reply{}, core.Refused(n.C, coupon.VoucherDisabled, "The campaign is disabled")
+		}
+		if again, err := n.leaveKept(v); again || err != nil {
+			return shard.Reply{Outcome: coupon.Stale}, err
 		}
 	}
 	body := n.body
@@ -313,6 +321,9 @@ func (n *Publishing) settle(ctx context.Context, r *shard.Reply) (done bool, err
 
 func (n *Publishing) empty() error {
 	e := core.Fail(n.C, wire.KeyNoVoucherSuitableForPublishing, "Every code of the campaign "+n.campaign.Name+" is taken")
+	if len(n.kept) > 0 {
+		e.Details += ", or kept for a file"
+	}
 	e.ResourceID, e.ResourceType = n.campaign.ID, "campaign"
 	return e
 }

@@ -1,11 +1,15 @@
 package handout
 
 import (
+	"slices"
 	"time"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // What a campaign says of its publications.
@@ -32,4 +36,23 @@ func (n *Publishing) lasts() error {
 	at := max(now, n.E.core.Clock.UnixMilli())
 	n.body.Lasts = span.After(time.UnixMilli(at).In(n.E.offers.ZoneOf(n.P, c)), 1).UnixMilli() - at
 	return nil
+}
+
+// openPool finds the free codes that no file keeps.
+func (n *Publishing) openPool(kept shard.Spans) {
+	n.kept, n.pool = kept, n.E.offers.CodePools.Of(n.Group, n.campaign.Ordinal, n.body.Shared, kept)
+}
+
+// leaveKept looks at the files of the campaign, in the catalog that the command names: the shard refuses it if there is a
+// newer one. again says that other codes have to be offered.
+func (n *Publishing) leaveKept(v catalog.View) (again bool, err error) {
+	switch kept := n.E.offers.KeptSpans(v, n.campaign); {
+	case n.pool == nil && kept.Has(n.issued):
+		return false, core.Fail(n.C, wire.KeyNoVoucherSuitableForPublishing, "The code is kept for a file")
+	case n.pool != nil && !slices.Equal(kept, n.kept):
+		n.letGo()
+		n.openPool(kept)
+		return true, nil
+	}
+	return false, nil
 }

@@ -31,6 +31,11 @@ type Above struct {
 	EndCards func(ctx context.Context, o *ShopOrder) error
 	// SpentOfCards is how much their holders have spent of some of the cards that an order has sold, by their places in the list.
 	SpentOfCards func(o *ShopOrder, cards []shard.SoldCard, which []int) (int64, error)
+	// Deciders counts the people who can release.
+	Deciders func() int
+	// SentAgain reports a call that brings a file which was released, and JobBegun is told of every job that a caller begins.
+	SentAgain func(c *core.Call, n *core.Need) bool
+	JobBegun  func(ctx context.Context, c *core.Call, job string)
 }
 
 // noteUnknown says so where err is about a code that does not exist.

@@ -53,6 +53,11 @@ func (e *Offers) whoDid(c *core.Call, v catalog.View, actor uint32) *wire.Actor 
 	return out
 }
 
+// WhoDid is whoDid for the parts above.
+func (e *Offers) WhoDid(c *core.Call, v catalog.View, actor uint32) *wire.Actor {
+	return e.whoDid(c, v, actor)
+}
+
 // formerMember is what stays of somebody who has left the team: whatever she did is still hers.
 type formerMember struct {
 	ID    string `json:"id"`

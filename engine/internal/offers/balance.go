@@ -49,10 +49,7 @@ func (e *Offers) ChangeBalanceUntil(ctx context.Context, c core.Call, ref string
 	if err != nil {
 		return nil, err
 	}
-	if !l.View.IsGift {
-		return nil, core.Field(&c, wire.KeyInvalidAddBalanceParams, "", "The voucher is no card: it has no balance")
-	}
-	if err := inCurrency(&c, wire.KeyInvalidAddBalanceParams, "currency", req.Currency, l.View.Currency); err != nil {
+	if err := e.mayChangeBalance(&c, l, req); err != nil {
 		return nil, err
 	}
 	back, err := e.Above.Goodwill(ctx, &c, &l.View, amount, req.Reason, id)
@@ -89,6 +86,17 @@ func (e *Offers) ChangeBalanceUntil(ctx context.Context, c core.Call, ref string
 		}
 	}
 	return out, err
+}
+
+// mayChangeBalance refuses a code that is no card, another currency, and what needs a second person.
+func (e *Offers) mayChangeBalance(c *core.Call, l *shard.Look, req *wire.BalanceChange) error {
+	if !l.View.IsGift {
+		return core.Field(c, wire.KeyInvalidAddBalanceParams, "", "The voucher is no card: it has no balance")
+	}
+	if err := inCurrency(c, wire.KeyInvalidAddBalanceParams, "currency", req.Currency, l.View.Currency); err != nil {
+		return err
+	}
+	return e.mayTopUp(c, l, req.Amount.Value)
 }
 
 // leftOn says what is on a card from which more was to be taken.

@@ -115,6 +115,9 @@
 //	branch_terms.go           codes that hold in some branches, and the budget of each
 //	giving.go                 who may give money or points away
 //	giving_cards.go           who may make, change or hand out cards that have money or points
+//	release.go                which changes need a second person
+//	release_campaign.go       which changes of campaigns do
+//	kept.go                   codes that are kept for a file
 //
 // Campaigns and their promotions:
 //

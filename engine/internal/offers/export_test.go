@@ -3,7 +3,6 @@ package offers
 import (
 	"context"
 
-	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/shard"
@@ -72,10 +71,6 @@ func (e *Offers) DrawnBy(c core.Call, n int) (texts []string, _ error) {
 		texts = append(texts, string(text))
 	}
 	return texts, nil
-}
-
-func (e *Offers) WhoDid(c *core.Call, v catalog.View, actor uint32) *wire.Actor {
-	return e.whoDid(c, v, actor)
 }
 
 func (r *Redemption) InCollection(collection string, line int) (in, known bool) {

@@ -43,6 +43,7 @@ type Offers struct {
 	LoyaltyTiers core.DocumentCache[LoyaltyTierContent]
 
 	CodePools        codePools
+	kept             core.DocumentCache[keptContent]
 	Zones            zones
 	pool             sync.Pool // of *redemption
 	liveViews        liveViews
@@ -58,7 +59,7 @@ func New(c *core.Core, n *node.Node, publicURL string) *Offers {
 	e := &Offers{core: c, node: n, Above: alone, PublicURL: publicURL, Metrics: newMetrics(c.Registerer)}
 	e.shopperLanguages = withAdded(c.Languages)
 	e.Rules.Most, e.sets.Most = rulesDecodedMax, setsDecodedMax
-	c.Allows, c.Owed = e.MayGiveBy, append(c.Owed, e.endCampaigns)
+	c.Allows, c.Releases, c.Owed = e.MayGiveBy, e.mayWithoutReleaseBy, append(c.Owed, e.endCampaigns)
 	n.KeepsJournal, n.BeforeErasing = e.GiveBacks.stuck, e.beginTexts
 	return e
 }
@@ -66,6 +67,9 @@ func New(c *core.Core, n *node.Node, publicURL string) *Offers {
 // alone is Above without any other part.
 var alone = Above{
 	UnknownCode: func(*core.Call) {},
+	Deciders:    func() int { return 0 },
+	SentAgain:   func(*core.Call, *core.Need) bool { return false },
+	JobBegun:    func(context.Context, *core.Call, string) {},
 	WrongGuess:  func(*core.Call, uint64) {},
 	Goodwill: func(context.Context, *core.Call, *shard.CodeView, int64, string, core.Identity) (func(), error) {
 		return func() {}, nil

@@ -21,6 +21,7 @@ type poolName struct {
 	shard    int
 	campaign uint32
 	shared   bool
+	kept     string // the spans of codes that files keep
 }
 
 const (
@@ -30,16 +31,16 @@ const (
 	poolCodesMax = 256
 )
 
-func (p *codePools) Of(g *core.ShardGroup, campaign uint32, shared bool) *CodePool {
+func (p *codePools) Of(g *core.ShardGroup, campaign uint32, shared bool, kept shard.Spans) *CodePool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	name := poolName{g.Index, campaign, shared}
+	name := poolName{g.Index, campaign, shared, kept.String()}
 	pool := p.pools[name]
 	if pool == nil {
 		if p.pools == nil || len(p.pools) >= poolsMax {
 			p.pools = map[poolName]*CodePool{}
 		}
-		pool = &CodePool{search: shard.FreeCodes{Campaign: campaign, Shared: shared}, changed: make(chan struct{})}
+		pool = &CodePool{search: shard.FreeCodes{Campaign: campaign, Shared: shared, Among: kept.Lacks}, changed: make(chan struct{})}
 		p.pools[name] = pool
 	}
 	return pool
@@ -47,11 +48,11 @@ func (p *codePools) Of(g *core.ShardGroup, campaign uint32, shared bool) *CodePo
 
 // hasFree reports whether a campaign has a code to give on a shard. Beyond poolsMax campaigns it
 // says yes: to look through all of their codes for each question would take too long.
-func (p *codePools) hasFree(g *core.ShardGroup, campaign uint32, shared bool) bool {
+func (p *codePools) hasFree(g *core.ShardGroup, campaign uint32, shared bool, kept shard.Spans) bool {
 	p.mu.Lock()
-	unknown := len(p.pools) >= poolsMax && p.pools[poolName{g.Index, campaign, shared}] == nil
+	unknown := len(p.pools) >= poolsMax && p.pools[poolName{g.Index, campaign, shared, kept.String()}] == nil
 	p.mu.Unlock()
-	return unknown || p.Of(g, campaign, shared).hasFree(g.State)
+	return unknown || p.Of(g, campaign, shared, kept).hasFree(g.State)
 }
 
 // CodePool has free codes of one campaign in one shard.
@@ -112,7 +113,7 @@ func (p *CodePool) find(s *shard.Shard, n int) {
 		if p.out > 0 || !p.again && s.Reopened(p.search.Campaign) <= p.since {
 			return
 		}
-		p.search = shard.FreeCodes{Campaign: p.search.Campaign, Shared: p.search.Shared}
+		p.search = shard.FreeCodes{Campaign: p.search.Campaign, Shared: p.search.Shared, Among: p.search.Among}
 		p.free, p.again, p.since = nil, false, s.LastSeq()
 	}
 }

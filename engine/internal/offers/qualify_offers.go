@@ -113,7 +113,7 @@ func (q *Qualification) canGive(campaign uint32) bool {
 	}
 	home := q.customer.Home(q.E)
 	return c.Type == wire.CampaignAutoUpdate || q.E.CodesOf(c) > 0 && slices.ContainsFunc(q.E.core.Shards, func(g *core.ShardGroup) bool {
-		return (home == nil || g == home) && q.E.CodePools.hasFree(g, campaign, IsShared(c))
+		return (home == nil || g == home) && q.E.CodePools.hasFree(g, campaign, IsShared(c), q.E.KeptSpans(q.View, c))
 	})
 }
 

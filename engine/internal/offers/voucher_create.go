@@ -158,6 +158,9 @@ func (n *creation) prepare(ctx context.Context) (err error) {
 	if n.spec, err = n.e.CompileSpec(n.c, n.p, n.campaign, n.req); err != nil {
 		return err
 	}
+	if err = n.e.mayMakeCard(n.c, n.p, n.campaign, n.req); err != nil {
+		return err
+	}
 	if n.campaign == nil && DefaultsOf(n.p).liftsLimit(&n.req.Redemption) {
 		n.spec.Mask, n.spec.Limit = n.spec.Mask|shard.SpecLimit, shard.Unlimited
 	}

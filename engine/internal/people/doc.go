@@ -44,6 +44,8 @@
 //	staff_mails.go       links by mail, also for a forgotten password
 //	staff_goodwill.go    how much goodwill somebody of support gives in a day
 //	saved_filters.go     filters of lists that members have named
+//	requests.go          what one person asks for: made, and read
+//	requests_decide.go   how another one decides it, and it is done once
 //
 // The page of a customer:
 //

@@ -52,6 +52,9 @@ func (e *People) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCre
 	if err == nil {
 		err = e.mayMakeKey(&c, req)
 	}
+	if err == nil {
+		body.Maker, err = e.makerOf(ctx, &c)
+	}
 	if err != nil {
 		reply, err = e.core.InsteadOf(ctx, err, &c, core.OpCreate, req, body)
 	} else {
@@ -157,7 +160,8 @@ func (e *People) RotateKey(ctx context.Context, c core.Call, id string) (*wire.A
 	}
 	token := core.RandomText(core.TokenBytes)
 	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpUpdate, struct{ Rotate string }{id}, &catalog.RotateKey{
-		Project: k.Project, Key: k.Ordinal, Token: sha256.Sum256([]byte(token)), PreviousUntil: math.MaxInt64, NoteEnded: true})
+		Project: k.Project, Key: k.Ordinal, Token: sha256.Sum256([]byte(token)), PreviousUntil: math.MaxInt64, NoteEnded: true,
+		Unmade: k.Maker != 0 && k.Maker != personOf(e.core.Catalog.View(), e.core.Actor(&c))})
 	if err != nil {
 		return nil, err
 	}

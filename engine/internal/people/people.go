@@ -2,6 +2,7 @@ package people
 
 import (
 	"context"
+	"sync/atomic"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/handout"
@@ -19,6 +20,8 @@ type People struct {
 
 	// Track keeps an event of a customer.
 	Track func(ctx context.Context, c core.Call, req *wire.CustomEvent) (*wire.CustomEventAnswer, error)
+	// Export begins a file.
+	Export func(ctx context.Context, c core.Call, req *wire.ExportCreate) (*wire.Export, error)
 
 	guesses    *guesses  // of codes, with public keys
 	publicActs actCounts // of public keys
@@ -32,6 +35,8 @@ type People struct {
 	mailQueue     mailQueue
 	lateMails     chan *lateMail
 	portalEnds    core.DocumentCache[portalEndsBody]
+	requests      core.DocumentCache[requestBody]
+	repeater      atomic.Pointer[Repeater] // nil until there is a server
 }
 
 // New returns it for what is on offer. by is nil without a mail server; shown keeps mails for the console.

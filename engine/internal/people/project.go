@@ -58,6 +58,9 @@ func (e *People) UpdateProject(ctx context.Context, c core.Call, req *wire.Proje
 	if err := e.patchSettings(&c, req, body); err != nil {
 		return nil, err
 	}
+	if err := e.patchReleases(&c, req.Releases, body); err != nil {
+		return nil, err
+	}
 	if err := patchEvaluation(&c, offers.ProjectOf(&c, e.core.Catalog.View()), req, body); err != nil {
 		return nil, err
 	}
@@ -149,6 +152,7 @@ func renderProject(p *catalog.Project) *wire.Project {
 		NotGoods:  wire.NotGoods{Shipping: orEmpty(p.Shipping), Fees: orEmpty(p.Fees)},
 		CreatedAt: wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
 	out.QuestionsStopImports, out.SessionsTakeOver = p.QuestionsStop, p.SessionsTakeOver
+	out.Releases = offers.ReleasesShown(p.Releases)
 	if p.GoodwillADay != 0 {
 		out.GoodwillADay = wire.Some(p.GoodwillADay)
 	}

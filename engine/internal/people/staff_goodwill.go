@@ -55,9 +55,9 @@ func (e *People) GiveGoodwill(ctx context.Context, c *core.Call, card *shard.Cod
 	if role == 0 || role.May(staff.Balances, staff.Change) {
 		return func() {}, nil
 	}
-	_, member, err := e.ofStaff(c)
-	if err != nil {
-		return nil, err
+	member := e.core.Catalog.View().Document(personOf(e.core.Catalog.View(), e.core.Actor(c))) // what was released has no session
+	if member == nil {
+		return nil, core.Fail(c, wire.KeyUnauthorized, "Nobody has signed in")
 	}
 	p := offers.ProjectOf(c, e.core.Catalog.View())
 	switch {

@@ -6,7 +6,7 @@ import (
 
 // Lead is the work of the node that leads.
 func (e *People) Lead() []func(context.Context) {
-	return []func(context.Context){e.runMails}
+	return []func(context.Context){e.runMails, e.runRequests}
 }
 
 // Begin begins the work of each node.

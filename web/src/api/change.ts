@@ -3,7 +3,7 @@ type Resource =
   | 'audit' | 'automations' | 'beyond-limit' | 'branches' | 'campaigns' | 'codes' | 'collections' | 'consents' | 'customers' | 'events' | 'exports' | 'filters' | 'found'
   | 'gift-cards' | 'guessers' | 'imports' | 'jobs' | 'keys' | 'links' | 'mail-texts' | 'mails' | 'nodes' | 'orders'
   | 'preflight' | 'products' | 'project' | 'projects' | 'promotions' | 'provider' | 'publications' | 'redemptions'
-  | 'refusals' | 'rules' | 'segments' | 'session' | 'sessions' | 'sinks' | 'sources' | 'team' | 'webhooks' | 'words'
+  | 'refusals' | 'requests' | 'rules' | 'segments' | 'session' | 'sessions' | 'sinks' | 'sources' | 'team' | 'webhooks' | 'words'
 
 export type Key = readonly [Resource, ...unknown[]]
 

@@ -51,12 +51,20 @@ export function workIn(id: string) {
   project = id
 }
 
+// A change may turn out to need a second person. Then it is sent once more, as it was.
+const copies = new WeakMap<Request | Response, Request>()
+
 client.use({
   onRequest({ request }) {
     // A customer's page may be in a frame that has no storage, and is of one project anyway.
     const id = /\/(staff\/v1\/(?!audit)|management\/v1\/|portal\/v1\/)/.test(request.url) ? '' : chosenProject()
     if (id) request.headers.set('X-Scrip-Project', id)
+    if (request.method !== 'GET') copies.set(request, request.clone())
     return request
+  },
+  onResponse({ request, response }) {
+    const copy = copies.get(request)
+    if (copy && response.status === 403) copies.set(response, copy)
   },
 })
 
@@ -64,7 +72,7 @@ export const api = client
 
 /** What the server refused. The status 0 is a server that was not reached, and -1 an answer that is not its own. */
 export class Refused extends Error {
-  constructor(readonly answer: ApiError | undefined, readonly status: number) {
+  constructor(readonly answer: ApiError | undefined, readonly status: number, readonly request?: Request) {
     super(answer?.details || answer?.message || '')
   }
 }
@@ -79,7 +87,7 @@ export async function ask<T>(request: Promise<Answer<T>>): Promise<T> {
   } catch (e) {
     throw new Refused(undefined, e instanceof SyntaxError ? -1 : 0)
   }
-  if (!answer.response.ok) throw new Refused(answer.error as ApiError | undefined, answer.response.status)
+  if (!answer.response.ok) throw new Refused(answer.error as ApiError | undefined, answer.response.status, copies.get(answer.response))
   return answer.data as T
 }
 

@@ -19,7 +19,7 @@ export const en = {
   mailKinds: {
     invitation: 'Invitation to the team', reset: 'New password', sign_in_code: 'Code for customers',
     webhook_ended: 'A webhook was switched off', webhook_refused: 'Events do not arrive at a webhook',
-    source_stopped: 'Commands from a queue wait', gift_card: 'A gift card that was bought', gift_card_page: 'A gift card to print',
+    source_stopped: 'Commands from a queue wait', request_waits: 'A request waits', request_answered: 'A request was answered', gift_card: 'A gift card that was bought', gift_card_page: 'A gift card to print',
     birthday: 'Code on a birthday', after_order: 'Code after an order', absence: 'Code after a long absence', balance_ends: 'A gift card ends soon', points_end: 'Points end soon',
     code_ends: 'A code ends soon', budget: 'A budget runs out', stop_page: 'Page that ends messages', stopped_page: 'Page after messages were ended',
   } as Record<string, string>,
@@ -63,7 +63,7 @@ export const en = {
   } as Record<string, string>,
   auditAreas: {
     campaign: 'Campaigns', voucher: 'Codes and balances', vouchers: 'Many codes at once', validation_rule: 'Rules', promotion_tier: 'Promotions', product: 'Products', segment: 'Segments',
-    customer: 'Customers', project: 'Settings', key: 'Keys', staff_member: 'Team', staff_session: 'Sign-ins', mail_text: 'Texts of mails', automations: 'Automations', branch: 'Branches', till: 'Tills', job: 'Jobs', code_list: 'Lists of codes', pin_list: 'Lists of PINs',
+    customer: 'Customers', project: 'Settings', key: 'Keys', staff_member: 'Team', staff_session: 'Sign-ins', mail_text: 'Texts of mails', automations: 'Automations', branch: 'Branches', till: 'Tills', job: 'Jobs', request: 'Requests', kept_codes: 'Codes kept for files', code_list: 'Lists of codes', pin_list: 'Lists of PINs',
   } as Record<string, string>,
   /** What the log has, and nobody looks for. */
   auditOthers: {
@@ -153,7 +153,7 @@ export const de: typeof en = {
   mailKinds: {
     invitation: 'Einladung ins Team', reset: 'Neues Passwort', sign_in_code: 'Code für Kunden',
     webhook_ended: 'Ein Webhook wurde abgeschaltet', webhook_refused: 'Ereignisse kommen bei einem Webhook nicht an',
-    source_stopped: 'Befehle aus einer Queue warten', gift_card: 'Eine gekaufte Geschenkkarte', gift_card_page: 'Eine Geschenkkarte zum Ausdrucken',
+    source_stopped: 'Befehle aus einer Queue warten', request_waits: 'Eine Anfrage wartet', request_answered: 'Eine Anfrage ist beantwortet', gift_card: 'Eine gekaufte Geschenkkarte', gift_card_page: 'Eine Geschenkkarte zum Ausdrucken',
     birthday: 'Code zum Geburtstag', after_order: 'Code nach einer Bestellung', absence: 'Code nach langer Pause', balance_ends: 'Eine Geschenkkarte läuft bald ab', points_end: 'Punkte verfallen bald',
     code_ends: 'Ein Code läuft bald ab', budget: 'Ein Budget geht zur Neige', stop_page: 'Seite zum Abbestellen', stopped_page: 'Seite nach dem Abbestellen',
   },
@@ -196,7 +196,7 @@ export const de: typeof en = {
   },
   auditAreas: {
     campaign: 'Kampagnen', voucher: 'Codes und Guthaben', vouchers: 'Viele Codes auf einmal', validation_rule: 'Regeln', promotion_tier: 'Aktionen', product: 'Produkte', segment: 'Segmente',
-    customer: 'Kunden', project: 'Einstellungen', key: 'Schlüssel', staff_member: 'Team', staff_session: 'Anmeldungen', mail_text: 'Texte der Mails', automations: 'Automatik', branch: 'Filialen', till: 'Kassen', job: 'Aufgaben', code_list: 'Listen von Codes', pin_list: 'Listen von PINs',
+    customer: 'Kunden', project: 'Einstellungen', key: 'Schlüssel', staff_member: 'Team', staff_session: 'Anmeldungen', mail_text: 'Texte der Mails', automations: 'Automatik', branch: 'Filialen', till: 'Kassen', job: 'Aufgaben', request: 'Anfragen', kept_codes: 'Zurückgelegte Codes', code_list: 'Listen von Codes', pin_list: 'Listen von PINs',
   },
   auditOthers: {
     cluster: 'Server', node: 'Server', sku: 'Varianten', product_collection: 'Sammlungen', former_collection: 'Sammlungen', members: 'Einträge einer Liste', category: 'Kategorien', metadata_schema: 'Felder der Notizen',

@@ -6,7 +6,8 @@ import { forms } from './forms'
 import { office } from './office'
 import { rarely } from './rarely'
 import { refused } from './refused'
+import { requests } from './requests'
 import { systems } from './systems'
 
 /** What the server says, in German. web/said_test.go says which sentences have none. */
-export const germanSentences: Record<string, string> = { ...branches, ...counter, ...office, ...refused, ...rarely, ...forms, ...columns, ...files, ...systems }
+export const germanSentences: Record<string, string> = { ...branches, ...counter, ...office, ...refused, ...requests, ...rarely, ...forms, ...columns, ...files, ...systems }

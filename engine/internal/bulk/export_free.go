@@ -1,0 +1,58 @@
+package bulk
+
+import (
+	"context"
+	"encoding/json"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// An export may be of the codes of a campaign that nobody has, and keep them: see offers/kept.go.
+
+func isOfFreeCodes(req *wire.ExportCreate) bool {
+	return req.FreeCodes || req.KeepCodes || req.KeptID != ""
+}
+
+// chooseFree says in an export which codes it is of, and keeps them if it asks for that.
+func (e *Bulk) chooseFree(ctx context.Context, c *core.Call, x *exportContent) error {
+	req := &x.Request
+	switch {
+	case req.ExportedObject != "voucher" || req.Parameters.CampaignID == "":
+		return core.Field(c, wire.KeyInvalidPayload, "parameters.campaign_id", "is required for a file of free codes, whose exported_object is voucher")
+	case req.KeepCodes && (len(req.Parameters.Filters) > 0 || req.KeptID != ""):
+		return core.Field(c, wire.KeyInvalidPayload, "keep_codes", "keeps all free codes of the campaign, and excludes filters and kept_id")
+	}
+	if err := e.core.VersionFor(ctx, keptVersion); err != nil {
+		return core.Replication(c, err)
+	}
+	m, err := e.offers.CampaignOfFile(ctx, c, req.Parameters.CampaignID, core.RoleUser)
+	if err != nil {
+		return err
+	}
+	switch x.FreeOf = m.Ordinal; {
+	case req.KeepCodes:
+		x.Kept, x.Issued, err = e.offers.Keep(ctx, c, m, req.Purpose)
+	case req.KeptID != "":
+		x.Kept = req.KeptID
+		x.Issued, err = e.offers.KeptFor(c, m, req.KeptID)
+	default:
+		x.Issued = e.offers.FreeSpans(e.core.Catalog.View(), m)
+	}
+	return err
+}
+
+// keptVersion is the active version from which every node leaves the other codes out of such a file.
+const keptVersion = 3
+
+// belongs reports whether an object is for the file.
+func (e *Bulk) belongs(x *exportContent, object []byte) (bool, error) {
+	if x.FreeOf == 0 {
+		return true, nil
+	}
+	var code wire.IDRef
+	if err := json.Unmarshal(object, &code); err != nil {
+		return false, err
+	}
+	return e.offers.IsFreeIn(e.core.Catalog.View().Campaign(x.FreeOf), x.Issued, code.ID), nil
+}

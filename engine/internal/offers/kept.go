@@ -1,0 +1,200 @@
+package offers
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"unicode/utf8"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Codes that are kept for a file are not handed out. A file has all codes of its campaign that were free when it was made, so it
+// is enough to say when these were issued: one small document for a campaign, however many codes it has. The document raises the
+// campaign's fence, so no publication that has not seen it is written after it (P7).
+
+var keptKind = core.DocumentKind{Kind: catalog.DocumentKept, Name: "file", Op: core.OpKept, Invalid: wire.KeyInvalidPayload, Fence: catalog.CampaignFence}
+
+// keptFilesMax and purposeCharsMax keep them within a document.
+const keptFilesMax, purposeCharsMax = 20, 100
+
+type keptContent struct {
+	Files []keptFile `json:"files"`
+}
+
+type keptFile struct {
+	ID      string      `json:"id"`
+	Purpose string      `json:"purpose,omitempty"`
+	By      uint32      `json:"by,omitempty"`
+	At      int64       `json:"at"`
+	Issued  shard.Spans `json:"issued"`
+}
+
+// keptOf reads the files of a campaign; the document is nil if there never was one.
+func (e *Offers) keptOf(v catalog.View, m *catalog.Campaign) (*catalog.Document, []keptFile) {
+	d, _ := v.DocumentByRef(m.Project, keptKind.Kind, m.ID)
+	if content, ok := e.kept.Of(d); ok {
+		return d, content.Files
+	}
+	return d, nil
+}
+
+// KeptSpans says when the codes of a campaign were issued that are kept.
+func (e *Offers) KeptSpans(v catalog.View, m *catalog.Campaign) (all shard.Spans) {
+	_, files := e.keptOf(v, m)
+	for i := range files {
+		all = append(all, files[i].Issued...)
+	}
+	return all
+}
+
+// FreeSpans says when those were issued that there are now, and are not kept.
+func (e *Offers) FreeSpans(v catalog.View, m *catalog.Campaign) (free shard.Spans) {
+	kept, after, now := e.KeptSpans(v, m), int64(0), int64(0)
+	slices.SortFunc(kept, func(a, b shard.Span) int { return cmp.Compare(a.After, b.After) })
+	for _, g := range e.core.Shards {
+		now = max(now, g.State.Now())
+	}
+	for _, s := range append(kept, shard.Span{After: now}) {
+		if s.After > after {
+			free = append(free, shard.Span{After: after, Until: s.After})
+		}
+		after = s.Until
+	}
+	return free
+}
+
+// CountFree counts the codes of a campaign that nobody has, of those that were issued in some spans.
+func (e *Offers) CountFree(m *catalog.Campaign, in shard.Spans) (n int64) {
+	var found []shard.CodePlace
+	for _, g := range e.core.Shards {
+		search := shard.FreeCodes{Campaign: m.Ordinal, Shared: IsShared(m), Among: in.Has}
+		for done := false; !done; n += int64(len(found)) {
+			found, done = search.Find(g.State, found[:0], poolCodesMax)
+		}
+	}
+	return n
+}
+
+// IsFreeIn reports a code that CountFree counts.
+func (e *Offers) IsFreeIn(m *catalog.Campaign, in shard.Spans, id string) bool {
+	var l shard.Look
+	r := e.Resolve(e.core.Catalog.View().Project(m.Project), id, nil)
+	r.Look(&l)
+	return l.View.Found && in.Has(l.View.Created) && r.Group.State.IsFree(shard.CodePlace{Slot: l.View.Slot, Ordinal: l.View.Ordinal}, IsShared(m))
+}
+
+// CampaignOfFile finds a campaign for a file of its codes, with all codes that were acknowledged.
+func (e *Offers) CampaignOfFile(ctx context.Context, c *core.Call, ref, role string) (*catalog.Campaign, error) {
+	m, err := e.FindCampaign(ctx, c, ref, role)
+	for i := 0; err == nil && i < len(e.core.Shards); i++ {
+		err = e.core.Current(ctx, c, e.core.Shards[i].Log)
+	}
+	return m, err
+}
+
+// MayKeep refuses a campaign of which no code can be kept.
+func MayKeep(c *core.Call, m *catalog.Campaign) error {
+	if IsShared(m) {
+		return core.Field(c, wire.KeyInvalidPayload, "keep_codes", "is for codes that one customer gets alone, and this one is for everybody")
+	}
+	return nil
+}
+
+// Keep keeps the free codes of a campaign for a file, and says when they were issued. A retry finds those of its first attempt.
+func (e *Offers) Keep(ctx context.Context, c *core.Call, m *catalog.Campaign, purpose string) (id string, issued shard.Spans, err error) {
+	if err := MayKeep(c, m); err != nil {
+		return "", nil, err
+	}
+	key := e.core.Identify(c, core.OpKept, 0).Key
+	id = fmt.Sprintf("file_%016x", key.Hi)
+	err = e.editKept(ctx, c, m, func(v catalog.View, files []keptFile) ([]keptFile, error) {
+		if i := slices.IndexFunc(files, func(f keptFile) bool { return f.ID == id }); i >= 0 {
+			issued = files[i].Issued
+			return files, nil
+		}
+		if len(files) >= keptFilesMax {
+			return nil, core.Field(c, wire.KeyInvalidPayload, "keep_codes", fmt.Sprintf("is for %d files of a campaign at most", keptFilesMax))
+		}
+		if issued = e.FreeSpans(v, m); e.CountFree(m, issued) == 0 {
+			return nil, NoneFree(c)
+		}
+		return append(files, keptFile{ID: id, Purpose: string([]rune(purpose)[:min(utf8.RuneCountInString(purpose), purposeCharsMax)]), By: e.core.Doer(c), At: e.core.DayOf(v), Issued: issued}), nil
+	})
+	return id, issued, err
+}
+
+// NoneFree refuses a file that would be empty.
+func NoneFree(c *core.Call) error {
+	return core.Fail(c, wire.KeyNoVoucherSuitableForPublishing, "No code of the campaign is free")
+}
+
+// KeptFor says when the codes of a file were issued.
+func (e *Offers) KeptFor(c *core.Call, m *catalog.Campaign, id string) (shard.Spans, error) {
+	_, files := e.keptOf(e.core.Catalog.View(), m)
+	if i := slices.IndexFunc(files, func(f keptFile) bool { return f.ID == id }); i >= 0 {
+		return files[i].Issued, nil
+	}
+	return nil, core.Missing(c, keptKind.Name, id)
+}
+
+// FreeKeptCodes lets the codes that were kept for a file be handed out again.
+func (e *Offers) FreeKeptCodes(ctx context.Context, c core.Call, campaign, id string) error {
+	m, err := e.FindCampaign(ctx, &c, campaign, core.RoleUser)
+	if err != nil {
+		return err
+	}
+	if _, err := e.KeptFor(&c, m, id); err != nil {
+		return err
+	}
+	return e.editKept(ctx, &c, m, func(_ catalog.View, files []keptFile) ([]keptFile, error) {
+		return slices.DeleteFunc(files, func(f keptFile) bool { return f.ID == id }), nil
+	})
+}
+
+// editKept changes the files of a campaign. edit runs again when somebody else has changed them meanwhile.
+func (e *Offers) editKept(ctx context.Context, c *core.Call, m *catalog.Campaign, edit func(catalog.View, []keptFile) ([]keptFile, error)) error {
+	keyless := *c
+	keyless.Key = ""
+	for range core.EditAttemptsMax {
+		v := e.core.Catalog.View()
+		old, files := e.keptOf(v, m)
+		files, err := edit(v, slices.Clone(files))
+		if err != nil {
+			return err
+		}
+		put := &catalog.PutDocument{Key: m.ID, Campaign: m.Ordinal, Body: json.RawMessage(textOf(&keptContent{Files: files}))}
+		if old != nil {
+			put.Document, put.Basis = old.Ordinal, old.Version
+		}
+		if _, err := e.core.PutDocument(ctx, &keyless, keptKind, put.Body, put); !core.IsOvertaken(err) {
+			return err
+		}
+	}
+	return core.Fail(c, wire.KeyUnavailable, "The files of the campaign kept changing under the request; try again")
+}
+
+// KeptCodes says how many codes of a campaign are free, and for which files others are kept.
+func (e *Offers) KeptCodes(ctx context.Context, c core.Call, campaign string) (*wire.KeptCodes, error) {
+	m, err := e.CampaignOfFile(ctx, &c, campaign, core.RoleViewer)
+	if err != nil {
+		return nil, err
+	}
+	v := e.core.Catalog.View()
+	out := &wire.KeptCodes{Object: "kept_codes", Free: e.CountFree(m, e.FreeSpans(v, m)), Files: []wire.KeptFile{}}
+	_, files := e.keptOf(v, m)
+	for _, f := range slices.Backward(files) {
+		one := wire.KeptFile{ID: f.ID, Purpose: f.Purpose, Codes: e.CountFree(m, f.Issued), By: e.whoDid(&c, v, f.By), CreatedAt: wire.Time(f.At)}
+		for _, s := range f.Issued {
+			one.Made = append(one.Made, wire.KeptSpan{After: wire.Time(s.After), Until: wire.Time(s.Until)})
+		}
+		out.Kept, out.Files = out.Kept+one.Codes, append(out.Files, one)
+	}
+	out.Taken = max(0, e.CodesOf(m)-out.Free-out.Kept)
+	return out, nil
+}

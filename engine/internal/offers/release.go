@@ -1,0 +1,318 @@
+package offers
+
+import (
+	"cmp"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A project may want a second person for some changes. Each such change is described as a core.Need, and passes
+// mayWithoutRelease: when it is asked for, and again when it is carried out, where it has to be the one that was shown.
+
+// mayWithoutRelease refuses a change that has to be released, and one that is not what was released. n may be nil.
+func (e *Offers) mayWithoutRelease(c *core.Call, n *core.Need) error {
+	proof := core.Proof(&c.Caller)
+	switch r := proof.Release; {
+	case n == nil || r != nil && r.Met:
+		return nil
+	case r != nil && !SameNeed(r.Shown, n):
+		return core.Fail(c, wire.KeyOutdatedCopy, "What the request is about has changed since it was made")
+	case r != nil:
+		r.Met = true
+		return nil
+	case n.Kind == "" || n.ByJob && e.Above.SentAgain(c, n):
+		return nil
+	}
+	core.Needs(c, n)
+	return core.Fail(c, wire.KeyReleaseRequired, releaseReasons[n.Kind])
+}
+
+var releaseReasons = map[string]string{
+	wire.RequestCampaign: "A second person releases a campaign that starts, or is to give more",
+	wire.RequestBudget:   "A second person releases such a budget",
+	wire.RequestCard:     "A second person releases a card with so much on it",
+	wire.RequestCodes:    "A second person releases a change of so many codes",
+	wire.RequestSetting:  "A second person releases that less has to be released",
+}
+
+// SameNeed reports the same change of the same state, whatever the project asks for by now.
+func SameNeed(shown, now *core.Need) bool {
+	a, b := *shown, *now
+	a.Kind, b.Kind = "", ""
+	return textOf(&a) == textOf(&b)
+}
+
+// releasesFor is what the project wants released of a call; false if nothing has to be looked at. What the server does by
+// itself follows from something that was released, and a program that embeds the engine is above all people.
+func (e *Offers) releasesFor(c *core.Call) (catalog.Releases, bool) {
+	proof, p := core.Proof(&c.Caller), e.core.Catalog.View().Project(c.Caller.Project)
+	switch {
+	case p == nil:
+		return catalog.Releases{}, false
+	case proof.Release != nil:
+		return p.Releases, !proof.Release.Met
+	case proof.By != 0 || proof.Shopper != nil || proof.Tries || proof.Listed != nil || c.Caller.Key == 0 && proof.Session == 0:
+		return catalog.Releases{}, false
+	}
+	return p.Releases, p.Releases != catalog.Releases{}
+}
+
+// reaches reports a number for which a bound asks; a bound of 0 asks for none.
+func reaches(n, from int64) bool { return from != 0 && n >= from }
+
+// mayWithoutReleaseBy is mayWithoutRelease for a command of the catalog. All that are proposed for a caller come here.
+func (e *Offers) mayWithoutReleaseBy(c *core.Call, body catalog.Body) error {
+	v := e.core.Catalog.View()
+	rules, looks := e.releasesFor(c)
+	if !looks {
+		return nil
+	}
+	switch b := body.(type) {
+	case *catalog.UpdateProject:
+		return e.mayWithoutRelease(c, e.needOfSettings(v.Project(b.Project), b))
+	case *catalog.PutJob:
+		return e.mayWithoutRelease(c, e.needOfJob(v, rules, b))
+	case *catalog.PutDocument:
+		return e.mayChangeTier(c, v, rules, b)
+	}
+	return e.mayWithoutRelease(c, e.needOfCampaigns(v, rules, body))
+}
+
+// needOfSettings asks before less is released than so far. Where nobody is left who could release, the last one decides alone.
+func (e *Offers) needOfSettings(p *catalog.Project, b *catalog.UpdateProject) *core.Need {
+	if p == nil {
+		return nil
+	}
+	was, now := p.Releases, p.Releases
+	b.Releases.Apply(&now)
+	said := FieldsOfJSON([]byte(textOf(b)))
+	delete(said, "project")
+	delete(said, "releases")
+	before := FieldsOfJSON([]byte(textOf(p)))
+	maps.DeleteFunc(before, func(name string, _ json.RawMessage) bool { return said[name] == nil })
+	n := &core.Need{}
+	n.About = wire.RequestAbout{Type: "project", ID: p.ID, Name: p.Name}
+	n.Changes = append(fieldChanges(releaseFields(was), releaseFields(now)), fieldChanges(before, said)...)
+	looser := func(was, now int64) bool { return was != 0 && (now == 0 || now > was) }
+	if (was.Campaigns && !now.Campaigns || looser(was.BudgetFrom, now.BudgetFrom) || looser(was.CardFrom, now.CardFrom) || looser(was.CodesFrom, now.CodesFrom)) &&
+		e.Above.Deciders() > 1 {
+		n.Kind = wire.RequestSetting
+	}
+	return n
+}
+
+// ReleasesShown are the setting in the words of the API.
+func ReleasesShown(r catalog.Releases) wire.Releases {
+	above := func(from int64) wire.Opt[int64] {
+		if from == 0 {
+			return wire.Cleared[int64]()
+		}
+		return wire.Some(from - 1)
+	}
+	return wire.Releases{Campaigns: r.Campaigns, BudgetAbove: above(r.BudgetFrom), CardAbove: above(r.CardFrom), CodesAbove: above(r.CodesFrom)}
+}
+
+func releaseFields(r catalog.Releases) map[string]json.RawMessage {
+	fields := map[string]json.RawMessage{}
+	for name, value := range FieldsOfJSON([]byte(textOf(ReleasesShown(r)))) {
+		fields["releases."+name] = value
+	}
+	return fields
+}
+
+// fieldChanges lists the fields that differ, by name. null is a field that is not there.
+func fieldChanges(before, after map[string]json.RawMessage) []wire.RequestChange {
+	all := map[string]json.RawMessage{}
+	maps.Copy(all, after)
+	maps.Copy(all, before)
+	there := func(value json.RawMessage) json.RawMessage {
+		if string(value) == "null" {
+			return nil
+		}
+		return value
+	}
+	changes := []wire.RequestChange{}
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		if was, is := there(before[name]), there(after[name]); string(was) != string(is) {
+			changes = append(changes, wire.RequestChange{Field: name, Before: was, After: is})
+		}
+	}
+	return changes
+}
+
+func becomes(field string, value any) wire.RequestChange {
+	return wire.RequestChange{Field: field, After: json.RawMessage(textOf(value))}
+}
+
+// needOfJob is about jobs that make codes by a pattern, or go through a list of them. For others see MayImport and MayChangeMany.
+func (e *Offers) needOfJob(v catalog.View, rules catalog.Releases, b *catalog.PutJob) *core.Need {
+	n := jobNeed(v, b.Project, v.Campaign(b.Campaign), b.Kind, b.Total)
+	switch b.Kind {
+	case wire.AsyncGenerate:
+		var params struct {
+			Voucher wire.GenerateRequest `json:"voucher"`
+		}
+		m := v.Campaign(b.Campaign)
+		if m == nil || json.Unmarshal(b.Params, &params) != nil {
+			return nil
+		}
+		n.Basis = string(b.Params)
+		n.Changes = append(n.Changes, fieldChanges(nil, FieldsOfJSON([]byte(textOf(&params.Voucher))))...)
+		each := int64(0)
+		if m.Voucher.Type == wire.VoucherGift {
+			if each = m.Voucher.GiftAmount; params.Voucher.Gift != nil {
+				each = params.Voucher.Gift.Balance.Or(params.Voucher.Gift.Amount.Or(each))
+			}
+		}
+		withCards(n, rules, m, each, timesAtMost(each, b.Total))
+	case wire.AsyncVouchersUpdate, wire.AsyncVouchersMetadata, wire.AsyncVouchersUndo:
+		n.Basis = hex.EncodeToString(b.Digest[:])
+		withCards(n, rules, nil, 0, 0)
+	default:
+		return nil
+	}
+	return n
+}
+
+func jobNeed(v catalog.View, project uint32, m *catalog.Campaign, kind string, codes int64) *core.Need {
+	p := v.Project(project)
+	n := &core.Need{ByJob: true}
+	n.About, n.Codes, n.Currency = wire.RequestAbout{Type: "project", ID: p.ID, Name: p.Name}, codes, p.Currency
+	if m != nil {
+		n = NeedAbout(v, m)
+		n.ByJob, n.Codes = true, codes
+	}
+	n.Changes = []wire.RequestChange{becomes("job", kind)}
+	return n
+}
+
+// withCards completes the need of a job. The codes of a draft are counted when it starts.
+func withCards(n *core.Need, rules catalog.Releases, m *catalog.Campaign, largest, sum int64) {
+	if n.Money = sum; largest > 0 {
+		n.Changes = append(n.Changes, becomes("largest_card", largest))
+	}
+	switch {
+	case largest > 0 && reaches(largest, rules.CardFrom):
+		n.Kind = wire.RequestCard
+	case reaches(n.Codes, rules.CodesFrom) && (m == nil || !m.Draft):
+		n.Kind = wire.RequestCodes
+	}
+}
+
+func timesAtMost(amount, count int64) int64 {
+	if count > 0 && amount > coupon.AmountMax/count {
+		return coupon.AmountMax
+	}
+	return amount * count
+}
+
+// Imported is what a file of codes holds.
+type Imported struct {
+	// Basis tells the file, and how it is read, from others.
+	Basis                     string
+	Codes, LargestCard, Cards int64
+	// Into is the campaign of all codes, if there is one; Creates are those that come with the file.
+	Into    *catalog.Campaign
+	Creates []catalog.CreateCampaign
+}
+
+// MayImport is mayWithoutRelease for a file of codes.
+func (e *Offers) MayImport(c *core.Call, kind string, file *Imported) error {
+	rules, looks := e.releasesFor(c)
+	if !looks {
+		return nil
+	}
+	v := e.core.Catalog.View()
+	n := jobNeed(v, c.Caller.Project, file.Into, kind, file.Codes)
+	n.Basis = file.Basis
+	if m := file.Into; m != nil && m.Voucher.Type == wire.VoucherGift && file.LargestCard == 0 {
+		file.LargestCard, file.Cards = m.Voucher.GiftAmount, timesAtMost(m.Voucher.GiftAmount, file.Codes)
+	}
+	withCards(n, rules, file.Into, file.LargestCard, file.Cards)
+	var names []string
+	for i := range file.Creates {
+		names = append(names, file.Creates[i].Name)
+		n.Kind = cmp.Or(n.Kind, e.needOfCampaigns(v, rules, &file.Creates[i]).Kind)
+	}
+	if len(names) > 0 {
+		n.Changes = append(n.Changes, becomes("new_campaigns", names[:min(len(names), namesShownMax)]))
+	}
+	return e.mayWithoutRelease(c, n)
+}
+
+// namesShownMax keeps a request within what a document holds.
+const namesShownMax = 20
+
+// MayChangeMany is mayWithoutRelease for one change of all codes of a list, which digest tells from others. To switch them off never waits.
+func (e *Offers) MayChangeMany(c *core.Call, b *catalog.PutJob, req *wire.MatchingChange) error {
+	rules, looks := e.releasesFor(c)
+	if !looks || req != nil && req.Change == (wire.CodeFields{Active: wire.Some(false)}) {
+		return nil
+	}
+	v := e.core.Catalog.View()
+	n := jobNeed(v, b.Project, nil, b.Kind, b.Total)
+	if n.Basis = hex.EncodeToString(b.Digest[:]); req != nil {
+		if m, ok := v.CampaignByRef(b.Project, req.CampaignID); ok {
+			n.About = NeedAbout(v, m).About
+		}
+		n.Changes = append(n.Changes, fieldChanges(nil, FieldsOfJSON([]byte(textOf(&req.Change))))...)
+	}
+	withCards(n, rules, nil, 0, 0)
+	return e.mayWithoutRelease(c, n)
+}
+
+// mayMakeCard is mayWithoutRelease for one new code.
+func (e *Offers) mayMakeCard(c *core.Call, p *catalog.Project, m *catalog.Campaign, req *wire.VoucherCreate) error {
+	rules, looks := e.releasesFor(c)
+	if !looks || VoucherKind(m, req) != wire.VoucherGift {
+		return nil
+	}
+	n, amount := &core.Need{}, int64(0)
+	n.About, n.Currency, n.Codes = wire.RequestAbout{Type: "voucher"}, p.Currency, 1
+	if m != nil {
+		amount, n.About.Name, n.Currency = m.Voucher.GiftAmount, m.Name, cmp.Or(m.Voucher.Currency, p.Currency)
+	}
+	released := amount // with the campaign
+	if req.Gift != nil {
+		amount, n.Currency = max(req.Gift.Amount.Or(amount), req.Gift.Balance.Or(0)), cmp.Or(req.Gift.Currency, n.Currency)
+	}
+	n.Money, n.Changes = amount, []wire.RequestChange{becomes("balance", amount)}
+	if amount > released && reaches(amount, rules.CardFrom) {
+		n.Kind = wire.RequestCard
+	}
+	return e.mayWithoutRelease(c, n)
+}
+
+// mayTopUp is mayWithoutRelease for money that is put on a card. What counts is what the card has afterwards, so many small
+// amounts come no further than one.
+func (e *Offers) mayTopUp(c *core.Call, l *shard.Look, amount int64) error {
+	rules, looks := e.releasesFor(c)
+	v := &l.View
+	if !looks || l.HasReceipt || amount < 0 || v.InPoints() {
+		return nil
+	}
+	code := []rune(string(v.Code))
+	n := &core.Need{}
+	n.About = wire.RequestAbout{Type: "voucher", ID: e.VoucherID(v.Slot, v.Ordinal), Name: "…"}
+	if len(code) >= 2*codeEndChars {
+		n.About.Name += string(code[len(code)-codeEndChars:])
+	}
+	n.Money, n.Currency = amount, coupon.Currency(v.Currency).String()
+	n.Changes = []wire.RequestChange{{Field: "balance", Before: fmt.Append(nil, v.Balance), After: fmt.Append(nil, v.Balance+amount)}}
+	if reaches(v.Balance+amount, rules.CardFrom) {
+		n.Kind = wire.RequestCard
+	}
+	return e.mayWithoutRelease(c, n)
+}
+
+// codeEndChars is how much of a code everybody of the team sees.
+const codeEndChars = 4

@@ -1,0 +1,271 @@
+package offers
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// What release.go asks of campaigns: a campaign is compared with what it was before, whichever command changes it.
+
+// NeedAbout begins the description of a change of a campaign.
+func NeedAbout(v catalog.View, m *catalog.Campaign) *core.Need {
+	n := &core.Need{Campaign: m.Ordinal, Version: VersionOf(v, m)}
+	n.About, n.Currency = wire.RequestAbout{Type: "campaign", ID: m.ID, Name: m.Name}, cmp.Or(m.Voucher.Currency, v.Project(m.Project).Currency)
+	return n
+}
+
+// VersionOf changes with a campaign, its rules and its tiers.
+func VersionOf(v catalog.View, m *catalog.Campaign) string {
+	if m.Ordinal == 0 {
+		return ""
+	}
+	newest, tiers := m.Version, 0
+	for i := range m.Rules {
+		newest = max(newest, v.ValidationRule(m.Rules[i].Rule).Version)
+	}
+	for _, d := range v.DocumentsOfCampaign(m.Ordinal) {
+		if d.Kind == catalog.DocumentTier {
+			newest, tiers = max(newest, d.Version), tiers+1
+		}
+	}
+	return fmt.Sprintf("%d.%d", newest, tiers)
+}
+
+// needOfCampaigns is nil for a command that is about no campaign.
+func (e *Offers) needOfCampaigns(v catalog.View, rules catalog.Releases, body catalog.Body) *core.Need {
+	edited := func(ordinal uint32, edit func(old *catalog.Campaign) *catalog.Campaign) *core.Need {
+		if old := v.Campaign(ordinal); old != nil {
+			return e.needOfCampaign(v, rules, old, edit(old))
+		}
+		return nil
+	}
+	switch b := body.(type) {
+	case *catalog.CreateCampaign:
+		return e.needOfCampaign(v, rules, nil, &catalog.Campaign{Project: b.Project, Name: b.Name, Type: b.Type, Start: b.Start, End: b.End,
+			Active: !b.Inactive && !b.Draft, Draft: b.Draft, Voucher: b.Voucher, VouchersCount: b.VouchersCount, Limits: b.Limits, Schedule: b.Schedule,
+			TimeZone: b.TimeZone, Publishing: b.Publishing, Rules: assignmentsOf(append([]uint32{b.Rule}, b.MoreRules...))})
+	case *catalog.UpdateCampaign:
+		return edited(b.Campaign, func(old *catalog.Campaign) *catalog.Campaign {
+			now := b.On(old)
+			if rules, _ := b.Rules.Get(); !b.Rules.IsZero() {
+				now.Rules = assignmentsOf(rules)
+			}
+			return now
+		})
+	case *catalog.SetCampaignEnabled:
+		return edited(b.Campaign, func(old *catalog.Campaign) *catalog.Campaign {
+			now := *old
+			if now.Active = b.Enabled; b.Enabled {
+				now.Draft, b.Basis = false, old.Version // what starts is what was looked at
+			}
+			return &now
+		})
+	case *catalog.UnassignRule:
+		return edited(b.Campaign, func(old *catalog.Campaign) *catalog.Campaign {
+			now := *old
+			now.Rules = slices.DeleteFunc(slices.Clone(old.Rules), func(a catalog.RuleAssignment) bool { return a.ID == b.Assignment })
+			return &now
+		})
+	case *catalog.UpdateRule:
+		return needOfRule(v, rules, b)
+	case *catalog.DeleteCampaign:
+		if m := v.Campaign(b.Campaign); m != nil {
+			n := NeedAbout(v, m)
+			if n.Codes, n.Changes = e.CodesOf(m), []wire.RequestChange{becomes("job", wire.AsyncCampaignDelete)}; reaches(n.Codes, rules.CodesFrom) && !m.Draft {
+				n.Kind = wire.RequestCodes
+			}
+			return n
+		}
+	}
+	return nil
+}
+
+func assignmentsOf(rules []uint32) (all []catalog.RuleAssignment) {
+	for _, rule := range rules {
+		if rule != 0 {
+			all = append(all, catalog.RuleAssignment{Rule: rule})
+		}
+	}
+	return all
+}
+
+// needOfCampaign describes what becomes of a campaign; old is nil for a new one. A draft gives nothing, so it is changed
+// freely, and all of it counts when it starts. Only its cards are money from the beginning.
+func (e *Offers) needOfCampaign(v catalog.View, rules catalog.Releases, old, now *catalog.Campaign) *core.Need {
+	was := cmp.Or(old, &catalog.Campaign{Draft: true})
+	begins, starts := was.Draft && !now.Draft, now.Active && !was.Active
+	n := NeedAbout(v, cmp.Or(old, now))
+	before, limits := e.campaignFields(v, was), was.Limits
+	if starts || old == nil { // all of it is shown
+		before, n.Codes = nil, e.codesToBe(v, now)
+		if now.Voucher.Type == wire.VoucherGift {
+			n.Money = timesAtMost(now.Voucher.GiftAmount, n.Codes)
+		}
+	}
+	if begins {
+		limits = nil
+	}
+	n.Changes = fieldChanges(before, e.campaignFields(v, now))
+	switch {
+	case rules.Campaigns && starts:
+		n.Kind = wire.RequestCampaign
+	case !now.Draft && raisesBudget(limits, now.Limits, rules.BudgetFrom):
+		n.Kind = wire.RequestBudget
+	case rules.Campaigns && now.Active && givesMore(v, was, now, rules.BudgetFrom != 0):
+		n.Kind = wire.RequestCampaign
+	case now.Voucher.Type == wire.VoucherGift && now.Voucher.GiftAmount > was.Voucher.GiftAmount && reaches(now.Voucher.GiftAmount, rules.CardFrom):
+		n.Kind = wire.RequestCard
+	case begins && reaches(e.codesToBe(v, now), rules.CodesFrom):
+		n.Kind = wire.RequestCodes
+	}
+	return n
+}
+
+// codesToBe counts the codes of a campaign, also while its first ones are made.
+func (e *Offers) codesToBe(v catalog.View, m *catalog.Campaign) int64 {
+	if m.Ordinal == 0 {
+		return m.VouchersCount
+	}
+	coming := int64(0)
+	for _, j := range v.ActiveJobs() {
+		if j.Campaign == m.Ordinal && j.Kind == wire.AsyncGenerate {
+			coming += j.Total
+		}
+	}
+	return max(coming, e.CodesOf(m))
+}
+
+// isBudget reports a limit of the money that a whole campaign gives.
+func isBudget(l *catalog.Limit) bool {
+	return l.Scope == wire.ScopePerCampaign && (l.Measure == wire.MeasureDiscountAmount || l.Measure == wire.MeasureGiftAmount)
+}
+
+// sameLimit finds the limit that counts what l counts.
+func sameLimit(all []catalog.Limit, l catalog.Limit) *catalog.Limit {
+	for i := range all {
+		if l.Most = all[i].Most; all[i] == l {
+			return &all[i]
+		}
+	}
+	return nil
+}
+
+// raisesBudget reports one that is set or raised to a bound, or taken away.
+func raisesBudget(was, now []catalog.Limit, from int64) bool {
+	removed := slices.ContainsFunc(was, func(l catalog.Limit) bool { return isBudget(&l) && sameLimit(now, l) == nil })
+	return from != 0 && removed || slices.ContainsFunc(now, func(l catalog.Limit) bool {
+		old := sameLimit(was, l)
+		return isBudget(&l) && reaches(l.Most, from) && (old == nil || l.Most > old.Most)
+	})
+}
+
+// givesMore reports a change of a running campaign that is not surely for less. Budgets are left out if they have a bound of their own.
+func givesMore(v catalog.View, was, now *catalog.Campaign, butBudgets bool) bool {
+	gives := func(m *catalog.Campaign) *giving {
+		g := &giving{claimable: m.Claimable, from: m.Start, until: m.End, sum: m.Voucher.GiftAmount,
+			terms: textOf([]any{m.Type, m.Voucher.Discount, m.Voucher.Currency, m.Voucher.GiftEffect, m.Schedule, m.TimeZone, m.PublishedFor})}
+		for i := range m.Rules {
+			g.rules = append(g.rules, v.ValidationRule(m.Rules[i].Rule).ID)
+		}
+		return g
+	}
+	more := func(was, now, none int64) bool { return was != none && (now == none || now > was) }
+	a, b := &was.Voucher, &now.Voucher
+	return gives(now).exceeds(gives(was)) || more(a.Quantity, b.Quantity, catalog.Unlimited) || more(a.PerCustomer, b.PerCustomer, 0) ||
+		a.HolderOnly && !b.HolderOnly || was.JoinOnce && !now.JoinOnce || slices.ContainsFunc(was.Limits, func(l catalog.Limit) bool {
+		after := sameLimit(now.Limits, l)
+		return !(butBudgets && isBudget(&l)) && (after == nil || after.Most > l.Most)
+	})
+}
+
+// campaignFields are a campaign as who releases it sees it.
+func (e *Offers) campaignFields(v catalog.View, m *catalog.Campaign) map[string]json.RawMessage {
+	shown := struct {
+		Name         string               `json:"name,omitempty"`
+		Active       bool                 `json:"active"`
+		Type         string               `json:"type,omitempty"`
+		Start        wire.Time            `json:"start_date,omitzero"`
+		End          wire.Time            `json:"expiration_date,omitzero"`
+		Discount     *wire.Discount       `json:"discount,omitempty"`
+		Gift         int64                `json:"gift_amount,omitempty"`
+		Points       int64                `json:"points,omitempty"`
+		Currency     string               `json:"currency,omitempty"`
+		Quantity     int64                `json:"quantity,omitempty"`
+		PerCustomer  int64                `json:"per_customer,omitempty"`
+		HolderOnly   bool                 `json:"holder_only,omitempty"`
+		JoinOnce     bool                 `json:"join_once,omitempty"`
+		Claimable    bool                 `json:"claimable,omitempty"`
+		PublishedFor string               `json:"activity_duration_after_publishing,omitempty"`
+		TimeZone     string               `json:"time_zone,omitempty"`
+		Schedule     json.RawMessage      `json:"schedule,omitempty"`
+		Limits       []wire.CampaignLimit `json:"limits,omitempty"`
+		Rules        []string             `json:"rules,omitempty"`
+	}{Name: m.Name, Active: m.Active, Type: m.Type, Start: wire.Time(m.Start), End: wire.Time(m.End), Discount: e.RenderCampaignVoucher(m).Discount,
+		Gift: m.Voucher.GiftAmount, Currency: m.Voucher.Currency, Quantity: max(0, m.Voucher.Quantity), PerCustomer: m.Voucher.PerCustomer, HolderOnly: m.Voucher.HolderOnly,
+		JoinOnce: m.JoinOnce, Claimable: m.Claimable, PublishedFor: m.PublishedFor, TimeZone: m.TimeZone, Schedule: m.Schedule}
+	if m.Voucher.Type == wire.VoucherLoyalty {
+		shown.Gift, shown.Points = 0, shown.Gift
+	}
+	for i := range m.Rules {
+		shown.Rules = append(shown.Rules, v.ValidationRule(m.Rules[i].Rule).Name)
+	}
+	budgets := map[string]int64{}
+	for i := range m.Limits {
+		if l := &m.Limits[i]; isBudget(l) {
+			budgets[strings.TrimSuffix("budget."+l.Period, ".")] = l.Most
+		} else {
+			shown.Limits = append(shown.Limits, renderLimit(l))
+		}
+	}
+	fields := map[string]json.RawMessage{}
+	_ = json.Unmarshal([]byte(textOf(&shown)), &fields) // it was written just now
+	for name, most := range budgets {
+		fields[name] = fmt.Append(nil, most)
+	}
+	return fields
+}
+
+// needOfRule is about the conditions of a validation rule that a running campaign follows.
+func needOfRule(v catalog.View, rules catalog.Releases, b *catalog.UpdateRule) (n *core.Need) {
+	rule := v.ValidationRule(b.Rule)
+	if rule == nil {
+		return nil
+	}
+	was, now := ReadDefinition(rule).Rules, ReadDefinition(&catalog.ValidationRule{Definition: b.Definition}).Rules
+	v.EachAssignment(rule.Ordinal, func(a *catalog.RuleAssignment) {
+		if m := v.Campaign(a.Campaign); n == nil && m.Active && string(was) != string(now) {
+			n = NeedAbout(v, m)
+			n.Changes = []wire.RequestChange{becomes("rule", rule.Name), {Field: "conditions", Before: json.RawMessage(was), After: json.RawMessage(now)}}
+		}
+	})
+	if n != nil && rules.Campaigns {
+		n.Kind = wire.RequestCampaign
+	}
+	return n
+}
+
+// mayChangeTier refuses what would make a running promotion another one. A tier is written in several steps, of which none could be
+// released alone: the promotion is paused for them, and its start is released.
+func (e *Offers) mayChangeTier(c *core.Call, v catalog.View, rules catalog.Releases, b *catalog.PutDocument) error {
+	if b.Kind != catalog.DocumentTier || !rules.Campaigns {
+		return nil
+	}
+	m := v.Campaign(b.Campaign)
+	if old := v.Document(b.Document); old != nil {
+		var now struct{ Off bool }
+		if m = v.Campaign(old.Campaign); json.Unmarshal(b.Body, &now) == nil && now.Off {
+			return nil
+		}
+	}
+	if m == nil || !m.Active {
+		return nil
+	}
+	return core.Fail(c, wire.KeyForbidden, "A second person releases what a promotion gives: pause it, change its tiers, and ask to start it again")
+}

@@ -1,0 +1,366 @@
+package people
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/mails"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A request is a document of the catalog: what somebody wants, as it is shown to who decides, and the call that does it.
+// Here it is made and read; requests_decide.go has the rest of its life, and offers/release.go says what needs one.
+
+var requestKind = core.DocumentKind{Kind: catalog.DocumentRequest, Name: "request", Op: core.OpRequest, Invalid: wire.KeyPayloadTooLarge}
+
+const (
+	// requestWaits is how long a request can be decided: over a holiday of one week.
+	requestWaits = 10 * 24 * time.Hour
+	// requestKept is how long it is listed after its last change. The audit log has it for longer.
+	requestKept = 30 * 24 * time.Hour
+	// releaseLasts is how long what was released can be carried out, and a file be loaded. Its key and its export last a day.
+	releaseLasts = 23 * time.Hour
+	// requestsWaitingMax bounds those of one person or key, and requestsMax all that a project keeps.
+	requestsWaitingMax = 50
+	requestsMax        = 500
+	reasonCharsMax     = 500
+)
+
+// requestBody is what the catalog keeps. While it waits, its key is a hash of who asks for what, so that a retry finds it.
+type requestBody struct {
+	Status string    `json:"status"`
+	Need   core.Need `json:"subject"`
+	Reason string    `json:"reason,omitempty"`
+	// Asker and Decider are actors. Person is the member that the asker counts as, 0 if that is not known.
+	Asker     uint32 `json:"asker"`
+	Person    uint32 `json:"person,omitempty"`
+	Decider   uint32 `json:"decider,omitempty"`
+	DecidedAt int64  `json:"decided_at,omitempty"`
+	Answer    string `json:"answer,omitempty"`
+	Result    string `json:"result,omitempty"`
+	Kept      string `json:"kept,omitempty"`
+	SendAgain bool   `json:"send_again,omitempty"`
+	// Call may have codes and addresses. Under this name the audit log leaves it out, and it goes when the request is over.
+	Call *keptCall `json:"secret,omitempty"`
+}
+
+type keptCall struct {
+	core.Repeat
+	Key  string             `json:"key,omitempty"` // the caller's idempotency key
+	File *wire.ExportCreate `json:"file,omitempty"`
+}
+
+// personOf is the member of the team that an actor counts as: herself, or who has made the key. 0 is nobody who is known.
+func personOf(v catalog.View, actor uint32) uint32 {
+	if actor&catalog.ActorStaff != 0 {
+		return actor &^ catalog.ActorStaff
+	}
+	if k := v.Key(actor); k != nil {
+		return k.Maker
+	}
+	return 0
+}
+
+// Ask makes a request of a call that has just been refused for want of a release. The error names the request.
+func (e *People) Ask(ctx context.Context, c core.Call) error {
+	if err := e.offers.MayEdit(ctx, &c); err != nil {
+		return err
+	}
+	need := core.NeedOf(&c)
+	if need == nil {
+		return core.Fail(&c, wire.KeyInvalidPayload, "Nothing has been refused for want of a release")
+	}
+	body := &requestBody{Need: *need, Reason: c.Ask.Reason, Call: &keptCall{Repeat: c.Ask.Again, Key: c.Key}}
+	if need.ByJob && (c.Ask.Again.Upload || len(c.Ask.Again.Body) > catalog.RawBytesMax/4) {
+		body.SendAgain, body.Call = true, nil
+	}
+	out, err := e.addRequest(ctx, &c, body)
+	if err != nil {
+		return err
+	}
+	waits := core.Fail(&c, wire.KeyReleaseRequested, "")
+	waits.ResourceID, waits.ResourceType = out.ID, requestKind.Name
+	return waits
+}
+
+// AskForFile asks for a file of the free codes of a campaign.
+func (e *People) AskForFile(ctx context.Context, c core.Call, req *wire.FileRequest) (*wire.Request, error) {
+	m, err := e.offers.CampaignOfFile(ctx, &c, req.CampaignID, core.RoleUser)
+	if err == nil && req.KeepCodes {
+		err = offers.MayKeep(&c, m)
+	}
+	if err != nil {
+		return nil, err
+	}
+	v := e.core.Catalog.View()
+	need := offers.NeedAbout(v, m)
+	need.Kind, need.Changes = wire.RequestFile, []wire.RequestChange{{Field: "keep_codes", After: fmt.Append(nil, req.KeepCodes)}}
+	if need.Codes = e.offers.CountFree(m, e.offers.FreeSpans(v, m)); need.Codes == 0 {
+		return nil, offers.NoneFree(&c)
+	}
+	file := &wire.ExportCreate{ExportedObject: "voucher", Amounts: wire.AmountsMajor, FreeCodes: true, KeepCodes: req.KeepCodes, Purpose: req.Reason,
+		Parameters: wire.ExportParameters{CampaignID: m.ID, Fields: []string{"code"}}}
+	return e.addRequest(ctx, &c, &requestBody{Need: *need, Reason: req.Reason, Call: &keptCall{File: file}})
+}
+
+func (e *People) addRequest(ctx context.Context, c *core.Call, body *requestBody) (*wire.Request, error) {
+	if body.Reason = strings.TrimSpace(body.Reason); !utf8.ValidString(body.Reason) || utf8.RuneCountInString(body.Reason) > reasonCharsMax {
+		return nil, core.Field(c, wire.KeyInvalidPayload, "reason", fmt.Sprintf("must be a text of at most %d characters", reasonCharsMax))
+	}
+	if err := e.core.VersionFor(ctx, catalog.Since(&catalog.PutDocument{Kind: requestKind.Kind})); err != nil {
+		return nil, core.Replication(c, err)
+	}
+	body.Status, body.Asker = wire.RequestWaiting, e.core.Actor(c)
+	body.Person = personOf(e.core.Catalog.View(), body.Asker)
+	key, err := keyOfRequest(body)
+	if err != nil {
+		return nil, core.AsWire(c, err)
+	}
+	if err := e.tidyRequests(ctx, c.Caller.Project, 1); err != nil {
+		return nil, err
+	}
+	if d, ok := e.core.Catalog.View().DocumentByRef(c.Caller.Project, requestKind.Kind, key); ok {
+		return e.renderRequest(c, d), nil
+	}
+	if err := e.roomForRequest(c, body); err != nil {
+		return nil, err
+	}
+	d, err := e.putRequest(ctx, c, &catalog.Document{Key: key}, body)
+	if first, ok := e.core.Catalog.View().DocumentByRef(c.Caller.Project, requestKind.Kind, key); ok && core.IsOvertaken(err) {
+		return e.renderRequest(c, first), nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	out := e.renderRequest(c, d)
+	for _, member := range e.deciders(body.Person) {
+		e.mailAbout(ctx, c, member, mails.RequestWaits, out.AskedBy.Name, out)
+	}
+	return out, nil
+}
+
+// keyOfRequest is the same for the same wish of the same asker, whatever reason she gives.
+func keyOfRequest(body *requestBody) (string, error) {
+	what := []any{body.Asker, &body.Need}
+	if body.Call != nil {
+		what = append(what, &body.Call.Repeat, body.Call.Key)
+	}
+	text, err := json.Marshal(what)
+	return fmt.Sprintf("%x", sha256.Sum256(text))[:32], err
+}
+
+func (e *People) roomForRequest(c *core.Call, body *requestBody) error {
+	hers, all := 0, 0
+	e.eachRequest(c.Caller.Project, func(_ *catalog.Document, other *requestBody) {
+		if all++; other.Status == wire.RequestWaiting && other.Asker == body.Asker {
+			hers++
+		}
+	})
+	switch {
+	case len(e.deciders(body.Person)) == 0:
+		return core.Fail(c, wire.KeyForbidden, "Nobody else could release it: the team needs another owner or admin")
+	case hers >= requestsWaitingMax || all >= requestsMax:
+		return core.Fail(c, wire.KeyForbidden, "Too many requests wait: have some decided, or take them back")
+	}
+	return nil
+}
+
+// putRequest writes a request, if old is still what the catalog has. Otherwise the error is one that core.IsOvertaken knows.
+func (e *People) putRequest(ctx context.Context, c *core.Call, old *catalog.Document, body *requestBody) (*catalog.Document, error) {
+	put := &catalog.PutDocument{Document: old.Ordinal, Basis: old.Version}
+	if body.Status == wire.RequestWaiting || body.Status == wire.RequestReleased {
+		put.Key = old.Key
+	} else {
+		body.Call = nil
+	}
+	var err error
+	if put.Body, err = json.Marshal(body); err != nil {
+		return nil, core.AsWire(c, err)
+	}
+	// Who decides adds her answer.
+	if body.Status == wire.RequestWaiting && len(put.Body) > catalog.RawBytesMax-answerBytesMax {
+		return nil, core.Fail(c, wire.KeyPayloadTooLarge, "The change is too large to wait for a release: make it in parts")
+	}
+	return e.core.PutDocument(ctx, &core.Call{Caller: c.Caller, RequestID: c.RequestID}, requestKind, put.Body, put)
+}
+
+// answerBytesMax is reasonCharsMax as JSON may write them, and room for the rest of a decision.
+const answerBytesMax = 6*reasonCharsMax + 500
+
+// eachRequest visits the requests of a project, the oldest first.
+func (e *People) eachRequest(project uint32, visit func(*catalog.Document, *requestBody)) {
+	var all []*catalog.Document
+	e.core.Catalog.View().EachDocument(project, requestKind.Kind, func(d *catalog.Document) { all = append(all, d) })
+	slices.SortFunc(all, func(a, b *catalog.Document) int { return cmp.Compare(a.Ordinal, b.Ordinal) })
+	for _, d := range all {
+		if body, ok := e.requests.Of(d); ok {
+			visit(d, body)
+		}
+	}
+}
+
+// deciders are the owners and admins who can sign in, but for one.
+func (e *People) deciders(but uint32) (all []*catalog.Document) {
+	e.core.Catalog.View().EachDocument(e.offers.Default().Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
+		if role := e.roleOf(d); d.Ordinal != but && (role == staff.Owner || role == staff.Admin) {
+			all = append(all, d)
+		}
+	})
+	return all
+}
+
+// Deciders counts the people who can release.
+func (e *People) Deciders() int { return len(e.deciders(0)) }
+
+// roleOf is 0 for somebody who cannot sign in.
+func (e *People) roleOf(member *catalog.Document) staff.Role {
+	if member == nil {
+		return 0
+	}
+	m := e.renderMember(member)
+	role, err := staff.ParseRole(m.Role)
+	if err != nil || m.State != wire.StaffActive {
+		return 0
+	}
+	return role
+}
+
+// mailAbout tells a member of a request, if there is a mail server.
+func (e *People) mailAbout(ctx context.Context, c *core.Call, to *catalog.Document, template, who string, r *wire.Request) {
+	if !e.SendsMail() || e.roleOf(to) == 0 {
+		return
+	}
+	own, page := e.offers.Default(), "/console/requests"
+	if c.Caller.Project != own.Caller.Project {
+		page = "/console/p/" + offers.ProjectOf(c, e.core.Catalog.View()).ID + "/requests"
+	}
+	values := map[string]string{"who": who, "about": r.About.Name, "link": e.PublicAddress(page)}
+	if err := e.SendMail(ctx, &own, &Mail{To: to.Key, Template: template, Values: values}); err != nil {
+		e.core.WarnSeldom("mails-request", "somebody gets no mail of a request", "member", to.ID, "error", err)
+	}
+}
+
+// Requests lists those that the caller may see, the newest first.
+func (e *People) Requests(ctx context.Context, c core.Call) (*wire.Requests, error) {
+	if _, err := e.Project(ctx, c); err != nil {
+		return nil, err
+	}
+	out := &wire.Requests{Object: "requests", Data: []wire.Request{}, Deciders: []wire.Actor{}}
+	e.eachRequest(c.Caller.Project, func(d *catalog.Document, body *requestBody) {
+		if e.seesRequest(&c, body) {
+			out.Data = append(out.Data, *e.renderRequest(&c, d))
+		}
+	})
+	slices.Reverse(out.Data)
+	for _, member := range e.deciders(personOf(e.core.Catalog.View(), e.core.Actor(&c))) {
+		out.Deciders = append(out.Deciders, e.named(&c, member.Ordinal|catalog.ActorStaff))
+	}
+	return out, nil
+}
+
+// Request reads a request.
+func (e *People) Request(ctx context.Context, c core.Call, id string) (*wire.Request, error) {
+	d, _, err := e.findRequest(ctx, &c, id, core.RoleViewer)
+	if err != nil {
+		return nil, err
+	}
+	return e.renderRequest(&c, d), nil
+}
+
+// findRequest returns a copy of the body.
+func (e *People) findRequest(ctx context.Context, c *core.Call, id, role string) (*catalog.Document, *requestBody, error) {
+	d, err := e.core.FindDocument(ctx, c, requestKind, id, role)
+	if err != nil {
+		return nil, nil, err
+	}
+	body, ok := e.requests.Of(d)
+	if !ok || !e.seesRequest(c, body) {
+		return nil, nil, core.Missing(c, requestKind.Name, id)
+	}
+	own := *body
+	return d, &own, nil
+}
+
+// seesRequest reports who has asked, or may read what others do.
+func (e *People) seesRequest(c *core.Call, body *requestBody) bool {
+	return e.core.Actor(c) == body.Asker || c.Caller.Role == core.RoleAdmin && c.Caller.May(staff.Audit, staff.Read)
+}
+
+// named shows an actor. People work together by name; a key that is no admin's learns nothing of who works in the shop.
+func (e *People) named(c *core.Call, actor uint32) wire.Actor {
+	v := e.core.Catalog.View()
+	reader := e.offers.Default()
+	out := *cmp.Or(e.offers.WhoDid(&reader, v, actor), &wire.Actor{Type: wire.ActorProgram})
+	if actor&catalog.ActorStaff != 0 {
+		if member, ok := e.staffMembers.Of(v.Document(actor &^ catalog.ActorStaff)); ok {
+			out.Name = cmp.Or(member.Name, out.Name)
+		}
+	}
+	if c.Caller.Role != core.RoleAdmin && actor != e.core.Actor(c) {
+		out.Name = ""
+	}
+	return out
+}
+
+func (e *People) renderRequest(c *core.Call, d *catalog.Document) *wire.Request {
+	out := &wire.Request{ID: d.ID, Object: "request", CreatedAt: wire.Time(d.Created)}
+	body, ok := e.requests.Of(d)
+	if !ok {
+		return out
+	}
+	out.Status, out.RequestSubject, out.Reason, out.AskedBy = e.statusOf(d, body), body.Need.RequestSubject, body.Reason, e.named(c, body.Asker)
+	out.Mine, out.MayDecide = e.core.Actor(c) == body.Asker, out.Status == wire.RequestWaiting && e.mayDecide(c, body) == nil
+	out.Answer, out.ResultID, out.SendAgain, out.DecidedAt = body.Answer, body.Result, body.SendAgain, wire.Time(body.DecidedAt)
+	if out.KeptID = body.Kept; body.Decider != 0 {
+		by := e.named(c, body.Decider)
+		out.DecidedBy = &by
+	}
+	switch {
+	case out.Status == wire.RequestWaiting:
+		out.ExpiresAt = wire.Time(d.Created + requestWaits.Milliseconds())
+	case out.Status == wire.RequestReleased, out.Status == wire.RequestDone && out.Kind == wire.RequestFile:
+		out.ExpiresAt = wire.Time(body.DecidedAt + releaseLasts.Milliseconds())
+	}
+	return out
+}
+
+// statusOf is that of the body, or what time and other changes have made of it.
+func (e *People) statusOf(d *catalog.Document, body *requestBody) string {
+	v := e.core.Catalog.View()
+	now, m := e.core.DayOf(v), v.Campaign(body.Need.Campaign)
+	switch {
+	case body.Status == wire.RequestWaiting && now >= d.Created+requestWaits.Milliseconds(),
+		body.Status == wire.RequestReleased && now >= body.DecidedAt+releaseLasts.Milliseconds():
+		return wire.RequestExpired
+	case body.Status == wire.RequestWaiting && m != nil && (m.Deleted != 0 || body.Need.Kind != wire.RequestFile && offers.VersionOf(v, m) != body.Need.Version):
+		return wire.RequestStale
+	}
+	return body.Status
+}
+
+// RequestedFile returns the id of the export that a request has led to: for who has asked, and nobody else.
+func (e *People) RequestedFile(ctx context.Context, c core.Call, id string) (export string, err error) {
+	_, body, err := e.findRequest(ctx, &c, id, core.RoleViewer)
+	switch {
+	case err != nil:
+		return "", err
+	case e.core.Actor(&c) != body.Asker:
+		return "", core.Fail(&c, wire.KeyForbidden, "The file is for who has asked for it")
+	case body.Need.Kind != wire.RequestFile || body.Status != wire.RequestDone:
+		return "", core.Fail(&c, wire.KeyNotFound, "Nobody has given a file for this request")
+	case e.core.DayOf(e.core.Catalog.View()) >= body.DecidedAt+releaseLasts.Milliseconds():
+		return "", core.Fail(&c, wire.KeyNotFound, "The file was there for a day: an owner or admin can make it again")
+	}
+	return body.Result, nil
+}

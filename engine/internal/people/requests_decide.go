@@ -1,0 +1,314 @@
+package people
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/mails"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A decision replaces the document that was read, so of two at once one is written. What was released is then carried out under
+// one idempotency key: by who has released it, and after a crash by the node that leads. Both may, and it is done once (P3).
+
+// Repeater makes a call of the API once more, and returns the id in its answer.
+type Repeater func(ctx context.Context, c core.Call, again *core.Repeat) (id string, err error)
+
+// RepeatBy has what is released carried out from now on. Without it that waits.
+func (e *People) RepeatBy(by Repeater) { e.repeater.Store(&by) }
+
+// requestsEvery is how often the node that leads looks for what was released and is not done.
+const requestsEvery = 5 * time.Second
+
+// mayDecide refuses who is no owner or admin, and who has asked.
+func (e *People) mayDecide(c *core.Call, body *requestBody) error {
+	v := e.core.Catalog.View()
+	person := personOf(v, e.core.Actor(c))
+	switch role := e.roleOf(v.Document(person)); {
+	case c.Caller.Role != core.RoleAdmin || !c.Caller.May(staff.Project, staff.Change):
+		return core.Fail(c, wire.KeyForbidden, "Owners and admins decide requests")
+	case person == 0:
+		return core.Fail(c, wire.KeyForbidden, "Nobody knows whose key this is: use one that an owner or admin has made in the console")
+	case role != staff.Owner && role != staff.Admin:
+		return core.Fail(c, wire.KeyForbidden, "Owners and admins decide requests")
+	case person == body.Person:
+		return core.Fail(c, wire.KeyForbidden, "Nobody releases what she has asked for")
+	}
+	return nil
+}
+
+// ReleaseRequest says yes, and does what was asked for, once.
+func (e *People) ReleaseRequest(ctx context.Context, c core.Call, id string) (*wire.Request, error) {
+	d, err := e.decide(ctx, &c, id, wire.RequestReleased, "")
+	if err != nil {
+		return nil, err
+	}
+	if d, err = e.carryOut(ctx, d); err != nil {
+		return nil, core.Fail(&c, wire.KeyOutcomeUnknown, "The request is released, and will be carried out: "+err.Error())
+	}
+	out := e.renderRequest(&c, d)
+	if out.Status == wire.RequestStale || out.Status == wire.RequestFailed {
+		return nil, core.Fail(&c, wire.KeyOutdatedCopy, out.Answer)
+	}
+	return out, nil
+}
+
+// DeclineRequest says no.
+func (e *People) DeclineRequest(ctx context.Context, c core.Call, id string, req *wire.RequestDecline) (*wire.Request, error) {
+	d, err := e.decide(ctx, &c, id, wire.RequestDeclined, req.Reason)
+	if err != nil {
+		return nil, err
+	}
+	return e.renderRequest(&c, d), nil
+}
+
+// WithdrawRequest takes back what the caller has asked for.
+func (e *People) WithdrawRequest(ctx context.Context, c core.Call, id string) error {
+	_, err := e.decide(ctx, &c, id, wire.RequestWithdrawn, "")
+	return err
+}
+
+// decide ends the wait of a request. Who says the same again gets what she has decided.
+func (e *People) decide(ctx context.Context, c *core.Call, id, status, answer string) (*catalog.Document, error) {
+	for range core.EditAttemptsMax {
+		d, body, err := e.findRequest(ctx, c, id, core.RoleViewer)
+		actor := e.core.Actor(c)
+		switch {
+		case err != nil:
+		case status != wire.RequestWithdrawn:
+			err = e.mayDecide(c, body)
+		case actor != body.Asker:
+			err = core.Fail(c, wire.KeyForbidden, "Only who has asked takes a request back")
+		}
+		if err != nil {
+			return nil, err
+		}
+		switch now := e.statusOf(d, body); {
+		case body.Decider == actor && (now == status || status == wire.RequestReleased && now == wire.RequestDone):
+			return d, nil
+		case now == wire.RequestStale:
+			return nil, core.Fail(c, wire.KeyOutdatedCopy, "What the request is about has changed since it was made")
+		case now != wire.RequestWaiting:
+			return nil, core.Fail(c, wire.KeyOutdatedCopy, "The request waits no more")
+		}
+		body.Status, body.Answer, body.Decider, body.DecidedAt = status, answer, actor, e.core.DayOf(e.core.Catalog.View())
+		if status == wire.RequestReleased && e.hasMoreCodes(body) {
+			body.Status, body.Answer = wire.RequestStale, "What the request is about has changed since it was made"
+		}
+		if d, err = e.putRequest(ctx, c, d, body); core.IsOvertaken(err) {
+			continue
+		}
+		if err == nil && (status == wire.RequestDeclined || status == wire.RequestReleased && body.SendAgain) {
+			e.tellAsker(ctx, c, d, body)
+		}
+		return d, err
+	}
+	return nil, core.Fail(c, wire.KeyUnavailable, "The request kept changing; try again")
+}
+
+// hasMoreCodes reports a file that would have more codes than were shown.
+func (e *People) hasMoreCodes(body *requestBody) bool {
+	v := e.core.Catalog.View()
+	m := v.Campaign(body.Need.Campaign)
+	return body.Need.Kind == wire.RequestFile && e.offers.CountFree(m, e.offers.FreeSpans(v, m)) > body.Need.Codes
+}
+
+func (e *People) tellAsker(ctx context.Context, c *core.Call, d *catalog.Document, body *requestBody) {
+	if body.Asker&catalog.ActorStaff != 0 {
+		reader := e.offers.Default()
+		r := e.renderRequest(&reader, d)
+		e.mailAbout(ctx, c, e.core.Catalog.View().Document(body.Person), mails.RequestAnswered, r.DecidedBy.Name, r)
+	}
+}
+
+// carryOut does what was released, and writes down what came of it. After an error it is still to be done.
+func (e *People) carryOut(ctx context.Context, d *catalog.Document) (*catalog.Document, error) {
+	known, ok := e.requests.Of(d)
+	if !ok || known.SendAgain || e.statusOf(d, known) != wire.RequestReleased {
+		return d, nil
+	}
+	body := *known
+	result, err := e.doReleased(ctx, d, &body)
+	body.Status, body.Result = wire.RequestDone, result
+	if err != nil {
+		var told *wire.Error
+		if !errors.As(err, &told) {
+			return nil, err
+		}
+		switch info, _ := wire.Lookup(told.Key); {
+		case told.Key == wire.KeyOutdatedCopy || core.IsReevaluate(err):
+			body.Status, body.Answer = wire.RequestStale, "What the request is about has changed since it was made"
+		case info.Family == wire.FamilyRetry || info.Family == wire.FamilyUnknown:
+			return nil, err
+		default:
+			why := []rune(cmp.Or(told.Details, told.Message))
+			body.Status, body.Answer = wire.RequestFailed, string(why[:min(len(why), reasonCharsMax)])
+		}
+	}
+	own := core.OwnCall(d.Project)
+	over, err := e.putRequest(ctx, &own, d, &body)
+	if now := e.core.Catalog.View().Document(d.Ordinal); core.IsOvertaken(err) && now != nil {
+		return now, nil
+	}
+	if err == nil {
+		e.tellAsker(ctx, &own, over, &body)
+	}
+	return over, err
+}
+
+// doReleased makes the call with the rights that the asker has now. A file is made by who gives it.
+func (e *People) doReleased(ctx context.Context, d *catalog.Document, body *requestBody) (result string, err error) {
+	c := core.OwnCall(d.Project)
+	c.Key = cmp.Or(body.Call.Key, d.ID)
+	if file := body.Call.File; file != nil {
+		core.Proof(&c.Caller).By = body.Decider
+		export, err := e.Export(ctx, c, file)
+		if err != nil {
+			return "", err
+		}
+		body.Kept = export.KeptID
+		return export.ID, nil
+	}
+	repeat := e.repeater.Load()
+	if repeat == nil {
+		return "", core.Fail(&c, wire.KeyUnavailable, "No server is there to carry it out")
+	}
+	var there bool
+	if v := e.core.Catalog.View(); body.Asker&catalog.ActorStaff == 0 {
+		c.Caller, there = e.ActsAs(d.Project, v.Key(body.Asker).ID)
+	} else {
+		c.Caller.Staff, core.Proof(&c.Caller).By = e.roleOf(v.Document(body.Person)), body.Asker
+		there = c.Caller.Staff != 0
+	}
+	if !there {
+		return "", core.Fail(&c, wire.KeyForbidden, "Who has asked has no access any more")
+	}
+	core.Proof(&c.Caller).Release = &core.Release{Shown: &body.Need}
+	return (*repeat)(ctx, c, &body.Call.Repeat)
+}
+
+// SentAgain reports that the call brings a file which was released. It gets the key of the request, so the file makes one job.
+func (e *People) SentAgain(c *core.Call, n *core.Need) (released bool) {
+	now := e.core.DayOf(e.core.Catalog.View())
+	e.eachRequest(c.Caller.Project, func(d *catalog.Document, body *requestBody) {
+		if body.SendAgain && body.Asker == e.core.Actor(c) && (body.Status == wire.RequestReleased || body.Status == wire.RequestDone) &&
+			now < body.DecidedAt+releaseLasts.Milliseconds() && offers.SameNeed(&body.Need, n) {
+			released, c.Key, core.Proof(&c.Caller).Release = true, d.ID, &core.Release{Met: true, Request: d.Ordinal}
+		}
+	})
+	return released
+}
+
+// JobBegun ends the request whose file has been sent again. If that fails it expires, and its key still makes no second job.
+func (e *People) JobBegun(ctx context.Context, c *core.Call, job string) {
+	r := core.Proof(&c.Caller).Release
+	if r == nil {
+		return
+	}
+	d := e.core.Catalog.View().Document(r.Request)
+	if known, ok := e.requests.Of(d); ok && known.Status == wire.RequestReleased {
+		body := *known
+		body.Status, body.Result = wire.RequestDone, job
+		if _, err := e.putRequest(ctx, c, d, &body); err != nil && !core.IsOvertaken(err) {
+			e.core.Log.Warn("a request does not say that it is done", "request", d.ID, "error", err)
+		}
+	}
+}
+
+// runRequests carries out what a node has left undone, and tidies.
+func (e *People) runRequests(ctx context.Context) {
+	t := time.NewTicker(requestsEvery)
+	defer t.Stop()
+	for {
+		for _, p := range e.core.Catalog.View().Projects() {
+			var failed []error
+			e.eachRequest(p.Ordinal, func(d *catalog.Document, _ *requestBody) {
+				_, err := e.carryOut(ctx, d)
+				failed = append(failed, err)
+			})
+			if err := errors.Join(append(failed, e.tidyRequests(ctx, p.Ordinal, 0))...); err != nil && ctx.Err() == nil {
+				e.core.WarnSeldom("requests", "a request is tried again until it works", "error", err)
+			}
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-t.C:
+		}
+	}
+}
+
+// tidyRequests writes down which wait no more, and forgets old ones: as many as make room for some more.
+func (e *People) tidyRequests(ctx context.Context, project uint32, room int) error {
+	var failed []error
+	c, v := core.OwnCall(project), e.core.Catalog.View()
+	over := v.CountDocuments(project, requestKind.Kind) + room - requestsMax
+	e.eachRequest(project, func(d *catalog.Document, known *requestBody) {
+		body := *known
+		if body.Status = e.statusOf(d, known); body.Status != known.Status {
+			if _, err := e.putRequest(ctx, &c, d, &body); !core.IsOvertaken(err) {
+				failed = append(failed, err)
+			}
+		} else if d.Key == "" && (over > 0 || e.core.DayOf(v) >= d.Updated+requestKept.Milliseconds()) {
+			over--
+			if err := e.core.DeleteDocument(ctx, &c, requestKind, d.ID); !core.IsKey(err, wire.KeyNotFound) {
+				failed = append(failed, err)
+			}
+		}
+	})
+	return cmp.Or(failed...)
+}
+
+// patchReleases adds to body what the request says of releases. More can be asked for only while two people can release.
+func (e *People) patchReleases(c *core.Call, said wire.Opt[wire.ReleasesUpdate], body *catalog.UpdateProject) error {
+	was := offers.ProjectOf(c, e.core.Catalog.View()).Releases
+	now, req := was, &said.Value
+	if said.Null {
+		now = catalog.Releases{}
+	}
+	if req.Campaigns.Set {
+		now.Campaigns = req.Campaigns.Value
+	}
+	stricter := []bool{now.Campaigns && !was.Campaigns}
+	for _, b := range [...]struct {
+		name string
+		said wire.Opt[int64]
+		from *int64
+	}{{"budget_above", req.BudgetAbove, &now.BudgetFrom}, {"card_above", req.CardAbove, &now.CardFrom}, {"codes_above", req.CodesAbove, &now.CodesFrom}} {
+		switch above, ok := b.said.Get(); {
+		case ok && (above < 0 || above > coupon.AmountMax):
+			return core.Field(c, wire.KeyInvalidPayload, "releases."+b.name, "must be 0 or more, or null for no release")
+		case ok:
+			stricter, *b.from = append(stricter, *b.from == 0 || above+1 < *b.from), above+1
+		case b.said.Null:
+			*b.from = 0
+		}
+	}
+	if slices.Contains(stricter, true) && e.Deciders() < 2 {
+		return core.Field(c, wire.KeyInvalidPayload, "releases", "needs two owners or admins who can sign in")
+	}
+	if now != was { // clients send back what they have read, and older nodes do not know it
+		body.Releases = catalog.Set(now)
+	}
+	return nil
+}
+
+// makerOf is the person that a key will count as which the caller makes. While older nodes would not know it, that is nobody.
+func (e *People) makerOf(ctx context.Context, c *core.Call) (uint32, error) {
+	person := personOf(e.core.Catalog.View(), e.core.Actor(c))
+	switch err := e.core.VersionFor(ctx, catalog.Since(&catalog.CreateKey{Maker: person})); {
+	case errors.Is(err, core.ErrOlderNodes):
+		return 0, nil
+	case err != nil:
+		return 0, core.Replication(c, err)
+	}
+	return person, nil
+}
