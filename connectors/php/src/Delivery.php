@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
+use RangeException;
 use RuntimeException;
 use Throwable;
 
@@ -55,8 +56,20 @@ final class Delivery
 
     private function deliver(?array $order): string
     {
+        try {
+            return $this->settled($order === null ? null : Input::order($order));
+        } catch (RangeException $error) {
+            // Waiting would not mend it. The next mark has the order read again.
+            $problem = "The shop's order is wrong: {$error->getMessage()}.";
+            ($this->scrip->log)('error', "Scrip: order {$this->row->ref}: $problem");
+            return $this->finish([$problem, ...$this->note->beyond]);
+        }
+    }
+
+    private function settled(?array $order): string
+    {
         if ($order !== null) {
-            $this->note->orderId = (string) $order['id'];
+            $this->note->orderId = $order['id'];
             $this->note->placed = $this->note->placed || $order['status'] !== 'open';
         }
         for ($steps = 0; $steps < self::STEPS_MAX; $steps++) {

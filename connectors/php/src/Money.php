@@ -62,6 +62,7 @@ final class Money
      */
     public static function split(int $amount, array $weights): array
     {
+        $weights = array_map(static fn (mixed $weight): int => self::whole($weight, 'a weight'), array_values($weights));
         if ($amount < 0) {
             return array_map(static fn (int $share): int => -$share, self::split(-$amount, $weights));
         }
@@ -87,27 +88,33 @@ final class Money
     }
 
     /**
-     * What each card is to get of a refund, by the id of its payment: in proportion to what cards and money have paid and
-     * not got back.
+     * What each card is to get of a refund, by the id of its payment, or else by its place: in proportion to what cards
+     * and money have paid and not got back.
      *
-     * @param array{total: int, cards?: list<array{id: string, amount: int, refunded?: int}>} $order
+     * @param array{total: int, cards?: list<array{id?: string, amount: int, refunded?: int}>} $order
      * @return array<string, int>
      */
     public static function cardShares(array $order, int $refund, int $refundedInMoney = 0): array
     {
-        $cards = $order['cards'] ?? [];
-        $paid = array_map(static fn (array $card): int => max(0, $card['amount'] - ($card['refunded'] ?? 0)), $cards);
-        $paid[] = max(0, $order['total'] - array_sum(array_column($cards, 'amount')) - $refundedInMoney);
-        $shares = self::split(max(0, min($refund, array_sum($paid))), $paid);
-        return array_combine(array_column($cards, 'id'), array_slice($shares, 0, -1));
+        $money = self::whole($order['total'] ?? null, 'order.total') - $refundedInMoney;
+        $paid = [];
+        foreach ($order['cards'] ?? [] as $at => $card) {
+            $amount = self::whole($card['amount'] ?? null, "order.cards[$at].amount");
+            $paid[$card['id'] ?? $at] = max(0, $amount - self::whole($card['refunded'] ?? 0, "order.cards[$at].refunded"));
+            $money -= $amount;
+        }
+        $weights = [...array_values($paid), max(0, $money)];
+        return array_combine(array_keys($paid), array_slice(self::split(max(0, min($refund, array_sum($weights))), $weights), 0, -1));
     }
 
+    /** Also 1999.0 and "1999". Not "20.00", which is more likely a price than cents. */
     public static function whole(mixed $amount, string $what): int
     {
-        if (!is_int($amount)) {
-            throw new RangeException("$what must be a whole number, and is " . var_export($amount, true));
+        $whole = is_int($amount) || (is_float($amount) && floor($amount) === $amount) || (is_string($amount) && preg_match('/^-?\d+$/D', $amount));
+        if (!$whole || abs((float) $amount) > self::MAX) {
+            throw new RangeException("$what must be a whole number, and is " . Wire::shown($amount));
         }
-        return $amount;
+        return (int) $amount;
     }
 
     /**

@@ -33,7 +33,7 @@ final class Outbox
     {
         $count = ['settled' => 0, 'waiting' => 0, 'refused' => 0, 'taken' => 0];
         try {
-            $settle = new Settle($this->historyBefore(), $this->keepCodesOfCancelled);
+            $settle = new Settle(self::historyBefore($this->store, ($this->scrip->now)()), $this->keepCodesOfCancelled);
             foreach ($this->store->due(($this->scrip->now)(), $limit) as $row) {
                 $outcome = (new Delivery($this->scrip, $this->store, $settle, $row))->run($this->shop);
                 $count[$outcome === 'away' ? 'waiting' : $outcome]++;
@@ -55,7 +55,7 @@ final class Outbox
         try {
             $began = ($this->scrip->now)();
             $last = $this->store->readValue('reconciled');
-            foreach ($this->shop->changedSince($last === null ? $this->historyBefore() : (int) $last - self::OVERLAP_MILLIS) as $ref) {
+            foreach ($this->shop->changedSince($last === null ? self::historyBefore($this->store, $began) : (int) $last - self::OVERLAP_MILLIS) as $ref) {
                 $this->store->mark((string) $ref);
                 $marked++;
             }
@@ -85,12 +85,12 @@ final class Outbox
     }
 
     /** Orders from before this time are history. The first call fixes it. */
-    private function historyBefore(): int
+    public static function historyBefore(Values $values, int $now): int
     {
-        $before = $this->store->readValue('history-before');
+        $before = $values->readValue('history-before');
         if ($before === null) {
-            $before = (string) (($this->scrip->now)() - self::OVERLAP_MILLIS);
-            $this->store->writeValue('history-before', $before);
+            $before = (string) ($now - self::OVERLAP_MILLIS);
+            $values->writeValue('history-before', $before);
         }
         return (int) $before;
     }

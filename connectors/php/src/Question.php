@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
+use RangeException;
 use UnexpectedValueException;
 
 /** A cart becomes a question, and Scrip's answer becomes discounts by line. */
@@ -17,13 +18,25 @@ final class Question
     public readonly array $codes;
     /** @var list<array<string, mixed>> the refusals of the others */
     public readonly array $unasked;
+    public readonly array $cart;
+    /** The gift card that is to pay. */
+    public readonly ?array $card;
+    /** What is wrong with the shop's arrays. Trying again would not help the shopper, so each code is refused. */
+    public readonly ?string $mistake;
 
-    public function __construct(public readonly array $cart, public readonly string $language)
+    public function __construct(array $cart, public readonly string $language, ?array $card = null)
     {
+        try {
+            [$this->cart, $this->card, $this->mistake] = [Input::cart($cart), $card === null ? null : Input::card($card), null];
+        } catch (RangeException $error) {
+            [$this->cart, $this->card, $this->mistake] = [['currency' => '', 'lines' => []], null, $error->getMessage()];
+        }
+        $typed = $card === null ? (array) ($cart['codes'] ?? []) : [is_scalar($card['code'] ?? null) ? $card['code'] : ''];
         $codes = [];
         $unasked = [];
-        foreach (array_map('strval', $cart['codes'] ?? []) as $code) {
+        foreach (array_map('strval', array_filter($typed, 'is_scalar')) as $code) {
             $key = match (true) {
+                $this->mistake !== null => 'wrong_input',
                 !self::mayBeCode($code) => 'not_found',
                 in_array(Wire::folded($code), array_map(Wire::folded(...), $codes), true) => 'duplicate',
                 count($codes) === self::CODES_MAX => 'not_applicable',
@@ -32,7 +45,7 @@ final class Question
             if ($key === null) {
                 $codes[] = $code;
             } else {
-                $unasked[] = Reasons::refusal($code, ['key' => $key], $language);
+                $unasked[] = Reasons::refusal($code, ['key' => $key], $language) + Wire::said(['cause' => $this->mistake]);
             }
         }
         $this->codes = $codes;

@@ -70,10 +70,8 @@ final class Sale
 
     private static function checkFigures(array $order, array $lines, array $off): void
     {
-        self::within($order['total'], Money::MAX, 'the total');
         self::within($off['shipping'], $order['shipping'] ?? 0, 'the discount on shipping');
         foreach ($lines as $line) {
-            self::within($line['amount'], Money::MAX, "the amount of line {$line['id']}");
             self::within($line['returned'] ?? 0, $line['quantity'], "what came back of line {$line['id']}");
             self::within($off['lines'][$line['id']] ?? 0, $line['amount'], "the discount on line {$line['id']}");
         }
@@ -83,14 +81,14 @@ final class Sale
                 throw new RangeException("a code takes off {$discount['amount']}, but its lines and shipping have $parts");
             }
         }
-        foreach ($order['cards'] ?? [] as $card) {
-            self::within($card['refunded'] ?? 0, Money::whole($card['amount'], 'a card payment'), "the refund of card payment {$card['id']}");
+        foreach ($order['cards'] ?? [] as $at => $card) {
+            self::within($card['refunded'] ?? 0, $card['amount'], "order.cards[$at].refunded");
         }
     }
 
-    private static function within(mixed $value, int $most, string $what): void
+    private static function within(int $value, int $most, string $what): void
     {
-        if (Money::whole($value, $what) < 0 || $value > $most) {
+        if ($value > $most) {
             throw new RangeException("$what is $value, and must be from 0 to $most");
         }
     }

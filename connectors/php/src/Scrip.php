@@ -12,7 +12,7 @@ use UnexpectedValueException;
  * What a checkout asks. Make one for each request of the shop: it asks the same question once, and all its questions share
  * one timeout. No method throws: whatever goes wrong, the sale goes on.
  *
- * Carts, quotes and orders are arrays with the fields of connectors/node/src/shapes.ts.
+ * README.md has the fields of carts, quotes and orders.
  */
 final class Scrip
 {
@@ -40,6 +40,10 @@ final class Scrip
     public function quote(array $cart, ?array $last = null, string $language = 'en'): array
     {
         $question = new Question($cart, $language);
+        if ($this->wrong($question)) {
+            $none = ['refused' => $question->unasked] + $this->kept($question, null);
+            return ['basis' => $last['basis'] ?? $none['basis']] + $none;
+        }
         $quote = $this->guarded('a cart', fn (): ?array => $this->answered($question, $last)) ?? $this->kept($question, $last);
         array_push($quote['refused'], ...$question->unasked);
         return $quote;
@@ -60,8 +64,20 @@ final class Scrip
      */
     public function holdCard(array $cart, array $card, string $language = 'en'): array
     {
-        $hold = $this->guarded('a gift card', fn (): array|string => $this->held(new Question($cart, $language), $card)) ?? 'unchecked';
-        return is_array($hold) ? $hold : ['ok' => false, 'refusal' => Reasons::refusal((string) $card['code'], ['key' => $hold], $language)];
+        $question = new Question($cart, $language, $card);
+        if ($this->wrong($question)) {
+            return ['ok' => false, 'refusal' => $question->unasked[0]];
+        }
+        $hold = $this->guarded('a gift card', fn (): array|string => $this->held($question, $question->card)) ?? 'unchecked';
+        return is_array($hold) ? $hold : ['ok' => false, 'refusal' => Reasons::refusal($question->card['code'], ['key' => $hold], $language)];
+    }
+
+    private function wrong(Question $question): bool
+    {
+        if ($question->mistake !== null) {
+            ($this->log)('error', "Scrip: the shop's question is wrong: $question->mistake.");
+        }
+        return $question->mistake !== null;
     }
 
     private function answered(Question $question, ?array $last): ?array
@@ -120,7 +136,7 @@ final class Scrip
     /** The hold, or the key of a refusal of the library's own. */
     private function held(Question $question, array $card): array|string
     {
-        if (!Question::mayBeCode($card['code']) || Money::whole($card['due'], 'what is due') <= 0) {
+        if (!Question::mayBeCode($card['code']) || $card['due'] <= 0) {
             return Question::mayBeCode($card['code']) ? 'no_effect' : 'not_found';
         }
         $id = $card['id'] ?? Wire::digest($question->cart['id'] . ':' . Wire::folded($card['code']));

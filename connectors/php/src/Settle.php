@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
+use RangeException;
+
 /** From an order as it is now, and the note of what Scrip knows, follows the next request. Nothing here waits, sends or stores. */
 final class Settle
 {
@@ -45,6 +47,24 @@ final class Settle
     public static function nameOf(array $request): string
     {
         return Wire::digest([$request['path'], $request['body'] ?? null]);
+    }
+
+    /** As POST /v1/orders/import takes it. Null if it was no sale. */
+    public static function pastOrder(array $order): ?array
+    {
+        if (in_array($order['status'], ['open', 'cancelled'], true)) {
+            return null;
+        }
+        $note = new Note();
+        $note->orderId = $order['id'];
+        $sold = new Redemptions($order, $note);
+        return $sold->orderBody() + Wire::said([
+            'status' => self::STATUSES[$order['status']],
+            'discount_amount' => $sold->sale->discount(),
+            'customer' => Wire::customer($order),
+            'past' => true,
+            'created_at' => $order['placedAt'] ?? throw new RangeException('order.placedAt is missing'),
+        ]);
     }
 
     private function steps(array $order, Note $note): iterable

@@ -18,16 +18,16 @@ final class Wire
             'product_id' => (string) $line['productId'],
             'sku_id' => self::text($line['skuId'] ?? null),
             'product' => self::said(['name' => self::text($line['name'] ?? null)]) ?: null,
-            'quantity' => Money::whole($line['quantity'], "the quantity of line {$line['id']}"),
-            'amount' => Money::whole($line['amount'], "the amount of line {$line['id']}"),
+            'quantity' => $line['quantity'],
+            'amount' => $line['amount'],
             'metadata' => self::metadata($line),
         ]);
     }
 
     /** @return list<array<string, mixed>> one line, or none if shipping costs nothing */
-    public static function shipping(mixed $amount): array
+    public static function shipping(int $amount): array
     {
-        return $amount ? [['amount' => Money::whole($amount, 'shipping')] + self::NO_SHIPPING] : [];
+        return $amount ? [['amount' => $amount] + self::NO_SHIPPING] : [];
     }
 
     /** A name alone says nothing about who it is. */
@@ -98,6 +98,12 @@ final class Wire
     public static function json(array $value): string
     {
         return json_encode($value, JSON_THROW_ON_ERROR | JSON_INVALID_UTF8_SUBSTITUTE);
+    }
+
+    /** For the text of an error. */
+    public static function shown(mixed $value): string
+    {
+        return is_scalar($value) ? var_export($value, true) : get_debug_type($value);
     }
 
     /** Without the fields that are null, which Scrip would read as "remove it". */

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Scrip\Connector\Test;
 
+use Closure;
 use RuntimeException;
 use Scrip\Connector\Curl;
 
@@ -32,6 +33,19 @@ final class Server
         $key = $this->api('/v1/keys', ['name' => 'test', 'role' => 'SHOP']);
         $this->environment = ['SCRIP_SERVER' => "http://$this->address", 'SCRIP_APP_ID' => $key['app_id'], 'SCRIP_APP_TOKEN' => $key['app_token']];
         $this->shop = new Curl(...array_values($this->environment));
+    }
+
+    /** A test that gets a server of its own. */
+    public static function around(Closure $test, mixed ...$more): Closure
+    {
+        return static function () use ($test, $more): void {
+            $server = new self();
+            try {
+                $test($server, ...$more);
+            } finally {
+                $server->close();
+            }
+        };
     }
 
     public function start(): void

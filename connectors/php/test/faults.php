@@ -67,11 +67,14 @@ $storm = static function (Server $server): void {
 
 $readme = static function (Server $server): void {
     $server->api('/v1/vouchers/HELLO', ['discount' => ['type' => 'PERCENT', 'percent_off' => 10]]);
-    preg_match('/```php\n(.*?)```/s', file_get_contents(__DIR__ . '/../README.md'), $example);
-    preg_match_all('~; // (.*\n)~', $example[1], $said);
-    $program = "require 'autoload.php';" . str_replace('fromEnv(), $store', 'fromEnv(), $store, ' . Server::PATIENT_MILLIS, $example[1]);
+    $server->api('/v1/vouchers/CARD-1234', ['gift' => ['amount' => 2000]]);
+    preg_match_all('/```php\n(.*?)```/s', file_get_contents(__DIR__ . '/../README.md'), $examples);
+    $example = implode("\n", $examples[1]);
+    preg_match_all('~; // (.*\n)~', $example, $said);
+    $program = "require 'autoload.php';" . str_replace('fromEnv(), $store', 'fromEnv(), $store, ' . Server::PATIENT_MILLIS, $example);
     $process = proc_open([PHP_BINARY, '-r', $program], [1 => ['pipe', 'w']], $pipes, __DIR__ . '/..', $server->environment);
     Check::same([stream_get_contents($pipes[1]), proc_close($process)], [implode('', $said[1]), 0]);
+    Check::same($server->api('/v1/vouchers/CARD-1234')['gift']['balance'], 2000, 'the cancellation has given all back');
 };
 
 $wrong = static function (): void {
@@ -84,24 +87,14 @@ $wrong = static function (): void {
         $player = new Player(0, static fn (): Answer => $answer);
         Check::same([$player->scrip()->quote($cart)['refused'][0]['key'], count($player->logged)], ['unchecked', 1]);
     }
-    $player = new Player(0, static fn (): Answer => $answers[0]);
-    $player->scrip()->quote(['lines' => [['amount' => 59.99] + $line]] + $cart);
-    Check::same(str_contains($player->logged[0], 'the amount of line 1 must be a whole number, and is 59.99'), true);
 };
 
 return static function (array $cases) use ($stories, $storm, $readme, $wrong): array {
-    $served = static fn (Closure $test): Closure => static function () use ($test, $cases): void {
-        $server = new Server();
-        try {
-            $test($server, $cases);
-        } finally {
-            $server->close();
-        }
-    };
+    $served = static fn (Closure $test): Closure => Server::around($test, $cases);
     return [
-        'a wrong answer or cart leaves the code unchecked, and nothing throws' => $wrong,
+        'a wrong answer leaves the code unchecked, and nothing throws' => $wrong,
         'the stories end the same with the real server' => $served($stories),
         'up, standing still, killed, back: the customer keeps her discount, and it is redeemed once' => $served($storm),
-        'the example of the README prints what its comments say' => $served($readme),
+        'the examples of the README print what their comments say' => $served($readme),
     ];
 };

@@ -1,0 +1,97 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Scrip\Connector;
+
+use RangeException;
+
+/**
+ * The arrays of a shop, with the types that the rest of the library counts on. Databases give numbers as texts, and round()
+ * gives floats: both are taken. What cannot be meant throws a RangeException that names the field.
+ */
+final class Input
+{
+    /** What each field is. With "?" it may be absent, and with "[]" it is a list. */
+    private const BASKET = ['id' => 'name', 'currency' => 'currency', 'lines' => 'line[]', 'shipping' => '?count', 'customer' => '?customer', 'metadata' => '?map'];
+    private const CART = ['orderId' => '?name', 'paying' => '?flag', 'placed' => '?flag'];
+    private const ORDER = ['total' => 'count', 'cards' => '?payment[]', 'discounts' => '?discount[]', 'restReturned' => '?flag'];
+    private const ANY_ORDER = ['id' => 'name', 'status' => 'status', 'cartId' => '?name', 'placedAt' => '?text', 'cards' => '?map[]', 'discounts' => '?map'];
+    private const PARTS = [
+        'line' => [
+            'id' => 'name', 'productId' => 'name', 'quantity' => 'count', 'amount' => 'count',
+            'skuId' => '?text', 'name' => '?text', 'giftOf' => '?text', 'metadata' => '?map', 'returned' => '?count', 'tax' => '?whole',
+        ],
+        'customer' => ['id' => '?text', 'email' => '?text', 'phone' => '?text', 'name' => '?text', 'metadata' => '?map'],
+        'discount' => ['code' => 'name', 'amount' => 'count', 'lines' => 'shares', 'shipping' => 'count'],
+        'payment' => ['code' => 'name', 'amount' => 'count', 'id' => '?name', 'session' => '?text', 'refunded' => '?count'],
+        'product' => ['id' => 'name', 'name' => 'name', 'metadata' => '?map', 'skus' => '?sku[]'],
+        'sku' => ['id' => 'name', 'name' => '?text', 'price' => '?count'],
+    ];
+    private const STATUSES = ['open', 'placed', 'paid', 'fulfilled', 'cancelled'];
+
+    public static function cart(array $cart): array
+    {
+        return self::withOwnLineIds(self::fields($cart, self::BASKET + self::CART + ['codes' => '?text[]'], 'cart'), 'cart');
+    }
+
+    public static function card(array $card): array
+    {
+        return self::fields($card, ['code' => 'text', 'due' => 'whole', 'pin' => '?text', 'id' => '?name'], 'card');
+    }
+
+    /** A cancelled order gives all back, whatever its figures are. */
+    public static function order(array $order): array
+    {
+        $order = self::fields($order, self::ANY_ORDER, 'order') + ['discounts' => []];
+        return $order['status'] === 'cancelled' ? $order : self::withOwnLineIds(self::fields($order, self::BASKET + self::ORDER, 'order'), 'order');
+    }
+
+    /** @param 'customer'|'product' $kind */
+    public static function part(mixed $part, string $kind): array
+    {
+        return self::fields($part, self::PARTS[$kind], $kind);
+    }
+
+    private static function withOwnLineIds(array $basket, string $path): array
+    {
+        $twice = array_key_first(array_filter(array_count_values(array_column($basket['lines'], 'id')), static fn (int $times): bool => $times > 1));
+        return $twice === null ? $basket : throw new RangeException("$path.lines has the id $twice twice");
+    }
+
+    private static function fields(mixed $value, array $kinds, string $path): array
+    {
+        $fields = Wire::said(self::read($value, 'map', $path));
+        foreach ($kinds as $field => $kind) {
+            if (isset($fields[$field])) {
+                $fields[$field] = self::read($fields[$field], ltrim($kind, '?'), "$path.$field");
+            } elseif ($kind[0] !== '?') {
+                throw new RangeException("$path.$field is missing");
+            }
+        }
+        return $fields;
+    }
+
+    private static function read(mixed $value, string $kind, string $path): mixed
+    {
+        $wrong = static fn (string $must): never => throw new RangeException("$path must be $must, and is " . Wire::shown($value));
+        $each = static function (string $kind) use ($value, $path): array {
+            $all = self::read($value, 'map', $path);
+            return array_combine(array_keys($all), array_map(static fn (int|string $key): mixed => self::read($all[$key], $kind, "{$path}[$key]"), array_keys($all)));
+        };
+        return match (str_ends_with($kind, '[]') ? 'list' : $kind) {
+            'list' => array_values($each(substr($kind, 0, -2))),
+            'shares' => $each('count'),
+            'map' => is_array($value) ? $value : $wrong('an array'),
+            'flag' => is_scalar($value) ? (bool) $value : $wrong('true or false'),
+            'text' => is_string($value) || is_int($value) ? (string) $value : $wrong('a text'),
+            'name' => $value === '' ? $wrong('a text that is not empty') : self::read($value, 'text', $path),
+            'whole' => Money::whole($value, $path),
+            'count' => Money::whole($value, $path) >= 0 ? (int) $value : $wrong('0 or more'),
+            'currency' => is_string($value) && preg_match('/^[a-z]{3}$/iD', $value) ? $value : $wrong('three letters, such as EUR'),
+            // Scrip's own API spells it with one l.
+            'status' => $value === 'canceled' ? 'cancelled' : (in_array($value, self::STATUSES, true) ? $value : $wrong('one of ' . implode(', ', self::STATUSES))),
+            default => self::fields($value, self::PARTS[$kind], $path),
+        };
+    }
+}
