@@ -1,6 +1,7 @@
 // What goes to Scrip and what comes back, as far as the library reads it. docs/openapi.yaml has all of it.
 
 import { createHash } from 'node:crypto'
+import { inspect } from 'node:util'
 import { whole } from './money'
 import type { Customer, Line, Minor } from './shapes'
 
@@ -148,6 +149,9 @@ export function explain({ status, body }: Answer): string {
   return status === 0 ? text : `${text || 'The answer is not one of Scrip.'} (${body.key ?? `HTTP ${status}`})`
 }
 
+/** Not all that is thrown is an Error: workflows and GraphQL throw plain objects. */
 export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error)
+  if (typeof error === 'string') return error
+  const message = (error as { message?: unknown } | null | undefined)?.message
+  return typeof message === 'string' && message !== '' ? message : inspect(error, { breakLength: Infinity })
 }

@@ -133,6 +133,16 @@ test('whatever answers in place of Scrip, and whatever the cart says, the code i
   assert.equal((await s.scrip.quote(cartWith('X'), { last: JSON.parse('{"of": "another version"}') })).refused.length, 1)
 })
 
+test('whatever a shop throws, staff read its words', async () => {
+  const thrown: [unknown, string][] = [[{ message: 'no credit line', type: 'invalid_data' }, 'no credit line'], [{ code: 7 }, '{ code: 7 }'], ['away', 'away'], [null, 'null']]
+  for (const [error, words] of thrown) {
+    const s = shop()
+    await s.store.mark('1')
+    await new Outbox(s.scrip, s.store, { readOrder: () => Promise.reject(error), changedSince: async () => ({ items: [] }) }).drain()
+    assert.equal((await s.row('1')).problem, `The order could not be sent: ${words}.`)
+  }
+})
+
 test('an order whose event was lost is found, and two processes send it once', async () => {
   await tenPerCent('FOUND')
   const s = shop()
