@@ -11,7 +11,7 @@ var medusa = system{
 		"WHERE x.promotion_id = p.id AND r.deleted_at IS NULL AND r.attribute <> 'currency_code') AS rules, " +
 		"(SELECT count(*) FROM application_method_target_rules x WHERE x.application_method_id = m.id) AS target_rules " +
 		"FROM promotion p JOIN promotion_application_method m ON m.promotion_id = p.id LEFT JOIN promotion_campaign c ON c.id = p.campaign_id " +
-		"LEFT JOIN promotion_campaign_budget b ON b.campaign_id = c.id WHERE p.deleted_at IS NULL`.",
+		"LEFT JOIN promotion_campaign_budget b ON b.campaign_id = c.id WHERE p.deleted_at IS NULL AND p.metadata->>'scrip' IS NULL`.",
 	unit: Major,
 	columns: []column{
 		{name: "code", to: code, how: text, says: "the code"},
