@@ -6,9 +6,17 @@ cd "$(dirname "$0")/../connectors"
 
 fail() { echo "connectors: $1" >&2; exit 1; }
 
+# With an older Node.js than package.json names, a build fails after minutes, and does not say why.
+need_node() {
+	local least has
+	least=$(sed -n 's/.*"node": *">=\([0-9.]*\)".*/\1/p' "$1/package.json")
+	has=$(node --version 2>/dev/null) && command -v npm >/dev/null || fail "connectors/$1 needs Node.js $least or later, with npm"
+	printf '%s\n' "$least" "${has#v}" | sort -CV || fail "connectors/$1 needs Node.js $least or later, and this is ${has#v}"
+}
+
 # npm writes node_modules/.package-lock.json last. Older than the lock file means an install that is out of date or was interrupted.
 need_packages() {
-	command -v npm >/dev/null || fail "connectors/$1 needs Node.js 20 or later, with npm"
+	need_node "$1"
 	! grep -q '"resolved": "http' "$1/package-lock.json" ||
 		fail "connectors/$1/package-lock.json names a registry: its .npmrc must say omit-lockfile-registry-resolved=true"
 	[ "$1/node_modules/.package-lock.json" -nt "$1/package-lock.json" ] && return
@@ -33,9 +41,9 @@ need_php() {
 	has_php || fail "the tests of connectors/php need PHP 8.1 or later, phpcs and phpmd (Debian: ${packages[*]})"
 }
 
-# pack NAME...: all of them without a name.
+# pack NAME...: all of them without a name. Medusa is the last, since it needs the newest Node.js.
 pack() {
-	[ $# -gt 0 ] || set -- $(dirname ./*/package.json | cut -c3-) php
+	[ $# -gt 0 ] || set -- php node vendure medusa
 	mkdir -p ../dist
 	for name in "$@"; do
 		if [ "$name" = php ]; then
@@ -69,7 +77,8 @@ test_all() {
 changed() {
 	local base=${CI_BASE:-$(git merge-base HEAD main 2>/dev/null || git merge-base HEAD origin/main 2>/dev/null || git rev-parse HEAD)}
 	[ -n "${CI_BASE:-}" ] || [ "$base" != "$(git rev-parse HEAD)" ] || base=HEAD~
-	[ -d "$1" ] && ! git diff --quiet "$base" -- "$1" 2>/dev/null
+	# A plugin compiles the library as its own source.
+	[ -d "$1" ] && ! git diff --quiet "$base" -- "$1" node/src node/embed.mjs 2>/dev/null
 }
 
 case ${1:-} in
