@@ -1,4 +1,4 @@
-// Three regions, four products, shipping, a promotion of the shop's own, an old order, and somebody of the staff.
+// Three regions, four products, shipping, a promotion of the shop's own, an order from just before the plugin, and somebody of the staff.
 const flows = require('@medusajs/medusa/core-flows')
 const { ContainerRegistrationKeys, Modules, ProductStatus } = require('@medusajs/framework/utils')
 
@@ -41,8 +41,10 @@ exports.default = async function seed({ container }) {
     email: customer.email, customer_id: customer.id, currency_code: 'eur', status: 'completed',
     items: [{ title: 'Book', product_id: book.id, variant_sku: 'BOOK', quantity: 2, unit_price: 9.95, is_tax_inclusive: true }],
   })
-  const monthAgo = new Date(Date.now() - 30 * 24 * 3600_000)
-  await container.resolve(ContainerRegistrationKeys.PG_CONNECTION)('order').where({ id: old.id }).update({ created_at: monthAgo, updated_at: monthAgo })
+  const db = container.resolve(ContainerRegistrationKeys.PG_CONNECTION)
+  const installed = await db('mikro_orm_migrations').where({ name: 'Migration20261226000000' }).first('executed_at')
+  const justBefore = new Date(installed.executed_at - 30_000)
+  await db('order').where({ id: old.id }).update({ created_at: justBefore, updated_at: justBefore })
 
   const [key] = await run(flows.createApiKeysWorkflow, { api_keys: [{ title: 'Web', type: 'publishable', created_by: '' }] })
   await run(flows.linkSalesChannelsToApiKeyWorkflow, { id: key.id, add: [channel.id] })
