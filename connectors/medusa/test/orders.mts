@@ -14,6 +14,11 @@ async function bought(goods: Record<string, number>, ...codes: string[]): Promis
   return id
 }
 
+async function leave(id: string, sku: string, quantity: number): Promise<void> {
+  const line = lineOf(await order(id), sku)
+  await edit(id, (path) => staff('POST', `${path}/items/item/${line.id}`, { quantity }))
+}
+
 async function exchange(id: string, back: string, out: string, carryOver: boolean): Promise<() => Promise<void>> {
   const items = [{ id: lineOf(await order(id), back).id, quantity: 1 }]
   const path = `exchanges/${(await staff('POST', 'exchanges', { order_id: id })).exchange.id}`
@@ -38,8 +43,7 @@ export function orders(): void {
   it('an edit that makes a line smaller leaves it its part, and the card gets its part', async () => {
     const money = await card(2000)
     const id = await bought({ POT: 10 }, await code({ type: 'PERCENT', percent_off: 20 }), money)
-    const pot = lineOf(await order(id), 'POT')
-    await edit(id, (path) => staff('POST', `${path}/items/item/${pot.id}`, { quantity: 1 }))
+    await leave(id, 'POT', 1)
     await agreed(id, true)
     assert.equal(cents(lineOf(await order(id), 'POT').total), 1599)
     // Of 143.93 the card gets 20.00 / 164.82.
@@ -76,6 +80,55 @@ export function orders(): void {
       await returnGoods(id, goods)
       await agreed(id, true)
     }
+  })
+
+  it('a card that paid everything gets all that a return, an edit, an exchange and a cancellation give back', async () => {
+    const money = await card(20_000)
+    const has = async (id: string, want: number) => {
+      await agreed(id, true)
+      assert.deepEqual([await balance(money), await outstanding(id)], [want, 0])
+    }
+    const returned = await bought({ POT: 3 }, money)
+    await ship(returned)
+    await returnGoods(returned, { POT: 1 })
+    await has(returned, 15_512)
+    await (await exchange(returned, 'POT', 'MUG', false))()
+    await has(returned, 15_512 + 1999 - 750)
+
+    const edited = await bought({ POT: 3 }, money)
+    await leave(edited, 'POT', 1)
+    await has(edited, 16_761 - 2489)
+    await staff('POST', `orders/${edited}/cancel`)
+    await sent(edited, true)
+    assert.equal(await balance(money), 16_761)
+  })
+
+  it('two cards that paid everything get it back piece by piece, with tax on top', async () => {
+    const cards = [await card(1000), await card(20_000)]
+    const id = await (await (await Cart.of({ POT: 3, TEA: 1 }, { region: 'net', country: 'se' })).type(await code(tenPercent), ...cards)).buy()
+    await agreed(id)
+    await ship(id)
+    for (const goods of [{ POT: 1 }, { TEA: 1 }, { POT: 2 }] as Record<string, number>[]) {
+      await returnGoods(id, goods)
+      await agreed(id, true)
+      assert.equal(await outstanding(id), 0)
+    }
+    // Shipping stays paid: 4.90 and 25 %.
+    assert.equal((await Promise.all(cards.map(balance))).reduce((a, b) => a + b), 21_000 - 613)
+  })
+
+  it('staff read why Medusa takes no refund to a card, and a cancellation then gives back all', async () => {
+    const money = await card(20_000)
+    const id = await bought({ POT: 3 }, money)
+    // The outbox is not to see the order between the two edits.
+    postgres.sql(`update scrip_outbox set not_before = 'tomorrow'::timestamptz + interval '1 day' where id = '${id}'`)
+    await leave(id, 'POT', 1)
+    await staff('POST', 'order-edits', { order_id: id })
+    await staff('POST', `scrip/orders/${id}`)
+    assert.match((await staff('GET', `scrip/orders/${id}`)).problem, /^The order could not be sent: .*active order change/)
+    await staff('DELETE', `order-edits/${id}`)
+    await withoutEvents(() => staff('POST', `orders/${id}/cancel`))
+    assert.deepEqual([(await sent(id, true)).problem, await balance(money)], [null, 20_000])
   })
 
   it('a card gets nothing of what staff have refunded in money', async () => {

@@ -5,7 +5,7 @@ import { createOrderCreditLinesWorkflow } from '@medusajs/medusa/core-flows'
 import type { MedusaContainer } from '@medusajs/framework/types'
 import { MathBN } from '@medusajs/framework/utils'
 import { cardShares, type CardPayment, type Minor } from '../connector'
-import { minor, upTo } from './basket'
+import { type Exact, minor, upTo } from './basket'
 import { cardReference } from './cart-cards'
 import type { ShopOrder } from './order'
 
@@ -16,7 +16,7 @@ export async function refundCards(container: MedusaContainer, order: ShopOrder, 
   if (costsNow >= soldFor) return false
   const shares = cardShares({ total: soldFor, cards: cards.map((card) => ({ ...card, refunded: 0 })) }, soldFor - costsNow)
   // Never more than she is owed: staff may have refunded all of it in money.
-  let owed = MathBN.mult(order.summary.pending_difference, -1)
+  let owed = owedBy(order)
   const lines = cards.flatMap(({ id, refunded = 0 }) => {
     const due = (shares[id] ?? 0) - refunded
     if (due <= 0 || minor(owed, currency) <= 0) return []
@@ -27,4 +27,13 @@ export async function refundCards(container: MedusaContainer, order: ShopOrder, 
   if (lines.length === 0) return false
   await createOrderCreditLinesWorkflow(container).run({ input: { id: order.id, credit_lines: lines } })
   return true
+}
+
+/**
+ * With tax in the prices Medusa counts 19.990000000000000001, but its workflow reads 19.99, and refuses a line that is larger.
+ * So this is read as a number too, and cut well above the last digit of one.
+ */
+function owedBy(order: ShopOrder): Exact {
+  const owed = MathBN.convert(MathBN.mult(order.summary.pending_difference, -1).toNumber())
+  return owed.minus(owed.mod('1e-8'))
 }
