@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { after, afterEach, before, describe, it } from 'node:test'
 import { carts } from './carts.mts'
+import { moved } from './moved.mts'
 import { orders } from './orders.mts'
 import { outages } from './outages.mts'
 import { pages } from './pages.mts'
@@ -19,6 +20,7 @@ after(stopServers)
 
 describe('situations', situations)
 describe('carts', carts)
+describe('moved promotions', moved)
 describe('orders', orders)
 describe('outages', outages)
 describe('pages', pages)

@@ -97,6 +97,10 @@ export class Postgres extends Program {
     return execFileSync(join(this.bin, 'psql'), ['-XqAt', '-v', 'ON_ERROR_STOP=1', '-d', this.url(database), '-c', text], { encoding: 'utf8' }).trim()
   }
 
+  csv(query: string): string {
+    return execFileSync(join(this.bin, 'psql'), ['-X', '--csv', '-d', this.url('shop'), '-c', query], { encoding: 'utf8' })
+  }
+
   /** The database `shop` is a new copy of `filled`, which is kept. */
   async start(fill: (url: string) => void): Promise<void> {
     // The server refuses to be root. Who ends the first process of the namespace ends all of them.
@@ -138,10 +142,14 @@ export class Scrip extends Program {
     await this.run([process.env.SCRIP ?? '', 'serve', ...flags], this.key, () => answers(`http://${this.ops}/readyz`))
   }
 
+  /** Returns what the command prints. */
+  command(...args: string[]): string {
+    return execFileSync(process.env.SCRIP ?? '', [...args, '--server', this.url], { env: this.key, encoding: 'utf8', stdio: 'pipe' })
+  }
+
   /** What a merchant pastes into the shop's environment. */
   shopKey(): Record<string, string> {
-    const lines = execFileSync(process.env.SCRIP ?? '', ['keys', 'shop', '--server', this.url], { env: this.key, encoding: 'utf8', stdio: 'pipe' })
-    return Object.fromEntries(lines.trim().split('\n').map((line) => line.split(/=(.*)/)))
+    return Object.fromEntries(this.command('keys', 'shop').trim().split('\n').map((line) => line.split(/=(.*)/)))
   }
 
   async api(method: string, path: string, body?: unknown): Promise<Json> {

@@ -1,6 +1,7 @@
 // Each change of a cart runs Medusa's workflow update-cart-promotions. The plugin visits it three times:
 // it takes its codes out of the input, adds their adjustments to Medusa's own, and then sees to cards and gifts.
 
+import type { MedusaContainer } from '@medusajs/framework/types'
 import { ContainerRegistrationKeys, Modules, PromotionActions } from '@medusajs/framework/utils'
 import { type Gift, type Refusal, sameCode } from '../connector'
 import type { Held, HeldCard } from '../modules/scrip/tables'
@@ -8,9 +9,9 @@ import { asPrepared, minor, prepare, type Prepared } from './basket'
 import { type CreditLine, type Notice, noticesOf, offerFor, readCart, tell } from './cart'
 import { cardLines, holdCards, replaceCardLines, totalBeforeCards, writeCards } from './cart-cards'
 import { addGifts } from './cart-gifts'
-import { askingOf, refuse, scripOf } from './plugin'
+import { askingOf, find, refuse, scripOf } from './plugin'
 import { sentence } from './sentences'
-import { cardLabel, foreignCodes, promotions, standIns } from './stand-ins'
+import { cardLabel, isStandIn, type Promotion, promotions, sortCodes, standIns } from './stand-ins'
 import type { Extension, Step } from './steps'
 
 interface Input {
@@ -55,10 +56,20 @@ async function takeCodes({ container, input }: Step<Input>): Promise<void> {
   const id = cartIdOf(input)
   visits.delete(id)
   const before = await scripOf(container).tables.held(id) ?? { codes: [], cards: [] }
-  const foreign = await foreignCodes(container, input.promo_codes ?? [])
+  const { own, foreign } = await sortCodes(container, input.promo_codes ?? [], [...before.codes, ...before.cards.map(({ code }) => cardLabel(code))])
+  input.promo_codes &&= own
   if (foreign.length + before.codes.length + before.cards.length === 0) return
-  input.promo_codes = input.promo_codes?.filter((code) => !foreign.includes(code))
-  visits.set(id, { before, ...wanted(before, foreign.map((code) => code.trim()), input.action), notices: [], missing: [] })
+  // The shop may have got a promotion of that name since.
+  const codes = before.codes.filter((code) => !own.some((other) => sameCode(code, other)))
+  const { held, typed } = wanted({ ...before, codes }, foreign, input.action)
+  // A promotion that ended while it was in the cart comes here with the next change, which must not fail for it.
+  const listed = typed.length > 0 ? await ownInCart(container, id) : []
+  visits.set(id, { before, held, typed: typed.filter((code) => !listed.some((other) => sameCode(code, other))), notices: [], missing: [] })
+}
+
+async function ownInCart(container: MedusaContainer, id: string): Promise<string[]> {
+  const [cart] = await find<{ promotions?: (Promotion | null)[] }>(container, 'cart', ['promotions.code', 'promotions.metadata'], { id })
+  return (cart?.promotions ?? []).flatMap((promotion) => (promotion && !isStandIn(promotion) ? [promotion.code] : []))
 }
 
 function wanted(before: Held, named: string[], action: string = PromotionActions.ADD): Pick<Visit, 'held' | 'typed'> {

@@ -7,7 +7,7 @@ import { asPrepared, prepare, type Prepared, type Priced, without } from './bask
 import { type Offer, offerFor } from './cart'
 import { nothingHeld, readOrder, type ShopOrder } from './order'
 import { refuse, scripOf } from './plugin'
-import { foreignCodes, isStandIn, standIns } from './stand-ins'
+import { isStandIn, sortCodes, standIns } from './stand-ins'
 import type { Extension, Step } from './steps'
 
 export const drafts: Extension[] = [
@@ -17,7 +17,8 @@ export const drafts: Extension[] = [
 ]
 
 async function acceptCodes({ container, input }: Step<{ order_id: string; promo_codes: string[] }>): Promise<void> {
-  const typed = await foreignCodes(container, input.promo_codes)
+  const { own, foreign: typed } = await sortCodes(container, input.promo_codes, [])
+  input.promo_codes = [...own, ...typed]
   const read = typed.length > 0 ? await readOrder(container, input.order_id) : undefined
   if (!read) return
   const preview = await container.resolve(Modules.ORDER).previewOrderChange(input.order_id) as unknown as Priced

@@ -2,18 +2,51 @@
 // It takes nothing off, also when the plugin is gone.
 
 import type { MedusaContainer } from '@medusajs/framework/types'
-import { Modules } from '@medusajs/framework/utils'
+import { Modules, PromotionStatus } from '@medusajs/framework/utils'
+import { sameCode } from '../connector'
 
 export interface Promotion {
   id: string
   code: string
+  status: string
+  is_automatic: boolean
   metadata?: Record<string, unknown> | null
 }
 
-/** The codes that are no promotions of the shop's own. */
-export async function foreignCodes(container: MedusaContainer, codes: string[]): Promise<string[]> {
-  const own = (await promotions(container, codes)).filter((promotion) => !isStandIn(promotion))
-  return codes.filter((code) => !own.some((promotion) => promotion.code === code))
+export interface Sorted {
+  /** As the shop's promotions spell them. */
+  own: string[]
+  /** For Scrip, spelled so that no promotion of the shop has the name of their stand-in. */
+  foreign: string[]
+}
+
+/**
+ * A code that was moved is in both systems, and must count in one. While the shop's promotion is active it is the shop's, in
+ * whatever capitals, since Scrip would take any. Afterwards it is Scrip's. The codes in `had` were sorted before.
+ */
+export async function sortCodes(container: MedusaContainer, texts: string[], had: string[]): Promise<Sorted> {
+  const named = (await promotions(container, [...texts, ...texts.map((text) => text.trim())])).filter((promotion) => !isStandIn(promotion))
+  const sorted: Sorted = { own: [], foreign: [] }
+  for (const text of texts) {
+    const code = text.trim()
+    const exact = named.find((promotion) => promotion.code === text && isOwn(promotion))
+    const own = exact ?? (had.includes(text) ? undefined : await ownLike(container, code))
+    if (own) sorted.own.push(own.code)
+    // Medusa has each name once, and Scrip reads past blanks.
+    else sorted.foreign.push(named.some((promotion) => promotion.code === code) ? `${code} ` : code)
+  }
+  return sorted
+}
+
+async function ownLike(container: MedusaContainer, code: string): Promise<Promotion | undefined> {
+  // In some databases ILIKE knows the capitals of English only.
+  const alike = [{ code: { $ilike: code.replace(/[\\%_]/g, '\\$&') } }, { code: [code.toUpperCase(), code.toLowerCase()] }]
+  return (await list(container, { $or: alike })).find((promotion) => isOwn(promotion) && sameCode(promotion.code, code))
+}
+
+/** Carts list the promotions that apply by themselves, too. Those do not move. */
+function isOwn(promotion: Promotion): boolean {
+  return !isStandIn(promotion) && (promotion.status === PromotionStatus.ACTIVE || promotion.is_automatic)
 }
 
 export function isStandIn(promotion: Pick<Promotion, 'metadata'>): boolean {
@@ -49,6 +82,9 @@ async function create(container: MedusaContainer, code: string): Promise<string>
 }
 
 export async function promotions(container: MedusaContainer, codes: string[]): Promise<Promotion[]> {
-  if (codes.length === 0) return []
-  return await container.resolve(Modules.PROMOTION).listPromotions({ code: codes }, { select: ['id', 'code', 'metadata'] }) as Promotion[]
+  return codes.length > 0 ? list(container, { code: codes }) : []
+}
+
+async function list(container: MedusaContainer, filters: object): Promise<Promotion[]> {
+  return await container.resolve(Modules.PROMOTION).listPromotions(filters, { select: ['id', 'code', 'status', 'is_automatic', 'metadata'] }) as Promotion[]
 }
