@@ -1,6 +1,9 @@
 package catalog
 
-import "math"
+import (
+	"iter"
+	"math"
+)
 
 // Query asks for one page of a project's campaigns or jobs in the order of their
 // creation.
@@ -31,6 +34,13 @@ type Page[T any] struct {
 // ListCampaigns lists living campaigns.
 func (v View) ListCampaigns(q Query[Campaign]) Page[Campaign] {
 	return list(v.r.liveCampaigns, v.r.campaignCount, q, func(m *Campaign) (uint32, uint32) { return m.Project, m.Ordinal })
+}
+
+// Campaigns are all living campaigns of a project, the oldest first.
+func (v View) Campaigns(project uint32) iter.Seq[*Campaign] {
+	return func(yield func(*Campaign) bool) {
+		v.r.liveCampaigns.up(keyPair(project, 0), func(_ []byte, m *Campaign) bool { return m.Project == project && yield(m) })
+	}
 }
 
 // ListJobs lists the jobs that are remembered.

@@ -58,6 +58,30 @@ func (c *Client) CampaignLive(ctx context.Context, nameOrID string) (*wire.Campa
 	return get[wire.CampaignLive](ctx, c, reading("campaigns", nameOrID, "live"))
 }
 
+// OverviewQuery asks for a page of the overview of campaigns. Empty fields filter nothing.
+type OverviewQuery struct {
+	State         string // as wire.StateRunning
+	CampaignType  string
+	Search        string // an id; a part of the name, the description or the category; a whole code
+	Limit, Number int    // of a page; its number, from 1
+}
+
+// CampaignOverview says how campaigns are going: running ones first, and among them those that need somebody.
+func (c *Client) CampaignOverview(ctx context.Context, q OverviewQuery) (*wire.CampaignOverview, error) {
+	v := Page{Limit: q.Limit, Search: q.Search}.values()
+	if q.Number != 0 {
+		v.Set("page", strconv.Itoa(q.Number))
+	}
+	set(v, "state", q.State)
+	set(v, "campaign_type", q.CampaignType)
+	return get[wire.CampaignOverview](ctx, c, reading("overview", "campaigns").ask(v))
+}
+
+// WeekOverview sums up this week beside the last one, until the same minute.
+func (c *Client) WeekOverview(ctx context.Context) (*wire.WeekOverview, error) {
+	return get[wire.WeekOverview](ctx, c, reading("overview", "week"))
+}
+
 // CampaignReport sums up a campaign by day. From and to are days, as 2027-01-31; without them it has
 // the last thirty.
 func (c *Client) CampaignReport(ctx context.Context, nameOrID, from, to string) (*wire.CampaignReport, error) {

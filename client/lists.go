@@ -65,6 +65,8 @@ type VoucherQuery struct {
 	Code     string
 	// After and Before bound the creation: After inclusive, Before not.
 	After, Before wire.Time
+	// ReadOut is a whole code, whatever its blanks, dashes and capitals.
+	ReadOut string
 }
 
 func (q VoucherQuery) values() url.Values {
@@ -73,6 +75,7 @@ func (q VoucherQuery) values() url.Values {
 	set(v, "holder_id", q.Holder)
 	set(v, "category", q.Category)
 	set(v, "code", q.Code)
+	set(v, "read_out", q.ReadOut)
 	return between(v, q.After, q.Before)
 }
 

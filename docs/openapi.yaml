@@ -64,6 +64,7 @@ paths:
         - $ref: '#/components/parameters/CustomerFilter'
         - $ref: '#/components/parameters/HolderFilter'
         - $ref: '#/components/parameters/CodeFilter'
+        - {name: read_out, in: query, schema: {type: string}, description: 'An addition to the Voucherify API. A whole code as somebody reads it out: with or without blanks and dashes, in capitals or not. At most eight codes answer, on one page.'}
         - $ref: '#/components/parameters/CategoryFilter'
         - $ref: '#/components/parameters/CreatedAfter'
         - $ref: '#/components/parameters/CreatedBefore'
@@ -1177,6 +1178,38 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CampaignLive'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/overview/campaigns:
+    get:
+      operationId: getCampaignOverview
+      tags: [campaigns]
+      summary: How campaigns are going
+      description: 'An addition to the Voucherify API. Running campaigns come first, and among them those that need somebody; then scheduled and paused ones, drafts, and those that have ended.'
+      parameters:
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Page'
+        - {name: state, in: query, schema: {type: string, enum: [running, scheduled, paused, draft, ended, open]}, description: 'open is all but ended.'}
+        - {name: campaign_type, in: query, schema: {type: string, enum: [DISCOUNT_COUPONS, GIFT_VOUCHERS, LOYALTY_PROGRAM, PROMOTION, REFERRAL_PROGRAM]}}
+        - {name: search, in: query, schema: {type: string}, description: 'The id, or a part of the name, the description or the category. For who may list codes, a whole code of the campaign, too.'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CampaignOverview'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/overview/week:
+    get:
+      operationId: getWeekOverview
+      tags: [campaigns]
+      summary: This week beside the last one
+      description: 'An addition to the Voucherify API. Both begin on Monday and end at the same minute of the same day, by the clocks of the project.'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WeekOverview'}
         default: {$ref: '#/components/responses/Error'}
   /v1/campaigns/{campaignId}/report:
     get:
@@ -9656,6 +9689,87 @@ components:
         time: {type: string, format: date-time, description: 'Its begin.'}
         redeemed: {type: integer}
         refused: {type: integer}
+    CampaignOverview:
+      description: 'CampaignOverview is one page of how campaigns are going, from maintained counters.'
+      type: object
+      required: [counts, data, has_more, object, total]
+      properties:
+        object: {type: string, const: campaign_overview}
+        counts: {$ref: '#/components/schemas/CampaignStates'}
+        data: {type: array, items: {$ref: '#/components/schemas/CampaignProgress'}}
+        total: {type: integer}
+        has_more: {type: boolean}
+        refusals_incomplete: {type: boolean, description: 'A node did not answer, or refusals had too many reasons to be counted.'}
+    CampaignStates:
+      description: 'CampaignStates counts the campaigns that the other filters want, whatever state was asked for.'
+      type: object
+      required: [attention, draft, ended, paused, running, scheduled]
+      properties:
+        running: {type: integer}
+        attention: {type: integer, description: 'Those of the running ones that need somebody.'}
+        scheduled: {type: integer}
+        paused: {type: integer}
+        draft: {type: integer}
+        ended: {type: integer}
+    CampaignProgress:
+      description: 'CampaignProgress says how one campaign is going. uses and budget are the limits of uses and of money of which the smallest part is free.'
+      type: object
+      required: [campaign, last_week, refused, state, this_week, used]
+      properties:
+        campaign: {$ref: '#/components/schemas/Campaign'}
+        state: {type: string, enum: [running, scheduled, paused, draft, ended]}
+        attention: {type: string, enum: [used_up, no_codes, runs_out, refused, few_codes, ends_soon], description: 'Why a running campaign needs somebody: the first of these that holds.'}
+        used: {type: integer, description: 'Redemptions, less those that were rolled back.'}
+        uses: {$ref: '#/components/schemas/Allowance'}
+        budget: {$ref: '#/components/schemas/Allowance'}
+        codes_left: {type: integer, description: 'Codes that nobody holds, of a campaign that hands out a fixed number.'}
+        this_week: {type: integer, description: 'Redemptions since Monday.'}
+        last_week: {type: integer, description: 'Those of the last week, until the same minute.'}
+        refused: {type: integer, description: 'Refused redemptions and validations of the last seven days.'}
+        refused_key: {type: string, description: 'Their most frequent reason.'}
+    Allowance:
+      description: 'Allowance is a limit of a whole campaign, in uses or minor units, and how much of it is taken.'
+      type: object
+      required: [limit, locked, used]
+      properties:
+        limit: {type: integer}
+        used: {type: integer}
+        locked: {type: integer, description: 'What sessions have reserved.'}
+        period: {type: string, enum: [day, week, month]}
+        empty_at: {type: string, format: date-time, description: 'When nothing is free at the pace of the last seven days, if that is within a year. A limit with a period has none.'}
+    WeekOverview:
+      description: 'WeekOverview is this week of a project beside the last one, from maintained counters.'
+      type: object
+      required: [as_of, currency, days, last_week, object, this_week, time_zone]
+      properties:
+        object: {type: string, const: week_overview}
+        time_zone: {type: string}
+        currency: {type: string}
+        this_week: {$ref: '#/components/schemas/WeekSums'}
+        last_week: {$ref: '#/components/schemas/WeekSums'}
+        days: {type: array, items: {$ref: '#/components/schemas/WeekDay'}, description: 'The seven days of this week.'}
+        refusals_incomplete: {type: boolean, description: 'A node did not answer, or refusals had too many reasons to be counted.'}
+        as_of: {type: string, format: date-time}
+    WeekSums:
+      description: 'WeekSums are counts, and sums in minor units, as a report has them: what was given back is not taken off.'
+      type: object
+      required: [discount_amount, from, order_amount, redeemed_count, refused_count, until]
+      properties:
+        from: {type: string, format: date-time}
+        until: {type: string, format: date-time, description: 'The first instant that is not counted.'}
+        redeemed_count: {type: integer}
+        discount_amount: {type: integer}
+        order_amount: {type: integer, description: 'What the orders cost before discounts.'}
+        refused_count: {type: integer, description: 'Refused redemptions and validations.'}
+    WeekDay:
+      description: 'WeekDay has the redemptions of a day, and of the day a week before it.'
+      type: object
+      required: [date, last_week]
+      properties:
+        date: {type: string, format: date}
+        this_week: {type: integer, description: 'Missing for a day that has not begun.'}
+        last_week: {type: integer, description: 'Of the whole day.'}
+        last_week_so_far: {type: integer, description: 'For today: until the same minute.'}
     CampaignReport:
       description: 'CampaignReport is the answer of GET /v1/campaigns/{id}/report, from maintained counters. Amounts are in minor units of the project''s currency.'
       type: object
@@ -10633,6 +10747,7 @@ components:
         reasons: {type: array, items: {type: string}, description: 'Why it does not.'}
         version: {type: string}
         disk_free_bytes: {type: integer}
+        backup_fails: {type: boolean, description: 'It keeps the backup, and its last attempt or the last check has failed.'}
         disk_low: {type: boolean, description: 'Whether its disk is almost full.'}
         refuses: {type: string, description: 'Why it refuses changes for want of room, redemptions among them. Absent while it does not.'}
         certificate_ends: {type: string, format: date-time, description: 'When other servers no longer let it in.'}

@@ -90,6 +90,9 @@ func TestABackupWhoseDiskWasAwayHasNoGap(t *testing.T) {
 	if s, _ := w.node.Kept.Look(); s.Until != until || s.Error == "" {
 		t.Errorf("while the disk is away it is said to be %+v", s)
 	}
+	if nodes, err := w.offers.Nodes(t.Context(), w.c); err != nil || !nodes.Data[0].BackupFails {
+		t.Errorf("the console does not learn of it: %+v, %v", nodes, err)
+	}
 	w.warns("lost_pieces")
 	store.away = false
 	redeem("B")

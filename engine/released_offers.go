@@ -23,6 +23,8 @@ type (
 	LiabilityQuery = offers.LiabilityQuery
 	// OrderQuery filters orders.
 	OrderQuery = offers.OrderQuery
+	// OverviewQuery asks for a page of the overview of campaigns. Empty fields filter nothing.
+	OverviewQuery = offers.OverviewQuery
 	// Page asks for a part of a list.
 	Page = offers.Page
 	// RedemptionQuery filters redemptions. Empty fields filter nothing.
@@ -72,6 +74,17 @@ func (e *Engine) Campaign(ctx context.Context, c Call, ref string) (*wire.Campai
 // CampaignLive shows a campaign as it goes, with the last minutes by second.
 func (e *Engine) CampaignLive(ctx context.Context, c Call, ref string) (*wire.CampaignLive, error) {
 	return e.offers.CampaignLive(ctx, c, ref)
+}
+
+// CampaignOverview says how campaigns are going: running ones first, and among them those that need
+// somebody.
+func (e *Engine) CampaignOverview(ctx context.Context, c Call, q OverviewQuery) (*wire.CampaignOverview, error) {
+	return e.offers.CampaignOverview(ctx, c, q)
+}
+
+// WeekOverview sums up this week of the project beside the last one, as of the views.
+func (e *Engine) WeekOverview(ctx context.Context, c Call) (*wire.WeekOverview, error) {
+	return e.offers.WeekOverview(ctx, c)
 }
 
 // CampaignReport sums up a campaign by day. It has everything that was acknowledged before the

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -10,6 +11,24 @@ func campaignReport(x *exchange) error {
 	q := x.query()
 	days := engine.ReportQuery{From: q.text("from"), To: q.text("to")}
 	return foundWithin(x, q, days, x.server.engine.CampaignReport)
+}
+
+// campaignOverview is GET /v1/overview/campaigns.
+func campaignOverview(x *exchange) error {
+	q := x.query()
+	find := engine.OverviewQuery{
+		State:        q.oneOf("state", wire.StateRunning, wire.StateScheduled, wire.StatePaused, wire.StateDraft, wire.StateEnded, wire.StateOpen),
+		CampaignType: q.campaignType(),
+		Search:       q.text("search"),
+		Limit:        int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault)),
+		Number:       int(q.number("page", 1, pageNumberMax, 1)),
+	}
+	return found(x, q, find, x.server.engine.CampaignOverview)
+}
+
+// weekOverview is GET /v1/overview/week.
+func weekOverview(x *exchange) error {
+	return x.answer(x.server.engine.WeekOverview(x.ctx, x.call))
 }
 
 // preflight is POST /v1/campaigns/{campaignId}/preflight.

@@ -26,7 +26,7 @@ func listCampaigns(x *exchange) error {
 	q.unsupported("access_settings_assigned_to_areas_and_stores", "ids")
 	find := engine.CampaignQuery{
 		Page:         q.page("updated_at", "name", "id").Match("campaign_status", q.text("campaign_status")).Match("voucher_type", q.text("voucher_type")),
-		CampaignType: q.oneOf("campaign_type", wire.CampaignDiscountCoupons, wire.CampaignGiftVouchers, wire.CampaignLoyaltyProgram, wire.CampaignPromotion, wire.CampaignReferralProgram),
+		CampaignType: q.campaignType(),
 	}
 	return found(x, q, find, x.server.engine.Campaigns)
 }
@@ -116,4 +116,8 @@ func addVoucher(x *exchange, campaign, code string) error {
 		return err
 	}
 	return x.answer(x.server.engine.AddVoucher(x.ctx, x.call, campaign, code, req))
+}
+
+func (q *query) campaignType() string {
+	return q.oneOf("campaign_type", wire.CampaignDiscountCoupons, wire.CampaignGiftVouchers, wire.CampaignLoyaltyProgram, wire.CampaignPromotion, wire.CampaignReferralProgram)
 }

@@ -136,6 +136,8 @@ type campaignKeeper interface {
 	CampaignSummary(ctx context.Context, c engine.Call, nameOrID string) (*wire.CampaignSummary, error)
 	CampaignTotals(ctx context.Context, c engine.Call, nameOrID string) (*wire.CampaignTotals, error)
 	CampaignLive(ctx context.Context, c engine.Call, nameOrID string) (*wire.CampaignLive, error)
+	CampaignOverview(ctx context.Context, c engine.Call, q engine.OverviewQuery) (*wire.CampaignOverview, error)
+	WeekOverview(ctx context.Context, c engine.Call) (*wire.WeekOverview, error)
 	CampaignReport(ctx context.Context, c engine.Call, nameOrID string, q engine.ReportQuery) (*wire.CampaignReport, error)
 	Preflight(ctx context.Context, c engine.Call, nameOrID string, req *wire.PreflightRequest) (*wire.Preflight, error)
 	AddVoucher(ctx context.Context, c engine.Call, campaign, code string, req *wire.VoucherCreate) (*wire.Voucher, error)

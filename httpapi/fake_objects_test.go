@@ -82,6 +82,14 @@ func (f *fake) SetCampaignEnabled(_ context.Context, c engine.Call, id string, o
 	return campaign(id), f.saw(c, "SetCampaignEnabled", id, on)
 }
 
+func (f *fake) CampaignOverview(_ context.Context, c engine.Call, q engine.OverviewQuery) (*wire.CampaignOverview, error) {
+	return &wire.CampaignOverview{Object: "campaign_overview", Data: []wire.CampaignProgress{}}, f.saw(c, "CampaignOverview", fmt.Sprintf("%+v", q))
+}
+
+func (f *fake) WeekOverview(_ context.Context, c engine.Call) (*wire.WeekOverview, error) {
+	return &wire.WeekOverview{Object: "week_overview", Days: []wire.WeekDay{}}, f.saw(c, "WeekOverview")
+}
+
 func (f *fake) CampaignReport(_ context.Context, c engine.Call, id string, q engine.ReportQuery) (*wire.CampaignReport, error) {
 	return &wire.CampaignReport{Object: "campaign_report", CampaignID: id, Days: []wire.ReportDay{}}, f.saw(c, "CampaignReport", id, q.From, q.To)
 }

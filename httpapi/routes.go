@@ -122,6 +122,8 @@ func keyRoutes() []route {
 		{method: get, path: "/v1/campaigns/{campaignId}/summary", name: "campaigns.summary", access: accessRead, area: staff.Offers, body: bodyNone, handle: campaignSummary},
 		{method: get, path: "/v1/campaigns/{campaignId}/live", name: "campaigns.live", access: accessRead, area: staff.Offers, body: bodyNone, handle: campaignLive},
 		{method: get, path: "/v1/campaigns/{campaignId}/report", name: "campaigns.report", access: accessRead, area: staff.Offers, body: bodyNone, handle: campaignReport},
+		{method: get, path: "/v1/overview/campaigns", name: "overview.campaigns", access: accessRead, area: staff.Offers, body: bodyNone, handle: campaignOverview},
+		{method: get, path: "/v1/overview/week", name: "overview.week", access: accessRead, area: staff.Offers, body: bodyNone, handle: weekOverview},
 		{method: post, path: "/v1/campaigns/{campaignId}/preflight", name: "campaigns.preflight", access: accessRead, area: staff.Offers, body: bodyJSON, handle: preflight},
 		{method: post, path: "/v1/campaigns/{campaignId}/vouchers", name: "campaigns.add_vouchers", access: accessChange, area: staff.Offers, body: bodyJSON, handle: addVouchers},
 		{method: get, path: "/v1/campaigns/{campaignId}/codes.csv", name: "campaigns.export", access: accessRead, area: staff.Exports, body: bodyNone, handle: exportCampaignCSV},

@@ -62,7 +62,7 @@ var calls = map[string]struct {
 	"loyalties.estimate":          {"/v1/loyalties/club/qualifications", `{"order":{"amount":100}}`, "EstimatePoints club true", 200},
 
 	"vouchers.create":          {"/v1/vouchers", `{"code":"MINE"}`, "CreateVoucher MINE", 200},
-	"vouchers.list":            {"/v1/vouchers?campaign=spring", "", "Vouchers {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} Campaign:spring Customer: Category: Code: After: Before:}", 200},
+	"vouchers.list":            {"/v1/vouchers?campaign=spring", "", "Vouchers {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} Campaign:spring Customer: Category: Code: After: Before: ReadOut:}", 200},
 	"vouchers.import":          {"/v1/vouchers/import", `[{"code":"A"}]`, `Import  json [{"code":"A"}]`, 202},
 	"vouchers.create_code":     {"/v1/vouchers/MINE", "", "CreateVoucher MINE", 200},
 	"vouchers.get":             {"/v1/vouchers/MINE", "", "Voucher MINE", 200},
@@ -103,6 +103,8 @@ var calls = map[string]struct {
 	"campaigns.enable":       {"/v1/campaigns/spring/enable", "", "SetCampaignEnabled spring true", 200},
 	"campaigns.disable":      {"/v1/campaigns/spring/disable", "", "SetCampaignEnabled spring false", 200},
 	"campaigns.live":         {"/v1/campaigns/spring/live", "", "CampaignLive spring", 200},
+	"overview.campaigns":     {"/v1/overview/campaigns?state=open&search=boots&page=2", "", "CampaignOverview {State:open CampaignType: Search:boots Limit:10 Number:2}", 200},
+	"overview.week":          {"/v1/overview/week", "", "WeekOverview", 200},
 	"campaigns.report":       {"/v1/campaigns/spring/report?from=2027-01-01&to=2027-01-31", "", "CampaignReport spring 2027-01-01 2027-01-31", 200},
 	"campaigns.preflight":    {"/v1/campaigns/spring/preflight", `{"vouchers_count":30}`, "Preflight spring 30", 200},
 	"campaigns.summary":      {"/v1/campaigns/spring/summary", "", "Project; CampaignSummary spring", 200},

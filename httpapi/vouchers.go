@@ -81,6 +81,7 @@ func listVouchers(x *exchange) error {
 		Customer: q.text("customer"),
 		Category: q.text("category"),
 		Code:     q.text("code"),
+		ReadOut:  q.text("read_out"),
 	}
 	find.Campaign = cmp.Or(find.Campaign, q.text("campaign_id"))
 	find.Customer = cmp.Or(find.Customer, q.text("holder_id"))

@@ -300,6 +300,18 @@ func tellCampaigns(s *surface) {
 	if t := report.Total; len(report.Days) != 30 || t.Redeemed != 1 || t.DiscountAmount != 125 || t.OrderAmount != 1000 || t.Issued != 45 {
 		s.Errorf("report %+v", report)
 	}
+	going, err := s.c.CampaignOverview(s.ctx, client.OverviewQuery{State: wire.StateOpen, Search: "c given"})
+	s.ok(err)
+	week, err := s.c.WeekOverview(s.ctx)
+	s.ok(err)
+	if len(going.Data) != 1 || going.Data[0].Campaign.ID != made.ID || going.Data[0].Used != 1 || len(week.Days) != 7 {
+		s.Errorf("overview %+v, %+v", going, week)
+	}
+	heard, err := s.c.Vouchers(s.ctx, client.VoucherQuery{ReadOut: "cgiven"})
+	s.ok(err)
+	if len(heard.Data) != 1 || heard.Data[0].Code != "C-GIVEN" {
+		s.Errorf("read out: %+v", heard)
+	}
 	now, err := s.c.CampaignLive(s.ctx, made.ID)
 	s.ok(err)
 	if now.Summary.Redemptions.Succeeded != 1 || len(now.Seconds) == 0 || now.LastRedeemedAt == 0 {

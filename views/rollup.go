@@ -155,7 +155,7 @@ func (sn *snapshot) minutes(shard int, s scope, first, until int64, visit func(s
 }
 
 // Spans sums over spans of time that follow each other: the first from edges[0] until edges[1], and
-// so on. Edges are unix milliseconds at full minutes.
+// so on. Edges are unix milliseconds at full minutes. Campaign 0 is the whole project.
 func (v *Views) Spans(project, campaign uint32, edges []int64) (spans []Bucket, asOf int64, err error) {
 	if len(edges) < 2 || !slices.IsSorted(edges) || edges[0] < 0 {
 		return nil, 0, fmt.Errorf("%w: spans between %d edges", ErrQuery, len(edges))
@@ -164,7 +164,10 @@ func (v *Views) Spans(project, campaign uint32, edges []int64) (spans []Bucket, 
 	for i := range spans {
 		spans[i].Start = edges[i]
 	}
-	s := campaignScope(project, campaign)
+	s := projectScope(project)
+	if campaign != 0 {
+		s = campaignScope(project, campaign)
+	}
 	err = v.read(func(sn *snapshot) error {
 		for i := range v.followers {
 			at := 0

@@ -101,6 +101,7 @@
 //	stacking.go           the project's rules for several codes
 //	validation_rule.go    validation rules; assignments.go what follows them
 //	publication.go        codes that are given to customers; a customer's wallet
+//	overview.go           how campaigns are going, and this week beside the last one
 //	report.go             a campaign by day; preflight.go before it starts
 //	liability.go          what is owed on gift cards
 //	branch.go             branches, tills, and their sums of a day

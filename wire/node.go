@@ -23,4 +23,6 @@ type Node struct {
 	// Needed is why it must not be stopped now; absent when it may.
 	Needed string `json:"needed,omitempty"`
 	Object string `json:"object"` // node
+	// BackupFails: it keeps the backup, and its last attempt or the last check has failed.
+	BackupFails bool `json:"backup_fails,omitempty"`
 }

@@ -103,6 +103,12 @@ func (k *BackupKeeper) Look() (state KeptBackup, runs bool) {
 	return state, k.runs
 }
 
+// fails reports a backup that this node should keep, and that is not written or cannot be restored.
+func (k *BackupKeeper) fails() bool {
+	state, runs := k.Look()
+	return runs && (state.Error != "" || k.Warnings()[warnBroken] != "")
+}
+
 // silent is for how long the place has let everybody wait.
 func (k *BackupKeeper) silent() time.Duration {
 	if w, ok := k.Store.(*objects.Watched); ok {

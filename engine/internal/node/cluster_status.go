@@ -22,6 +22,7 @@ type report struct {
 	Reasons       []string      `json:"reasons,omitempty"`
 	DiskFreeBytes uint64        `json:"disk_free_bytes"`
 	Refuses       string        `json:"refuses,omitempty"`
+	BackupFails   bool          `json:"backup_fails,omitempty"`
 	Groups        []groupReport `json:"groups"`
 	// CertificateEnds is the certificate's for other nodes.
 	CertificateEnds *time.Time `json:"certificate_ends,omitempty"`
@@ -56,7 +57,7 @@ const (
 func (e *Node) report(context.Context, string, []byte) ([]byte, error) {
 	r := report{Version: e.Settings.Version, Supports: e.Settings.Supports, DiskFreeBytes: e.Disk.Free.Load(), Lacks: e.lacksMemory(e.MemoryBudget())}
 	r.Ready, r.Reasons = e.Ready()
-	r.Refuses = e.refusesForRoom()
+	r.Refuses, r.BackupFails = e.refusesForRoom(), e.Kept.fails()
 	for _, g := range e.Groups() {
 		s := g.Status()
 		r.Groups = append(r.Groups, groupReport{Name: s.Name, Leads: s.Ready, Term: s.Term, Commit: s.CommitIndex, Applied: s.Applied,
@@ -138,7 +139,7 @@ func (e *Node) ClusterStatus(ctx context.Context) (ClusterStatus, error) {
 		r := &reports[i]
 		n := ClusterNode{Name: o.Name, ID: o.Node, Address: o.Address, Trouble: cmp.Or(trouble[o.Node], e.wrongClock(o.Node)), Replaces: nameOf(notes, o.Replaces),
 			Reached: errs[i] == nil, Version: r.Version, Supports: r.Supports, Ready: r.Ready, Reasons: r.Reasons, DiskFreeBytes: r.DiskFreeBytes, CertificateEnds: r.CertificateEnds,
-			DiskLow: slices.Contains(low, o.Node), Refuses: r.Refuses}
+			DiskLow: slices.Contains(low, o.Node), Refuses: r.Refuses, BackupFails: r.BackupFails}
 		if errs[i] != nil {
 			n.Reasons = []string{e.Nodes.whySilent(errs[i])}
 		}

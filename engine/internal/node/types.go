@@ -61,6 +61,8 @@ type ClusterNode struct {
 	Refuses string `json:"refuses,omitempty"`
 	// CertificateEnds is when other nodes no longer let it in.
 	CertificateEnds *time.Time `json:"certificate_ends,omitempty"`
+	// BackupFails: it keeps the backup, and its last attempt or the last check has failed.
+	BackupFails bool `json:"backup_fails,omitempty"`
 }
 
 // ClusterGroup is a replicated group: the catalog or a shard.

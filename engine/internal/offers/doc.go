@@ -20,6 +20,7 @@
 //
 //	redeem.go                 the steps of a redemption, and when a request is evaluated again
 //	code.go                   which code a text or an id means
+//	code_read_out.go          codes that staff looks for without their dashes
 //	code_pasted.go            spellings that are forgiven: other dashes for a hyphen, spaces, full-width signs, what nobody sees
 //	customer_of_request.go    whose request it is: by id, source id, e-mail address or phone; guests
 //	receipt.go                where the key of a request belongs, and what it was answered with
@@ -135,6 +136,8 @@
 //	promotion_stack.go        several tiers under one id
 //	preflight.go              tries a campaign before it starts; preflight_cost.go the most that it can cost
 //	report.go                 a campaign by day
+//	overview.go               how all campaigns are going, and in which order; overview_week.go this week beside the last one
+//	overview_progress.go      when a campaign needs somebody, and when its budget runs out
 //	live.go                   a campaign as it goes, by second; live_nodes.go how fast and on which nodes
 //	stacking.go               the project's rules for several codes on one order
 //	category.go               categories, by which codes are sorted and excluded

@@ -48,7 +48,7 @@ func (e *Offers) Find(ctx context.Context, c core.Call, text string) (*wire.List
 		area staff.Area
 		find func(context.Context) error
 	}{
-		{staff.Code, f.code}, {staff.Customers, f.customer}, {staff.Redemptions, f.order}, {staff.Redemptions, f.redemption},
+		{staff.Code, f.code}, {staff.Codes, f.readOut}, {staff.Customers, f.customer}, {staff.Redemptions, f.order}, {staff.Redemptions, f.redemption},
 		{staff.Offers, f.campaigns}, {staff.Codes, f.ending}, {staff.Redemptions, f.refusals},
 	} {
 		if !f.may(kind.area) {
@@ -78,6 +78,14 @@ func (f *finder) code(context.Context) error {
 		f.addCode(&found.Data[i], by)
 	}
 	return nil
+}
+
+func (f *finder) readOut(context.Context) error {
+	found, err := f.e.readOut(f.c, f.v, f.p, f.text)
+	for i := range found {
+		f.addCode(&found[i], wire.FoundByCode)
+	}
+	return err
 }
 
 func (f *finder) addCode(v *wire.Voucher, by string) {

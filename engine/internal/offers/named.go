@@ -67,9 +67,7 @@ func (s *selection[T]) isNamed(object []byte) bool {
 func (e *Offers) codesByText(c *core.Call, v catalog.View, p *catalog.Project, q views.CodeQuery) byText[wire.Voucher] {
 	return func(text string) (found []wire.Voucher, err error) {
 		add := func(o *wire.Voucher) {
-			at := int64(o.CreatedAt)
-			if (q.Campaign == 0 || o.CampaignID == campaignID(v, q.Campaign)) && (q.Holder == coupon.ID{} || o.HolderID == e.CustomerID(q.Holder)) &&
-				at >= q.From && (q.Until == 0 || at < q.Until) {
+			if e.isAmong(v, &q, o) {
 				found = append(found, *o)
 			}
 		}

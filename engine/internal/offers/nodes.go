@@ -23,7 +23,7 @@ func (e *Offers) Nodes(ctx context.Context, c core.Call) (*wire.List[wire.Node],
 	for i := range s.Nodes {
 		n := &s.Nodes[i]
 		one := wire.Node{Name: n.Name, State: n.State, Reached: n.Reached, Ready: n.Ready, Reasons: append([]string{}, n.Reasons...), Version: n.Version, DiskFreeBytes: int64(n.DiskFreeBytes), DiskLow: n.DiskLow, Refuses: n.Refuses,
-			Leads: slices.ContainsFunc(s.Groups, func(g node.ClusterGroup) bool { return g.Leader == n.Name }), Object: "node"}
+			BackupFails: n.BackupFails, Leads: slices.ContainsFunc(s.Groups, func(g node.ClusterGroup) bool { return g.Leader == n.Name }), Object: "node"}
 		if n.CertificateEnds != nil {
 			one.CertificateEnds = wire.Time(n.CertificateEnds.UnixMilli())
 		}

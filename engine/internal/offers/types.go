@@ -85,6 +85,8 @@ type VoucherQuery struct {
 	Category      string
 	Code          string
 	After, Before wire.Time // of creation: [After, Before)
+	// ReadOut is a whole code, whatever its blanks, dashes and capitals.
+	ReadOut string
 }
 
 // CampaignQuery filters campaigns.

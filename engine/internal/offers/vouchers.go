@@ -42,6 +42,9 @@ func (e *Offers) Vouchers(ctx context.Context, c core.Call, q VoucherQuery) (*wi
 		!e.NarrowCodes(v, p, &cq, wanted.Only("campaign", "campaign_name", "campaign_id"), wanted.Only("customer_id", "holder_id")) {
 		return EmptyList[wire.Voucher](wire.ListVouchers), nil
 	}
+	if q.ReadOut != "" {
+		return e.listReadOut(&c, v, p, q.ReadOut, &cq, wanted)
+	}
 	if !page.plain() {
 		return SelectPage(e, &c, page, e.codeListing(v, p, &c, &cq, wanted))
 	}
@@ -64,6 +67,32 @@ func (e *Offers) Vouchers(ctx context.Context, c core.Call, q VoucherQuery) (*wi
 	}
 	fillPage(e, out, &found.PageInfo, CursorCodes)
 	return out, nil
+}
+
+// listReadOut is the list of the codes that were read out, as far as the rest of the question wants them.
+func (e *Offers) listReadOut(c *core.Call, v catalog.View, p *catalog.Project, text string, q *views.CodeQuery, w *wanted) (*wire.List[wire.Voucher], error) {
+	found, err := e.readOut(c, v, p, text)
+	if err != nil {
+		return nil, err
+	}
+	if len(found) == 0 {
+		e.Above.UnknownCode(c)
+	}
+	out := EmptyList[wire.Voucher](wire.ListVouchers)
+	for i := range found {
+		if o := &found[i]; e.isAmong(v, q, o) && w.Takes(e.encodeVoucher(nil, o)) {
+			out.Data = append(out.Data, *o)
+		}
+	}
+	out.Total = int64(len(out.Data))
+	return out, nil
+}
+
+// isAmong reports a code that a question to the views is about.
+func (e *Offers) isAmong(v catalog.View, q *views.CodeQuery, o *wire.Voucher) bool {
+	at := int64(o.CreatedAt)
+	return (q.Campaign == 0 || o.CampaignID == campaignID(v, q.Campaign)) && (q.Holder == coupon.ID{} || o.HolderID == e.CustomerID(q.Holder)) &&
+		at >= q.From && (q.Until == 0 || at < q.Until)
 }
 
 // oneWanted is the list of the code that a filter names, if the others want it as well.

@@ -1,0 +1,135 @@
+package offers
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// OverviewQuery asks for a page of the overview of campaigns. Empty fields filter nothing.
+type OverviewQuery struct {
+	State        string // one of wire's, or wire.StateOpen
+	CampaignType string
+	Search       string // an id; a part of the name, the description or the category; a whole code
+	Limit        int    // 1–100; 0 is coupon.ListLimitDefault
+	Number       int    // of the page, from 1
+}
+
+// The orders of the overview. What needs nobody comes last.
+var (
+	statesInOrder    = []string{wire.StateRunning, wire.StateScheduled, wire.StatePaused, wire.StateDraft, wire.StateEnded}
+	attentionInOrder = []string{wire.AttentionUsedUp, wire.AttentionNoCodes, wire.AttentionRunsOut, wire.AttentionRefused,
+		wire.AttentionFewCodes, wire.AttentionEndsSoon, ""}
+)
+
+// CampaignOverview says how campaigns are going: running ones first, and among them those that need
+// somebody. Of each running campaign it reads counters, and sums by minute only of those on the
+// page or near a limit.
+func (e *Offers) CampaignOverview(ctx context.Context, c core.Call, q OverviewQuery) (*wire.CampaignOverview, error) {
+	v, p, err := e.BeginList(ctx, &c)
+	if err != nil {
+		return nil, err
+	}
+	e.endReservations(ctx, &c)
+	wants, err := e.overviewFilter(&c, v, p, &q)
+	if err != nil {
+		return nil, err
+	}
+	s := &survey{e: e, c: &c, p: p, now: e.core.Clock.UnixMilli()}
+	out := &wire.CampaignOverview{Object: "campaign_overview", Data: []wire.CampaignProgress{}}
+	if out.RefusalsIncomplete, err = s.countRefusals(ctx); err != nil {
+		return nil, err
+	}
+	var rows []*progress
+	for m := range v.Campaigns(p.Ordinal) {
+		if !wants(m) {
+			continue
+		}
+		row := &progress{of: m, CampaignProgress: wire.CampaignProgress{State: stateOfCampaign(m, s.now)}}
+		if row.State == wire.StateRunning {
+			if err := s.judge(ctx, row); err != nil {
+				return nil, err
+			}
+		}
+		row.countIn(&out.Counts)
+		if q.State == "" || q.State == row.State || q.State == wire.StateOpen && row.State != wire.StateEnded {
+			row.place = row.placeInOverview()
+			rows = append(rows, row)
+		}
+	}
+	slices.SortFunc(rows, func(a, b *progress) int { return slices.Compare(a.place[:], b.place[:]) })
+	size := SizeOf(Page{Limit: q.Limit})
+	from := min(max(q.Number-1, 0)*size, len(rows))
+	until := min(from+size, len(rows))
+	out.Total, out.HasMore = int64(len(rows)), until < len(rows)
+	for _, row := range rows[from:until] {
+		if err := s.complete(ctx, row); err != nil {
+			return nil, err
+		}
+		row.Campaign = e.RenderCampaign(v, row.of)
+		out.Data = append(out.Data, row.CampaignProgress)
+	}
+	return out, nil
+}
+
+// overviewFilter says which campaigns a question is about, whatever their state. A code leads to its
+// campaign only for who may list codes.
+func (e *Offers) overviewFilter(c *core.Call, v catalog.View, p *catalog.Project, q *OverviewQuery) (func(*catalog.Campaign) bool, error) {
+	text := strings.TrimSpace(q.Search)
+	var codes []wire.Voucher
+	if text != "" && c.Caller.May(staff.Codes, staff.Read) {
+		var err error
+		if codes, err = e.readOut(c, v, p, text); err != nil {
+			return nil, err
+		}
+	}
+	lower := strings.ToLower(text)
+	has := func(said string) bool { return strings.Contains(strings.ToLower(said), lower) }
+	return func(m *catalog.Campaign) bool {
+		return (q.CampaignType == "" || q.CampaignType == m.CampaignType) && (text == "" || text == m.ID || has(m.Name) || has(m.Description) || has(m.Category) ||
+			slices.ContainsFunc(codes, func(o wire.Voucher) bool { return o.CampaignID == m.ID }))
+	}, nil
+}
+
+func stateOfCampaign(m *catalog.Campaign, now int64) string {
+	switch {
+	case m.Draft:
+		return wire.StateDraft
+	case m.End != 0 && m.End <= now:
+		return wire.StateEnded
+	case !m.Active:
+		return wire.StatePaused
+	case m.Start > now:
+		return wire.StateScheduled
+	}
+	return wire.StateRunning
+}
+
+// placeInOverview sorts by state, then by urgency, then by the date that matters in that state, and
+// at last the newest first.
+func (r *progress) placeInOverview() [4]int64 {
+	var date int64
+	switch r.State {
+	case wire.StateRunning:
+		date = cmp.Or(r.of.End, math.MaxInt64)
+	case wire.StateScheduled:
+		date = r.of.Start
+	case wire.StateEnded:
+		date = -r.of.End
+	}
+	return [...]int64{int64(slices.Index(statesInOrder, r.State)), int64(slices.Index(attentionInOrder, r.Attention)), date, -int64(r.of.Ordinal)}
+}
+
+func (r *progress) countIn(n *wire.CampaignStates) {
+	*[...]*int64{&n.Running, &n.Scheduled, &n.Paused, &n.Draft, &n.Ended}[slices.Index(statesInOrder, r.State)]++
+	if r.Attention != "" {
+		n.Attention++
+	}
+}

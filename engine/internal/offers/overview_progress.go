@@ -1,0 +1,204 @@
+package offers
+
+import (
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// When a running campaign needs somebody. docs/campaigns.md says the same in words.
+const (
+	minuteMillis = int64(60_000)
+	// paceMillis is the time whose pace is taken to go on: a week has each weekday once.
+	paceMillis = 7 * 24 * 60 * minuteMillis
+	// warnMillis is how long before its end a limit is told of: time to ask for more.
+	warnMillis = 2 * paceMillis
+	// foreseenMillis bounds a forecast: beyond a year it says nothing.
+	foreseenMillis = 52 * paceMillis
+	// soonMillis before its end a campaign is told of: a weekend and a day.
+	soonMillis = 3 * 24 * 60 * minuteMillis
+	// littlePart: with less than one in so many free, a limit is nearly used up at any pace.
+	littlePart = 10
+	// manyRefusals in a week are more than a few customers who try twice.
+	manyRefusals = 20
+)
+
+// survey is one look at the campaigns of a project.
+type survey struct {
+	e       *Offers
+	c       *core.Call
+	p       *catalog.Project
+	now     int64
+	refused map[uint32]map[string]int64 // of the last seven days, by campaign and reason
+}
+
+// progress is a row of the overview on its way.
+type progress struct {
+	wire.CampaignProgress
+	of      *catalog.Campaign
+	place   [4]int64
+	codes   int64
+	measure string        // of Budget
+	counted bool          // count has run
+	recent  *views.Bucket // the last seven days, once pace has run
+}
+
+func (s *survey) countRefusals(ctx context.Context) (incomplete bool, err error) {
+	found, incomplete, err := s.e.refusedBetween(ctx, s.c, s.p, s.now-paceMillis, 0)
+	s.refused = map[uint32]map[string]int64{}
+	for _, row := range found.Rows {
+		if s.refused[row.Campaign] == nil {
+			s.refused[row.Campaign] = map[string]int64{}
+		}
+		s.refused[row.Campaign][row.Key] += int64(row.N)
+	}
+	return incomplete, err
+}
+
+// judge says whether a running campaign needs somebody, and why most of all.
+func (s *survey) judge(ctx context.Context, r *progress) error {
+	if err := s.count(ctx, r); err != nil {
+		return err
+	}
+	// A limit with a period is meant to be reached, and is free again soon.
+	limits := slices.DeleteFunc([]*wire.Allowance{r.Uses, r.Budget}, func(a *wire.Allowance) bool { return a == nil || a.Period != "" })
+	halfGone := func(a *wire.Allowance) bool { return a.Free() <= a.Limit/2 }
+	left, handsOut := r.CodesLeft.Get()
+	fewCodes := handsOut && left*littlePart < r.codes
+	if fewCodes || r.Refused >= manyRefusals || slices.ContainsFunc(limits, halfGone) {
+		if err := s.pace(r); err != nil {
+			return err
+		}
+	}
+	runsOut := func(a *wire.Allowance) bool {
+		at := int64(a.EmptyAt)
+		return a.Free()*littlePart < a.Limit || halfGone(a) && at != 0 && at < s.now+warnMillis && (r.of.End == 0 || at < r.of.End)
+	}
+	switch m := r.of; {
+	case slices.ContainsFunc(limits, func(a *wire.Allowance) bool { return a.Used >= a.Limit }):
+		r.Attention = wire.AttentionUsedUp
+	case hasFixedCodes(m) && r.codes == 0:
+		r.Attention = wire.AttentionNoCodes
+	case slices.ContainsFunc(limits, runsOut):
+		r.Attention = wire.AttentionRunsOut
+	case r.Refused >= manyRefusals && r.Refused > r.recent.Redemptions:
+		r.Attention = wire.AttentionRefused
+	case fewCodes && r.recent.HandedOut > 0:
+		r.Attention = wire.AttentionFewCodes
+	case m.End != 0 && m.End < s.now+soonMillis && m.End-max(m.Start, m.Created) > paceMillis: // a short one is meant to end
+		r.Attention = wire.AttentionEndsSoon
+	}
+	return nil
+}
+
+// hasFixedCodes reports a campaign that makes no codes as they are needed.
+func hasFixedCodes(m *catalog.Campaign) bool { return m.Type == wire.CampaignStatic && !IsPromotion(m) }
+
+// count reads the counters of a campaign.
+func (s *survey) count(ctx context.Context, r *progress) error {
+	if r.counted {
+		return nil
+	}
+	m := r.of
+	n, _, err := s.e.Views.CampaignCounts(m.Project, m.Ordinal)
+	if err != nil {
+		return ViewError(s.c, err)
+	}
+	r.counted, r.Used, r.codes = true, n.Redemptions-n.RolledBack, s.e.CodesOf(m)
+	for _, l := range s.e.LimitsUsed(ctx, s.c, s.p, m) {
+		for _, measure := range limitMeasures(&l.CampaignLimit) {
+			if most, ok := measure.most.Get(); ok {
+				r.limitedBy(measure.name, &wire.Allowance{Limit: most, Used: l.Used, Locked: l.Locked, Period: l.Period})
+			}
+		}
+	}
+	if hasFixedCodes(m) {
+		s.countCodes(r, n.Held)
+	}
+	for key, times := range s.refused[m.Ordinal] { // order: a tie goes to the first key of the alphabet
+		r.Refused += times
+		if most := s.refused[m.Ordinal][r.RefusedKey]; times > most || times == most && key < r.RefusedKey {
+			r.RefusedKey = key
+		}
+	}
+	return nil
+}
+
+// countCodes adds the limits that a fixed number of codes is.
+func (s *survey) countCodes(r *progress, held int64) {
+	if held > 0 {
+		r.CodesLeft = wire.Some(max(0, r.codes-held))
+	}
+	all := wire.Allowance{Limit: r.of.Voucher.Quantity * r.codes, Used: r.Used}
+	for _, g := range s.e.core.Shards {
+		info, _ := g.State.Campaign(r.of.Ordinal)
+		all.Locked += info.ReservedUses
+	}
+	// With more uses than that some codes have a limit of their own, and the sum says nothing.
+	if all.Limit > 0 && all.Used+all.Locked <= all.Limit {
+		r.limitedBy(wire.MeasureRedemptions, &all)
+	}
+}
+
+// limitedBy keeps the limit of uses, and the one of money, of which the smallest part is free.
+func (r *progress) limitedBy(measure string, a *wire.Allowance) {
+	free := func(a *wire.Allowance) float64 { return float64(a.Free()) / float64(a.Limit) }
+	switch {
+	case measure == wire.MeasureRedemptions && (r.Uses == nil || free(a) < free(r.Uses)):
+		r.Uses = a
+	case measure != wire.MeasureRedemptions && (r.Budget == nil || free(a) < free(r.Budget)):
+		r.Budget, r.measure = a, measure
+	}
+}
+
+// pace reads the last seven days of a running campaign, and says when its limits are reached if that goes on.
+func (s *survey) pace(r *progress) error {
+	if r.recent != nil {
+		return nil
+	}
+	m, until := r.of, wholeMinute(s.now)+minuteMillis
+	from := min(wholeMinute(max(s.now-paceMillis, m.Start, m.Created)), until-minuteMillis)
+	sums, _, err := s.e.Views.Spans(m.Project, m.Ordinal, []int64{from, until})
+	if err != nil {
+		return ViewError(s.c, err)
+	}
+	b := &sums[0]
+	r.recent = b
+	foresee := func(a *wire.Allowance, taken int64) {
+		if a == nil || a.Period != "" || a.Free() == 0 || taken <= 0 {
+			return
+		}
+		if lasts := float64(a.Free()) / float64(taken) * float64(until-from); lasts < float64(foreseenMillis) {
+			a.EmptyAt = wire.Time(wholeMinute(until + int64(lasts)))
+		}
+	}
+	foresee(r.Uses, b.Redemptions-b.RolledBack)
+	foresee(r.Budget, map[string]int64{wire.MeasureDiscountAmount: b.Discount - b.DiscountBack,
+		wire.MeasureGiftAmount: b.Gift - b.GiftBack, wire.MeasureOrderAmount: b.Order - b.OrderBack}[r.measure])
+	return nil
+}
+
+func wholeMinute(at int64) int64 { return at - at%minuteMillis }
+
+// complete reads what only the rows of a page need.
+func (s *survey) complete(ctx context.Context, r *progress) error {
+	if err := s.count(ctx, r); err != nil {
+		return err
+	}
+	if r.State == wire.StateRunning && (r.Uses != nil || r.Budget != nil) {
+		if err := s.pace(r); err != nil {
+			return err
+		}
+	}
+	w := s.e.weeksAt(s.p, s.now)
+	sums, _, err := s.e.Views.Spans(r.of.Project, r.of.Ordinal, []int64{w.last.From, w.last.Until, w.this.From, w.this.Until})
+	if err != nil {
+		return ViewError(s.c, err)
+	}
+	r.LastWeek, r.ThisWeek = sums[0].Redemptions, sums[2].Redemptions
+	return nil
+}

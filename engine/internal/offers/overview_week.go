@@ -1,0 +1,97 @@
+package offers
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// weeks are this week until the end of the present minute, and the last one until the clocks showed the same.
+type weeks struct {
+	zone       *time.Location
+	this, last promo.Interval
+}
+
+func (e *Offers) weeksAt(p *catalog.Project, now int64) weeks {
+	w := weeks{zone: e.ZoneOf(p, new(catalog.Campaign))}
+	w.this, _ = promo.Week.At(now, w.zone)
+	w.last, _ = promo.Week.At(w.this.From-1, w.zone)
+	then := time.UnixMilli(wholeMinute(now)).In(w.zone).AddDate(0, 0, -7).UnixMilli()
+	w.this.Until, w.last.Until = wholeMinute(now)+minuteMillis, min(max(then+minuteMillis, w.last.From), w.last.Until)
+	return w
+}
+
+// WeekOverview sums up this week of the project beside the last one, as of the views.
+func (e *Offers) WeekOverview(ctx context.Context, c core.Call) (*wire.WeekOverview, error) {
+	_, p, err := e.BeginList(ctx, &c)
+	if err != nil {
+		return nil, err
+	}
+	now := e.core.Clock.UnixMilli()
+	w := e.weeksAt(p, now)
+	days := []int64{w.last.From} // when each of the fourteen begins, and when the last one ends
+	for range 14 {
+		day, _ := promo.Day.At(days[len(days)-1], w.zone)
+		days = append(days, day.Until)
+	}
+	edges := append(slices.Clone(days), w.last.Until, w.this.Until)
+	slices.Sort(edges)
+	spans, asOf, err := e.Views.Spans(p.Ordinal, 0, slices.Compact(edges))
+	if err != nil {
+		return nil, ViewError(&c, err)
+	}
+	out := &wire.WeekOverview{Object: "week_overview", TimeZone: w.zone.String(), Currency: p.Currency, AsOf: wire.Time(asOf),
+		ThisWeek: sumBetween(spans, w.this.From, w.this.Until), LastWeek: sumBetween(spans, w.last.From, w.last.Until)}
+	for i := range 7 {
+		from, until := days[7+i], days[8+i]
+		day := wire.WeekDay{Date: dateOf(from, w.zone), LastWeek: sumBetween(spans, days[i], days[i+1]).Redeemed}
+		if from <= now {
+			day.ThisWeek = wire.Some(sumBetween(spans, from, min(until, w.this.Until)).Redeemed)
+		}
+		if from <= now && now < until {
+			day.LastWeekSoFar = wire.Some(sumBetween(spans, days[i], w.last.Until).Redeemed)
+		}
+		out.Days = append(out.Days, day)
+	}
+	for _, week := range []*wire.WeekSums{&out.ThisWeek, &out.LastWeek} {
+		found, incomplete, err := e.refusedBetween(ctx, &c, p, int64(week.From), int64(week.Until))
+		if err != nil {
+			return nil, err
+		}
+		week.Refused, out.RefusalsIncomplete = int64(found.Total), out.RefusalsIncomplete || incomplete
+	}
+	return out, nil
+}
+
+// sumBetween adds the spans that begin from one instant until before another.
+func sumBetween(spans []views.Bucket, from, until int64) wire.WeekSums {
+	out := wire.WeekSums{From: wire.Time(from), Until: wire.Time(until)}
+	for i := range spans {
+		if b := &spans[i]; b.Start >= from && b.Start < until {
+			out.Redeemed += b.Redemptions
+			out.DiscountAmount += b.Discount
+			out.OrderAmount += b.Order
+		}
+	}
+	return out
+}
+
+// refusedBetween counts what all nodes refused in a project. An overview is worth having without it.
+func (e *Offers) refusedBetween(ctx context.Context, c *core.Call, p *catalog.Project, from, until int64) (_ refusals.Counts, incomplete bool, _ error) {
+	found, missing, err := e.countsOfAll(ctx, &refusals.CountQuery{Project: p.Ordinal, From: from, Until: until})
+	switch {
+	case errors.Is(err, refusals.ErrTooManyRows):
+		return refusals.Counts{}, true, nil
+	case err != nil:
+		return refusals.Counts{}, true, core.Fail(c, wire.KeyUnavailable, err.Error())
+	}
+	return *found, len(missing) > 0, nil
+}
