@@ -81,7 +81,8 @@ export function stateOf(o: { active?: boolean; start_date?: string; expiration_d
   return o.start_date && Date.parse(o.start_date) > now ? 'scheduled' : 'running'
 }
 
-const shapes: Record<State, ReactNode> = {
+const shapes: Record<State | 'draft', ReactNode> = {
+  draft: <circle cx="5" cy="5" r="3.25" fill="none" stroke="currentColor" strokeWidth="1.5" strokeDasharray="2 1.4" />,
   running: <circle cx="5" cy="5" r="4" fill="currentColor" />,
   scheduled: <circle cx="5" cy="5" r="3.25" fill="none" stroke="currentColor" strokeWidth="1.5" />,
   usedUp: <path d="M1.5 1.5h7v7h-7z" fill="currentColor" />,
@@ -89,9 +90,9 @@ const shapes: Record<State, ReactNode> = {
   ended: <path d="M1.5 1.5h7v7h-7z" fill="currentColor" />,
 }
 
-export function StateWord({ state }: { state: State }) {
+export function StateWord({ state }: { state: State | 'draft' }) {
   const { t } = useText()
-  return <span className={`state ${state}`}><svg width="10" height="10" aria-hidden="true">{shapes[state]}</svg>{t[state]}</span>
+  return <span className={`state ${state}`}><svg width="10" height="10" aria-hidden="true">{shapes[state]}</svg>{state === 'draft' ? t.o.draft : t[state]}</span>
 }
 
 /** Rows that keep the place of those to come, so that nothing jumps. */

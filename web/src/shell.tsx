@@ -153,6 +153,7 @@ export function Shell() {
   const shown = (match?.fullPath ?? '').replace('$id', id === 'new' ? 'new' : '$id')
   const loads = useRouterState({ select: (s) => s.isLoading })
   const pages = groups.flatMap((g) => g.items.filter(([, to]) => sees(to)).map(([name, to]) => ({ name: t[name], to })))
+  if (shown === '/live/$id' && sees(shown)) return <main className="wall" id="page" tabIndex={-1}><Outlet /></main> // a wall has no menu
   const title = <div className="project"><Mark /><Projects name={project?.name} /></div>
   return (
     <>

@@ -8,7 +8,7 @@ await test(async () => {
   const redeem = () => asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'SLEDGE' }], order: { amount: 2000 } })
   for (let i = 0; i < 9; i++) await redeem()
   await olga.goto(`${address}/console/home`)
-  await olga.getByRole('heading', { name: 'The budget of Sledge hour is used up' }).or(olga.getByRole('row', { name: /Sledge hour/ })).first().waitFor()
+  await olga.getByRole('row', { name: /Sledge hour/ }).waitFor()
   await examine(olga, 'home')
 
   await olga.getByRole('link', { name: 'Live', exact: true }).click()

@@ -12,12 +12,6 @@ const keys = {
 }
 const at = (campaignId: string) => ({ params: { path: { campaignId } } })
 
-export const page = (search: string, page: number) => queryOptions({
-  queryKey: keys.lists('page', search, page),
-  queryFn: ({ signal }) => ask(api.GET('/v1/campaigns', { signal, params: { query: { limit: 50, page, ...(search && { search }) } } })),
-  placeholderData: keepPreviousData,
-})
-
 /** Those of a filter, as JSON, the newest first. */
 export const matching = (filters: string, limit = 100) => queryOptions({
   queryKey: keys.lists('matching', filters, limit),

@@ -13,9 +13,17 @@ const keys = {
 }
 const at = (code: string) => ({ params: { path: { code } } })
 
+/** A page of codes. With readOut it has a whole code that was typed without its dashes, which no filter finds. */
 export const list = (query: Query) => queryOptions({
   queryKey: keys.list(query),
-  queryFn: ({ signal }) => further(query.cursor ?? '', (cursor) => ask(api.GET('/v1/vouchers', { signal, params: { query: filled({ ...query, cursor }) } })), (found) => found.vouchers.length),
+  queryFn: async ({ signal }) => {
+    const page = (asked: Query) => ask(api.GET('/v1/vouchers', { signal, params: { query: filled(asked) } }))
+    const { search = '', ...others } = query
+    const heard = search && !query.cursor ? await page({ ...others, read_out: search }) : undefined
+    // A search finds what has the very text in it, and other codes with that.
+    if (heard?.vouchers.some((v) => !v.code.toLowerCase().includes(search.toLowerCase()))) return { ...heard, readOut: true }
+    return { ...await further(query.cursor ?? '', (cursor) => page({ ...query, cursor }), (found) => found.vouchers.length), readOut: false }
+  },
 })
 export const one = (code: string) => queryOptions({ queryKey: keys.one(code), queryFn: ({ signal }) => ask(api.GET('/v1/vouchers/{code}', { signal, ...at(code) })) })
 export const uses = (code: string) => queryOptions({ queryKey: keys.one(code, 'uses'), queryFn: ({ signal }) => ask(api.GET('/v1/vouchers/{code}/redemption', { signal, ...at(code) })) })

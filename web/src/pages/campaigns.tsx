@@ -1,60 +1,102 @@
-import { Button } from '@mantine/core'
+import { Button, NativeSelect } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
-import * as campaigns from '../api/campaigns'
+import * as overview from '../api/overview'
+import type { components } from '../api/schema'
 import { useFormat } from '../format'
-import { useGives } from '../gives'
-import { Blank, Failed, PageHead, stateOf, StateWord, Waiting } from '../parts'
+import { Blank, Failed, PageHead, StateWord, Waiting } from '../parts'
 import { SavedFilters } from '../saved'
 import { Search } from '../search'
 import { useMay } from '../session'
 import { useText } from '../text'
+import { Taken, ThisWeek } from './live/figures'
+import { useGoing, useNear } from './live/going'
+import { cityOf } from './offers/sentence'
+import { useOffer } from './offers/terms'
 
+const size = 50
+const states = ['running', 'scheduled', 'paused', 'draft', 'ended'] as const
+const kinds = ['DISCOUNT_COUPONS', 'GIFT_VOUCHERS', 'PROMOTION', 'LOYALTY_PROGRAM', 'REFERRAL_PROGRAM'] as const
+
+/** How each campaign is going. Those that have ended are one line, until somebody asks for them or searches. */
 export function Campaigns() {
   const { t } = useText()
   const f = useFormat()
-  const gives = useGives()
   const may = useMay()
-  const { q, page } = useSearch({ from: '/in/campaigns' })
+  const place = useSearch({ from: '/in/campaigns' })
+  const { q, page } = place
+  const [state, kind] = [states.find((s) => s === place.state), kinds.find((k) => k === place.kind)]
   const navigate = useNavigate({ from: '/campaigns' })
-  const list = useQuery(campaigns.page(q, page))
-  const total = list.data?.total ?? 0
+  const go = (next: Partial<typeof place>) => void navigate({ search: { ...place, page: 1, ...next } })
+  const folded = !state && !q
+  const list = useQuery(overview.campaigns({ limit: size, page, search: q, ...(folded ? { state: 'open' } : state && { state }), ...(kind && { campaign_type: kind }) }))
+  const { counts, data: rows, total = 0 } = list.data ?? {}
+  const g = t.going
+  const ended = folded && !list.data?.has_more ? (counts?.ended ?? 0) : 0
   return (
     <>
-      <PageHead title={t.campaigns} lead={list.data && (q ? t.matching(total) : t.total(total))}>
+      <PageHead title={t.campaigns} lead={<span role="status">{counts && `${g.lead(f.count(counts.running), counts.running)}${counts.attention > 0 ? g.leadNeed(counts.attention) : ''}. `}{t.timesIn(cityOf(f.zone))}. {list.data?.refusals_incomplete && g.incomplete}</span>}>
         <SavedFilters list="campaigns" />
         <Button variant="default" renderRoot={(props) => <Link to="/campaigns/calendar" search={{ month: '' }} {...props} />}>{t.o.calendar}</Button>
         {may('offers', 'change') && <Button renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 1, draft: '', from: '' }} {...props} />}>{t.o.newCampaign}</Button>}
       </PageHead>
-      <Search value={q} label={t.searchCampaigns} onSearch={(next) => void navigate({ search: { q: next, page: 1 } })} />
-      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {list.data?.campaigns.length === 0 ? (
-        <Blank title={q ? t.nothingFound : t.noCampaigns}>{!q && <p>{t.noCampaignsWhy}</p>}</Blank>
-      ) : (
-        !list.error && (
-          <table className="stack">
-            <thead><tr><th>{t.name}</th><th>{t.state}</th><th className="hide-m">{t.starts}</th><th>{t.ends}</th><th className="num">{t.codesMade}</th></tr></thead>
-            <tbody aria-busy={!list.data}>
-              {!list.data && <Waiting columns={5} />}
-              {list.data?.campaigns.map((c) => (
-                <tr key={c.id}>
-                  <td className="a1"><Link to="/campaigns/$id" params={{ id: c.id }} className="row">{c.name}</Link><span className="sub">{gives(c.voucher)}</span></td>
-                  <td className="a2"><StateWord state={stateOf(c)} /></td>
-                  <td className="nowrap hide-m">{f.day(c.start_date)}</td>
-                  <td className="nowrap a3">{c.expiration_date ? f.lastDay(c.expiration_date) : <span className="dim">{t.noEnd}</span>}</td>
-                  <td className="num a4">{f.count(c.vouchers_count)}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        )
-      )}
-      {(page > 1 || list.data?.has_more) && (
-        <footer className="more">
-          {page > 1 && <Button variant="default" onClick={() => void navigate({ search: { q, page: 1 } })}>{t.first}</Button>}
-          {list.data?.has_more && <Button variant="default" onClick={() => void navigate({ search: { q, page: page + 1 } })}>{t.next}</Button>}
+      <div className="choose">
+        <Search value={q} label={may('codes') ? g.search : t.searchCampaigns} onSearch={(next) => go({ q: next })} />
+        <Chips counts={counts} />
+        <NativeSelect className="kind" aria-label={g.kind} value={kind ?? ''} onChange={(e) => go({ kind: e.currentTarget.value || undefined })} data={[{ value: '', label: g.allKinds }, ...kinds.map((value) => ({ value, label: g.kinds[value] }))]} />
+      </div>
+      {list.error ? <Failed error={list.error} again={() => void list.refetch()} /> : rows?.length !== 0 ? <Table rows={rows} /> : q || state || kind || page > 1 ? (
+        <Blank title={t.nothingFound}><p><Link to="/campaigns" search={{ q: '', page: 1 }}>{g.noFilter}</Link></p></Blank>
+      ) : <Blank title={ended > 0 ? t.noneRuns : t.noCampaigns}><p>{t.noCampaignsWhy}</p></Blank>}
+      {total > size && rows && rows.length > 0 && (
+        <footer className="more between">
+          <p>{g.range(f.count((page - 1) * size + 1), f.count((page - 1) * size + rows.length), f.count(total))}</p>
+          <div className="acts">
+            {page > 1 && <Button variant="default" onClick={() => go({ page: page - 1 })}>{g.previous}</Button>}
+            {list.data?.has_more && <Button variant="default" onClick={() => go({ page: page + 1 })}>{t.next}</Button>}
+          </div>
         </footer>
       )}
+      {ended > 0 && <footer className="more between"><p id="ended">{g.haveEnded(ended)}</p><Button variant="default" aria-describedby="ended" onClick={() => go({ state: 'ended' })}>{g.showThem}</Button></footer>}
     </>
+  )
+}
+
+function Chips({ counts }: { counts: components['schemas']['CampaignStates'] | undefined }) {
+  const { t } = useText()
+  const f = useFormat()
+  const place = useSearch({ from: '/in/campaigns' })
+  const chip = (state: string | undefined, name: string, n: number | undefined) => (
+    <Link key={name} to="/campaigns" search={{ ...place, page: 1, state }} activeOptions={{ explicitUndefined: true }}>{name} <span>{n !== undefined && f.count(n)}</span></Link>
+  )
+  return <div className="chips" role="group" aria-label={t.state}>{chip(undefined, t.going.all, counts && states.reduce((sum, s) => sum + counts[s], 0))}{states.map((s) => chip(s, s === 'draft' ? t.o.draft : t[s], counts?.[s]))}</div>
+}
+
+function Table({ rows }: { rows: overview.Progress[] | undefined }) {
+  const { t } = useText()
+  const f = useFormat()
+  const offer = useOffer()
+  const going = useGoing()
+  const near = useNear()
+  const g = t.going
+  const dates = ({ state, campaign: { start_date: start, expiration_date: end } }: overview.Progress) =>
+    state === 'scheduled' && start ? g.from(near.date(Date.parse(start))) : end ? (state === 'ended' ? g.on : g.until)(near.date(Date.parse(end) - 1)) : g.noEnd
+  return (
+    <table className="stack going">
+      <thead><tr><th>{t.campaign}</th><th>{t.state}</th><th>{g.how}</th><th>{g.uses}</th><th>{g.budget}</th><th className="num">{g.thisWeek}</th></tr></thead>
+      <tbody aria-busy={!rows}>
+        {!rows && <Waiting columns={6} />}
+        {rows?.map((p) => (
+          <tr key={p.campaign.id} className={p.state === 'ended' ? 'over' : undefined}>
+            <td className="a1"><Link to="/campaigns/$id" params={{ id: p.campaign.id }} className="row">{p.campaign.name}</Link><span className="sub">{offer(p.campaign)}</span></td>
+            <td className="a2"><StateWord state={p.state} /><span className="sub">{dates(p)}</span></td>
+            <td className={p.attention ? 'how urgent' : 'how dim'}>{going(p)}</td>
+            <td className="taken-of" data-l={g.uses}>{p.uses ? <Taken of={p.uses} write={f.count} /> : <>{f.count(p.used)}<span className="sub hide-s">{g.noLimit}</span></>}</td>
+            <td className={p.budget ? 'taken-of' : 'none dim'}>{p.budget ? <Taken of={p.budget} write={f.money} /> : '–'}</td>
+            <td className="num hide-s"><ThisWeek of={p} /></td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
   )
 }

@@ -29,6 +29,7 @@ export function Codes() {
   const list = useQuery({ ...codes.list({ limit: 50, cursor, search: q, campaign_id: campaign, ...(only && { active: only === 'on' }) }), placeholderData: keepPreviousData })
   const state = useCodeState(list.data?.vouchers ?? [])
   const total = list.data?.total ?? 0
+  const filtered = total > 0 && !list.data?.readOut // jobs take a filter
   const next = list.data?.next_cursor
   const active = only ? [{ active: { conditions: { $is: [String(only === 'on')] } } }] : []
   const which = { ...(q && { search: q }), ...(campaign && { campaign_id: campaign }), ...(active[0] && { filters: active[0] as never }), ...(!q && !campaign && !only && { all: true }) }
@@ -36,8 +37,8 @@ export function Codes() {
     <>
       <PageHead title={t.codes} lead={<>{list.data && (q || campaign || only ? t.matching(total) : t.total(total))} {!sees_codes && t.lastFour}</>}>
         <SavedFilters list="codes" />
-        {total > 0 && <ExportAll of="voucher" campaign={campaign} filters={[...(q ? [{ $search: q }] : []), ...active]} />}
-        {total > 0 && may('codes', 'change') && <Button variant="default" onClick={() => setChanging(true)}>{t.j.many.button}</Button>}
+        {filtered && <ExportAll of="voucher" campaign={campaign} filters={[...(q ? [{ $search: q }] : []), ...active]} />}
+        {filtered && may('codes', 'change') && <Button variant="default" onClick={() => setChanging(true)}>{t.j.many.button}</Button>}
       </PageHead>
       {changing && <Suspense><Many which={which} onClose={() => setChanging(false)} /></Suspense>}
       <div className="filters">
@@ -47,7 +48,7 @@ export function Codes() {
       </div>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {list.data?.vouchers.length === 0 ? (
-        <Blank title={next ? t.notYetFound : q || campaign || only ? t.nothingFound : t.noCodes}>{next && <p>{t.notYetFoundWhy}</p>}</Blank>
+        <Blank title={next ? t.notYetFound : campaign || only ? t.nothingFound : q ? t.going.noSuchCode : t.noCodes}>{(next || q) && <p role="status">{next ? t.notYetFoundWhy : t.going.noSuchCodeWhy}</p>}</Blank>
       ) : (
         !list.error && (
           <table className="stack">

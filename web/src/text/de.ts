@@ -17,12 +17,14 @@ import { de as pins } from './pins'
 import { plural } from './plural'
 import { de as service } from './service'
 import { de as live } from './live'
+import { de as going } from './going'
 
 const n = (one: string, other: string) => plural('de', { one, other })
 
 export const de: Text = {
   ...service,
   ...live,
+  going,
   ...people,
   ...jobs,
   ...rules,

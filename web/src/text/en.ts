@@ -16,12 +16,14 @@ import { en as closing } from './closing'
 import { en as pins } from './pins'
 import { plural } from './plural'
 import { en as live } from './live'
+import { en as going } from './going'
 
 const n = (one: string, other: string) => plural('en', { one, other })
 
 export const en = {
   ...service,
   ...live,
+  going,
   ...people,
   ...jobs,
   ...rules,

@@ -12,7 +12,6 @@ export const en = {
   desk: {
     find: 'Find',
     findHelp: 'Code, last four characters, customer, e-mail, phone, order, redemption, request or campaign',
-    findNothing: 'Nothing has this name, number or address.',
     findPages: 'Pages',
     findByName: (text: string) => `Customers called “${text}”`,
     findKeys: 'Arrow keys choose, Enter opens, Escape closes.',
@@ -153,7 +152,6 @@ export const de: typeof en = {
   desk: {
     find: 'Finden',
     findHelp: 'Code, letzte vier Zeichen, Kunde, E-Mail, Telefon, Bestellung, Einlösung, Anfrage oder Kampagne',
-    findNothing: 'Nichts hat diesen Namen, diese Nummer oder Adresse.',
     findPages: 'Seiten',
     findByName: (text) => `Kunden namens „${text}“`,
     findKeys: 'Pfeiltasten wählen, Eingabe öffnet, Escape schließt.',

@@ -1,79 +1,79 @@
 import { Button } from '@mantine/core'
-import { useQueries, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import * as campaigns from '../../api/campaigns'
-import type { Campaign } from '../../api/client'
-import { useFormat } from '../../format'
-import { Blank, Failed, PageHead, Section, Waiting } from '../../parts'
+import * as overview from '../../api/overview'
+import { Blank, Failed, PageHead, Section } from '../../parts'
 import { useText } from '../../text'
-import { endOf } from '../../zone'
-import { useWhen } from '../offers/sentence'
-import { budgetOf, useBudgetFigure, usesOf, type Budget } from './budget'
-import { Meter } from './meter'
-import './live.css'
+import { ThisWeek } from './figures'
+import { useGoing } from './going'
+import { useCampaignNeed, useOtherNeeds, type Need } from './needs'
+import { Days, Weeks } from './week'
 
-const soon = 3 * 86_400_000
-/** A budget with less than this part free is about to end. */
-const little = 0.1
+/** So many running campaigns stand beside the days of a week. */
+const shown = 8
 
-type Running = { campaign: Campaign; budget?: Budget; used?: number }
-
-/** What runs, and what needs somebody: the most urgent first. */
+/** What needs somebody, and how the week goes. */
 export function Home() {
   const { t } = useText()
-  const f = useFormat()
-  const figure = useBudgetFigure()
-  const when = useWhen()
-  const list = useQuery(campaigns.running)
-  const running = list.data?.campaigns ?? []
-  const sums = useQueries({
-    queries: running.map((c) => ({ ...campaigns.summary(c.id), refetchInterval: 30_000 })),
-  })
-  const rows: Running[] = running.map((campaign, i) => {
-    const s = sums[i]?.data
-    return { campaign, budget: budgetOf(s, campaign), used: s && usesOf(s) }
-  })
-  const needs = rows.flatMap(({ campaign: c, budget: b }) => {
-    const left = b && t.leftOf(figure(b, b.free), figure(b, b.whole))
-    if (c.type === 'STATIC' && c.voucher && c.vouchers_count === 0) return [{ c, urgent: 1, what: t.noCodesLeft(c.name), why: t.noCodesWhy }]
-    if (b && b.free === 0) return [{ c, urgent: 0, what: t.budgetOver(c.name), why: left }]
-    if (b && b.free / b.whole < little) return [{ c, urgent: 2, what: t.budgetEnds(c.name), why: left }]
-    if (c.expiration_date && Date.parse(c.expiration_date) - Date.now() < soon) return [{ c, urgent: 3, what: t.saleEnds(c.name), why: t.endsSoon(when(endOf(c.expiration_date, f.zone))) }]
-    return []
-  }).sort((a, b) => a.urgent - b.urgent)
-  const known = list.data && sums.every((s) => !s.isPending)
+  const list = useQuery(overview.campaigns({ state: 'running', limit: shown }))
+  const week = useQuery(overview.week)
+  const ofCampaign = useCampaignNeed()
+  const others = useOtherNeeds()
+  const rows = list.data?.data ?? []
+  const campaigns = rows.flatMap(ofCampaign)
+  const more = (list.data?.counts.attention ?? 0) - campaigns.length
+  const needs = [...others.needs, ...campaigns].sort((a, b) => Number(b.urgent ?? false) - Number(a.urgent ?? false))
+  const failed = [list, week, others.failed].find((q) => q?.error)
+  if (!failed && (list.isPending || week.isPending || others.loading)) return <div aria-busy="true"><PageHead title={t.home} /></div>
   return (
     <>
-      <PageHead title={!known ? t.home : needs.length > 0 ? t.needsYou(needs.length) : t.needsNobody} lead={known && needs.length > 0 && running.length > needs.length && t.restRuns} />
-      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {known && needs.length > 0 && (
-        <ul className="needs">
-          {needs.map(({ c, what, why }, i) => <li key={c.id}><div><h2>{what}</h2><p>{why}</p></div><Button component={Link} to={`/campaigns/${c.id}`} variant={i === 0 ? 'filled' : 'default'}>{t.see}</Button></li>)}
+      <PageHead title={needs.length > 0 ? t.going.need(needs.length + more) : failed ? t.home : t.going.needNobody} lead={!failed && needs.length > 0 && t.restRuns} />
+      {failed && <Failed error={failed.error} again={() => void failed.refetch()} />}
+      {needs.length > 0 && (
+        <ul className="needs" aria-label={t.going.whatNeeds}>
+          {needs.map((n, i) => <Needed key={n.key} need={n} first={i === 0} />)}
+          {more > 0 && <li><Link to="/campaigns" search={{ q: '', page: 1, state: 'running' }}>{t.going.moreNeed(more)}</Link></li>}
         </ul>
       )}
-      {known && running.length === 0 ? (
-        <Blank title={t.noneRuns}><p>{t.noneRunsWhy}</p></Blank>
-      ) : (
-        !list.error && (
-          <Section title={t.runningNow} aside={list.data?.has_more ? <Link to="/campaigns" search={{ q: '', page: 1 }}>{t.newestOf(f.count(running.length), f.count(list.data.total))}</Link> : <Link to="/campaigns" search={{ q: '', page: 1 }}>{t.allCampaigns}</Link>}>
-            <table className="stack">
-              <thead><tr><th>{t.campaign}</th><th>{t.ends}</th><th className="num">{t.used}</th><th className="hide-m"><span className="hidden">{t.free}</span></th><th className="num">{t.free}</th></tr></thead>
-              <tbody aria-busy={!list.data}>
-                {!list.data && <Waiting columns={5} />}
-                {rows.map(({ campaign: c, budget: b, used }) => (
-                  <tr key={c.id}>
-                    <td className="a1"><Link className="row" to="/campaigns/$id" params={{ id: c.id }}>{c.name}</Link></td>
-                    <td className="a3">{c.expiration_date ? f.lastDay(c.expiration_date) : t.noEnd}</td>
-                    <td className="num a2">{used === undefined ? '' : f.count(used)}</td>
-                    <td className="hide-m hide-s">{b && <Meter spent={b.used / b.whole} reserved={b.reserved / b.whole} label={t.leftOf(figure(b, b.free), figure(b, b.whole))} />}</td>
-                    <td className="num a4">{b ? figure(b, b.free) : used !== undefined && t.unlimited}</td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
-          </Section>
-        )
-      )}
+      {week.data && <Weeks week={week.data} />}
+      <div className="cols halves">
+        {week.data && <Days week={week.data} />}
+        {list.data && <Running rows={rows} />}
+      </div>
     </>
+  )
+}
+
+function Needed({ need: n, first }: { need: Need; first: boolean }) {
+  const { t } = useText()
+  return (
+    <li>
+      <p className={n.urgent ? 'when urgent' : 'when'}>{n.when}</p>
+      <div><h2 id={`need ${n.key}`.replaceAll(' ', '-')}>{n.what}</h2><p>{n.why}</p></div>
+      <p className="who"><span className="hidden">{t.going.who} </span>{n.who}</p>
+      <Button variant={first ? 'filled' : 'default'} aria-describedby={`need ${n.key}`.replaceAll(' ', '-')} renderRoot={(props) => <Link to={n.to} search={n.search} {...props} />}>{n.label}</Button>
+    </li>
+  )
+}
+
+function Running({ rows }: { rows: overview.Progress[] }) {
+  const { t } = useText()
+  const going = useGoing()
+  return (
+    <Section title={t.runningNow} aside={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.allCampaigns}</Link>}>
+      {rows.length === 0 ? <Blank title={t.noneRuns}><p>{t.noneRunsWhy}</p></Blank> : (
+        <table>
+          <thead><tr><th>{t.campaign}</th><th className="num">{t.going.thisWeek}</th></tr></thead>
+          <tbody>
+            {rows.map((p) => (
+              <tr key={p.campaign.id}>
+                <td><Link className="row" to="/campaigns/$id" params={{ id: p.campaign.id }}>{p.campaign.name}</Link><span className={p.attention ? 'sub urgent' : 'sub'}>{going(p)}</span></td>
+                <td className="num"><ThisWeek of={p} /></td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </Section>
   )
 }

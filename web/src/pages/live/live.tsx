@@ -1,16 +1,17 @@
 import { Button } from '@mantine/core'
+import { useDocumentTitle } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
-import { lazy, Suspense, useEffect, useRef, useState } from 'react'
+import { lazy, Suspense, useEffect, useRef, useState, type CSSProperties } from 'react'
 import * as campaigns from '../../api/campaigns'
 import { ActButton } from '../../confirm'
 import { useFormat } from '../../format'
-import { useGives } from '../../gives'
 import { Blank, Failed, PageHead, stateOf } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { endOf } from '../../zone'
 import { useWhen } from '../offers/sentence'
+import { useOffer } from '../offers/terms'
 import { budgetOf, useBudgetFigure, usesOf } from './budget'
 import { Meter } from './meter'
 import './live.css'
@@ -29,7 +30,7 @@ export function Live() {
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
-  const gives = useGives()
+  const offer = useOffer()
   const when = useWhen()
   const figure = useBudgetFigure()
   const { id: campaignId } = useParams({ from: '/in/live/$id' })
@@ -39,9 +40,10 @@ export function Live() {
   const s = live.data?.summary
   const budget = budgetOf(s, campaign.data)
   const pace = usePace(live.dataUpdatedAt, budget?.used)
-  if (campaign.error && !campaign.data) return <Failed error={campaign.error} again={() => void campaign.refetch()} />
   const c = campaign.data
-  if (!c || !s || !live.data) return live.error ? <Failed error={live.error} again={() => void live.refetch()} /> : null
+  useDocumentTitle(`${c?.name ?? t.live} · Scrip`)
+  const failed = [campaign, live].find((q) => q.error)
+  if (!c || !s || !live.data) return <div><p className="pad"><Link to="/live">{t.leaveLive}</Link></p>{failed && <Failed error={failed.error} again={() => void failed.refetch()} />}</div>
   const paused = stateOf(c) === 'paused'
   const silent = Math.floor((now - live.dataUpdatedAt) / 1000)
   // What was on its way when somebody paused may have ended a moment later.
@@ -54,25 +56,27 @@ export function Live() {
   return (
     <div className="live">
       <header>
-        <div><Link to="/live">{t.leaveLive}</Link><h1>{c.name}</h1><p>{gives(c.voucher)}{c.expiration_date && `, ${t.endsSoon(when(endOf(c.expiration_date, f.zone)))}`}</p></div>
+        <div><Link to="/live">{t.leaveLive}</Link><h1>{c.name}</h1><p>{offer(c)}{c.expiration_date && `, ${t.endsSoon(when(endOf(c.expiration_date, f.zone)))}`}</p></div>
         <p className="clock"><b>{f.seconds(now)}</b><span className={silent >= late ? 'state warn' : 'state running'}>{silent >= late ? t.liveLate(f.count(silent)) : t.liveNow}</span></p>
       </header>
-      <section className="huge">
+      <section className="huge" style={{ '--digits': Math.max(3, (budget ? figure(budget, budget.whole) : f.count(usesOf(s))).length) } as CSSProperties}>
         {budget ? <div><b>{figure(budget, budget.free)}</b><span>{t.freeOf(figure(budget, budget.whole))}</span></div> : <div><b>{f.count(usesOf(s))}</b><span>{t.usedSoFar}</span></div>}
         {paused ? <div className="paused"><b>{t.paused}</b><span>{t.pausedSince(f.seconds(stopped))}</span></div> : budget && <Empty free={budget.free} pace={pace} />}
       </section>
       {budget && <Meter spent={budget.used / budget.whole} reserved={budget.reserved / budget.whole} label={`${t.used} ${figure(budget, budget.used)}, ${t.reserved} ${figure(budget, budget.reserved)}, ${t.free} ${figure(budget, budget.free)}`} />}
-      <dl className="row">
-        <div><dt>{t.used}</dt><dd>{budget ? figure(budget, budget.used) : f.count(usesOf(s))}</dd></div>
-        <div><dt>{t.reserved}</dt><dd>{budget ? figure(budget, budget.reserved) : f.count(s.redemptions.total_locked)}</dd></div>
-        <div><dt>{t.aSecond}</dt><dd>{f.tenths(whole.reduce((sum, one) => sum + one.redeemed, 0) / Math.max(whole.length, 1))}</dd></div>
-        <div><dt>{t.refused}</dt><dd>{f.count(live.data.refused)}</dd></div>
-        <div><dt>{t.within99}</dt><dd>{live.data.p99_microseconds === undefined ? '–' : `${f.tenths(live.data.p99_microseconds / 1000)} ms`}</dd></div>
-      </dl>
-      <Suspense fallback={<div className="seconds" />}><SecondsChart seconds={live.data.seconds} /></Suspense>
+      <div className="below">
+        <dl className="row">
+          <div><dt>{t.used}</dt><dd>{budget ? figure(budget, budget.used) : f.count(usesOf(s))}</dd></div>
+          <div><dt>{t.reserved}</dt><dd>{budget ? figure(budget, budget.reserved) : f.count(s.redemptions.total_locked)}</dd></div>
+          <div><dt>{t.aSecond}</dt><dd>{f.tenths(whole.reduce((sum, one) => sum + one.redeemed, 0) / Math.max(whole.length, 1))}</dd></div>
+          <div><dt>{t.refused}</dt><dd>{f.count(live.data.refused)}</dd></div>
+          <div><dt>{t.within99}</dt><dd>{live.data.p99_microseconds === undefined ? '–' : `${f.tenths(live.data.p99_microseconds / 1000)} ms`}</dd></div>
+        </dl>
+        <Suspense fallback={<div className="seconds" />}><SecondsChart seconds={live.data.seconds} /></Suspense>
+      </div>
       <footer>
-        <ul aria-label={t.whyRefused}>{[...why].sort((a, b) => b[1] - a[1]).slice(0, 5).map(([key, n]) => <li key={key}><b>{f.count(n)}</b> {t.refusals[key] ?? key}</li>)}</ul>
-        {may('offers', 'change') && (paused ? <ActButton label={t.goOnSelling} change={campaigns.turn(campaignId, true)} /> : <ActButton danger label={t.pauseSale} question={t.pauseSaleSure} change={campaigns.turn(campaignId, false)} />)}
+        <ul aria-label={t.whyRefused}>{[...why].sort((a, b) => b[1] - a[1]).slice(0, 5).map(([key, n]) => <li key={key}><b>{f.count(n)}</b> {t.refusals[key] ?? t.going.otherReason}</li>)}</ul>
+        {may('offers', 'change') && (paused ? <ActButton loud label={t.goOnSelling} change={campaigns.turn(campaignId, true)} /> : <ActButton danger loud label={t.pauseSale} question={t.pauseSaleSure} change={campaigns.turn(campaignId, false)} />)}
       </footer>
     </div>
   )
@@ -113,7 +117,7 @@ function Empty({ free, pace }: { free: number; pace: number }) {
 /** The running campaigns, one of which goes on the wall. */
 export function LiveWhich() {
   const { t } = useText()
-  const gives = useGives()
+  const offer = useOffer()
   const list = useQuery(campaigns.running)
   const running = list.data?.campaigns
   return (
@@ -121,7 +125,7 @@ export function LiveWhich() {
       <PageHead title={t.liveWhich} lead={t.liveWhichWhy} />
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {running?.length === 0 && <Blank title={t.noneRuns}><p>{t.noneRunsWhy}</p></Blank>}
-      {running?.map((c) => <p key={c.id} className="which"><Button component={Link} to={`/live/${c.id}`} variant="default">{c.name}</Button> <span className="dim">{gives(c.voucher)}</span></p>)}
+      {running?.map((c) => <p key={c.id} className="which"><Button component={Link} to={`/live/${c.id}`} variant="default">{c.name}</Button> <span className="dim">{offer(c)}</span></p>)}
     </>
   )
 }

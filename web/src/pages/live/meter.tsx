@@ -1,3 +1,5 @@
+import './overview.css'
+
 /** How much of a budget is spent and reserved. */
 export function Meter({ spent, reserved, label }: { spent: number; reserved: number; label: string }) {
   return (

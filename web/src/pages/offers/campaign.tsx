@@ -3,29 +3,30 @@ import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'
 import * as campaigns from '../../api/campaigns'
 import type { Campaign as Shown } from '../../api/client'
+import * as overview from '../../api/overview'
 import type { components } from '../../api/schema'
 import { ActButton } from '../../confirm'
 import { useFormat } from '../../format'
-import { useGives } from '../../gives'
 import { Failed, Note, PageHead, Section, stateOf, StateWord } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { endOf } from '../../zone'
 import { InBranches } from '../branches/campaign'
 import { usesOf } from '../live/budget'
+import { useCampaignNeed } from '../live/needs'
 import { Settings } from './edit'
 import { isPlain } from './form'
-import { History } from './history'
+import { History, LastChanges } from './history'
 import { Codes, HandedOut, Redemptions, Refused, WhyRefused } from './lists'
 import { DayByDay } from './report'
-import { useWhen } from './sentence'
+import { cityOf, useWhen } from './sentence'
+import { useConditions, useOffer } from './terms'
 import './offers.css'
 
 type Summary = components['schemas']['CampaignSummary']
 
 export function Campaign() {
   const { t } = useText()
-  const gives = useGives()
   const may = useMay()
   const { id: campaignId } = useParams({ from: '/in/campaigns/$id' })
   const { tab, range, as } = useSearch({ from: '/in/campaigns/$id' })
@@ -43,8 +44,8 @@ export function Campaign() {
   const at = tabs.some(([name]) => name === tab) ? tab : 'overview'
   return (
     <>
-      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={c.name} state={draft ? <span className="state">{t.o.draft}</span> : <StateWord state={stateOf(c)} />}
-        lead={[gives(c.voucher ?? { discount: c.promotion?.tiers?.[0]?.action?.discount }), c.description].filter(Boolean).join('. ')}>
+      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={c.name} state={<StateWord state={draft ? 'draft' : stateOf(c)} />}
+        lead={<Lead c={c} />}>
         {may('offers', 'change') && (
           <>
             {isPlain(c) && <Button variant="default" renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 1, draft: '', from: campaignId }} {...props} />}>{t.o.clone}</Button>}
@@ -58,13 +59,35 @@ export function Campaign() {
         <Tabs.Panel value="overview"><Overview c={c} summary={summary.data} error={summary.error} /></Tabs.Panel>
         <Tabs.Panel value="codes"><Codes campaign={c} /></Tabs.Panel>
         <Tabs.Panel value="redemptions"><Redemptions campaign={campaignId} /></Tabs.Panel>
-        <Tabs.Panel value="refused"><Refused campaign={campaignId} /></Tabs.Panel>
+        <Tabs.Panel value="refused"><Refused campaign={c} /></Tabs.Panel>
         <Tabs.Panel value="given"><HandedOut campaign={campaignId} /></Tabs.Panel>
         <Tabs.Panel value="history"><History campaign={c.id} /></Tabs.Panel>
         <Tabs.Panel value="settings"><Settings campaign={c} /></Tabs.Panel>
       </Tabs>
     </>
   )
+}
+
+/** What it gives, on which products, to whom and until when. */
+function Lead({ c }: { c: Shown }) {
+  const { t } = useText()
+  const f = useFormat()
+  const when = useWhen()
+  const offer = useOffer()
+  const conditions = useConditions(c)
+  const terms = [offer(c), conditions, c.expiration_date && t.o.s.until(when(endOf(c.expiration_date, f.zone)), cityOf(f.zone))].filter(Boolean).join(', ')
+  return [terms && `${terms}.`, c.description].filter(Boolean).join(' ')
+}
+
+/** The one thing that is wrong, with the button that mends it. */
+function Attention({ campaign }: { campaign: string }) {
+  const needOf = useCampaignNeed()
+  const found = useQuery(overview.campaigns({ search: campaign, state: 'running' }))
+  const [need] = found.data?.data.filter((p) => p.campaign.id === campaign).flatMap(needOf) ?? []
+  if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
+  if (!need) return null
+  const action = need.search?.['tab'] !== 'overview' && <Button renderRoot={(props) => <Link to={need.to} search={need.search} {...props} />}>{need.label}</Button>
+  return <Note tone="warn" action={action}><b>{need.what}.</b> {need.why}</Note>
 }
 
 function Overview({ c, summary: s, error }: { c: Shown; summary: Summary | undefined; error: unknown }) {
@@ -77,6 +100,7 @@ function Overview({ c, summary: s, error }: { c: Shown; summary: Summary | undef
   return (
     <>
       {error !== null && <Failed error={error} />}
+      <Attention campaign={c.id} />
       {c.codes_warning && <Note tone="warn">{t.o.guessShort}</Note>}
       <dl className="figs">
         <div><dt>{t.used}</dt><dd>{f.count(s && usesOf(s))}</dd></div>
@@ -87,12 +111,13 @@ function Overview({ c, summary: s, error }: { c: Shown; summary: Summary | undef
       <div className="cols">
         <div>
           <DayByDay campaign={c} />
-          {may('redemptions') && <WhyRefused campaign={c.id} />}
+          {may('redemptions') && <WhyRefused campaign={c} />}
         </div>
         <div>
           {(s?.limits ?? []).map((l, i) => <Budget key={i} limit={l} />)}
           <Terms c={c} codes={s?.vouchers.total} />
           <InBranches campaign={c} />
+          {may('audit', 'own') && <LastChanges campaign={c.id} />}
         </div>
       </div>
     </>

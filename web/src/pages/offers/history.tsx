@@ -1,12 +1,14 @@
 import { Button } from '@mantine/core'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { Link, useSearch } from '@tanstack/react-router'
 import { useState } from 'react'
 import * as audit from '../../api/audit'
 import { useFormat } from '../../format'
-import { Blank, Failed, Waiting } from '../../parts'
+import { Blank, Failed, Section, Waiting } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { Changes, Happened } from '../people/audit'
+import { useNear } from '../live/going'
 
 /** Who has changed a campaign, with what stood before and after. */
 export function History({ campaign }: { campaign: string }) {
@@ -38,5 +40,30 @@ export function History({ campaign }: { campaign: string }) {
         </footer>
       )}
     </>
+  )
+}
+
+/** So many changes stand beside the figures of a campaign. */
+const lastMax = 3
+
+/** The newest changes, as far as the viewer may read them. */
+export function LastChanges({ campaign }: { campaign: string }) {
+  const { t } = useText()
+  const place = useSearch({ from: '/in/campaigns/$id' })
+  const near = useNear()
+  const list = useQuery(audit.page({ resource: campaign, cursor: '' }))
+  if (list.error) return <Failed error={list.error} again={() => void list.refetch()} />
+  if (!list.data?.data.length) return null
+  return (
+    <Section title={t.going.lastChanges} aside={<Link from="/campaigns/$id" to="." search={{ ...place, tab: 'history' }}>{t.o.history}</Link>}>
+      <ul className="life">
+        {list.data.data.slice(0, lastMax).map((a) => (
+          <li key={a.id}>
+            <time dateTime={a.created_at}>{near.date(Date.parse(a.created_at))}</time>
+            <div className="grow">{a.by || t.auditServer} {t.going.changed[a.event.replace(/^campaign\./, '')] ?? t.going.changedElse}{a.event === 'campaign.updated' && <Changes entry={a} />}</div>
+          </li>
+        ))}
+      </ul>
+    </Section>
   )
 }

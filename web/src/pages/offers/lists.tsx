@@ -11,8 +11,10 @@ import { useCodeState } from '../../code-state'
 import { useFormat } from '../../format'
 import { Blank, Failed, Section, StateWord, Waiting } from '../../parts'
 import { currencyOf, tookOff, useWhat } from '../../redemption'
+import { Search } from '../../search'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useBecause } from './terms'
 
 /** One page of a list of a campaign. The place in it is in the address. */
 function usePage(campaign: string) {
@@ -22,7 +24,7 @@ function usePage(campaign: string) {
 
 type Found = { error: unknown; refetch: () => unknown; data?: { next_cursor?: string; has_more?: boolean } | undefined }
 
-function List({ found, rows, head, empty }: { found: Found; rows: ReactNode[] | undefined; head: ReactNode; empty: string }) {
+function List({ found, rows, head, empty, why }: { found: Found; rows: ReactNode[] | undefined; head: ReactNode; empty: string; why?: string }) {
   const { t } = useText()
   const place = useSearch({ from: '/in/campaigns/$id' })
   const { cursor } = place
@@ -32,7 +34,7 @@ function List({ found, rows, head, empty }: { found: Found; rows: ReactNode[] | 
   if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
   return (
     <>
-      {rows?.length === 0 ? <Blank title={empty} /> : <table className="stack"><thead>{head}</thead><tbody aria-busy={!rows}>{rows ?? <Waiting columns={4} />}</tbody></table>}
+      {rows?.length === 0 ? <Blank title={empty}>{why && <p role="status">{why}</p>}</Blank> : <table className="stack"><thead>{head}</thead><tbody aria-busy={!rows}>{rows ?? <Waiting columns={4} />}</tbody></table>}
       {(cursor || next) && (
         <footer className="more">
           {cursor && <Button variant="default" onClick={() => go('')}>{t.first}</Button>}
@@ -52,24 +54,32 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   const f = useFormat()
   const [box, setBox] = useState<'many' | 'more'>()
   const { limit, cursor } = usePage(campaign)
-  const found = useQuery({ ...codes.list({ limit, cursor, campaign_id: campaign }), placeholderData: keepPreviousData })
+  const [search, setSearch] = useState('') // a code does not belong into an address
+  const navigate = useNavigate({ from: '/campaigns/$id' })
+  const place = useSearch({ from: '/in/campaigns/$id' })
+  const look = (text: string) => {
+    setSearch(text)
+    void navigate({ search: { ...place, cursor: '' }, replace: true, resetScroll: false })
+  }
+  const found = useQuery({ ...codes.list({ limit, cursor, search, campaign_id: campaign }), placeholderData: keepPreviousData })
   const state = useCodeState(found.data?.vouchers ?? [])
   const may = useMay()
   return (
     <>
-      {may('codes', 'change') && (
-        <div className="filters">
+      <div className="filters">
+        <Search value={search} label={t.searchCodes} onSearch={look} />
+        {may('codes', 'change') && (
           <div className="acts">
             {(may('balances', 'change') || !(c.voucher?.gift ?? c.voucher?.loyalty_card)) && <Button variant="default" onClick={() => setBox('more')}>{t.j.more.button}</Button>}
-            {Boolean(found.data?.vouchers.length) && <Button variant="default" onClick={() => setBox('many')}>{t.j.many.button}</Button>}
+            {!search && Boolean(found.data?.vouchers.length) && <Button variant="default" onClick={() => setBox('many')}>{t.j.many.button}</Button>}
           </div>
-        </div>
-      )}
+        )}
+      </div>
       <Suspense>
         {box === 'more' && <More campaign={c} onClose={() => setBox(undefined)} />}
         {box === 'many' && <Many which={{ campaign_id: campaign }} onClose={() => setBox(undefined)} />}
       </Suspense>
-      <List found={found} empty={t.noCodes} head={<tr><th>{t.code}</th><th>{t.state}</th><th className="num">{t.used}</th></tr>} rows={found.data?.vouchers.map((v) => (
+      <List found={found} empty={!search ? t.noCodes : found.data?.next_cursor ? t.notYetFound : t.going.noSuchCode} why={search && (found.data?.next_cursor ? t.notYetFoundWhy : t.going.noSuchCodeHere)} head={<tr><th>{t.code}</th><th>{t.state}</th><th className="num">{t.used}</th></tr>} rows={found.data?.vouchers.map((v) => (
       <tr key={v.id}>
         <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row mono">{v.code}</Link></td>
         <td className="a2"><StateWord state={state(v)} /></td>
@@ -113,10 +123,10 @@ export function HandedOut({ campaign }: { campaign: string }) {
 }
 
 /** The newest refusals, each with what it was about. */
-export function Refused({ campaign }: { campaign: string }) {
+export function Refused({ campaign }: { campaign: Campaign }) {
   const { t } = useText()
   const f = useFormat()
-  const found = useQuery({ ...refusals.list(usePage(campaign)), placeholderData: keepPreviousData })
+  const found = useQuery({ ...refusals.list(usePage(campaign.id)), placeholderData: keepPreviousData })
   return (
     <>
       <WhyRefused campaign={campaign} />
@@ -125,7 +135,7 @@ export function Refused({ campaign }: { campaign: string }) {
           <tr key={`${r.request_id ?? ''} ${i}`}>
             <td className="nowrap a3">{f.time(r.created_at)}</td>
             <td className="a1 mono">{r.voucher_id ? <Link to="/codes/$id" params={{ id: r.voucher_id }}>…{r.code_last_four}</Link> : `…${r.code_last_four ?? ''}`}</td>
-            <td className="a5">{t.refusals[r.key] ?? r.key}</td>
+            <td className="a5">{t.refusals[r.key] ?? t.errors[r.key] ?? t.going.otherReason}</td>
           </tr>
         ))} />
       </Section>
@@ -134,10 +144,11 @@ export function Refused({ campaign }: { campaign: string }) {
 }
 
 /** Why codes of a campaign were refused, the most frequent reason first. */
-export function WhyRefused({ campaign }: { campaign: string }) {
+export function WhyRefused({ campaign }: { campaign: Campaign }) {
   const { t } = useText()
   const f = useFormat()
-  const counts = useQuery(refusals.counts(campaign))
+  const because = useBecause(campaign)
+  const counts = useQuery(refusals.counts(campaign.id))
   const sums = new Map<string, number>()
   for (const c of counts.data?.data ?? []) sums.set(c.key, (sums.get(c.key) ?? 0) + c.count)
   const rows = [...sums].sort((a, b) => b[1] - a[1])
@@ -148,7 +159,7 @@ export function WhyRefused({ campaign }: { campaign: string }) {
       {counts.data && rows.length === 0 && <p className="dim pad">{t.nothingRefused}</p>}
       <table className="why"><tbody>
         {rows.map(([key, n]) => (
-          <tr key={key}><td className="num">{f.count(n)}</td><td><meter min={0} max={most} value={n} aria-hidden="true" /></td><td>{t.refusals[key] ?? key}</td></tr>
+          <tr key={key}><td className="num">{f.count(n)}</td><td><meter min={0} max={most} value={n} aria-hidden="true" /></td><td>{t.refusals[key] ?? t.errors[key] ?? t.going.otherReason}<span className="sub">{because(key)}</span></td></tr>
         ))}
       </tbody></table>
     </Section>

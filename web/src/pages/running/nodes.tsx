@@ -14,7 +14,7 @@ export function Nodes() {
   const { t } = useText()
   const list = useQuery(servers.all)
   const nodes = list.data?.data
-  const well = nodes?.every((n) => n.reached && n.ready && !n.refuses && !n.disk_low)
+  const well = nodes?.every((n) => !servers.isUnwell(n) && !n.backup_fails)
   return (
     <>
       <PageHead title={t.nodes} />
@@ -43,6 +43,7 @@ function Row({ node: n, alone }: { node: Node; alone: boolean }) {
         {t.u.states[n.state] && <span className="sub">{t.u.states[n.state]}</span>}
         {n.refuses && <span className="sub" lang="en">{n.refuses}</span>}
         {n.reasons.map((why) => <span key={why} className="sub" lang="en">{why}</span>)}
+        {n.backup_fails && <span className="sub state bad">{t.going.backup}</span>}
         {ends && <span className="sub state warn">{t.u.certificate(f.day(n.certificate_ends))}</span>}
       </td>
       <td className="a3 wide">{!n.needed ? t.u.stopYes : alone ? t.u.stopAlone : <>{t.u.stopNo}<span className="sub" lang="en">{n.needed}</span></>}</td>

@@ -41,7 +41,9 @@ function Box({ pages, close }: { pages: Page[]; close: () => void }) {
   const id = useId()
   const found = useQuery(find.found(text))
   const shown = useShown(close, text)
-  const all: Choice[] = text ? [...(found.data?.data ?? []).map(shown.thing), ...shown.pages(pages, text)] : []
+  const results: Choice[] = text ? [...(found.data?.data ?? []).map(shown.thing), ...shown.pages(pages, text)] : []
+  const all = [...results, ...shown.named(text)] // a way to look on is no result
+  const settled = text !== '' && found.data !== undefined && !found.isPlaceholderData
   const current = Math.min(at, Math.max(all.length - 1, 0))
   const keys = (e: KeyboardEvent) => {
     const by = { ArrowDown: 1, ArrowUp: -1 }[e.key]
@@ -56,6 +58,7 @@ function Box({ pages, close }: { pages: Page[]; close: () => void }) {
         onChange={(e) => { setTyped(e.currentTarget.value); setAt(0) }}
         role="combobox" aria-expanded={all.length > 0} aria-controls={id} aria-autocomplete="list" aria-activedescendant={all.length > 0 ? `${id}-${current}` : undefined} />
       {found.error && <Failed error={found.error} again={() => void found.refetch()} />}
+      <p className={settled && results.length === 0 ? 'strong pad' : 'hidden'} role="status">{settled && (results.length > 0 ? t.desk.foundCount(results.length) : t.going.findNothing)}</p>
       <div id={id} role="listbox" aria-label={t.desk.find} className="found">
         {all.map((c, i) => (
           <div key={c.key} id={`${id}-${i}`} role="option" tabIndex={-1} aria-selected={i === current} onClick={c.to} onKeyDown={keys} onPointerMove={() => setAt(i)}>
@@ -63,7 +66,7 @@ function Box({ pages, close }: { pages: Page[]; close: () => void }) {
           </div>
         ))}
       </div>
-      <p className="dim small pad" role="status">{text && found.data && !found.isPlaceholderData ? (all.length ? t.desk.foundCount(all.length) : t.desk.findNothing) : t.desk.findKeys}</p>
+      <p className="dim small pad">{t.desk.findKeys}</p>
     </>
   )
 }
@@ -93,7 +96,7 @@ function useShown(close: () => void, asked: string) {
       case 'campaign':
         return { ...one, title: o.name, to: go(() => navigate({ to: '/campaigns/$id', params: { id } })) }
       case 'refusal':
-        return { ...one, title: t.refusals[o.key ?? ''] ?? o.key, more: words(o.source_id, f.time(o.created_at)), to: go(() => navigate({ to: '/redemptions', search: { result: 'refused', campaign: '', customer: '', from: '', until: '', request: asked, cursor: '' } })) }
+        return { ...one, title: t.refusals[o.key ?? ''] ?? t.going.otherReason, more: words(o.source_id, f.time(o.created_at)), to: go(() => navigate({ to: '/redemptions', search: { result: 'refused', campaign: '', customer: '', from: '', until: '', request: asked, cursor: '' } })) }
       case 'redemption':
       case 'redemption_rollback':
         return { ...one, title: f.time(o.created_at), more: id, to: go(() => navigate({ to: '/redemptions/$id', params: { id } })) }
@@ -105,9 +108,7 @@ function useShown(close: () => void, asked: string) {
     may('customers') && /\p{L}/u.test(text) && !text.includes('@')
       ? [{ key: 'by name', kind: t.customers, title: t.desk.findByName(text), to: go(() => navigate({ to: '/customers', search: { q: text, cursor: '' } })) }]
       : []
-  const onPages = (all: Page[], text: string): Choice[] => [
-    ...all.filter((p) => p.name.toLowerCase().includes(text.toLowerCase())).map((p) => ({ key: p.to, kind: t.desk.foundKinds['page'], title: p.name, to: go(() => navigate({ to: p.to })) }) as Choice),
-    ...named(text),
-  ]
-  return { thing, pages: onPages }
+  const onPages = (all: Page[], text: string): Choice[] =>
+    all.filter((p) => p.name.toLowerCase().includes(text.toLowerCase())).map((p) => ({ key: p.to, kind: t.desk.foundKinds['page'], title: p.name, to: go(() => navigate({ to: p.to })) }) as Choice)
+  return { thing, pages: onPages, named }
 }

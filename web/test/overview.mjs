@@ -1,0 +1,76 @@
+// Lists answer the question that people come with: how campaigns are going, what needs somebody, and which code was read out.
+import { address, asks, examine, expect, opened, owner, provoked, test } from './browser.mjs'
+
+await test(async () => {
+  const olga = await owner()
+  const long = 'Schlittenstunde'.repeat(10)
+  const made = await asks(olga, 'POST', '/v1/campaigns', { name: long, limits: [{ scope: 'per_campaign', redemptions: 1 }], voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 } } })
+  await asks(olga, 'POST', `/v1/campaigns/${made.id}/vouchers/RIDE-DC28-36EK`, {})
+  await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'RIDE-DC28-36EK' }], order: { amount: 2000 } })
+  await asks(olga, 'GET', `/v1/campaigns/${made.id}/report`) // answers once the lists have it
+
+  // Home: the most urgent first, and the week of the server.
+  await olga.goto(`${address}/console/home`)
+  const needs = olga.getByRole('list', { name: 'What needs somebody' })
+  await needs.getByRole('listitem').first().getByRole('heading', { name: `${long} is used up` }).waitFor()
+  await needs.getByText(/^Budget ends about .* days early/).waitFor()
+  const week = await asks(olga, 'GET', '/v1/overview/week')
+  await olga.getByRole('row', { name: new RegExp(`^Until .* ${week.this_week.redeemed_count} \\d+$`) }).waitFor()
+  await examine(olga, 'home')
+  await needs.getByRole('link', { name: 'See the refusals' }).press('Enter')
+  await olga.getByText(/^15% off on Safety, for first orders\./).waitFor()
+  await olga.getByText('It holds only for first orders.').waitFor()
+  await olga.getByRole('tab', { name: 'Overview' }).click()
+  await olga.getByText('safe-start is refused more often than used.').waitFor()
+  await olga.getByRole('heading', { name: 'Last changes' }).waitFor()
+  await examine(olga, 'a campaign that is refused')
+  for (const page of ['campaigns', 'live']) {
+    await olga.goto(`${address}/console/${page}/${made.id}`)
+    await olga.getByRole('heading', { name: long }).waitFor()
+    await examine(olga, `${page}, with a long name`)
+  }
+  expect('the wall has a menu', (await olga.getByRole('navigation').count()) === 0)
+
+  // The list, by keyboard. It asks nothing for a row.
+  const asked = []
+  olga.on('request', (r) => asked.push(new URL(r.url()).pathname))
+  await olga.goto(`${address}/console/campaigns`)
+  await olga.getByRole('row').nth(1).getByText('All uses are gone').waitFor()
+  await olga.getByRole('row', { name: /spring-check.*Draft/ }).waitFor()
+  expect('a row asks the server', !asked.some((path) => path.startsWith('/v1/campaigns/')))
+  expect('what has ended has a row', (await olga.getByRole('link', { name: 'bell-week' }).count()) === 0)
+  await examine(olga, 'campaigns')
+  await olga.getByRole('button', { name: 'Show them' }).press('Enter')
+  await olga.getByRole('row', { name: /bell-week.*Ended/ }).waitFor()
+  const chips = olga.getByRole('group', { name: 'State' })
+  expect('another chip is chosen', (await chips.locator('[aria-current]').allInnerTexts()).join() === 'Ended 1')
+  await chips.getByRole('link', { name: /^Running/ }).press('Enter')
+  await olga.getByLabel('Kind').selectOption('Gift cards')
+  await chips.getByRole('link', { name: 'All 1', exact: true }).waitFor()
+  await olga.reload()
+  await olga.getByRole('link', { name: 'gift-cards' }).waitFor()
+  expect('the address has no filters', (await olga.getByRole('row').count()) === 2)
+  await olga.getByRole('searchbox').fill('no such')
+  await olga.getByRole('link', { name: 'Show all campaigns' }).press('Enter')
+  await olga.getByRole('link', { name: 'winter-wear' }).waitFor()
+  await olga.route('**/v1/overview/campaigns*', (route) => route.fulfill({ status: 400, json: { key: 'invalid_query_params', message: 'Invalid query', outcome: 'not_done' } }), { times: 1 })
+  await chips.getByRole('link', { name: /^Paused/ }).press('Enter')
+  await olga.getByRole('alert').getByRole('button').press('Enter')
+  await olga.getByRole('link', { name: 'courier-crew' }).waitFor()
+  provoked(400)
+
+  // A code as it is read out: in the box, among all codes, and among those of its campaign.
+  await olga.keyboard.press('Control+k')
+  const box = await opened(olga)
+  await box.getByRole('combobox').fill('ride dc28 36ex')
+  await box.getByText(/^No such code/).waitFor()
+  await box.getByRole('combobox').fill('ride dc28 36ek')
+  await box.getByRole('option', { name: /RIDE-DC28-36EK/ }).waitFor()
+  for (const page of ['codes', `campaigns/${made.id}?tab=codes`]) {
+    await olga.goto(`${address}/console/${page}`)
+    await olga.getByRole('searchbox').fill('ridedc2836ex')
+    await olga.getByRole('heading', { name: 'No such code' }).waitFor()
+    await olga.getByRole('searchbox').fill('ridedc28 36ek')
+    await olga.getByRole('link', { name: 'RIDE-DC28-36EK' }).waitFor()
+  }
+})
