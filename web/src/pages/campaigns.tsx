@@ -35,7 +35,7 @@ export function Campaigns() {
   const ended = folded && !list.data?.has_more ? (counts?.ended ?? 0) : 0
   return (
     <>
-      <PageHead title={t.campaigns} lead={<span role="status">{counts && `${g.lead(f.count(counts.running), counts.running)}${counts.attention > 0 ? g.leadNeed(counts.attention) : ''}. `}{t.timesIn(cityOf(f.zone))}. {list.data?.refusals_incomplete && g.incomplete}</span>}>
+      <PageHead title={t.campaigns} lead={<span role="status">{counts && `${g.lead(counts.running)}${counts.attention > 0 ? g.leadNeed(counts.attention) : ''}. `}{t.timesIn(cityOf(f.zone))}. {list.data?.refusals_incomplete && g.incomplete}</span>}>
         <SavedFilters list="campaigns" />
         <Button variant="default" renderRoot={(props) => <Link to="/campaigns/calendar" search={{ month: '' }} {...props} />}>{t.o.calendar}</Button>
         {may('offers', 'change') && <Button renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 1, draft: '', from: '' }} {...props} />}>{t.o.newCampaign}</Button>}

@@ -2,7 +2,7 @@ import { plural } from './plural'
 
 // How campaigns are going: their list, the first page, and what a campaign says of itself.
 export const en = {
-  lead: (running: string, n: number) => (n === 0 ? 'None is running' : n === 1 ? 'One is running' : `${running} are running`),
+  lead: plural('en', { one: 'One is running', other: '# are running' }),
   leadNeed: plural('en', { one: ', one needs somebody', other: ', # of them need somebody' }),
   search: 'Name, or a code of it',
   all: 'All',
@@ -158,7 +158,7 @@ export const en = {
 }
 
 export const de: typeof en = {
-  lead: (running, n) => (n === 0 ? 'Keine läuft' : n === 1 ? 'Eine läuft' : `${running} laufen`),
+  lead: plural('de', { one: 'Eine läuft', other: '# laufen' }),
   leadNeed: plural('de', { one: ', eine braucht jemanden', other: ', # davon brauchen jemanden' }),
   search: 'Name oder ein Code davon',
   all: 'Alle',
