@@ -81,13 +81,13 @@ func (s *survey) judge(ctx context.Context, r *progress) error {
 	switch m := r.of; {
 	case slices.ContainsFunc(limits, func(a *wire.Allowance) bool { return a.Used >= a.Limit }):
 		r.Attention = wire.AttentionUsedUp
-	case hasFixedCodes(m) && r.codes == 0:
+	case hasFixedCodes(m) && r.codes == 0 && m.Voucher.Type != wire.VoucherGift: // cards are made as they are sold
 		r.Attention = wire.AttentionNoCodes
 	case slices.ContainsFunc(limits, runsOut):
 		r.Attention = wire.AttentionRunsOut
 	case r.Refused >= manyRefusals && r.Refused > r.recent.Redemptions:
 		r.Attention = wire.AttentionRefused
-	case fewCodes && r.recent.HandedOut > 0:
+	case fewCodes && r.recent.HandedOut > 0 && r.recent.HandedOut != r.recent.Issued: // else each is made for who gets it
 		r.Attention = wire.AttentionFewCodes
 	case m.End != 0 && m.End < s.now+soonMillis && m.End-max(m.Start, m.Created) > paceMillis: // a short one is meant to end
 		r.Attention = wire.AttentionEndsSoon

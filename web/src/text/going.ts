@@ -101,10 +101,6 @@ export const en = {
   server: (node: string) => `The server ${node} is not well`,
   serverWhy: 'It does not answer, takes no requests, or its disk is almost full.',
   seeServers: 'See the servers',
-  asks: (who: string, what: string) => `${who} asks for ${what}`,
-  colleague: 'A colleague',
-  asked: { campaign: 'a campaign', budget: 'more budget', card: 'money on a card', codes: 'a change of many codes', setting: 'another setting', file: 'a file of codes' },
-  decide: 'Look and decide',
 
   weeks: 'This week beside the last one',
   both: (first: string, until: string) => `Both from ${first} to ${until}`,
@@ -257,10 +253,6 @@ export const de: typeof en = {
   server: (node) => `Dem Server ${node} geht es nicht gut`,
   serverWhy: 'Er antwortet nicht, nimmt keine Anfragen an, oder seine Platte ist fast voll.',
   seeServers: 'Zu den Servern',
-  asks: (who, what) => `${who} bittet um ${what}`,
-  colleague: 'Jemand aus dem Team',
-  asked: { campaign: 'eine Kampagne', budget: 'mehr Budget', card: 'Geld auf einer Karte', codes: 'eine Änderung vieler Codes', setting: 'eine andere Einstellung', file: 'eine Datei mit Codes' },
-  decide: 'Ansehen, entscheiden',
 
   weeks: 'Diese Woche neben der letzten',
   both: (first, until) => `Beide von ${first} bis ${until}`,

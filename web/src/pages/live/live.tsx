@@ -56,7 +56,7 @@ export function Live() {
   return (
     <div className="live">
       <header>
-        <div><Link to="/live">{t.leaveLive}</Link><h1>{c.name}</h1><p>{offer(c)}{c.expiration_date && `, ${t.endsSoon(when(endOf(c.expiration_date, f.zone)))}`}</p></div>
+        <div><Link to="/live">{t.leaveLive}</Link><h1>{c.name}</h1><p>{offer(c)}{c.expiration_date && `, ${t.going.until(when(endOf(c.expiration_date, f.zone)))}`}</p></div>
         <p className="clock"><b>{f.seconds(now)}</b><span className={silent >= late ? 'state warn' : 'state running'}>{silent >= late ? t.liveLate(f.count(silent)) : t.liveNow}</span></p>
       </header>
       <section className="huge" style={{ '--digits': Math.max(3, (budget ? figure(budget, budget.whole) : f.count(usesOf(s))).length) } as CSSProperties}>
