@@ -33,8 +33,9 @@ await test(async () => {
 
   // The list, by keyboard. It asks nothing for a row.
   const asked = []
+  await olga.goto(`${address}/console/campaigns`) // the wall asks until it is left
   olga.on('request', (r) => asked.push(new URL(r.url()).pathname))
-  await olga.goto(`${address}/console/campaigns`)
+  await olga.reload()
   await olga.getByRole('row').nth(1).getByText('All uses are gone').waitFor()
   await olga.getByRole('row', { name: /spring-check.*Draft/ }).waitFor()
   expect('a row asks the server', !asked.some((path) => path.startsWith('/v1/campaigns/')))
