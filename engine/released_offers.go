@@ -77,7 +77,8 @@ func (e *Engine) CampaignLive(ctx context.Context, c Call, ref string) (*wire.Ca
 }
 
 // CampaignOverview says how campaigns are going: running ones first, and among them those that need
-// somebody.
+// somebody. Of each running campaign it reads counters, and sums by minute only of those on the
+// page or near a limit.
 func (e *Engine) CampaignOverview(ctx context.Context, c Call, q OverviewQuery) (*wire.CampaignOverview, error) {
 	return e.offers.CampaignOverview(ctx, c, q)
 }

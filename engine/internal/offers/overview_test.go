@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/staff"
@@ -110,7 +109,7 @@ func TestWhatNeedsSomebodyComesFirst(t *testing.T) {
 
 // Without it a half week stands beside a whole one, or the weeks part by an hour when the clocks change.
 func TestWeeksEndAtTheSameMinute(t *testing.T) {
-	w := &world{basetest.New(t, 1, func(c *base.Config) { c.TimeZone = "Europe/Berlin" })}
+	w := &world{basetest.New(t, 1, basetest.InZone("Europe/Berlin"))}
 	berlin, err := time.LoadLocation("Europe/Berlin")
 	w.OK(err)
 	w.sale("sale", "")
@@ -191,7 +190,7 @@ func TestCodesAreFoundAsTheyAreReadOut(t *testing.T) {
 
 // Without it a code whose capitals are a part of its secret is guessed more quickly by who sees only its end.
 func TestCapitalsStayASecretWhereTheyCount(t *testing.T) {
-	w := &world{basetest.New(t, 1, func(c *base.Config) { c.CaseSensitive = true })}
+	w := &world{basetest.New(t, 1, basetest.CaseSensitive)}
 	w.TenPercent("rides", "", "")
 	w.Add("rides", "RIDE-DC28-36EK", `{}`)
 	w.Add("rides", "rIdE-Ab12-99xY", `{}`)

@@ -249,3 +249,9 @@ func Request(t testing.TB, code, more string) *wire.RedeemRequest {
 	}
 	return r
 }
+
+// InZone gives the first project a time zone.
+func InZone(name string) func(*base.Config) { return func(c *base.Config) { c.TimeZone = name } }
+
+// CaseSensitive has the first project tell codes apart by their capitals.
+func CaseSensitive(c *base.Config) { c.CaseSensitive = true }
