@@ -7343,6 +7343,7 @@ components:
         validation_rule_id: {type: string, description: 'An addition to the Voucherify API. The validation rule that refused.'}
         rule_key: {type: string, description: 'An addition to the Voucherify API. The key of the rule within it.'}
         shopper_message: {type: string, description: 'An addition to the Voucherify API. Why the code is not applied, for a shopper, in a language of Accept-Language. A request without that header gets none.'}
+        lacks: {$ref: '#/components/schemas/Lacks'}
     LimitScope:
       description: 'An addition to the Voucherify API. What the limit that is reached counts: all uses of one code, those of one customer of one code or of a campaign, all uses of a campaign, those under one value of an identifier, or the open sessions of a customer.'
       type: string
@@ -9872,6 +9873,15 @@ components:
         discount_amount: {type: integer}
         key: {type: string, description: 'The error key that says why nothing is taken off.'}
         meets: {type: array, items: {$ref: '#/components/schemas/PreflightMeeting'}, description: 'Offers that apply to the order too, the best first.'}
+        lines: {type: array, items: {$ref: '#/components/schemas/PreflightLine'}}
+        lacks: {$ref: '#/components/schemas/Lacks'}
+    PreflightLine:
+      description: PreflightLine is something in a cart.
+      type: object
+      required: [name, quantity]
+      properties:
+        name: {type: string}
+        quantity: {type: integer}
     PreflightMeeting:
       description: PreflightMeeting is another offer for the same order.
       type: object
@@ -10573,6 +10583,7 @@ components:
         validation_rule_id: {type: string}
         rule_key: {type: string}
         shopper_message: {type: string}
+        lacks: {$ref: '#/components/schemas/Lacks'}
     APIKey:
       description: 'APIKey is a server key. app_token is shown once, by the answer that made it.'
       type: object
@@ -11425,6 +11436,8 @@ components:
           type: array
           description: 'The checks on each of several codes, in the order in which they are applied. Then code is the one that key is about, and checks is empty.'
           items: {$ref: '#/components/schemas/ExplainedRedeemable'}
+        lacks: {$ref: '#/components/schemas/Lacks'}
+        terms: {$ref: '#/components/schemas/Terms'}
     ExplainedRedeemable:
       description: 'One of several codes. key may say that it was skipped; then there was nothing to check.'
       type: object
@@ -11436,6 +11449,9 @@ components:
         checks: {type: array, items: {$ref: '#/components/schemas/ExplainCheck'}}
         gift: {$ref: '#/components/schemas/GiftOffer'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
+        lacks: {$ref: '#/components/schemas/Lacks'}
+        terms: {$ref: '#/components/schemas/Terms'}
+        amount: {type: integer, description: 'What the code takes off the order, or pays of it.'}
     ExplainCheck:
       description: 'ExplainCheck is one condition. Checks after the first that failed are still evaluated where they can be; passed is absent where they cannot.'
       type: object
@@ -11449,6 +11465,45 @@ components:
         unit: {type: string, enum: [time, uses, amount, points], description: 'What the two numbers are, for programs that have words of their own: milliseconds since 1970, uses, minor units or points.'}
         actual_number: {type: integer}
         wanted_number: {type: integer, description: 'Absent where there is no bound.'}
+        need: {$ref: '#/components/schemas/Need'}
+    Lacks:
+      description: 'An addition to the Voucherify API. What a request would need for a code that was refused.'
+      type: object
+      required: [needs, not_yet]
+      properties:
+        not_yet: {type: boolean, description: 'Nothing else is known to stand in the way: another cart, or a name for the customer, is all that it takes.'}
+        needs: {type: array, items: {$ref: '#/components/schemas/Need'}}
+    Need:
+      description: 'One thing that a code asks of a sale. Amounts are in minor units.'
+      type: object
+      required: [kind]
+      properties:
+        kind: {type: string, enum: [order, amount, quantity, item, no_item, only_items, shipping, customer, first_order, other]}
+        of: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'The goods that count, at most 20. Absent: all.'}
+        except: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'The goods that do not count.'}
+        least: {type: integer}
+        most: {type: integer}
+        actual: {type: integer, description: 'What the order has. Absent where it does not say.'}
+        missing: {type: integer, description: 'How much more it needs.'}
+        message: {type: string, description: 'The message of the rule, if it has one.'}
+    NamedGoods:
+      description: 'A product, a SKU or a collection. What the catalog does not know has the name by which the offer calls it.'
+      type: object
+      required: [id, name, object]
+      properties:
+        object: {type: string, enum: [product, sku, products_collection]}
+        id: {type: string}
+        name: {type: string}
+    Terms:
+      description: 'What a code gives, what it is for and what it needs, whether the request has that or not.'
+      type: object
+      properties:
+        campaign: {type: string}
+        discount: {$ref: '#/components/schemas/Discount'}
+        for: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'What it is taken off. Absent: all goods.'}
+        not_for: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'What it leaves out.'}
+        needs: {type: array, items: {$ref: '#/components/schemas/Need'}}
+        expiration_date: {type: string, format: date-time}
     BatchRequest:
       description: Redeem bodies that stand alone, each with its own key.
       type: object

@@ -13,9 +13,6 @@ func redeem(x *exchange) error {
 	x.pair = fromPool[redeemPair](&x.server.pools.redeem)
 	err := x.pair.req.Decode(x.body)
 	if err == nil {
-		err = x.oneAtATime(len(x.pair.req.Redeemables))
-	}
-	if err == nil {
 		err = querySimulation(x, &x.pair.req)
 	}
 	if err == nil {

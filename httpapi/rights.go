@@ -75,14 +75,6 @@ func (x *exchange) mayUndo(redemption string) error {
 	return err
 }
 
-// oneAtATime refuses shop staff several codes in one request: the till shows each before it is used.
-func (x *exchange) oneAtATime(codes int) error {
-	if codes <= 1 || x.call.Caller.Staff != staff.Till {
-		return nil
-	}
-	return refuse(wire.KeyForbidden, "The role till redeems one code at a time")
-}
-
 // mayReserve refuses to hold a code to who may only try one.
 func (x *exchange) mayReserve(req *wire.RedeemRequest) error {
 	if req.Session == nil || x.call.Caller.May(staff.Redeem, staff.Change) {

@@ -152,7 +152,7 @@ func keyRoutes() []route {
 		{method: del, path: "/v1/products/{productId}/skus/{skuId}", name: "skus.delete", access: accessChange, area: staff.Products, body: bodyNone, handle: deleteSKU},
 		{method: get, path: "/v1/skus/{skuId}", name: "skus.get", access: accessRead, area: staff.Products, body: bodyNone, handle: getSKU},
 		{method: post, path: "/v1/product-collections", name: "product_collections.create", access: accessChange, area: staff.Offers, body: bodyJSON, handle: createCollection, limit: listBodyBytesMax},
-		{method: get, path: "/v1/product-collections", name: "product_collections.list", access: accessRead, area: staff.Offers, body: bodyNone, handle: listCollections},
+		{method: get, path: "/v1/product-collections", name: "product_collections.list", access: accessRead, area: staff.Products, body: bodyNone, handle: listCollections},
 		{method: get, path: "/v1/product-collections/{productCollectionId}", name: "product_collections.get", access: accessRead, area: staff.Offers, body: bodyNone, handle: getCollection},
 		{method: put, path: "/v1/product-collections/{productCollectionId}", name: "product_collections.update", access: accessChange, area: staff.Offers, body: bodyJSON, handle: updateCollection, limit: listBodyBytesMax},
 		{method: del, path: "/v1/product-collections/{productCollectionId}", name: "product_collections.delete", access: accessChange, area: staff.Offers, body: bodyNone, handle: deleteCollection},

@@ -245,6 +245,7 @@ type RuleCheck struct {
 	Key, Name     string
 	Met, Known    bool
 	Found, Wanted string
+	Need          wire.Need
 }
 
 // Explain calls visit for each condition.
@@ -256,7 +257,7 @@ func (r *Rules) Explain(q *RuleRequest, visit func(RuleCheck)) {
 		if q.hides(c.subject) {
 			wanted = hidden
 		}
-		visit(RuleCheck{c.key, c.name, v == isMet, v != isOpen, c.found(q), wanted})
+		visit(RuleCheck{c.key, c.name, v == isMet, v != isOpen, c.found(q), wanted, c.need(q, isMet)})
 	}
 }
 

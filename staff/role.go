@@ -91,7 +91,7 @@ const (
 	Audit
 	// Nodes are the servers: how they are, and which of them may be stopped.
 	Nodes
-	// Products are products and their SKUs. A key with the scope of offers has them, too.
+	// Products are products and their SKUs, and the list of collections. A key with the scope of offers has them, too.
 	Products
 	// Sold is to say that a sale is made already, and what was taken off it.
 	Sold
@@ -149,7 +149,7 @@ var rights = [...]string{
 	Access:      "w w - - - - - r - -",
 	Audit:       "r r o o r - o r - -",
 	Nodes:       "r r - - - - - r - -",
-	Products:    "w w w r r r - r - w",
+	Products:    "w w w r r r r r - w",
 	Sold:        "w w - - - - - - - w",
 }
 

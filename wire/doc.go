@@ -112,6 +112,7 @@
 //	customer.go           customers, and their summary (CustomerSummary), whose fields a segment can ask for
 //	consent.go            what customers agree to
 //	segment.go            segments, categories and metadata schemas
+//	needs.go              what a code is for, and what a request lacks for it
 //	product.go            products, SKUs and collections
 //	loyalty.go            points, and when they end; earning.go for what there are points
 //	loyalty_tier.go       the tiers of a program, and for how long members keep them

@@ -531,6 +531,10 @@ func (v *Error) append(w *writer) {
 	w.optStr("validation_rule_id", v.ValidationRuleID)
 	w.optStr("rule_key", v.RuleKey)
 	w.optStr("shopper_message", v.ShopperMessage)
+	if v.Lacks != nil {
+		w.name("lacks")
+		v.Lacks.append(w)
+	}
 	w.close()
 }
 
@@ -1023,6 +1027,18 @@ func (v *DiscountAmounts) append(w *writer) {
 	w.close()
 }
 
+func (v *Lacks) append(w *writer) {
+	w.open()
+	w.bool("not_yet", v.NotYet)
+	w.openList("needs")
+	for i := range v.Needs {
+		w.comma()
+		v.Needs[i].append(w)
+	}
+	w.closeList()
+	w.close()
+}
+
 func (v *Redeemable) append(w *writer) {
 	w.open()
 	w.str("object", v.Object)
@@ -1230,6 +1246,33 @@ func (v *DailyHours) append(w *writer) {
 	w.close()
 }
 
+func (v *Need) append(w *writer) {
+	w.open()
+	w.str("kind", v.Kind)
+	if len(v.Of) > 0 {
+		w.openList("of")
+		for i := range v.Of {
+			w.comma()
+			v.Of[i].append(w)
+		}
+		w.closeList()
+	}
+	if len(v.Except) > 0 {
+		w.openList("except")
+		for i := range v.Except {
+			w.comma()
+			v.Except[i].append(w)
+		}
+		w.closeList()
+	}
+	w.optInt("least", v.Least)
+	w.optInt("most", v.Most)
+	w.optInt("actual", v.Actual)
+	w.optInt("missing", v.Missing)
+	w.optStr("message", v.Message)
+	w.close()
+}
+
 func (v *Given) append(w *writer) {
 	w.open()
 	w.int("amount", v.Amount)
@@ -1261,5 +1304,13 @@ func (v *ResultReason) append(w *writer) {
 	w.str("key", v.Key)
 	w.str("message", v.Message)
 	w.optStr("shopper_message", v.ShopperMessage)
+	w.close()
+}
+
+func (v *NamedGoods) append(w *writer) {
+	w.open()
+	w.str("object", v.Object)
+	w.str("id", v.ID)
+	w.str("name", v.Name)
 	w.close()
 }

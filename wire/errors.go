@@ -48,6 +48,8 @@ type Error struct {
 	// ShopperMessage says to a shopper why her code is refused, in a language of Accept-Language. A request without that
 	// header gets none.
 	ShopperMessage string `json:"shopper_message,omitempty"`
+	// Lacks is what the request would need for the code, where that can be said.
+	Lacks *Lacks `json:"lacks,omitempty"`
 }
 
 // NewError returns the Error of a key with its status, message and outcome from

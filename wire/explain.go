@@ -16,6 +16,9 @@ type ExplainResponse struct {
 	// Redeemables has the checks on each of several codes, in the order in which they
 	// are applied. Then Code is the one that Key is about, and Checks is empty.
 	Redeemables []ExplainedRedeemable `json:"redeemables,omitempty"`
+	// Lacks and Terms are those of one code alone.
+	Lacks *Lacks `json:"lacks,omitempty"`
+	Terms *Terms `json:"terms,omitempty"`
 }
 
 // ExplainedRedeemable is one of several codes. Key may be one of the Skip keys: then
@@ -27,6 +30,10 @@ type ExplainedRedeemable struct {
 	Checks      []ExplainCheck `json:"checks,omitempty"`
 	Gift        *GiftOffer     `json:"gift,omitempty"`
 	LoyaltyCard *LoyaltyCard   `json:"loyalty_card,omitempty"`
+	Lacks       *Lacks         `json:"lacks,omitempty"`
+	Terms       *Terms         `json:"terms,omitempty"`
+	// Amount is what the code takes off the order, or pays of it.
+	Amount int64 `json:"amount,omitempty"`
 }
 
 // ExplainCheck is one condition. Checks after the first that failed are still
@@ -42,6 +49,8 @@ type ExplainCheck struct {
 	Unit         string     `json:"unit,omitempty"`
 	ActualNumber Opt[int64] `json:"actual_number,omitzero"`
 	WantedNumber Opt[int64] `json:"wanted_number,omitzero"`
+	// Need is what a condition of a validation rule asks.
+	Need *Need `json:"need,omitempty"`
 }
 
 // Values of ExplainCheck.Unit.

@@ -63,6 +63,14 @@ type PreflightCart struct {
 	Key string `json:"key,omitempty"`
 	// Meets are the offers that run at the campaign's start and apply to the order too, the best first.
 	Meets []PreflightMeeting `json:"meets"`
+	Lines []PreflightLine    `json:"lines,omitempty"`
+	Lacks *Lacks             `json:"lacks,omitempty"`
+}
+
+// PreflightLine is something in a cart.
+type PreflightLine struct {
+	Name     string `json:"name"`
+	Quantity int64  `json:"quantity"`
 }
 
 // PreflightMeeting is another offer for the same order.

@@ -68,6 +68,8 @@
 //	qualify.go                which offers and codes a customer can use on an order, and which is the best deal
 //	qualify_offers.go         which offers a qualification looks at, and what it says of each
 //	offered.go                all that a campaign can give; which promotions apply to an order
+//	needs.go                  what a code is for, and what a request lacks for it
+//	preflight_carts.go        sample carts of the products of a project
 //	explain.go                why a code is refused: every check with what it wants and what there is
 //	dry_run.go                what a redemption would do
 //	public.go                 what a shop's page may ask with a public key, what it is not told, and how many wrong guesses it has

@@ -47,6 +47,7 @@ func (e *Offers) explain(ctx context.Context, c *core.Call, req *wire.ExplainReq
 	if len(r.sorted) == 1 {
 		one := &out.Redeemables[0]
 		out.Code, out.Checks, out.Gift, out.LoyaltyCard, out.Redeemables = one.Code, one.Checks, one.Gift, one.LoyaltyCard, nil
+		out.Lacks, out.Terms = one.Lacks, one.Terms
 	} else if worst != nil {
 		out.Code = worst.asked.ID
 	}
@@ -54,7 +55,7 @@ func (e *Offers) explain(ctx context.Context, c *core.Call, req *wire.ExplainReq
 }
 
 func (r *Redemption) explainCode(p *part) wire.ExplainedRedeemable {
-	out := wire.ExplainedRedeemable{Code: p.asked.ID, Valid: p.skip == "" && !p.check.Refuses, Key: p.skip}
+	out := wire.ExplainedRedeemable{Code: p.asked.ID, Valid: p.skip == "" && !p.check.Refuses, Key: p.skip, Terms: r.termsOf(p)}
 	if p.skip != "" && !p.check.Refuses {
 		return out
 	}
@@ -84,10 +85,13 @@ func (r *Redemption) explainCode(p *part) wire.ExplainedRedeemable {
 		out.Checks = append(out.Checks, one)
 	}
 	if p.check.Refuses {
-		out.Key = p.check.Outcome.Key()
+		out.Key, out.Lacks = p.check.Outcome.Key(), r.lacksOf(p, p.check.Outcome)
 	} else {
 		offer := r.offer(p)
-		out.Gift, out.LoyaltyCard = offer.Gift, offer.LoyaltyCard
+		out.Gift, out.LoyaltyCard, out.Amount = offer.Gift, offer.LoyaltyCard, p.use.Applied
+		if offer.Gift != nil {
+			out.Amount = offer.Gift.Credits
+		}
 	}
 	return out
 }

@@ -204,6 +204,9 @@ func (k *knownLine) In(collection string) promo.Answer {
 	if !ok {
 		return promo.Unknown
 	}
+	if of, says := strings.CutPrefix(k.said.SourceID, wire.SourceOfCollection); says || of == wire.SourceOther {
+		return promo.AnswerOf(says && (of == d.ID || of == d.Key))
+	}
 	set, ok := k.r.E.sets.of(v, d)
 	if !ok {
 		return promo.Unknown

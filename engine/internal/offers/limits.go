@@ -194,7 +194,7 @@ func (r *Redemption) refusalOf(p *part, c *shard.Check) *wire.Error {
 			e.Details = strconv.FormatInt(c.Actual, 10) + " of " + strconv.FormatInt(c.Wanted, 10) + takenWords(l)
 		}
 	}
-	e.ShopperMessage = r.forShopper(p, c, e)
+	e.ShopperMessage, e.Lacks = r.forShopper(p, c, e), r.lacksOf(p, c.Outcome)
 	return e
 }
 

@@ -63,6 +63,9 @@ func (e *Offers) Preflight(ctx context.Context, c core.Call, ref string, req *wi
 	begun.Active, begun.Draft, begun.Schedule, begun.Voucher.HolderOnly = true, false, nil, false
 	for i := range orders {
 		cart, err := e.tryCart(ctx, &c, &begun, &orders[i])
+		if err == nil && cart != nil && len(req.Orders) == 0 && (i > 0 || len(orders) == 1) && e.withGoods(p, &orders[i], cart.Lacks, i) {
+			cart, err = e.tryCart(ctx, &c, &begun, &orders[i])
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -89,7 +92,7 @@ func (e *Offers) guessesOf(p *catalog.Project, campaign *catalog.Campaign, codes
 }
 
 // sampleOrders takes orders of different worth from those that were redeemed on lately, the
-// smallest first. A project without any gets some of round amounts.
+// smallest first. Where none has lines, the carts are made of products. A project without both gets some of round amounts.
 func (e *Offers) sampleOrders(ctx context.Context, c core.Call, p *catalog.Project) ([]wire.Order, error) {
 	list, err := e.Redemptions(ctx, c, RedemptionQuery{Page: Page{Limit: preflightSamples}})
 	if err != nil {
@@ -104,9 +107,15 @@ func (e *Offers) sampleOrders(ctx context.Context, c core.Call, p *catalog.Proje
 		o := wire.Order{Amount: wire.Some(r.Order.Amount)}
 		for k := range r.Order.Items {
 			it := &r.Order.Items[k]
-			o.Items = append(o.Items, wire.OrderItem{ProductID: it.ProductID, SKUID: it.SKUID, Quantity: it.Quantity, Price: it.Price})
+			o.Items = append(o.Items, wire.OrderItem{SourceID: it.SourceID, ProductID: it.ProductID, SKUID: it.SKUID, Quantity: it.Quantity, Price: it.Price,
+				Product: wire.ItemProduct{Name: it.Product.Name}})
 		}
 		found = append(found, o)
+	}
+	if !slices.ContainsFunc(found, func(o wire.Order) bool { return len(o.Items) > 0 }) {
+		if carts := e.productCarts(p); len(carts) > 0 {
+			return carts, nil
+		}
 	}
 	slices.SortStableFunc(found, func(a, b wire.Order) int { return cmp.Compare(a.Amount.Value, b.Amount.Value) })
 	found = slices.CompactFunc(found, func(a, b wire.Order) bool { return a.Amount == b.Amount })
@@ -160,14 +169,14 @@ func (e *Offers) tryCart(ctx context.Context, c *core.Call, campaign *catalog.Ca
 		if err != nil {
 			return nil, err
 		}
-		if check, _ := r.refused(); check != nil && best < 0 {
-			out.Key = check.Outcome.Key()
+		if check, p := r.refused(); check != nil && best < 0 {
+			out.Key, out.Lacks = check.Outcome.Key(), r.lacksOf(p, check.Outcome)
 		}
 		if gain := r.gain(); fits && (best < 0 || gain > out.DiscountAmount) {
-			best, out.DiscountAmount, out.Key = i, gain, ""
+			best, out.DiscountAmount, out.Key, out.Lacks = i, gain, "", nil
 		}
 	}
-	out.Amount = r.stack.Result().Amount
+	out.Amount, out.Lines = r.stack.Result().Amount, r.linesOf()
 	if best < 0 {
 		return out, nil
 	}

@@ -208,7 +208,11 @@ func (r *Redemption) explainRules(p *part, checks []wire.ExplainCheck) []wire.Ex
 			whole.Key = coupon.OrderRules.Key()
 		}
 		checks = append(checks, whole)
-		one.rules.Explain(&q, func(c promo.RuleCheck) { checks = append(checks, shownCheck(c, refusal)) })
+		one.rules.Explain(&q, func(c promo.RuleCheck) {
+			shown := shownCheck(c, refusal)
+			shown.Need = &r.namedNeeds([]wire.Need{c.Need})[0]
+			checks = append(checks, shown)
+		})
 	}
 	return checks
 }

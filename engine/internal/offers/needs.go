@@ -1,0 +1,142 @@
+package offers
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// goodsNamedMax is how many goods a need names: a rule may list a thousand, and nobody reads them out.
+const goodsNamedMax = 20
+
+// isLack reports a refusal for something that a request does not have.
+func isLack(o coupon.Outcome) bool {
+	return o == coupon.MissingOrder || o == coupon.MissingAmount || o == coupon.OrderRules || o == coupon.NoEffect || o == coupon.MissingCustomer
+}
+
+// lacksOf says what the request would need for a code that is refused; nil where nothing that it could say would help. It asks
+// the discount, the rules and the checks of the shard once more, and all of them: a refusal tells only the first.
+func (r *Redemption) lacksOf(p *part, refusal coupon.Outcome) *wire.Lacks {
+	if !isLack(refusal) || !p.there || r.isCancelled() || r.paid.isLess || p.Look.View.IsGift && r.takesNoCard() {
+		return nil
+	}
+	out := &wire.Lacks{NotYet: !p.closed && !p.elsewhere && p.lacks == "" && p.pointsFit()}
+	if _, ok := r.discountOf(p); ok {
+		out.Needs = p.discount.Needs(r.cart.order.Items, false)
+		if refusal == coupon.NoEffect && p.discount.Kind == promo.Unit {
+			out.Needs = append(out.Needs, wire.Need{Kind: wire.NeedShipping})
+		}
+	}
+	for i := range p.rules {
+		one := &p.rules[i]
+		if one.rules == nil || p.scopeOfCard(one).refusal != coupon.OK {
+			return nil
+		}
+		q := r.ruleRequest(p, one)
+		needs, mendable := one.rules.Lacks(&q)
+		out.Needs, out.NotYet = append(out.Needs, needs...), out.NotYet && mendable
+	}
+	facts := p.facts
+	shard.ExaminePart(&p.Look.View, &facts, &p.use, p.found, func(c shard.Check) {
+		switch {
+		case !c.Refuses:
+		case c.Outcome == coupon.MissingCustomer:
+			out.Needs = append(out.Needs, wire.Need{Kind: wire.NeedCustomer})
+		case c.Outcome == coupon.MissingOrder || c.Outcome == coupon.MissingAmount:
+			out.Needs = append(out.Needs, wire.Need{Kind: wire.NeedOrder})
+		case c.Outcome == coupon.NotTheHolder && facts.Customer == (coupon.ID{}) && p.Look.View.Holder != (coupon.ID{}):
+		case !isLack(c.Outcome):
+			out.NotYet = false
+		}
+	})
+	if v := &p.Look.View; v.IsGift && v.Balance == 0 {
+		out.NotYet = false // the shard says so once an order wants something of it
+	}
+	if out.Needs = r.namedNeeds(out.Needs); len(out.Needs) == 0 {
+		return nil
+	}
+	return out
+}
+
+// termsOf says what a code gives and asks. Who has not shown the PIN of a card learns nothing.
+func (r *Redemption) termsOf(p *part) *wire.Terms {
+	if !p.there || p.facts.PIN != coupon.OK {
+		return nil
+	}
+	out := new(wire.Terms)
+	if p.campaign != nil {
+		out.Campaign = p.campaign.Name
+	}
+	if until := min(p.Look.View.Until, p.facts.CampaignUntil); until != shard.AlwaysUntil {
+		out.ExpirationDate = wire.Time(until)
+	}
+	if d, ok := r.discountOf(p); ok {
+		of, except := p.discount.For()
+		out.Discount, out.For, out.NotFor = d.Shown(), r.namedGoods(of), r.namedGoods(except)
+		out.Needs = p.discount.Needs(r.cart.order.Items, true)
+	}
+	for i := range p.rules {
+		if one := &p.rules[i]; one.rules != nil {
+			q := r.ruleRequest(p, one)
+			out.Needs = append(out.Needs, one.rules.Needs(&q)...)
+		}
+	}
+	out.Needs = r.namedNeeds(out.Needs)
+	return out
+}
+
+// namedNeeds gives the goods of needs their names, and says each thing once: who needs 60.00 of shoes needs a shoe.
+func (r *Redemption) namedNeeds(needs []wire.Need) (out []wire.Need) {
+	for i := range needs {
+		needs[i].Of, needs[i].Except = r.namedGoods(needs[i].Of), r.namedGoods(needs[i].Except)
+	}
+	for _, n := range needs {
+		isOfSame := func(m wire.Need) bool { return slices.Equal(m.Of, n.Of) && slices.Equal(m.Except, n.Except) }
+		said := slices.ContainsFunc(out, func(m wire.Need) bool {
+			return m.Kind == n.Kind && m.Least == n.Least && m.Most == n.Most && (m.Message == n.Message || n.Message == "") && isOfSame(m)
+		})
+		implied := n.Kind == wire.NeedItem && slices.ContainsFunc(needs, func(m wire.Need) bool { return m.Least.Value > 0 && isOfSame(m) })
+		if !said && !implied {
+			out = append(out, n)
+		}
+	}
+	return out
+}
+
+func (r *Redemption) namedGoods(all []wire.NamedGoods) (out []wire.NamedGoods) {
+	for _, g := range all {
+		if g = r.nameOf(g); !slices.ContainsFunc(out, func(had wire.NamedGoods) bool { return had.ID == g.ID }) {
+			out = append(out, g)
+		}
+		if len(out) == goodsNamedMax {
+			break
+		}
+	}
+	return out
+}
+
+const objectCollection = "products_collection"
+
+// nameOf finds goods in the catalog.
+func (r *Redemption) nameOf(g wire.NamedGoods) wire.NamedGoods {
+	if g.Name = g.ID; g.Object == objectCollection {
+		if d, ok := r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentCollection, g.ID); ok {
+			g.ID, g.Name = d.ID, d.Key
+		}
+		return g
+	}
+	switch found := r.E.FindGoods(r.View, r.project.Ordinal, "", "", g.ID, g.Object); {
+	case found.Sku != nil:
+		return wire.NamedGoods{Object: wire.ObjectSKU, ID: found.Sku.ID, Name: cmp.Or(found.own.SKU, found.Sku.Key, g.ID)}
+	case found.Product != nil:
+		return wire.NamedGoods{Object: "product", ID: found.Product.ID, Name: cmp.Or(found.of.Name, found.Product.Key, g.ID)}
+	case g.ID == promo.ShippingUnit || g.ID == promo.ShippingSource:
+		g.Name = promo.ShippingName
+	}
+	return g
+}

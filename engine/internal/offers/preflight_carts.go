@@ -1,0 +1,100 @@
+package offers
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// preflightProducts is of how many products sample carts are made.
+const preflightProducts = 100
+
+// pricedProducts are lines of one unit of the first products that have a price and that is accepts, the cheapest first.
+func (e *Offers) pricedProducts(p *catalog.Project, is func(*goods) bool) (lines []wire.OrderItem) {
+	v := e.core.Catalog.View()
+	if !e.hasProducts(v, p.Ordinal) {
+		return nil
+	}
+	for _, kind := range [...]catalog.DocumentKind{catalog.DocumentProduct, catalog.DocumentSKU} {
+		v.EachDocument(p.Ordinal, kind, func(d *catalog.Document) {
+			if len(lines) == preflightProducts {
+				return
+			}
+			g := goods{Product: d}
+			if kind == catalog.DocumentSKU {
+				g = goods{Product: v.Document(d.Parent), Sku: d}
+			}
+			g = e.readGoods(g)
+			if price, ok := g.price(p, p.Currency); ok && price > 0 && !g.isCard() && is(&g) {
+				line := wire.OrderItem{Quantity: wire.Some[int64](1), Price: wire.Some(price)}
+				g.fillIDs(&line)
+				lines = append(lines, line)
+			}
+		})
+	}
+	slices.SortStableFunc(lines, func(a, b wire.OrderItem) int { return cmp.Compare(a.Price.Value, b.Price.Value) })
+	return lines
+}
+
+// productCarts are carts of one product, of two, and so on, from all over the range of prices.
+func (e *Offers) productCarts(p *catalog.Project) (carts []wire.Order) {
+	lines := e.pricedProducts(p, func(*goods) bool { return true })
+	for n := 1; n <= min(len(lines), wire.PreflightOrdersMax); n++ {
+		var o wire.Order
+		for i := range n {
+			o.Items = append(o.Items, lines[i*len(lines)/n])
+		}
+		carts = append(carts, o)
+	}
+	return carts
+}
+
+// withGoods adds to a sample the products that a campaign misses in it: else an offer for shoes is tried on no shoes. The
+// n-th sample gets the n-th of them. False: nothing was added.
+func (e *Offers) withGoods(p *catalog.Project, o *wire.Order, lacks *wire.Lacks, n int) (added bool) {
+	if lacks == nil || !lacks.NotYet {
+		return false
+	}
+	for _, need := range lacks.Needs {
+		if len(need.Of) == 0 || need.Kind != wire.NeedItem && !need.Least.Set {
+			continue
+		}
+		lines := e.pricedProducts(p, func(g *goods) bool { return e.isAmong(p, g, need.Of) })
+		if len(lines) == 0 {
+			continue
+		}
+		line, missing := lines[n%len(lines)], max(1, need.Missing.Or(need.Least.Value))
+		if need.Kind == wire.NeedAmount {
+			missing = (missing + line.Price.Value - 1) / line.Price.Value
+		}
+		line.Quantity = wire.Some(missing)
+		o.Items, o.Amount, added = append(o.Items, line), wire.Opt[int64]{}, true
+	}
+	return added
+}
+
+func (e *Offers) isAmong(p *catalog.Project, g *goods, named []wire.NamedGoods) bool {
+	v := e.core.Catalog.View()
+	return slices.ContainsFunc(named, func(one wire.NamedGoods) bool {
+		if one.Object != objectCollection {
+			return g.Product != nil && g.Product.ID == one.ID || g.Sku != nil && g.Sku.ID == one.ID
+		}
+		d, ok := v.DocumentByRef(p.Ordinal, catalog.DocumentCollection, one.ID)
+		if !ok {
+			return false
+		}
+		set, ok := e.sets.of(v, d)
+		return ok && e.inSet(p, set, g, e.core.Clock.UnixMilli())
+	})
+}
+
+// linesOf says what is in a cart that was tried.
+func (r *Redemption) linesOf() (lines []wire.PreflightLine) {
+	for i := range r.order.Items {
+		it := &r.order.Items[i]
+		lines = append(lines, wire.PreflightLine{Name: cmp.Or(it.Product.Name, it.SKU.SKU, it.SourceID, it.SKUID, it.ProductID), Quantity: it.Quantity.Or(1)})
+	}
+	return lines
+}

@@ -1,0 +1,126 @@
+package engine
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+func lacksInWords(l *wire.Lacks) string {
+	if l == nil {
+		return "nothing"
+	}
+	said := []string{map[bool]string{true: "not yet", false: "refused"}[l.NotYet]}
+	for _, n := range l.Needs {
+		one := n.Kind
+		if n.Missing.Set {
+			one += fmt.Sprint(" ", n.Missing.Value)
+		}
+		for _, g := range n.Of {
+			one += " of " + g.Name
+		}
+		said = append(said, one)
+	}
+	return strings.Join(said, "; ")
+}
+
+func (w *world) shoeShop() {
+	w.shop().Product(`{"source_id":"boots","name":"Boots","price":4800}`)
+	w.shop().Product(`{"source_id":"socks","name":"Socks","price":1000}`)
+	for _, body := range []string{`{"name":"Shoes","products":[{"id":"boots"}]}`,
+		`{"name":"Not on sale","type":"AUTO_UPDATE","filter":{"metadata.sale":{"conditions":{"$is_not":[true]}}}}`} {
+		_, err := w.shop().Collection(body)
+		w.ok(err)
+	}
+}
+
+const offShoes = `{"type":"PERCENT","percent_off":20,"applicable_to":[{"object":"products_collection","id":"Shoes"}]}`
+
+// Without this a customer is sent to fetch more for a code that she will not get, or is refused one that needs a pair of socks.
+func TestARefusalSaysWhatIsLacking(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shoeShop()
+	const (
+		ten     = `{"type":"AMOUNT","amount_off":1000}`
+		boots   = `,"order":{"items":[{"source_id":"boots"}]}`
+		socks   = `,"order":{"items":[{"source_id":"socks"}]}`
+		sum     = `,"order":{"amount":12900}`
+		from60  = `"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[6000]}}`
+		shoes60 = `"1":{"name":"order.items.any","conditions":{"$is":["Shoes"]},"rules":{"1":{"name":"order.items.aggregated_amount","conditions":{"$more_than":[5999]}}}}`
+		inApp   = `"2":{"name":"redemption.metadata","property":"app","conditions":{"$is":[true]}}`
+	)
+	for i, c := range []struct{ discount, rules, rest, want string }{
+		{ten, from60, boots, "not yet; amount 1200"},
+		{ten, shoes60, boots, "not yet; amount 1200 of Shoes"},
+		{ten, shoes60, socks, "not yet; amount 6000 of Shoes"},
+		{ten, shoes60, sum, "not yet; amount of Shoes"},
+		{offShoes, "", sum, "not yet; item of Shoes"},
+		{offShoes, from60, socks, "not yet; item of Shoes; amount 5000"},
+		{`{"type":"AMOUNT","amount_off":1000,"buy":{"quantity":3,"of":[{"source_id":"socks"}]}}`, "", socks, "not yet; quantity 2 of Socks"},
+		{ten, `"1":{"name":"order.items.none","conditions":{"$is":["boots"]}}`, boots, "not yet; no_item of Boots"},
+		{ten, from60 + `,"2":{"name":"customer.first_order","conditions":{"$is":[true]}}`, boots, "not yet; amount 1200; customer"},
+		{ten, from60 + "," + inApp, boots, "refused; amount 1200; other"},
+		{ten, from60 + "," + inApp + `,"logic":"1 or 2"`, boots, "not yet; amount 1200"},
+		{ten, inApp, boots, "nothing"},
+	} {
+		code, terms := fmt.Sprint("C", i), ""
+		if c.rules != "" {
+			terms = `,"validation_rules":["` + w.rule("{"+c.rules+"}").ID + `"]`
+		}
+		w.shop().Create(code, `{"discount":`+c.discount+terms+`}`)
+		explained, err := w.offers.Explain(t.Context(), w.c, stack(t, code, c.rest))
+		w.ok(err)
+		validated := w.validateStack(code, c.rest).Redeemables[0].Result.Error
+		if a, b := lacksInWords(explained.Lacks), lacksInWords(validated.Lacks); a != c.want || b != c.want {
+			t.Errorf("%s %s on %s: explained %q, validated %q, want %q", c.discount, c.rules, c.rest, a, b, c.want)
+		}
+	}
+	w.shop().Create("ONCE", `{"redemption":{"quantity":1},"discount":`+offShoes+`}`)
+	w.shop().Redeem("ONCE", boots)
+	if got := lacksInWords(w.validateStack("ONCE", socks).Redeemables[0].Result.Error.Lacks); got != "refused; item of Shoes" {
+		t.Errorf("a code that is used up: %s", got)
+	}
+	w.shop().Create("FIRST", `{"discount":`+offShoes+`,"validation_rules":["`+w.rule(`{"1":{"name":"customer.first_order","conditions":{"$is":[true]}}}`).ID+`"]}`)
+	out, err := w.offers.Explain(t.Context(), w.c, stack(t, "FIRST", boots))
+	w.ok(err)
+	if terms := out.Terms; terms.For[0].Name != "Shoes" || terms.Needs[0].Kind != wire.NeedFirstOrder || terms.ExpirationDate != 0 {
+		t.Errorf("%+v", terms)
+	}
+}
+
+// Without this a till that knows only "shoes for 100.00" gets no discount on them, or one on the rest, too.
+func TestALineMayBeSomethingOfACollection(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shoeShop()
+	const cart = `,"order":{"items":[{"source_id":"scrip:collection:Shoes","quantity":1,"price":10000},{"source_id":"scrip:other","quantity":1,"price":2900}]}`
+	w.shop().Create("REST", `{"discount":`+strings.Replace(offShoes, "Shoes", "Not on sale", 1)+`}`)
+	if w.validateStack("REST", cart).Valid {
+		t.Error("a filter has taken lines that say what they are of")
+	}
+	w.shop().Create("SHOES", `{"discount":`+offShoes+`,"validation_rules":["`+w.rule(`{"1":{"name":"order.items.any","conditions":{"$is":["Shoes"]}}}`).ID+`"]}`)
+	done := w.shop().Redeem("SHOES", cart)
+	if done.Order.TotalAmount != 10900 {
+		t.Fatalf("%d are left to pay, want 10900", done.Order.TotalAmount)
+	}
+	back, err := w.Return(t.Context(), w.c, done.ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"source_id":"scrip:collection:Shoes","quantity":1}]}`))
+	w.ok(err)
+	if back.Amount != 8000 {
+		t.Errorf("%+v, want 8000 back", back)
+	}
+}
+
+// Without this the check of a campaign for shoes says five times that it takes nothing off.
+func TestSampleCartsHaveWhatACampaignIsFor(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shoeShop()
+	w.shop().Campaign(`{"name":"Winter","voucher":{"discount":` + offShoes + `}}`)
+	out, err := w.Preflight(t.Context(), w.c, "Winter", &wire.PreflightRequest{})
+	w.ok(err)
+	first, last := out.Carts[0], out.Carts[len(out.Carts)-1]
+	if first.Lines[0].Name != "Socks" || lacksInWords(first.Lacks) != "not yet; item of Shoes" || last.DiscountAmount != 960 {
+		t.Errorf("%+v", out.Carts)
+	}
+}

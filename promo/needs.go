@@ -1,0 +1,217 @@
+package promo
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// What a code asks of a sale, as amounts and goods. Whether something is met is asked of the functions that decide; here
+// it only gets a shape. Goods are called as the offer calls them: the catalog has their names.
+
+// Lacks is what keeps a request from meeting the rules. Of alternatives it is the first that a cart can meet. mendable:
+// another cart, or a name for the customer, is all that it takes.
+func (r *Rules) Lacks(q *RuleRequest) (needs []wire.Need, mendable bool) {
+	if r.mayMeet(q) {
+		return nil, true
+	}
+	return r.lacks(&r.logic, q, isMet)
+}
+
+func (r *Rules) lacks(l *logic, q *RuleRequest, should verdict) (needs []wire.Need, mendable bool) {
+	switch {
+	case r.verdict(l, q) == should:
+		return nil, true
+	case l.join == isCondition:
+		return r.conditions[l.leaf].lacks(q, should)
+	case l.join == joinNot:
+		return r.lacks(&l.parts[0], q, -should)
+	}
+	all := (l.join == joinAnd) == (should == isMet)
+	mendable = all
+	for i := range l.parts {
+		more, can := r.lacks(&l.parts[i], q, should)
+		switch {
+		case all:
+			needs, mendable = append(needs, more...), mendable && can
+		case can:
+			return more, true
+		case i == 0:
+			needs = more
+		}
+	}
+	return needs, mendable
+}
+
+func (c *condition) lacks(q *RuleRequest, should verdict) (needs []wire.Need, mendable bool) {
+	open, n := c.unknown(q), c.need(q, should)
+	switch {
+	case q.leaves(c.subject):
+		return nil, true
+	case open == coupon.MissingCustomer:
+		return []wire.Need{{Kind: wire.NeedCustomer, Message: n.Message}}, true
+	case open == coupon.CurrencyMismatch:
+		return nil, false
+	case open != coupon.OK && n.Kind == wire.NeedOther:
+		return []wire.Need{{Kind: wire.NeedOrder}}, true
+	}
+	unanswered := open == coupon.OK && len(q.Items) > 0 && c.verdict(q) == isOpen // such as of a collection that is gone
+	return []wire.Need{n}, c.subject.ofOrder() && n.Kind != wire.NeedOther && !unanswered
+}
+
+// Needs is all that the rules ask, whether the request has it or not. Alternatives are one need of the kind NeedOther.
+func (r *Rules) Needs(q *RuleRequest) []wire.Need { return r.needs(&r.logic, q, isMet) }
+
+func (r *Rules) needs(l *logic, q *RuleRequest, should verdict) (needs []wire.Need) {
+	switch {
+	case l.join == isCondition && r.conditions[l.leaf].subject == takenLimit:
+		return nil
+	case l.join == isCondition:
+		return []wire.Need{r.conditions[l.leaf].need(q, should)}
+	case l.join == joinNot:
+		return r.needs(&l.parts[0], q, -should)
+	case len(l.parts) > 1 && (l.join == joinAnd) != (should == isMet):
+		return []wire.Need{{Kind: wire.NeedOther}}
+	}
+	for i := range l.parts {
+		needs = append(needs, r.needs(&l.parts[i], q, should)...)
+	}
+	return needs
+}
+
+// need is the shape of a condition that should be met, or should not.
+func (c *condition) need(q *RuleRequest, should verdict) wire.Need {
+	n, shaped := wire.Need{}, false
+	switch {
+	case c.subject == customerPast && c.property == pastFirst:
+		n.Kind, shaped = wire.NeedFirstOrder, !q.hides(c.subject) && c.wantsFirst() == (should == isMet)
+	case c.subject <= orderTotalAmount:
+		n.Kind = wire.NeedAmount
+		shaped = should == isMet && bound(&n, c.tests, c.amount(q), c.unknown(q) == coupon.OK)
+	case c.subject == lineAmount || c.subject == lineCount:
+		if n.Kind = wire.NeedAmount; c.subject == lineCount {
+			n.Kind = wire.NeedQuantity
+		}
+		sum, known := c.sum(q)
+		shaped = should == isMet && c.lines.name(q, &n) && bound(&n, c.tests, sum, known && len(q.Items) > 0 && c.unknown(q) == coupon.OK)
+	case c.subject == linesThere && c.every:
+		n.Kind, shaped = wire.NeedOnlyItems, should == isMet && c.lines.name(q, &n)
+	case c.subject == linesThere:
+		if n.Kind = wire.NeedItem; c.none == (should == isMet) {
+			n.Kind = wire.NeedNoItem
+		}
+		shaped = c.lines.name(q, &n)
+	}
+	if !shaped {
+		n = wire.Need{Kind: wire.NeedOther}
+	}
+	n.Message = c.message.For(q.Languages)
+	return n
+}
+
+// bound writes down from where to where the tests accept a number. False: that is no single span.
+func bound(n *wire.Need, tests []test, actual int64, known bool) bool {
+	for i := range tests {
+		t := &tests[i]
+		if len(t.numbers) != 1 || t.operator == opIsNot {
+			return false
+		}
+		at := t.numbers[0]
+		switch t.operator {
+		case opMore:
+			at++
+		case opLess:
+			at--
+		}
+		if !t.operator.holds(-1) {
+			n.Least = wire.Some(max(at, n.Least.Or(at)))
+		}
+		if !t.operator.holds(1) {
+			n.Most = wire.Some(min(at, n.Most.Or(at)))
+		}
+	}
+	if known {
+		if n.Actual = wire.Some(actual); actual < n.Least.Value {
+			n.Missing = wire.Some(n.Least.Value - actual)
+		}
+	}
+	return len(tests) > 0
+}
+
+// name writes down the goods that count. False: the lines are chosen by more than what they are.
+func (l *lineQuery) name(q *RuleRequest, n *wire.Need) bool {
+	among, from := l.among.named(q), l.from.named(q)
+	switch {
+	case l.except:
+		n.Of, n.Except = from, among
+	case len(among) == 0:
+		n.Of = from
+	default:
+		n.Of = among
+	}
+	return l.price == anyPrice && l.meet == nil
+}
+
+func (s lineSet) named(q *RuleRequest) []wire.NamedGoods {
+	s = s.in(q)
+	out := slices.DeleteFunc(namedTargets(s.targets), func(g wire.NamedGoods) bool { return slices.Contains(s.collections, g.ID) })
+	for _, collection := range s.collections {
+		out = append(out, wire.NamedGoods{Object: objectCollection, ID: collection})
+	}
+	return out
+}
+
+func namedTargets(targets []Target) (out []wire.NamedGoods) {
+	for i := range targets {
+		g := wire.NamedGoods{Object: targets[i].Object(), ID: targets[i].ID}
+		if g.ID == "" {
+			g.ID = targets[i].SourceID
+		}
+		out = append(out, g)
+	}
+	return out
+}
+
+// For is the goods that the discount is taken off, and those that it leaves out. Without the first it is for all.
+func (d *Discount) For() (of, except []wire.NamedGoods) {
+	var included []wire.NamedGoods
+	for i := range d.Scopes {
+		s := &d.Scopes[i]
+		except = append(except, namedTargets(s.Excluded)...)
+		for k := 0; k < len(s.Included) && !s.Others; k++ {
+			included = append(included, namedTargets(s.Included[k].Of)...)
+		}
+	}
+	if len(d.ApplicableTo) > 0 {
+		return namedTargets(d.ApplicableTo), except
+	}
+	return included, except
+}
+
+// Needs is what the discount itself asks of an order. With all, what the lines have already is listed, too.
+func (d *Discount) Needs(items []Item, all bool) (needs []wire.Need) {
+	var bought int64
+	within := false
+	for i := range items {
+		it := &items[i]
+		within = within || d.isWithin(it)
+		if d.mustBuy(it) {
+			bought = sumUnits(bought, d.payable(it, &Line{Quantity: it.Quantity, InitialQuantity: it.Quantity}))
+		}
+	}
+	if d.Buy.Quantity > 0 && (all || bought < d.Buy.Quantity) {
+		n := wire.Need{Kind: wire.NeedQuantity, Of: namedTargets(d.Buy.Of)}
+		bound(&n, []test{{operator: opAtLeast, numbers: []int64{d.Buy.Quantity}}}, bought, len(items) > 0)
+		needs = append(needs, n)
+	}
+	if !all && !within && d.Kind != Unit && (d.Effect.onItems() || len(d.Scopes) > 0) {
+		n := wire.Need{Kind: wire.NeedItem}
+		n.Of, n.Except = d.For()
+		needs = append(needs, n)
+	}
+	return needs
+}
+
+// wantsFirst reports a condition that a customer without orders meets.
+func (c *condition) wantsFirst() bool { return meetsNumber(c.tests, 0) }

@@ -1,0 +1,63 @@
+package wire
+
+// Lacks is what a request would need for a code that was refused.
+type Lacks struct {
+	// NotYet: nothing else is known to stand in the way, so the same customer gets the code with another cart.
+	NotYet bool   `json:"not_yet"`
+	Needs  []Need `json:"needs"`
+}
+
+// Need is one thing that a code asks of a sale. Amounts are in minor units of the order's currency.
+type Need struct {
+	Kind string `json:"kind" enum:"order,amount,quantity,item,no_item,only_items,shipping,customer,first_order,other"`
+	// Of is the goods that count, and Except those that do not. Without both, all count.
+	Of     []NamedGoods `json:"of,omitempty"`
+	Except []NamedGoods `json:"except,omitempty"`
+	// Least and Most bound an amount or a quantity.
+	Least Opt[int64] `json:"least,omitzero"`
+	Most  Opt[int64] `json:"most,omitzero"`
+	// Actual is what the order has, and Missing how much more it needs. Both are absent where the order does not say.
+	Actual  Opt[int64] `json:"actual,omitzero"`
+	Missing Opt[int64] `json:"missing,omitzero"`
+	// Message is the rule's own, if it has one.
+	Message string `json:"message,omitempty"`
+}
+
+// Values of Need.Kind.
+const (
+	NeedOrder      = "order"       // an order with an amount
+	NeedAmount     = "amount"      // of the goods
+	NeedQuantity   = "quantity"    // of the goods
+	NeedItem       = "item"        // one of the goods
+	NeedNoItem     = "no_item"     // none of the goods
+	NeedOnlyItems  = "only_items"  // nothing but the goods
+	NeedShipping   = "shipping"    // a line for shipping
+	NeedCustomer   = "customer"    // somebody who is named
+	NeedFirstOrder = "first_order" // a customer who has not ordered before
+	NeedOther      = "other"       // a condition that has none of these shapes
+)
+
+// NamedGoods is a product, a SKU or a collection. What the catalog does not know has the name by which the offer calls it.
+type NamedGoods struct {
+	Object string `json:"object" enum:"product,sku,products_collection"`
+	ID     string `json:"id"`
+	Name   string `json:"name"`
+}
+
+// Terms say what a code gives, what it is for and what it needs, whether the request has that or not.
+type Terms struct {
+	Campaign       string       `json:"campaign,omitempty"`
+	Discount       *Discount    `json:"discount,omitempty"`
+	For            []NamedGoods `json:"for,omitempty"`
+	NotFor         []NamedGoods `json:"not_for,omitempty"`
+	Needs          []Need       `json:"needs,omitempty"`
+	ExpirationDate Time         `json:"expiration_date,omitzero"`
+}
+
+// Source ids of lines for which no product is named.
+const (
+	// SourceOfCollection, with the id or the name of a collection behind it, is something of that collection, and of no other.
+	SourceOfCollection = "scrip:collection:"
+	// SourceOther is something of no collection.
+	SourceOther = "scrip:other"
+)
