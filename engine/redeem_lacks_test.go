@@ -116,7 +116,7 @@ func TestALineMayBeSomethingOfACollection(t *testing.T) {
 func TestSampleCartsHaveWhatACampaignIsFor(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shoeShop()
-	w.shop().Campaign(`{"name":"Winter","voucher":{"discount":` + offShoes + `}}`)
+	w.shop().Campaign(`{"name":"Winter","voucher":{"type":"DISCOUNT_VOUCHER","discount":` + offShoes + `}}`)
 	out, err := w.Preflight(t.Context(), w.c, "Winter", &wire.PreflightRequest{})
 	w.ok(err)
 	first, last := out.Carts[0], out.Carts[len(out.Carts)-1]

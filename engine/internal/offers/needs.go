@@ -109,7 +109,10 @@ func (r *Redemption) namedNeeds(needs []wire.Need) (out []wire.Need) {
 }
 
 func (r *Redemption) namedGoods(all []wire.NamedGoods) (out []wire.NamedGoods) {
-	for _, g := range all {
+	for i, g := range all {
+		if i > 0 && all[i-1].ID == g.ID {
+			continue // a plain text in a rule stands for a product and for a SKU
+		}
 		if g = r.nameOf(g); !slices.ContainsFunc(out, func(had wire.NamedGoods) bool { return had.ID == g.ID }) {
 			out = append(out, g)
 		}
