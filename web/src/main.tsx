@@ -12,7 +12,6 @@ import { Campaigns } from './pages/campaigns'
 import { First } from './pages/first'
 import { Entered } from './pages/people/provider'
 import { Team } from './pages/team'
-import { Try } from './pages/try'
 import { Welcome } from './pages/welcome'
 import { Failed, PageHead } from './parts'
 import { SignedIn } from './session'
@@ -43,7 +42,7 @@ const routes = top.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/campaigns/$id', component: lazyRouteComponent(() => import('./pages/offers/campaign'), 'Campaign'), validateSearch: (s) => ({ tab: text(s['tab']) || 'overview', range: text(s['range']) || '30d', as: text(s['as']) || 'chart', cursor: text(s['cursor']) }) }),
     createRoute({ getParentRoute: () => inside, path: '/codes', component: lazyRouteComponent(() => import('./pages/codes'), 'Codes'), validateSearch: (s) => ({ q: text(s['q']), campaign: text(s['campaign']), state: text(s['state']), cursor: text(s['cursor']) }) }),
     createRoute({ getParentRoute: () => inside, path: '/codes/$id', component: lazyRouteComponent(() => import('./pages/code'), 'Code') }),
-    createRoute({ getParentRoute: () => inside, path: '/try', component: Try }),
+    createRoute({ getParentRoute: () => inside, path: '/try', component: lazyRouteComponent(() => import('./pages/try/try'), 'Try') }),
     createRoute({ getParentRoute: () => inside, path: '/promotions', component: lazyRouteComponent(() => import('./pages/promotions/promotions'), 'Promotions') }),
     createRoute({ getParentRoute: () => inside, path: '/products', component: lazyRouteComponent(() => import('./pages/products/tabs'), 'Goods'), validateSearch: texts('tab', 'q', 'cursor') }),
     createRoute({ getParentRoute: () => inside, path: '/rules', component: lazyRouteComponent(() => import('./pages/rules/rules'), 'Rules'), validateSearch: (s) => ({ q: text(s['q']), page: number(s['page']) }) }),

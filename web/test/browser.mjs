@@ -93,3 +93,16 @@ export function provoked(status) {
   if (at < 0) wrong.push(`no request was answered with ${status}`)
   else wrong.splice(at, 1)
 }
+
+/** Types as a scanner does: the keys say that they came 5 ms after each other, however busy the machine is, and one of them so many seconds later. */
+export async function scan(page, text, pause = 0) {
+  const keys = await page.context().newCDPSession(page)
+  let timestamp = Date.now() / 1000
+  for (const [i, key] of [...text, 'Enter'].entries()) {
+    timestamp += i === 5 ? 0.005 + pause : 0.005
+    const said = key === 'Enter' ? { key, code: 'Enter', text: '\r', windowsVirtualKeyCode: 13 } : { key, text: key }
+    await keys.send('Input.dispatchKeyEvent', { type: 'keyDown', timestamp, ...said })
+    await keys.send('Input.dispatchKeyEvent', { type: 'keyUp', timestamp, ...said, text: undefined })
+  }
+  await keys.detach()
+}

@@ -34,7 +34,7 @@ await test(async () => {
   expect('back forgets the search', (await olga.getByRole('searchbox').inputValue()) === 'EARLYBIRD')
 
   await olga.getByRole('link', { name: 'Try a code' }).click()
-  await olga.getByLabel('Code').fill('earlybird-2025')
+  await olga.getByRole('textbox', { name: /^Code/ }).fill('earlybird-2025')
   await olga.getByLabel('Order amount').fill('1.500')
   await olga.getByRole('button', { name: 'Try it' }).click()
   await olga.getByText('This could mean two amounts.').waitFor()

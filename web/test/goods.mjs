@@ -1,58 +1,86 @@
-// The till and "Try a code" say what the API says, of the cases that a sum can express. Both take one code at a time:
-// `sum` is what the goods cost, the next code gets what the last has left, and the cashier adds what stands `beside` them.
+// The till and "Try a code" say what the API says: of the cases that a sum can express, and of those that have plain lines.
+// `sum` is what the goods cost, and the cashier adds what stands `beside` them.
 import { readFileSync } from 'node:fs'
 import { address, asks, expect, owner, test } from './browser.mjs'
 
 const table = JSON.parse(readFileSync(new URL('../../engine/testdata/goods.json', import.meta.url), 'utf8'))
-const cases = table.cases.filter((c) => 'sum' in c)
+const isPlain = ({ items, ...more }) => Object.keys(more).length === 0 && items.every((it) => Object.keys(it).join() === 'product_id,quantity,price')
+const cases = table.cases.flatMap((c) => (isPlain(c.order) ? [{ ...c, lines: c.order.items, beside: 0 }] : 'sum' in c ? [c] : []))
 const typed = (sum) => (sum / 100).toFixed(2)
 const cents = (text) => Number(text.match(/\d+\.\d\d/)[0].replace('.', ''))
-/** The keys of refusals, by the words of the pages. */
-const refusals = { 'Refused: The cart does not fit': 'order_rules_violated', 'It does not fit this sale': 'order_rules_violated' }
+/** No product has the id of shipping: the project names one for it. */
+const numberOf = (id) => (id === 'prod_5h1pp1ng' ? 'DHL' : id)
+const nameOf = (id) => `Ware-${numberOf(id)}.`
+const lacking = 'order_rules_violated'
 
-/** What "Try a code" leaves of a sum, or why not. */
-async function tried(page, code, sum) {
-  await page.getByLabel('Code').fill(code)
-  await page.getByLabel('Order amount').fill(typed(sum))
-  await page.locator('.answer').waitFor({ state: 'detached' })
-  await page.getByRole('button', { name: 'Try it' }).click()
+/** What "Try a code" leaves to pay, or why not. */
+async function tried(page, c, [code, ...others]) {
+  await page.getByRole('link', { name: 'Home' }).first().click()
+  await page.getByRole('link', { name: 'Try a code' }).first().click()
+  await page.getByRole('textbox', { name: /^Code/ }).fill(code)
+  if (!c.lines) await page.getByLabel('Order amount').fill(typed(c.sum))
+  for (const { product_id: id, price, quantity } of c.lines ?? []) {
+    await page.getByRole('button', { name: 'Add a product or a sum' }).press('Enter')
+    await page.getByRole('combobox', { name: 'Product or collection' }).fill(nameOf(id))
+    await page.getByRole('option', { name: nameOf(id) }).click()
+    await page.getByLabel('Price of one').fill(typed(price))
+    await page.keyboard.press('Enter')
+    for (let n = 1; n < quantity; n++) await page.getByRole('button', { name: `One more: ${nameOf(id)}` }).press('Enter')
+  }
+  for (const other of others) {
+    await page.getByRole('button', { name: 'Add another code' }).press('Enter')
+    await page.getByLabel('Another code of the cart').last().fill(other)
+  }
+  await page.getByRole('button', { name: 'Try it' }).press('Enter')
   const verdict = await page.locator('.answer h2').innerText()
-  return verdict === 'Valid' ? cents(await page.locator('.answer p').innerText()) : (refusals[verdict] ?? verdict)
+  return verdict.startsWith('Valid') ? cents(await page.locator('.answer p').innerText()) : verdict.startsWith('Not yet') ? lacking : verdict
 }
 
 /** The same of the till, which redeems. */
-async function sold(page, code, sum) {
-  const refused = page.getByRole('heading', { name: 'Refused' })
-  const redeem = page.getByRole('button', { name: /^Redeem/ })
-  await page.getByLabel('Code', { exact: true }).fill(code)
-  await page.getByRole('button', { name: 'Show' }).click()
-  await page.getByLabel('Sum of the sale').fill(typed(sum))
-  await page.locator('.bill').or(refused).waitFor()
-  if (await redeem.isVisible()) {
-    const shown = await page.locator('.bill dd').innerText()
-    await redeem.click()
-    await page.getByRole('heading', { name: 'Redeemed' }).waitFor()
-    expect(`${code}: the till has shown ${shown}, and asks for another sum`, (await page.locator('.bill dd').innerText()) === shown)
+async function sold(page, c, codes) {
+  const type = async (text) => {
+    await page.getByLabel('Article, code or customer').fill(text)
+    await page.keyboard.press('Enter')
   }
-  const why = (await refused.isVisible()) && (await page.locator('.worth').innerText())
-  const left = why ? (refusals[why] ?? why) : cents(await page.locator('.bill dd').innerText())
-  await page.getByRole('button', { name: 'Next code' }).click()
-  return left
+  const redeem = page.getByRole('button', { name: /^Redeem/ })
+  const stopped = page.getByRole('heading', { name: /^(Refused|Not yet)$/ })
+  for (const { product_id: id, price, quantity } of c.lines ?? []) {
+    await type(numberOf(id))
+    await page.getByLabel(`${nameOf(id)}: how much?`).fill(typed(price))
+    await page.keyboard.press('Enter')
+    for (let n = 1; n < quantity; n++) await page.getByRole('button', { name: `One more: ${nameOf(id)}` }).press('Enter')
+  }
+  for (const [i, code] of codes.entries()) {
+    await type(code)
+    if (i === 0 && !c.lines) await page.getByLabel('Sum of the sale').fill(typed(c.sum))
+    await page.locator('.bill').or(stopped).first().waitFor()
+    if (await stopped.isVisible()) {
+      const why = (await stopped.innerText()) === 'Not yet' ? lacking : await page.locator('.worth').innerText()
+      await page.reload()
+      return why
+    }
+  }
+  const shown = await page.locator('.bill dd').innerText()
+  await redeem.press('Enter')
+  await page.getByRole('heading', { name: 'Redeemed' }).waitFor()
+  expect(`${codes}: the till has shown ${shown}, and asks for another sum`, (await page.locator('.bill dd').innerText()) === shown)
+  await page.getByRole('button', { name: 'Next code' }).press('Enter')
+  return cents(shown)
 }
 
-/** Takes the codes of each case one after the other. */
-async function holds(where, take) {
+async function holds(where, page, take) {
   for (const [i, c] of cases.entries()) {
-    let left = c.sum
-    for (const name of c.codes.split(' ')) if (typeof left === 'number') left = await take(`${name}-${i}`, left)
+    const left = await take(page, c, c.codes.split(' ').map((name) => `${name}-${i}`))
     const said = typeof left === 'number' ? String(left + c.beside) : left
-    expect(`${where}: ${c.codes} on ${c.sum}: ${said}, want ${c.pays}`, said === c.pays)
+    expect(`${where}: ${c.codes} on ${JSON.stringify(c.lines ?? c.sum)}: ${said}, want ${c.pays}`, said === c.pays)
   }
 }
 
 await test(async () => {
-  expect('no case has a sum', cases.length > 0)
+  expect('no case has a sum, or none has lines', cases.some((c) => c.lines) && cases.some((c) => !c.lines))
   const olga = await owner()
+  await asks(olga, 'PUT', '/v1/project', { not_goods: { shipping: ['DHL'], fees: ['deposit'] } })
+  for (const id of new Set(cases.flatMap((c) => c.lines ?? []).map((l) => numberOf(l.product_id)))) await asks(olga, 'POST', '/v1/products', { source_id: id, name: nameOf(id) })
   for (const [i, c] of cases.entries()) {
     for (const name of c.codes.split(' ')) {
       const { rules, ...terms } = table.codes[name]
@@ -60,10 +88,9 @@ await test(async () => {
       await asks(olga, 'POST', `/v1/vouchers/${name}-${i}`, { ...terms, ...(rule && { validation_rules: [rule.id] }) })
     }
   }
-  await olga.getByRole('link', { name: 'Try a code' }).click()
-  await holds('console', (code, sum) => tried(olga, code, sum))
+  await holds('console', olga, tried)
 
   await olga.goto(`${address}/till`)
   await olga.getByRole('button', { name: 'I have no scanner' }).click()
-  await holds('till', (code, sum) => sold(olga, code, sum))
+  await holds('till', olga, sold)
 })

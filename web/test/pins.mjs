@@ -17,7 +17,7 @@ await test(async () => {
   const [code, pin] = rows[1].split(',').map((cell) => cell.replace(/^'/, ''))
 
   const type = async () => {
-    await olga.getByLabel('Code', { exact: true }).fill(code)
+    await olga.getByLabel('Article, code or customer').fill(code)
     await olga.getByRole('button', { name: 'Show' }).click()
   }
   const give = async (typed, answer) => {

@@ -3,7 +3,7 @@ import { writeFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { encode } from 'uqr'
-import { address, asks, examine, expect, owner, person, provoked, test } from './browser.mjs'
+import { address, asks, examine, expect, owner, person, provoked, scan, test } from './browser.mjs'
 
 /** A film of a QR code, for the browser's camera. */
 function film(file, text) {
@@ -14,19 +14,6 @@ function film(file, text) {
   for (let y = 0; y < size * dot; y++) for (let x = 0; x < size * dot; x++) if (data[Math.floor(y / dot)][Math.floor(x / dot)]) light[y * width + x + 60] = 16
   const frame = Buffer.concat([Buffer.from('FRAME\n'), light, Buffer.alloc((width * height) / 2, 128)])
   writeFileSync(file, Buffer.concat([Buffer.from(`YUV4MPEG2 W${width} H${height} F10:1 Ip A1:1 C420jpeg\n`), ...Array(frames).fill(frame)]))
-}
-
-/** Types as a scanner does: the keys say that they came 5 ms after each other, however busy the machine is, and one of them so many seconds later. */
-async function scan(page, text, pause = 0) {
-  const keys = await page.context().newCDPSession(page)
-  let timestamp = Date.now() / 1000
-  for (const [i, key] of [...text, 'Enter'].entries()) {
-    timestamp += i === 5 ? 0.005 + pause : 0.005
-    const said = key === 'Enter' ? { key, code: 'Enter', text: '\r', windowsVirtualKeyCode: 13 } : { key, text: key }
-    await keys.send('Input.dispatchKeyEvent', { type: 'keyDown', timestamp, ...said })
-    await keys.send('Input.dispatchKeyEvent', { type: 'keyUp', timestamp, ...said, text: undefined })
-  }
-  await keys.detach()
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'scrip-till-'))
@@ -96,9 +83,9 @@ await test(async () => {
   await tim.getByLabel('Sum of the sale').fill('20')
   await tim.getByText('15.00').waitFor()
   await scan(tim, 'TWICE-5') // while the sum has the focus
-  await tim.getByText('•••• CE-5').waitFor()
-  expect('the scanner has typed a sum', (await tim.getByLabel('Sum of the sale').inputValue()) === '')
-  await scan(tim, 'TAKE-5')
+  await tim.getByRole('button', { name: /^Redeem both/ }).waitFor()
+  expect('the scanner has typed a sum', (await tim.getByLabel('Sum of the sale').inputValue()) === '20')
+  await tim.getByRole('button', { name: 'Leave the code out' }).click()
   await tim.getByText('•••• KE-5').waitFor()
   await tim.getByRole('button', { name: 'Redeem' }).and(tim.locator(':focus')).waitFor()
   await tim.keyboard.press('Enter')
@@ -142,11 +129,11 @@ await test(async () => {
 
   // The tablet was busy in the middle of a scan, which began in the field for the sum.
   await scan(tim, 'CARD-35')
-  await tim.getByLabel('Sum of the sale').fill('5')
+  await tim.getByLabel('Sum of the sale').fill('15')
   await tim.getByRole('heading', { name: 'Valid' }).waitFor()
   await scan(tim, 'TWICE-5', 0.09)
-  await tim.getByText('•••• CE-5').waitFor()
-  await tim.getByRole('heading', { name: 'Valid' }).waitFor()
+  await tim.getByRole('button', { name: /^Redeem both, .*15\.00$/ }).waitFor()
+  await tim.getByRole('button', { name: 'Leave the code out' }).click()
   await tim.getByRole('button', { name: 'Not now' }).click()
 
   // By hand, without the mouse: a card pays a part.
@@ -193,19 +180,20 @@ await test(async () => {
   await tim.evaluate(() => new Promise((done) => setTimeout(done))) // the page has read it
   expect('a late answer has brought a sum back', (await redeem.count()) === 0)
 
-  // The field stays while somebody types a sum, and what is refused at its first figure may be good at the next.
+  // The field stays while somebody types a sum, and what is too little at its first figure may be good at the next.
   await sum.fill('')
   await sum.focus()
   await tim.keyboard.type('0')
   await tim.getByText('Type the sum of the sale first.').waitFor()
   await tim.keyboard.type(',50')
   await tim.getByRole('button', { name: /^Redeem .*0\.50$/ }).waitFor()
-  await tim.keyboard.press('Enter') // so that the scan that follows at once does not begin with the sum
+  await tim.getByRole('button', { name: 'Not now' }).click()
   await scan(tim, 'FROM-20')
   await sum.and(tim.locator(':focus')).waitFor()
   await tim.keyboard.type('3')
-  await tim.getByRole('heading', { name: 'Refused' }).waitFor()
-  await examine(tim, 'refused for its sum')
+  await tim.getByRole('heading', { name: 'Not yet' }).waitFor()
+  await tim.getByText(/17\.00 more/).waitFor()
+  await examine(tim, 'not yet for its sum')
   await tim.keyboard.type('0')
   await tim.getByText('25.00').waitFor()
   await redeem.waitFor()

@@ -38,8 +38,6 @@ export const statement = (code: string, cursor: string) => queryOptions({
   queryFn: ({ signal }) => ask(api.GET('/v1/vouchers/{code}/transactions', { signal, params: { path: { code }, query: filled({ limit: 50, cursor }) } })),
 })
 
-/** What a code would do for an order, and why. */
-export const explain = question((body: Schemas['RedeemRequest']) => ask(api.POST('/v1/explain', { body })))
 export const turn = (code: string, on: boolean) => change(() => ask(api.POST(on ? '/v1/vouchers/{code}/enable' : '/v1/vouchers/{code}/disable', at(code))), 'codes')
 export const drawPIN = (code: string) => change(() => ask(api.PUT('/v1/vouchers/{code}', { ...at(code), body: { draw_pin: true } })), 'codes')
 export const removePIN = (code: string) => change(() => ask(api.PUT('/v1/vouchers/{code}', { ...at(code), body: { pin: null } })), 'codes')

@@ -3,6 +3,8 @@ import { de as people } from './people'
 import { de as offersText } from './offers'
 import { de as jobs } from './jobs'
 import { de as rules } from './rules'
+import { de as cart } from './cart'
+import { de as tried } from './try'
 import { de as errors } from './errors'
 import { de as promotions } from './promotions'
 import { de as products } from './products'
@@ -39,6 +41,8 @@ export const de: Text = {
   ...closing,
   ...branches,
   o: offersText,
+  cart,
+  tried,
   toPage: 'Zur Seite',
   pages: 'Seiten',
   menu: 'Menü',

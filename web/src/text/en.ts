@@ -3,6 +3,8 @@ import { en as people } from './people'
 import { en as offersText } from './offers'
 import { en as jobs } from './jobs'
 import { en as rules } from './rules'
+import { en as cart } from './cart'
+import { en as tried } from './try'
 import { en as errors } from './errors'
 import { en as promotions } from './promotions'
 import { en as products } from './products'
@@ -38,6 +40,8 @@ export const en = {
   ...closing,
   ...branches,
   o: offersText,
+  cart,
+  tried,
   toPage: 'To the page',
   pages: 'Pages',
   menu: 'Menu',

@@ -16,11 +16,13 @@ export type Act = {
   place?: Place | undefined
   key: string
   code: string
+  /** The other codes of the sale: all are used, or none. */
+  also?: string[] | undefined
   off: number
   body?: components['schemas']['RedeemRequest']
   /** Points of a card are spent for this. */
   reward?: (Reward & { card: string }) | undefined
-  given?: Given
+  given?: Given | undefined
   redemption?: string
   /** An attempt was sent, and nobody knows what became of it. */
   sent?: boolean | undefined
@@ -32,7 +34,7 @@ export type Act = {
   at: number
 }
 
-type Redeemed = { id: string; amount?: number; order?: { total_discount_amount?: number; total_amount?: number } | null; reward?: { voucher?: { code: string } | null } | null; replayed?: boolean }
+type Redeemed = { id: string; amount?: number; order?: { initial_amount?: number; total_discount_amount?: number; total_amount?: number; items?: { discount_amount?: number }[] } | null; reward?: { voucher?: { code: string } | null } | null; replayed?: boolean }
 export type Outcome =
   | { is: 'done'; redemption?: Redeemed }
   | { is: 'refused'; error?: ApiError }
@@ -115,7 +117,7 @@ export async function attempt(act: Act): Promise<Outcome> {
   try {
     if (act.kind === 'undo') {
       const params = { path: { redemptionId: act.redemption ?? '' }, header: headers }
-      await ask(api.POST('/v1/redemptions/{redemptionId}/rollback', { params, body: { reason: 'till' }, headers, signal, middleware }))
+      await ask(api.POST(act.also ? '/v1/redemptions/{redemptionId}/rollbacks' : '/v1/redemptions/{redemptionId}/rollback', { params, body: { reason: 'till' }, headers, signal, middleware }))
       forget(act)
       return { is: 'done' }
     }
@@ -127,7 +129,7 @@ export async function attempt(act: Act): Promise<Outcome> {
     }
     const answer = await ask(api.POST('/v1/redemptions', { body: act.body ?? { redeemables: [] }, headers, signal, middleware }))
     forget(act)
-    return { is: 'done', redemption: answer.redemptions[0] }
+    return { is: 'done', redemption: answer.parent_redemption ?? answer.redemptions[0] }
   } catch (e) {
     const status = e instanceof Refused ? e.status : 0
     const error = e instanceof Refused ? e.answer : undefined
@@ -152,8 +154,11 @@ export async function settle(act: Act) {
 /** Gives back what was used after the sale had gone on without it. */
 export const givingBack = (redemption: Redeemed, act: Act): Act => ({ ...undoing(redemption.id, { ...act, off: tookOff(redemption, act) }), left: true })
 
-export const tookOff = (redemption: Redeemed | undefined, act: Act) => redemption?.amount ?? redemption?.order?.total_discount_amount ?? act.off
+export const tookOff = (redemption: Redeemed | undefined, act: Act) => {
+  const { initial_amount: before, total_amount: left, total_discount_amount: off } = redemption?.order ?? {}
+  return before !== undefined && left !== undefined ? before - left : (redemption?.amount ?? off ?? act.off)
+}
 
-export function undoing(redemption: string, { place, code, off, reward, at }: Pick<Act, 'place' | 'code' | 'off' | 'reward' | 'at'>): Act {
-  return { kind: 'undo', place, key: `undo-${redemption}`, code, off, reward, redemption, at }
+export function undoing(redemption: string, { place, code, also, off, reward, at }: Pick<Act, 'place' | 'code' | 'also' | 'off' | 'reward' | 'at'>): Act {
+  return { kind: 'undo', place, key: `undo-${redemption}`, code, ...(also && { also }), off, reward, redemption, at }
 }

@@ -1,31 +1,39 @@
 import { api, ask, Refused, type ApiError, type Voucher } from '../api/client'
 import type { components } from '../api/schema'
+import { isFreeShipping, type Need } from '../cart/words'
 import { isFinal } from './trouble'
 
-type Request = components['schemas']['RedeemRequest']
+type Schemas = components['schemas']
+type Request = Schemas['RedeemRequest']
+type Verdict = Schemas['ValidationResponse']['redeemables'][number]
 
-/** What a code would do for a sale. */
+/** What a code does for a sale; it takes nothing off where no sum is known. */
+export type Use = { code: string; voucher: Voucher; off?: number | undefined }
+/** What the codes of a sale would do together. */
 export type Worth = {
-  code: string
-  voucher: Voucher
+  uses: Use[]
   body: Request
-  /** What it takes off, and what is left to pay; nothing where no sum is known. */
-  off?: number
-  toPay?: number
-  /** The card is spent before the sum is paid. */
-  partly: boolean
+  /** What all take off, and what is left to pay. */
+  off?: number | undefined
+  toPay?: number | undefined
+  /** What they take off each line. */
+  lines: number[]
 }
 /** How a code has come: a scanner or the camera has read it, or it was typed, and then perhaps its PIN. */
 export type Given = { scanned?: boolean | undefined; pin?: string | undefined }
+export type Held = { code: string; given: Given }
 /** What a card's points buy. */
 export type Reward = { id: string; name: string; points: number }
+/** An answer is about the code that stands in the way of the sale, or else about the last one. */
 export type Answer =
-  | { is: 'worth'; worth: Worth }
-  | { is: 'needs'; what: 'sum' | 'customer'; code: string; voucher: Voucher }
+  | { is: 'worth'; code: string; voucher: Voucher; worth: Worth }
+  | { is: 'needs'; what: 'sum' | 'customer'; code: string; voucher: Voucher; needs: Need[] }
+  | { is: 'lacks'; code: string; voucher: Voucher; needs: Need[] }
   | { is: 'pin'; code: string; voucher: Voucher; wrong: boolean }
   | { is: 'points'; code: string; voucher: Voucher; rewards: Reward[]; chosen?: Reward }
   | { is: 'blank'; code: string; voucher: Voucher }
   | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; usedAt?: string }
+type Known = Held & { voucher: Voucher }
 
 /** What the points of a card are enough for, the cheapest first. */
 async function rewardsOf({ id: memberId }: Voucher): Promise<Reward[]> {
@@ -33,47 +41,87 @@ async function rewardsOf({ id: memberId }: Voucher): Promise<Reward[]> {
   return list.data.map(({ reward, assignment }) => ({ id: reward.id, name: reward.name, points: assignment.parameters.loyalty?.points ?? 0 })).sort((a, b) => a.points - b.points)
 }
 
-/** Asks what a code would do. It uses nothing. */
-export async function look(code: string, sum: number | undefined, customer: string | undefined, given: Given = {}): Promise<Answer> {
+/** Asks what the codes, of which there is at least one, would do. It uses nothing. */
+export async function look(codes: Held[], order: Request['order'], customer: string | undefined): Promise<Answer> {
+  const known: Known[] = []
+  let code = ''
   try {
-    return await worthOf(code, sum, customer, given)
+    for (const held of codes) {
+      code = held.code
+      const one = { ...held, voucher: await ask(api.GET('/v1/vouchers/{code}', { params: { path: { code } } })) }
+      const alone = await apart(one)
+      if (alone) return alone
+      const twice = known.findIndex((k) => k.voucher.id === one.voucher.id) // spelled in two ways
+      known.splice(twice < 0 ? known.length : twice, 1, one)
+    }
+    return await together(known, order, customer)
   } catch (e) {
     if (e instanceof Refused && isFinal(e)) return { is: 'refused', code, error: e.answer }
     throw e
   }
 }
 
+/** A refusal of the till's own, for which it has words. */
+const own = (key: string): ApiError => ({ code: 400, key, message: '', outcome: 'not_done' })
+
+const redeemable = ({ voucher, given }: Known) => ({ object: 'voucher' as const, id: voucher.code, ...(voucher.has_pin && given) })
+
 /** What stands against a card for its PIN. */
-function lacksPIN(code: string, voucher: Voucher, error: ApiError | undefined): Answer | undefined {
+function lacksPIN({ code, voucher }: Known, error: ApiError | undefined): Answer | undefined {
   if (error?.key === 'pin_attempts_exceeded' || (error?.key === 'pin_required' && voucher.pin_wait_until)) return { is: 'refused', code, voucher, error: { ...error, key: 'pin_attempts_exceeded' } }
   return error?.key === 'pin_required' || error?.key === 'wrong_pin' ? { is: 'pin', code, voucher, wrong: error.key === 'wrong_pin' } : undefined
 }
 
-async function worthOf(code: string, sum: number | undefined, customer: string | undefined, given: Given): Promise<Answer> {
-  const path = { params: { path: { code } } }
-  const voucher = await ask(api.GET('/v1/vouchers/{code}', path))
-  const redeemables: Request['redeemables'] = [{ object: 'voucher', id: voucher.code, ...(voucher.has_pin && given) }]
+/** Cards that pay nothing of a sale. */
+async function apart(one: Known): Promise<Answer | undefined> {
+  const { code, voucher } = one
   if (voucher.loyalty_card) {
-    const tried = voucher.has_pin ? await ask(api.POST('/v1/validations', { body: { redeemables } })) : undefined
-    return lacksPIN(code, voucher, tried?.redeemables[0]?.result.error) ?? { is: 'points', code, voucher, rewards: await rewardsOf(voucher) }
+    const tried = voucher.has_pin ? await ask(api.POST('/v1/validations', { body: { redeemables: [redeemable(one)] } })) : undefined
+    return lacksPIN(one, tried?.redeemables[0]?.result.error) ?? { is: 'points', code, voucher, rewards: await rewardsOf(voucher) }
   }
-  if (voucher.active && voucher.campaign_id && voucher.gift && !voucher.gift.amount && !voucher.gift.balance) return { is: 'blank', code, voucher }
+  return voucher.active && voucher.campaign_id && voucher.gift && !voucher.gift.amount && !voucher.gift.balance ? { is: 'blank', code, voucher } : undefined
+}
+
+async function together(known: Known[], order: Request['order'], customer: string | undefined): Promise<Answer> {
   // Whoever shows a code that belongs to somebody is that customer.
-  const who = voucher.holder_id ?? customer
-  const body: Request = { redeemables, ...(sum !== undefined && { order: { amount: sum } }), ...(who && { customer: { id: who } }) }
+  const who = known.find((k) => k.voucher.holder_id)?.voucher.holder_id ?? customer
+  const body: Request = { redeemables: known.map(redeemable), ...(order && { order }), ...(who && { customer: { id: who } }), ...(known.length > 1 && { options: { application_mode: 'ALL' } }) }
   const answer = await ask(api.POST('/v1/validations', { body }))
-  const first = answer.redeemables[0]
-  if (answer.valid && first) {
-    const off = first.result.gift?.credits ?? answer.order?.total_discount_amount
-    return { is: 'worth', worth: { code, voucher, body, off, toPay: answer.order?.total_amount, partly: voucher.gift !== undefined && (answer.order?.total_amount ?? 0) > 0 } }
-  }
-  const error = first?.result.error
-  const lacks = lacksPIN(code, voucher, error)
-  if (lacks) return lacks
-  if (sum === undefined && (error?.key === 'missing_order' || error?.key === 'missing_amount' || error?.key === 'order_rules_violated')) return { is: 'needs', what: 'sum', code, voucher }
-  if (!who && (error?.key === 'missing_customer' || error?.key === 'customer_rules_violated')) return { is: 'needs', what: 'customer', code, voucher }
-  if (error?.key !== 'quantity_exceeded') return { is: 'refused', code, voucher, error }
-  const uses = await ask(api.GET('/v1/vouchers/{code}/redemption', path))
+  const verdicts = known.map((k, i) => ({ ...k, verdict: answer.redeemables.find((v) => v.id === k.voucher.code) ?? answer.redeemables[i] }))
+  const stops = verdicts.find((k) => k.verdict?.status === 'INAPPLICABLE') ?? verdicts.find((k) => k.verdict?.status !== 'APPLICABLE')
+  if (stops) return refusal(stops, stops.verdict, order !== undefined, Boolean(who))
+  const uses = verdicts.map(({ code, voucher, verdict }) => ({ code, voucher, off: order && offOf(verdict) }))
+  // The server may let a code be used up for nothing. A free article is something, whatever it costs.
+  const idle = uses.find(({ voucher: { discount }, off }) => (isFreeShipping(discount) ? !off : off === 0 && discount?.type !== 'UNIT'))
+  if (idle) return { is: 'refused', ...idle, error: own(isFreeShipping(idle.voucher.discount) ? 'no_shipping' : 'no_effect') }
+  const { code, voucher } = known[known.length - 1] as Known
+  const off = answer.order ? (answer.order.initial_amount ?? answer.order.amount) - answer.order.total_amount : undefined
+  return { is: 'worth', code, voucher, worth: { uses, body, off, toPay: answer.order?.total_amount, lines: answer.order?.items?.map((it) => it.discount_amount ?? 0) ?? [] } }
+}
+
+/** What the customer pays less. An article that the code adds was not in the cart. */
+function offOf(verdict: Verdict | undefined) {
+  const order = verdict?.order
+  const added = order && verdict.result.discount?.type === 'UNIT' ? order.amount - (order.initial_amount ?? order.amount) : 0
+  return verdict?.result.gift?.credits ?? Math.max(0, (order?.total_applied_discount_amount ?? 0) - added)
+}
+
+async function refusal(one: Known, verdict: Verdict | undefined, hasOrder: boolean, hasCustomer: boolean): Promise<Answer> {
+  const { code, voucher } = one
+  const error = verdict?.result.error
+  if (!error) return { is: 'refused', code, voucher, error: own(verdict?.result.details?.key === 'no_effect' ? 'no_effect' : 'not_together') }
+  const pin = lacksPIN(one, error)
+  if (pin) return pin
+  const needs = error.lacks?.not_yet ? error.lacks.needs : []
+  const ofCart = needs.filter((n) => n.kind !== 'customer')
+  if (!hasOrder && ofCart.length > 0) return { is: 'needs', what: 'sum', code, voucher, needs: ofCart.filter((n) => n.kind !== 'order') }
+  if (!hasCustomer && (needs.length > ofCart.length || error.key === 'customer_rules_violated')) return { is: 'needs', what: 'customer', code, voucher, needs: [] }
+  if (ofCart.length > 0) return { is: 'lacks', code, voucher, needs: ofCart }
+  // A cart that does not fit is told before a limit: then the card says itself that it is of no use.
+  const { quantity, redeemed_quantity: used } = voucher.redemption ?? {}
+  if (voucher.gift?.balance === 0 && error.lacks) return { is: 'refused', code, voucher, error: own('gift_amount_exceeded') }
+  if (error.key !== 'quantity_exceeded' && !(error.lacks && quantity && (used ?? 0) >= quantity)) return { is: 'refused', code, voucher, error }
+  const uses = await ask(api.GET('/v1/vouchers/{code}/redemption', { params: { path: { code } } }))
   const last = uses.redemption_entries.find((r) => r.object === 'redemption' && r.result === 'SUCCESS' && r.status !== 'ROLLED_BACK')
   return { is: 'refused', code, voucher, error, usedAt: last?.date }
 }

@@ -1,4 +1,5 @@
 import '../hand/hand.css'
+import './till.css'
 import { createRoot } from 'react-dom/client'
 import { Till } from './till'
 import { Speaks } from './text'

@@ -5,13 +5,13 @@ import { tail } from './spent'
 type Tone = 'dark' | 'plain' | 'shown' | 'part' | 'done' | 'bad' | 'warn'
 
 /** The coloured part of a screen. */
-export function Result({ tone, sign, title, worth, words, code, children }: { tone: Tone; sign?: SignName; title: string; worth?: string; words?: boolean; code?: string; children?: ReactNode }) {
+export function Result({ tone, sign, title, worth, words, code, also = [], children }: { tone: Tone; sign?: SignName; title: string; worth?: string; words?: boolean; code?: string; also?: string[] | undefined; children?: ReactNode }) {
   return (
     <div className={`result ${tone}`} role={tone === 'bad' ? 'alert' : 'status'}>
       {sign && <Sign name={sign} size={88} />}
       <h1>{title}</h1>
       {worth && <p className={words ? 'worth words' : 'worth'} style={{ '--chars': worth.length } as CSSProperties}>{worth}</p>}
-      <p>{children}{code && <><br /><span className="mono">{tail(code)}</span></>}</p>
+      <p>{children}{code && <><br /><span className="mono">{[...also, code].map(tail).join(', ')}</span></>}</p>
     </div>
   )
 }

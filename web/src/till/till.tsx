@@ -3,6 +3,7 @@ import { api, ask, Refused, root, workIn, type Project, type Session } from '../
 import { formats } from '../formats'
 import { Day } from './day'
 import { NewTill, scannerKnown } from './new-till'
+import { useOnline } from './online'
 import { Sale } from './sale-page'
 import { SignIn } from './sign-in'
 import { OtherLanguages } from '../text/speech'
@@ -89,9 +90,11 @@ type Bar = { name: string; member: string; projects: Named[]; here: string; onPr
 
 function Top({ name, member, projects, here, onProject, onLeave, onTry, onDay }: Bar) {
   const { t, language, speak } = useText()
+  const online = useOnline()
   return (
     <header className="top">
       <b>{name}</b>
+      <span className={online ? 'net' : 'net down'} role="status">{online ? t.connected : t.noNetwork}</span>
       <details>
         <summary>{member}</summary>
         <div className="menu" onClick={(e) => e.currentTarget.closest('details')?.removeAttribute('open')}>

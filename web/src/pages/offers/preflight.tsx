@@ -1,6 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
 import { preflight } from '../../api/campaigns'
 import type { components } from '../../api/schema'
+import { CartEditor } from '../../cart/editor'
+import { orderOf, type Line } from '../../cart/lines'
+import { cartWords } from '../../cart/words'
 import { useFormat } from '../../format'
 import { Failed, Note, Section } from '../../parts'
 import { useText } from '../../text'
@@ -10,7 +14,12 @@ import { cityOf } from './sentence'
 
 type Found = components['schemas']['Preflight']
 
-export const usePreflight = (campaignId: string | undefined, asked: { codes?: number; changes?: Update }) => useQuery({ ...preflight(campaignId ?? '', asked), enabled: campaignId !== undefined })
+type Asked = { codes?: number; changes?: Update }
+
+export function usePreflight(campaignId: string | undefined, asked: Asked) {
+  const { data, error, refetch } = useQuery({ ...preflight(campaignId ?? '', asked), enabled: campaignId !== undefined })
+  return { data, error, refetch, asked }
+}
 
 /** What would come of a campaign. shared: its one code is no secret. */
 export function Preflight({ found, shared }: { found: ReturnType<typeof usePreflight>; shared: boolean }) {
@@ -20,7 +29,7 @@ export function Preflight({ found, shared }: { found: ReturnType<typeof usePrefl
     <>
       <Verdicts found={found.data} shared={shared} />
       <Zones start={found.data.start_date} end={found.data.expiration_date} />
-      <Carts found={found.data} />
+      <Carts found={found.data} asked={found.asked} />
     </>
   )
 }
@@ -76,33 +85,53 @@ export function Zones({ start, end }: { start: string | undefined; end: string |
   )
 }
 
-function Carts({ found }: { found: Found }) {
+function Carts({ found, asked }: { found: Found; asked: Asked }) {
   const { t } = useText()
   const f = useFormat()
+  const [lines, setLines] = useState<Line[]>([])
+  const own = useQuery({ ...preflight(found.campaign_id, { ...asked, orders: [orderOf(lines)] }), enabled: lines.length > 0 })
   if (found.carts.length === 0) return null
   const together = [...new Set(found.carts.flatMap((c) => c.meets.filter((m) => m.together_amount !== undefined).map((m) => m.name)))]
   return (
-    <Section title={t.o.meets} aside={t.o.meetsAside}>
+    <Section title={t.o.meets} aside={t.tried.samples}>
       {together.length > 0 && <Note tone="warn"><b>{t.o.addsUp(together.slice(0, 3).map((name) => `“${name}”`).join(', '))}</b> {t.o.addsUpWhy}</Note>}
-      <table className="stack">
-        <thead><tr><th>{t.o.cart}</th><th className="num">{t.o.thisOne}</th><th>{t.o.alsoApplies}</th><th className="num">{t.o.pays}</th></tr></thead>
-        <tbody>
-          {found.carts.map((c, i) => {
-            const best = c.meets[0]
-            const off = best?.together_amount ?? c.discount_amount
-            return (
-              <tr key={i}>
-                <td className="a1">{t.o.cartOf(f.money(c.amount))}</td>
-                <td className="num a3" data-l={t.o.thisOne}>{c.key ? <span className="dim">{t.refusals[c.key] ?? c.key}</span> : f.money(-c.discount_amount)}</td>
-                <td className="a5">
-                  {best ? <>{best.name}<span className="sub">{best.together_amount === undefined ? t.o.onlyOne : t.o.both(f.money(best.together_amount))}</span></> : <span className="dim">{t.o.nothingElse}</span>}
-                </td>
-                <td className="num strong a2" data-l={t.o.pays}>{f.money(c.amount - off)}</td>
-              </tr>
-            )
-          })}
-        </tbody>
-      </table>
+      <Tried carts={found.carts} />
+      <details className="own-cart">
+        <summary>{t.tried.ownCart}</summary>
+        <CartEditor lines={lines} onChange={setLines} currency={f.currency} />
+        <div aria-live="polite">{own.error ? <Failed error={own.error} again={() => void own.refetch()} /> : own.data && <Tried carts={own.data.carts} />}</div>
+      </details>
     </Section>
+  )
+}
+
+/** So many lines of a cart are named. */
+const linesShown = 3
+
+function Tried({ carts }: { carts: Found['carts'] }) {
+  const { t } = useText()
+  const f = useFormat()
+  const w = cartWords(t.cart, f)
+  return (
+    <table className="stack">
+      <thead><tr><th>{t.o.cart}</th><th className="num">{t.o.thisOne}</th><th>{t.o.alsoApplies}</th><th className="num">{t.o.pays}</th></tr></thead>
+      <tbody>
+        {carts.map(({ lines = [], ...c }, i) => {
+          const best = c.meets[0]
+          const off = best?.together_amount ?? c.discount_amount
+          const named = [...lines.slice(0, linesShown).map((l) => (l.quantity > 1 ? `${l.quantity} × ${l.name}` : l.name)), ...(lines.length > linesShown ? [t.cart.others(lines.length - linesShown)] : [])]
+          return (
+            <tr key={i}>
+              <td className="a1">{t.o.cartOf(f.money(c.amount))}<span className="sub">{named.join(', ')}</span></td>
+              <td className={c.key ? 'a3 dim why' : 'num a3'} data-l={t.o.thisOne}>{c.lacks?.not_yet ? t.tried.notYet(w.lacks(c.lacks.needs)) : c.key ? (t.refusals[c.key] ?? t.refusedAnswer) : f.money(-c.discount_amount)}</td>
+              <td className="a5">
+                {best ? <>{best.name}<span className="sub">{best.together_amount === undefined ? t.o.onlyOne : t.o.both(f.money(best.together_amount))}</span></> : <span className="dim">{t.o.nothingElse}</span>}
+              </td>
+              <td className="num strong a2" data-l={t.o.pays}>{f.money(c.amount - off)}</td>
+            </tr>
+          )
+        })}
+      </tbody>
+    </table>
   )
 }

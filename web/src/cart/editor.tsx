@@ -1,0 +1,92 @@
+import { ActionIcon, Button, Select, TextInput } from '@mantine/core'
+import { useDebouncedValue } from '@mantine/hooks'
+import { IconMinus, IconPlus } from '@tabler/icons-react'
+import { useQuery } from '@tanstack/react-query'
+import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react'
+import * as collections from '../api/collections'
+import * as products from '../api/products'
+import { useFormat } from '../format'
+import { Failed } from '../parts'
+import { useText } from '../text'
+import './cart.css'
+import { articlesOf, change, keyOf, named, ofCollection, other, totalOf, type Article, type Line } from './lines'
+
+/** A cart in the console. It may stand in a form of others, and submits none. children are further rows. */
+export function CartEditor({ lines, onChange, currency, children }: { lines: Line[]; onChange: (lines: Line[]) => void; currency: string; children?: ReactNode }) {
+  const { t } = useText()
+  const f = useFormat()
+  const [adding, setAdding] = useState(false)
+  const opener = useRef<HTMLButtonElement>(null)
+  const step = (l: Line, by: number) => {
+    if (l.quantity + by === 0) opener.current?.focus() // its buttons go
+    onChange(change(lines, l, by))
+  }
+  return (
+    <fieldset className="cart">
+      <legend>{t.cart.cart}</legend>
+      <ul>
+        {lines.map((l) => (
+          <li key={keyOf(l)}>
+            <span>{l.name}<span className="sub">{[l.of, f.money(l.price, currency)].filter(Boolean).join(', ')}</span></span>
+            <ActionIcon variant="default" aria-label={t.cart.less(l.name)} onClick={() => step(l, -1)}><IconMinus size={16} /></ActionIcon>
+            <output aria-label={l.name}>{l.quantity}</output>
+            <ActionIcon variant="default" aria-label={t.cart.more(l.name)} onClick={() => step(l, 1)}><IconPlus size={16} /></ActionIcon>
+          </li>
+        ))}
+        {children}
+      </ul>
+      <div className="foot">
+        <Button ref={opener} variant="subtle" size="compact-sm" leftSection={<IconPlus size={16} />} aria-expanded={adding} onClick={() => setAdding(!adding)}>{t.tried.add}</Button>
+        {lines.length > 0 && <b className="num">{f.money(totalOf(lines), currency)}</b>}
+      </div>
+      {adding && <Add currency={currency} onAdd={(article) => {
+        onChange(change(lines, article, 1))
+        setAdding(false)
+        opener.current?.focus()
+      }} />}
+    </fieldset>
+  )
+}
+
+function Add({ currency, onAdd }: { currency: string; onAdd: (article: Article & { price: number }) => void }) {
+  const { t } = useText()
+  const f = useFormat()
+  const [search, setSearch] = useState('')
+  const [chosen, setChosen] = useState<Article>()
+  const [typed, setTyped] = useState('')
+  const [pressed, setPressed] = useState(false)
+  const priceField = useRef<HTMLInputElement>(null)
+  const text = search === chosen?.name ? '' : search.trim()
+  const [asked] = useDebouncedValue(text, 200)
+  const found = useQuery(products.found(asked))
+  const sets = useQuery(collections.all)
+  const sums = [...(sets.data?.data ?? []).map((c) => ({ ...ofCollection(c), name: t.tried.something(c.name) })), other(t.tried.somethingElse)]
+  const all = named([...articlesOf(found.data?.products ?? [], sets.data?.data ?? [], currency), ...sums.map((a) => ({ ...a, marks: [] }))], text)
+  const offered = new Map([...all, ...(chosen ? [chosen] : [])].map((a) => [keyOf(a), a]))
+  const price = f.amount(typed, currency)
+  const add = () => {
+    setPressed(true)
+    if (price !== undefined) onAdd({ ...(chosen ?? other(t.tried.somethingElse)), price })
+  }
+  const pick = (key: string | null) => {
+    const article = offered.get(key ?? '')
+    setChosen(article)
+    setTyped(article?.price === undefined || currency !== f.currency ? '' : f.typed(article.price))
+    if (article) priceField.current?.focus()
+  }
+  const onEnter = (e: KeyboardEvent) => {
+    if (e.key !== 'Enter') return
+    e.preventDefault()
+    if (e.target === priceField.current) add()
+  }
+  return (
+    <div className="adding">
+      <Select label={t.tried.what} data={[...offered].map(([value, a]) => ({ value, label: a.name }))} value={chosen ? keyOf(chosen) : null} onChange={pick} searchable searchValue={search} onSearchChange={setSearch} filter={({ options }) => options}
+        selectFirstOptionOnChange placeholder={t.tried.somethingElse} nothingFoundMessage={t.tried.nothingFound} onKeyDown={onEnter} autoFocus />
+      {(found.error ?? sets.error) && <Failed error={found.error ?? sets.error} />}
+      <TextInput ref={priceField} label={t.tried.price} value={typed} onChange={(e) => setTyped(e.currentTarget.value)} onFocus={(e) => e.currentTarget.select()} onKeyDown={onEnter} inputMode="decimal" autoComplete="off"
+        error={pressed && price === undefined && f.notMoney(typed, t.badAmount, t.otherMoney, currency)} />
+      <Button variant="default" onClick={add}>{t.tried.addIt}</Button>
+    </div>
+  )
+}

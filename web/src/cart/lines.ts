@@ -1,0 +1,59 @@
+import type { components } from '../api/schema'
+import type { Goods } from './words'
+
+type Schemas = components['schemas']
+export type Collection = Schemas['ProductCollection']
+type Product = Schemas['Product']
+
+/** Something that can be put into a cart. Without a price somebody has to say one. */
+export type Article = { name: string; /** The collection that it is of. */ of?: string | undefined; price?: number | undefined; item: Pick<Schemas['OrderItem'], 'source_id' | 'product_id' | 'sku_id'> }
+export type Line = Article & { price: number; quantity: number }
+
+/** Something of a collection, or a product, for a price that is said. */
+export function articleOf({ object, id, name }: Goods): Article {
+  return { name, item: object === 'products_collection' ? { source_id: `scrip:collection:${id}` } : object === 'sku' ? { sku_id: id } : { product_id: id } }
+}
+export const ofCollection = ({ id, name }: Collection) => articleOf({ object: 'products_collection', id, name })
+/** Something of no collection. */
+export const other = (name: string): Article => ({ name, item: { source_id: 'scrip:other' } })
+
+export const keyOf = ({ item, price }: Article) => JSON.stringify([item, price])
+
+/** So many units more, or fewer. A line without units goes. */
+export function change(lines: Line[], what: Article & { price: number }, by: number): Line[] {
+  const all = lines.some((l) => keyOf(l) === keyOf(what)) ? lines : [...lines, { ...what, quantity: 0 }]
+  return all.map((l) => (keyOf(l) === keyOf(what) ? { ...l, quantity: l.quantity + by } : l)).filter((l) => l.quantity > 0)
+}
+
+export const totalOf = (lines: Line[]) => lines.reduce((sum, l) => sum + l.price * l.quantity, 0)
+export const unitsOf = (lines: Line[]) => lines.reduce((sum, l) => sum + l.quantity, 0)
+
+/** A line that is of no product keeps its name, for those who read the order later. */
+export const orderOf = (lines: Line[]): Schemas['Order'] => ({
+  items: lines.map(({ item, name, price, quantity }) => ({ ...item, price, quantity, ...(item.source_id && { product: { name } }) })),
+})
+
+/** An article with the texts that a scanner may send for it. */
+export type Found = Article & { marks: string[] }
+
+const marksOf = ({ id, source_id, metadata }: Product | Schemas['SKU']) =>
+  [id, source_id, ...['barcode', 'ean', 'gtin', 'upc'].map((name) => (metadata as Record<string, unknown>)[name])].filter((mark) => typeof mark === 'string' || typeof mark === 'number').map((mark) => String(mark).toLowerCase())
+
+/** Products and their variants as articles. Gift cards are sold in another way. */
+export function articlesOf(products: Product[], collections: Collection[], currency: string): Found[] {
+  const within = (...ids: string[]) => collections.find((c) => c.products?.some((p) => ids.includes(p.id)))?.name
+  return products.filter((p) => !p.gift_card).flatMap((p) => {
+    const name = p.name ?? p.source_id ?? p.id
+    return [
+      { name, of: within(p.id), price: p.price ?? undefined, item: { product_id: p.id }, marks: marksOf(p) },
+      ...(p.skus?.data ?? []).map((s) => ({
+        name: `${name}, ${s.sku ?? s.source_id ?? s.id}`, of: within(p.id, s.id), item: { product_id: p.id, sku_id: s.id }, marks: marksOf(s),
+        price: s.price === null ? (p.price ?? undefined) : (s.currency ?? currency) === currency ? s.price : undefined,
+      })),
+    ]
+  })
+}
+
+export const exactly = (found: Found[], text: string) => found.find((a) => a.marks.includes(text.toLowerCase()))
+/** The server finds a text anywhere in a product. People mean its name or its number. */
+export const named = (found: Found[], text: string) => found.filter((a) => [a.name.toLowerCase(), ...a.marks.slice(1)].some((said) => said.includes(text.toLowerCase())))

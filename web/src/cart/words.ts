@@ -1,0 +1,94 @@
+// What a code is for, what it needs, and what a sale lacks for it, in words: for the till, the console and customers alike.
+import type { components } from '../api/schema'
+import type { CartText } from '../text/cart'
+import { unhandled } from '../unhandled'
+
+type Schemas = components['schemas']
+export type Need = Schemas['Need']
+export type Lacks = Schemas['Lacks']
+export type Goods = Schemas['NamedGoods']
+export type Terms = Schemas['Terms']
+type Discount = Schemas['Discount']
+type Numbers = { money: (minor: number | undefined, currency?: string) => string; percent: (n: number) => string }
+
+const goodsShown = 3
+const shipping = ['prod_5h1pp1ng', '5h1pp1ng']
+
+export const isFreeShipping = (d: Discount | null | undefined) => d?.type === 'UNIT' && shipping.includes(d.unit_type ?? '')
+export const capital = (text: string) => text.charAt(0).toLocaleUpperCase() + text.slice(1)
+
+/** Words in the language of t. Amounts of needs are in the currency, or else in the project's. */
+export function cartWords(t: CartText, f: Numbers, currency?: string) {
+  const list = (type: 'conjunction' | 'disjunction', parts: string[]) => new Intl.ListFormat(document.documentElement.lang || 'en', { type }).format(parts)
+  const names = (goods: Goods[] = [], type: 'conjunction' | 'disjunction' = 'disjunction') =>
+    list(type, [...goods.slice(0, goodsShown).map((g) => g.name), ...(goods.length > goodsShown ? [t.others(goods.length - goodsShown)] : [])])
+  const goodsOf = (n: Need) => (n.except ? t.but(names(n.of) || t.anything, names(n.except, 'conjunction')) : names(n.of))
+  const measure = (n: Need, value: number) => (n.kind === 'amount' ? f.money(value, currency) : t.articles(value))
+
+  /** "20% off, at most €30.00" */
+  const gives = (d: Discount | null | undefined): string => {
+    switch (d?.type) {
+      case undefined: return ''
+      case 'PERCENT': return d.amount_limit ? t.offAtMost(f.percent(d.percent_off ?? 0), f.money(d.amount_limit, d.currency)) : t.off(f.percent(d.percent_off ?? 0))
+      case 'AMOUNT': return t.off(f.money(d.amount_off, d.currency))
+      case 'FIXED': return t.priced(f.money(d.fixed_amount, d.currency))
+      case 'UNIT': return isFreeShipping(d) ? t.freeShipping : t.free
+      default: return unhandled(d as never, '')
+    }
+  }
+
+  /** "From €60.00 of Winter shoes" */
+  const need = (n: Need): string => {
+    switch (n.kind) {
+      case 'amount':
+      case 'quantity': {
+        const [least, most] = [n.least, n.most].map((value) => (value === undefined ? undefined : measure(n, value)))
+        const span = least && most ? t.between(least, most) : least ? t.from(least) : t.upTo(most ?? '')
+        return goodsOf(n) ? t.of(span, goodsOf(n)) : span
+      }
+      case 'item': return goodsOf(n) ? t.withItem(goodsOf(n)) : t.withOrder
+      case 'no_item': return t.withoutItem(goodsOf(n))
+      case 'only_items': return t.onlyItems(goodsOf(n))
+      case 'customer': return t.forCustomers
+      case 'first_order': return t.firstOrder
+      case 'shipping': return t.withShipping
+      case 'order': return t.withOrder
+      case 'other': return n.message ?? t.otherCondition
+      default: return unhandled(n.kind, t.otherCondition)
+    }
+  }
+
+  /** What is missing, and of what: "€12.00 more", "of Winter shoes". */
+  const missing = (n: Need): [much: string, of?: string] => {
+    switch (n.kind) {
+      case 'amount':
+      case 'quantity': {
+        const much = n.missing ? t.amountMore(measure(n, n.missing))
+          : n.actual !== undefined && n.most !== undefined ? t.tooMuch(measure(n, n.actual - n.most))
+          : n.least !== undefined ? t.atLeast(measure(n, n.least)) : t.theArticles
+        return goodsOf(n) ? [much, t.ofGoods(goodsOf(n))] : [much]
+      }
+      case 'item': return [goodsOf(n) ? t.anItem(goodsOf(n)) : t.theArticles]
+      case 'no_item': return [t.noItem(goodsOf(n))]
+      case 'only_items': return [t.nothingBut(goodsOf(n))]
+      case 'customer': return [t.aCustomer]
+      case 'first_order': return [t.aFirstOrder]
+      case 'shipping': return [t.shipping]
+      case 'order': return [t.anOrder]
+      case 'other': return [t.aCondition]
+      default: return unhandled(n.kind, [t.aCondition])
+    }
+  }
+
+  return {
+    names, gives, need, missing, measure,
+    /** "€12.00 more of Winter shoes and a known customer" */
+    lacks: (needs: Need[]) => list('conjunction', needs.map((n) => missing(n).join(' '))),
+    /** What a code is for and what it needs, one short sentence each: "For Winter shoes only", "From €60.00", "For the first order". */
+    conditions: (terms: Pick<Terms, 'for' | 'not_for' | 'needs'>) => [...new Set([
+      ...(terms.for ? [t.onlyFor(names(terms.for, 'conjunction'))] : []),
+      ...(terms.not_for ? [t.notFor(names(terms.not_for, 'conjunction'))] : []),
+      ...(terms.needs ?? []).map(need),
+    ])],
+  }
+}

@@ -1,0 +1,71 @@
+import { IconCheck, IconMinus, IconX } from '@tabler/icons-react'
+import type { components } from '../../api/schema'
+import { cartWords } from '../../cart/words'
+import { useFormat } from '../../format'
+import { useSaid } from '../../said'
+import { useText } from '../../text'
+import { unhandled } from '../../unhandled'
+import type { Explained } from './ask'
+
+type Check = components['schemas']['ExplainCheck']
+
+/** Every check in its order, behind a click. */
+export function Checks({ codes, currency }: { codes: Explained[]; currency: string }) {
+  const { t } = useText()
+  const words = useCheckWords(currency)
+  const all = codes.flatMap((one) => one.checks ?? [])
+  return (
+    <details className="all-checks">
+      <summary>{t.tried.allChecks} <span>{t.tried.tally(all.filter((c) => c.passed).length, all.filter((c) => c.passed === false).length)}</span></summary>
+      {codes.map((one) => one.checks && (
+        <table key={one.code} className="checks">
+          {codes.length > 1 && <caption>{one.code}</caption>}
+          <thead><tr><th><span className="hidden">{t.result}</span></th><th>{t.check}</th><th>{t.wanted}</th><th>{t.actual}</th></tr></thead>
+          <tbody>
+            {one.checks.map((c, i) => (
+              <tr key={i} className={c.passed === false ? 'fail' : undefined}>
+                <td>{c.passed === undefined ? <IconMinus size={16} aria-label={t.tried.notKnown} /> : c.passed ? <IconCheck size={16} aria-label={t.passed} /> : <IconX size={16} aria-label={t.notPassed} />}</td>
+                {words(c).map((cell, k) => <td key={k}>{cell}</td>)}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      ))}
+    </details>
+  )
+}
+
+/** What is checked, what is wanted and what there is. The server's own words have names of fields and minor units, and are not shown. */
+function useCheckWords(currency: string) {
+  const { t } = useText()
+  const f = useFormat()
+  const said = useSaid()
+  const w = cartWords(t.cart, f, currency)
+  const fact = (c: Check, side: 'wanted' | 'actual') => {
+    const n = side === 'wanted' ? c.wanted_number : c.actual_number
+    const wanted = side === 'wanted'
+    switch (c.unit) {
+      case 'time':
+        return n === undefined ? t.desk.anyTime : f.time(new Date(n).toISOString())
+      case 'uses':
+        return n === undefined ? t.unlimited : wanted ? t.desk.fewerThan(f.count(n)) : t.desk.timesUsed(n)
+      case 'amount':
+        return n !== undefined && c.wanted_number !== 0 && (wanted && c.key !== 'gift_amount_exceeded' ? t.atMost(f.money(n, currency)) : f.money(n, currency))
+      case 'points':
+        return n !== undefined && t.desk.points(n)
+      case undefined:
+        return !c.passed && said(c[side])
+      default:
+        return unhandled(c.unit, '')
+    }
+  }
+  const within = (words: Record<string, string>, name: string) => Object.entries(words).find(([part]) => name.includes(`_${part}`))?.[1]
+  return (c: Check) => {
+    if (c.name.startsWith('validation_rule ')) return [t.tried.rulesHold, '', '']
+    if (!c.need) return [t.reasons[c.name] ?? [t.reasons[c.key] ?? t.tried.subjects.other, [within(t.tried.scopes, c.name), within(t.tried.periods, c.name)].filter(Boolean).join(', ')].filter(Boolean).join(': '), fact(c, 'wanted'), fact(c, 'actual')]
+    const subject = c.name.replace(/^rule \S+: /, '')
+    const sort = /^(order|product|sku)\./.test(subject) ? 'order' : subject.startsWith('customer.') ? 'customer' : /^campaign\.|\.(count|gift)/.test(subject) ? 'limit' : 'other'
+    if (c.need.kind === 'other') return [t.r.subjects[subject] ?? t.tried.subjects[sort], c.need.message, '']
+    return [t.tried.subjects[sort], w.need(c.need), c.need.actual !== undefined && w.measure(c.need, c.need.actual)]
+  }
+}

@@ -1,0 +1,75 @@
+import { ActionIcon, Button, TextInput } from '@mantine/core'
+import { IconPlus, IconX } from '@tabler/icons-react'
+import { useMutation } from '@tanstack/react-query'
+import { useState, type FormEvent } from 'react'
+import { CartEditor } from '../../cart/editor'
+import { orderOf, type Line } from '../../cart/lines'
+import { useFormat } from '../../format'
+import { Failed, PageHead } from '../../parts'
+import { useMay } from '../../session'
+import { useText } from '../../text'
+import { instantOf } from '../../zone'
+import { cityOf } from '../offers/sentence'
+import { tryCodes } from './ask'
+import { Verdict } from './verdict'
+
+const blank = { code: '', others: [] as string[], customer: '', pin: '', time: '', currency: '', sum: '', lines: [] as Line[] }
+
+export function Try() {
+  const { t } = useText()
+  const f = useFormat()
+  const may = useMay()
+  const [form, setForm] = useState(blank)
+  const tried = useMutation(tryCodes)
+  const { others, lines } = form
+  const currency = /^[A-Z]{3}$/.test(form.currency) ? form.currency : f.currency
+  const amount = form.sum === '' ? undefined : f.amount(form.sum, currency)
+  const bad = lines.length === 0 && form.sum !== '' && amount === undefined
+  /** An answer is about what was asked: whoever changes that has none yet. */
+  const set = (changed: Partial<typeof blank>) => {
+    tried.reset()
+    setForm({ ...form, ...changed })
+  }
+  const field = (name: 'code' | 'customer' | 'pin' | 'time' | 'sum') => ({ value: form[name], onChange: (e: { currentTarget: { value: string } }) => set({ [name]: e.currentTarget.value }), autoComplete: 'off' })
+  const submit = (e: FormEvent) => {
+    e.preventDefault()
+    const [date = '', time = ''] = form.time.split('T')
+    const order = lines.length > 0 ? { ...orderOf(lines), currency } : amount === undefined ? undefined : { amount, currency }
+    if (!bad) tried.mutate({ codes: [form.code, ...others].map((code) => code.trim()).filter(Boolean), pin: form.pin, customer: form.customer.trim(), order, now: instantOf({ date, time }, f.zone), finds: may('customers') })
+  }
+  const mono = { classNames: { input: 'mono' }, spellCheck: false }
+  return (
+    <>
+      <PageHead title={t.tryCode} lead={t.tryLead} />
+      <div className="try">
+        <form onSubmit={submit}>
+          <TextInput label={t.code} description={t.tried.codeHelp} {...field('code')} {...mono} required autoFocus />
+          <TextInput label={t.customer} description={may('customers') ? t.tried.customerHelp : t.customerHelp} {...field('customer')} error={tried.data?.is === 'several customers' && t.tried.severalCustomers} />
+          {lines.length === 0 && <TextInput label={t.orderAmount} {...field('sum')} inputMode="decimal" error={bad && f.notMoney(form.sum, t.badAmount, t.otherMoney, currency)} />}
+          <CartEditor lines={lines} onChange={(changed) => set({ lines: changed })} currency={currency}>
+            {others.map((code, i) => (
+              <li key={i}>
+                <TextInput aria-label={t.tried.otherCode} placeholder={t.tried.otherCode} value={code} onChange={(e) => set({ others: others.with(i, e.currentTarget.value) })} {...mono} autoComplete="off" autoFocus />
+                <ActionIcon variant="default" aria-label={t.tried.takeOut(t.tried.codeLine(code))} onClick={() => set({ others: others.toSpliced(i, 1) })}><IconX size={16} /></ActionIcon>
+              </li>
+            ))}
+          </CartEditor>
+          <Button className="with-code" variant="subtle" size="compact-sm" leftSection={<IconPlus size={16} />} onClick={() => set({ others: [...others, ''] })}>{t.tried.addCode}</Button>
+          <details>
+            <summary>{t.tried.moreFields}</summary>
+            <div>
+              <TextInput label={t.pin.name} description={t.pin.tryHelp} {...field('pin')} {...mono} />
+              <TextInput type="datetime-local" label={t.tried.time(cityOf(f.zone))} description={t.tried.timeHelp} {...field('time')} max="9999-12-31T23:59" />
+              <TextInput label={t.currency} value={form.currency} placeholder={f.currency} onChange={(e) => set({ currency: e.currentTarget.value.toUpperCase() })} maxLength={3} autoComplete="off" />
+            </div>
+          </details>
+          <Button type="submit" fullWidth aria-busy={tried.isPending}>{tried.data ? t.tried.again : t.tryIt}</Button>
+        </form>
+        <div aria-live="polite">
+          {tried.error && <Failed error={tried.error} />}
+          {tried.data?.is === 'answer' && <Verdict answer={tried.data} lines={lines} currency={currency} />}
+        </div>
+      </div>
+    </>
+  )
+}

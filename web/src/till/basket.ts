@@ -1,0 +1,39 @@
+import type { components } from '../api/schema'
+import { articleOf, orderOf, other, totalOf, type Line } from '../cart/lines'
+import type { Goods, Need } from '../cart/words'
+import type { Held } from './look'
+import type { Sum } from './sum'
+
+/** What one customer has put on the counter. Who scans no articles types a sum, and says how much of it is of the goods that a code asks for. */
+export type Basket = { lines: Line[]; sum?: Sum | undefined; parts: Part[]; codes: Held[]; customer?: string | undefined }
+export type Part = { goods: Goods; amount: number }
+
+export const empty: Basket = { lines: [], parts: [], codes: [] }
+
+const sumOf = ({ sum }: Basket) => (sum?.is === 'clear' ? sum.amount : undefined)
+export const costOf = (b: Basket) => (b.lines.length > 0 ? totalOf(b.lines) : sumOf(b))
+/** What of the sum nobody has named. */
+export const restOf = (b: Basket) => b.parts.reduce((rest, p) => rest - p.amount, sumOf(b) ?? 0)
+
+/** The basket as lines; the rest of a sum is called by that name. */
+export function linesOf(b: Basket, rest: string): Line[] {
+  if (b.lines.length > 0) return b.lines
+  return [...b.parts.map((p) => ({ ...articleOf(p.goods), price: p.amount })), { ...other(rest), price: restOf(b) }].filter((l) => l.price > 0).map((l) => ({ ...l, quantity: 1 }))
+}
+
+export function orderFor(b: Basket, rest: string): components['schemas']['Order'] | undefined {
+  if (b.lines.length + b.parts.length > 0) return orderOf(linesOf(b, rest))
+  const amount = sumOf(b)
+  return amount === undefined ? undefined : { amount }
+}
+
+/** The need for which a part of the sum is still to be asked. Units cannot be told from an amount. */
+export function toAsk(b: Basket, needs: Need[]) {
+  if (b.lines.length > 0 || restOf(b) === 0) return undefined
+  for (const need of needs) {
+    const goods = need.of ?? need.except ?? []
+    const [first] = goods
+    if (first && need.kind !== 'quantity' && !b.parts.some((p) => goods.some((g) => g.id === p.goods.id))) return { need, goods, first }
+  }
+  return undefined
+}

@@ -1,0 +1,74 @@
+import { useState, type FormEvent } from 'react'
+import { keyOf, ofCollection, other, unitsOf, type Article, type Collection } from '../cart/lines'
+import { costOf, linesOf } from './basket'
+import { isOver, type Selling } from './sale'
+import { Sign } from './sign'
+import type { Format } from './spent'
+import { readSum } from './sum'
+import { useText } from './text'
+
+/** So many buttons for collections fit beside "Other". The others are behind one more. */
+const buttonsMax = 5
+
+/** What is sold, and what the codes take off each line. On a phone it is one row until somebody opens it. */
+export function Cart({ sale, collections, format, onPriced }: { sale: Selling; collections: Collection[]; format: Format; onPriced: () => void }) {
+  const { t } = useText()
+  const [open, setOpen] = useState(false)
+  const [all, setAll] = useState(false)
+  const { basket, step, pricing } = sale
+  const lines = linesOf(basket, basket.parts.length > 0 ? t.cart.other : t.sumAlone)
+  const cost = costOf(basket)
+  const offs = step.at === 'answer' && step.fresh && step.answer.is === 'worth' ? step.answer.worth.lines : step.at === 'done' ? step.last.lines : undefined
+  const fixed = isOver(step) || step.at === 'acting' || basket.lines.length === 0
+  const shown = all || collections.length <= buttonsMax ? collections : collections.slice(0, buttonsMax - 1)
+  return (
+    <section className={open ? 'cart open' : 'cart'} aria-label={t.cart.cart}>
+      <button type="button" className="fold" aria-expanded={open} onClick={() => setOpen(!open)}>
+        <span>{basket.lines.length > 0 ? t.cart.articles(unitsOf(lines)) : cost === undefined ? t.noArticles : t.sumAlone}</span>
+        {cost !== undefined && <b>{format.money(cost)}</b>}
+        <Sign name="down" size={18} />
+      </button>
+      <ul className="lines">
+        {lines.map((l, i) => (
+          <li key={keyOf(l)}>
+            <span>{l.quantity}</span>
+            <span><b>{l.name}</b>{l.of && <span className="small">{l.of}</span>}</span>
+            {!fixed && <span className="steps"><button type="button" aria-label={t.cart.less(l.name)} onClick={() => sale.add(l, -1)}><Sign name="minus" size={18} /></button><button type="button" aria-label={t.cart.more(l.name)} onClick={() => sale.add(l)}><Sign name="plus" size={18} /></button></span>}
+            <span className="cost">{format.money(l.price * l.quantity)}{Boolean(offs?.[i]) && <span className="off">−{format.money(offs?.[i])}</span>}</span>
+          </li>
+        ))}
+      </ul>
+      {cost === undefined ? <p className="hint">{t.cartEmpty}</p> : <p className="total" role="status">{t.cart.cart} <b>{format.money(cost)}</b></p>}
+      {pricing ? <Price key={keyOf(pricing)} article={pricing} format={format} done={(priced) => {
+        if (priced) sale.add(priced)
+        else sale.stopPricing()
+        setOpen(false)
+        onPriced()
+      }} /> : (
+        <div className="quick" role="group" aria-labelledby="quick">
+          <h2 id="quick">{t.noBarcode}</h2>
+          {[...shown.map(ofCollection), other(t.cart.other)].map((a) => <button key={keyOf(a)} type="button" disabled={step.at === 'acting'} onClick={() => sale.add(a)}><Sign name="plus" size={18} />{a.name}</button>)}
+          {shown.length < collections.length && <button type="button" onClick={() => setAll(true)}>{t.cart.others(collections.length - shown.length)}</button>}
+        </div>
+      )}
+    </section>
+  )
+}
+
+/** Asks what something costs that has no price of its own. */
+function Price({ article, format, done }: { article: Article; format: Format; done: (priced?: Article) => void }) {
+  const { t } = useText()
+  const [text, setText] = useState('')
+  const sum = readSum(text, format.amount)
+  const submit = (e: FormEvent) => {
+    e.preventDefault()
+    if (sum.is === 'clear') done({ ...article, price: sum.amount })
+  }
+  return (
+    <form className="price" onSubmit={submit} onKeyDown={(e) => e.key === 'Escape' && done()}>
+      <label>{t.howMuch(article.name)}<input value={text} onChange={(e) => setText(e.currentTarget.value)} inputMode="decimal" autoComplete="off" autoFocus required aria-invalid={sum.is === 'unclear'} /></label>
+      {sum.is === 'unclear' && <p className="wrong" role="alert">{format.notMoney(text, t.sumTwo, t.sumOther)}</p>}
+      <div className="pair"><button type="submit" className="big plain">{t.addLine}</button><button type="button" className="big plain" onClick={() => done()}>{t.cancel}</button></div>
+    </form>
+  )
+}

@@ -1,0 +1,43 @@
+import { useRef, useState } from 'react'
+import { api, ask, Refused } from '../api/client'
+import { keyOf, type Line } from '../cart/lines'
+import { newKey } from './acts'
+import type { Format } from './spent'
+import { useText } from './text'
+import { isFinal, whyOf } from './trouble'
+
+const answerMax = 10_000
+
+/** Takes single articles back from the sale that was just made. */
+export function Returns({ redemption, lines, over, format }: { redemption: string; lines: Line[]; /** The time for it is. What was said stays. */ over: boolean; format: Format }) {
+  const { t } = useText()
+  const [back, setBack] = useState<number[]>([])
+  const [said, setSaid] = useState('')
+  const [asking, setAsking] = useState(false)
+  const keys = useRef(new Map<number, string>()) // of all attempts for a line, until the server has answered
+  const take = async (line: number, name: string) => {
+    const headers = { 'Idempotency-Key': keys.current.get(line) ?? newKey() }
+    keys.current.set(line, headers['Idempotency-Key'])
+    setAsking(true)
+    try {
+      const done = await ask(api.POST('/v1/redemptions/{redemptionId}/returns', { params: { path: { redemptionId: redemption }, header: headers }, headers, body: { items: [{ line, quantity: 1 }], reason: 'till' }, signal: AbortSignal.timeout(answerMax) }))
+      keys.current.delete(line)
+      setBack([...back, line])
+      const onCards = done.redemptions.reduce((sum, r) => sum + Math.abs(r.gift?.amount ?? 0), 0)
+      setSaid(`${t.returned(name, format.money(done.amount))}${onCards > 0 ? ` ${t.returnedToCard(format.money(onCards))}` : ''}`)
+    } catch (e) {
+      const refused = e instanceof Refused && isFinal(e)
+      if (refused) keys.current.delete(line)
+      setSaid(refused ? (whyOf(t, e.answer) ?? t.giveBackRefused) : t.giveBackUnknown)
+    }
+    setAsking(false)
+  }
+  if (over) return said && <p>{said}</p>
+  return (
+    <details className="returns">
+      <summary>{t.takeBack}</summary>
+      {lines.map((l, i) => <button key={keyOf(l)} type="button" className="big plain" disabled={asking || back.filter((n) => n === i).length >= l.quantity} onClick={() => void take(i, l.name)}>{t.takeBackOne(l.name)}</button>)}
+      <p role="status">{said}</p>
+    </details>
+  )
+}

@@ -1,0 +1,213 @@
+import { useEffect, useRef, useState, type FormEvent, type ReactNode } from 'react'
+import type { Voucher } from '../api/client'
+import { capital, cartWords } from '../cart/words'
+import { costOf, restOf, toAsk } from './basket'
+import { Blank } from './blank'
+import type { Answer } from './look'
+import { PIN } from './pin'
+import { Result } from './result'
+import type { Asked, Selling } from './sale'
+import { tail, type Format } from './spent'
+import { canAsk, readSum } from './sum'
+import { useText } from './text'
+import { inWords, whyOf } from './trouble'
+import { Undo } from './undo'
+
+type Seen = { sale: Selling; format: Format }
+type Of<Is> = Answer & { is: Is }
+
+/** What a scan has shown. Nothing is used yet, and nothing can be before the answer is to the cart as it is. */
+export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen & { asked: Asked; toField: () => void }) {
+  const { t } = useText()
+  const w = useWords(format)
+  const { basket } = sale
+  const { code } = answer
+  const voucher = answer.is === 'failed' ? undefined : answer.voucher
+  const goesOn = basket.lines.length > 0 || basket.codes.some((c) => c.code !== code)
+  const leaveWords = !goesOn ? t.notNow : voucher?.gift ? t.leaveCard : t.leaveCode
+  const leave = <button type="button" className="big plain quiet" onClick={() => sale.drop(code)}>{leaveWords}</button>
+  const field = basket.lines.length === 0 && <Sum sale={sale} fresh={fresh} format={format} key={code} focus={answer.is === 'needs' && answer.what === 'sum'} />
+  /** The field for the sum keeps its place, and so its focus, whatever the answer is. */
+  const screen = (result: ReactNode, below: ReactNode, sum: ReactNode = field) => <>{result}{sum}{below}</>
+  if (!fresh) {
+    const title = answer.is === 'pin' ? t.pinNeeded : voucher ? (w.worth(voucher) ?? t.code) : t.sum
+    return screen(<Result tone="plain" title={title} code={code}>{t.notYet} {canAsk(basket.sum) ? t.looking : t.sumNeeded}</Result>, <div className="thumb">{leave}</div>)
+  }
+  switch (answer.is) {
+    case 'failed': {
+      const [title, why] = inWords(t, answer.trouble)
+      return screen(<Result tone="plain" sign={answer.trouble.status === 0 ? 'offline' : 'wait'} title={title} code={code}>{why}</Result>,
+        <div className="thumb"><button type="button" className="big" onClick={() => sale.again()}>{t.askNow}</button>{leave}</div>, basket.sum ? field : null)
+    }
+    case 'refused': {
+      const { error, usedAt } = answer
+      const why = usedAt ? t.usedAt(format.time(usedAt)) : error?.key === 'not_found' && basket.lines.length > 0 ? t.nothingLikeIt : whyOf(t, error)
+      const own = error?.lacks?.needs.find((n) => n.message)?.message ?? (error?.validation_rule_id && !error.lacks && error.shopper_message)
+      return screen(<Result tone="bad" sign="no" title={t.refused} worth={why} words code={code}>{own && <>{own}<br /></>}{t.nothingTaken}</Result>, (
+        <>
+          {sale.last && [sale.last.code, ...(sale.last.also ?? [])].includes(code) && sale.isHere(sale.last) && <Undo last={sale.last} format={format} undo={sale.undo} />}
+          <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code)}>{goesOn ? t.goOnWithout : t.next}</button></div>
+        </>
+      ), basket.sum ? field : null)
+    }
+    case 'blank':
+      return <Blank key={code} card={answer.voucher} format={format} next={() => sale.drop(code)} />
+    case 'pin':
+      return <PIN code={code} wrong={answer.wrong} give={sale.again} leave={leave} />
+    case 'points':
+      return <Points sale={sale} answer={answer} leave={leave} format={format} />
+    case 'needs':
+      return screen(<Result tone="shown" title={w.worth(answer.voucher) ?? t.code} code={code}>{answer.needs.map((n, i) => <span key={i}>{w.need(n)}.<br /></span>)}{t.notYet} {answer.what === 'sum' ? t.sumNeeded : t.customerNeeded}</Result>, <div className="thumb">{leave}</div>)
+    case 'lacks': {
+      const ask = toAsk(basket, answer.needs)
+      if (!ask) return screen(<Lacking answer={answer} format={format} />, <><Parts sale={sale} format={format} /><Bill rows={w.inCart(answer)} toPay={costOf(basket)} label={t.toPayNow} format={format} /><div className="thumb"><button type="button" className="big" onClick={toField}>{t.scanMore}</button>{leave}</div></>)
+      const title = ask.need.of && ask.need.kind !== 'no_item' ? t.cart.onlyFor(w.names(ask.goods, 'conjunction')) : t.cart.notFor(w.names(ask.goods, 'conjunction'))
+      return screen(<Result tone="plain" sign="ask" title={title} code={code}>{[answer.voucher.campaign, w.worth(answer.voucher)].filter(Boolean).join(': ')}</Result>,
+        <Part key={ask.first.id} of={w.names(ask.goods)} rest={restOf(basket)} format={format} give={(amount) => sale.setParts([...basket.parts, { goods: ask.first, amount }])} leave={leave} />)
+    }
+    case 'worth': {
+      const { uses, off, toPay } = answer.worth
+      const all = off ? format.money(off) : undefined
+      const rows = uses.length > 1 ? [[t.cart.cart, format.money(costOf(basket))], ...uses.map((u) => [w.nameOf(u.voucher), u.off ? `−${format.money(u.off)}` : w.gives(u.voucher.discount)])] : []
+      return screen(<Good answer={answer} format={format} />, (
+        <>
+          <Parts sale={sale} format={format} />
+          <Bill rows={rows} toPay={toPay} label={uses.length > 1 ? t.stillToPay : t.toPay} format={format} />
+          <div className="thumb"><Press label={uses.length > 2 ? t.redeemAll(uses.length, format.money(off)) : uses.length > 1 ? t.redeemBoth(format.money(off)) : all ? t.redeemWhat(all) : t.redeem} onPress={sale.redeem} />{leave}</div>
+        </>
+      ))
+    }
+  }
+}
+
+/** The large amount is what the last code takes off. */
+function Good({ answer: { code, voucher, worth }, format }: { answer: Of<'worth'>; format: Format }) {
+  const { t } = useText()
+  const w = useWords(format)
+  const { gift } = voucher
+  const off = worth.uses.find((u) => u.code === code)?.off
+  const partly = gift !== undefined && (worth.toPay ?? 0) > 0
+  return (
+    <Result tone={partly ? 'part' : 'shown'} sign={partly ? 'half' : 'yes'} title={partly ? t.partly : t.valid} worth={off ? `−${format.money(off)}` : w.worth(voucher)} words={!off} code={code}>
+      {t.notYet} {gift && off !== undefined ? t.left(format.money((gift.balance ?? 0) - off, gift.currency)) : voucher.campaign}
+    </Result>
+  )
+}
+
+/** The code is good, and the cart lacks something. */
+function Lacking({ answer: { code, voucher, needs: [first, ...more] }, format }: { answer: Of<'lacks'>; format: Format }) {
+  const { t } = useText()
+  const w = useWords(format)
+  const [much = '', of] = first ? w.missing(first) : []
+  const rest = [of, more.length > 0 && t.andAlso(w.lacks(more))].filter(Boolean).join(' ')
+  return <Result tone="part" sign="sand" title={t.cart.notYet} worth={capital(much)} words code={code}>{rest && `${rest}. `}{t.thenGives(w.worth(voucher) ?? '')} {t.nothingTaken}</Result>
+}
+
+/** Who has only a sum says how much of it the code is for. */
+function Part({ of, rest, format, give, leave }: { of: string; rest: number; format: Format; give: (amount: number) => void; leave: ReactNode }) {
+  const { t } = useText()
+  const [text, setText] = useState('')
+  const field = useFocusSoon<HTMLInputElement>()
+  const sum = readSum(text, format.amount)
+  const wrong = sum.is === 'unclear' ? format.notMoney(text, t.sumTwo, t.sumOther) : sum.is === 'clear' && sum.amount > rest ? t.moreThanSum(format.money(rest)) : undefined
+  const submit = (e: FormEvent) => {
+    e.preventDefault()
+    if (!wrong && sum.is !== 'empty') give(sum.is === 'clear' ? sum.amount : 0)
+  }
+  return (
+    <form className="part" onSubmit={submit}>
+      <label>{t.howMuchOf(format.money(rest), of)}<input ref={field} value={text} onChange={(e) => setText(e.currentTarget.value)} inputMode="decimal" autoComplete="off" required aria-invalid={wrong !== undefined} /></label>
+      {wrong && <p className="wrong" role="alert">{wrong}</p>}
+      <div className="pair"><button type="button" className="big plain" onClick={() => give(rest)}>{t.allOfIt}</button><button type="button" className="big plain" onClick={() => give(0)}>{t.nothingOfIt}</button></div>
+      <div className="thumb"><button type="submit" className="big">{t.showGives}</button>{leave}</div>
+    </form>
+  )
+}
+
+/** What was said of the sum, and a way to say it anew. */
+function Parts({ sale, format }: Seen) {
+  const { t } = useText()
+  const { parts } = sale.basket
+  if (parts.length === 0) return null
+  return <p className="parts"><span>{parts.map((p) => `${p.goods.name}: ${format.money(p.amount)}`).join(', ')}</span><button type="button" onClick={() => sale.setParts([])}>{t.changePart}</button></p>
+}
+
+/** A loyalty card: first what its points buy, then what is left of them. */
+function Points({ sale, answer: { code, voucher, rewards, chosen }, leave, format }: Seen & { answer: Of<'points'>; leave: ReactNode }) {
+  const { t } = useText()
+  const balance = voucher.loyalty_card?.balance ?? 0
+  if (chosen) {
+    return (
+      <>
+        <Result tone="shown" sign="yes" title={t.points(format.count(chosen.points))} worth={chosen.name} words code={code}>{t.notYet} {t.left(t.points(format.count(balance - chosen.points)))}</Result>
+        <div className="thumb"><Press label={t.redeemWhat(t.points(format.count(chosen.points)))} onPress={sale.redeem} />{leave}</div>
+      </>
+    )
+  }
+  return (
+    <>
+      <Result tone="shown" title={t.points(format.count(balance))} code={code}>{rewards.length > 0 ? t.pointsWhy : t.pointsFew}</Result>
+      <div className="thumb">{rewards.map((r) => <button key={r.id} type="button" className="big plain" onClick={() => sale.choose(r)}>{t.rewardFor(r.name, t.points(format.count(r.points)))}</button>)}{leave}</div>
+    </>
+  )
+}
+
+/** Takes the focus once a scanner has certainly ended its line, unless somebody types or works in the cart. */
+function useFocusSoon<Element extends HTMLElement>() {
+  const element = useRef<Element>(null)
+  useEffect(() => {
+    const soon = setTimeout(() => {
+      if (!document.activeElement?.matches('input, .counter button')) element.current?.focus()
+    }, 400)
+    return () => clearTimeout(soon)
+  }, [])
+  return element
+}
+
+/** The button that uses the codes. */
+function Press({ label, onPress }: { label: string; onPress: () => void }) {
+  return <button ref={useFocusSoon<HTMLButtonElement>()} type="button" className="big" onClick={onPress}>{label}</button>
+}
+
+function Sum({ sale, fresh, format, focus }: Seen & { fresh: boolean; focus: boolean }) {
+  const { t } = useText()
+  const field = useRef<HTMLInputElement>(null)
+  const { sum } = sale.basket
+  const text = sum?.text ?? ''
+  const bad = sum?.is === 'unclear'
+  const submit = (e: FormEvent) => {
+    e.preventDefault()
+    const next = document.querySelector<HTMLElement>('form.part input, .thumb .big:not(.plain)')
+    if (next) next.focus()
+    else if (!fresh && canAsk(sum)) field.current?.blur() // what comes takes the focus
+  }
+  return (
+    <form className="sum" onSubmit={submit}>
+      <label>{t.sum}<input ref={field} value={text} onChange={(e) => sale.changeSum(readSum(e.currentTarget.value, format.amount))} inputMode="decimal" autoComplete="off" autoFocus={focus} aria-invalid={bad} aria-describedby={bad ? 'sum-bad' : undefined} /></label>
+      {bad && <p id="sum-bad" className="wrong">{format.notMoney(text, t.sumTwo, t.sumOther)}</p>}
+    </form>
+  )
+}
+
+export function Bill({ rows = [], toPay, label, currency, format }: { rows?: string[][]; toPay: number | undefined; label?: string; currency?: string | undefined; format: Format }) {
+  const { t } = useText()
+  if (toPay === undefined) return null
+  return (
+    <div>
+      {rows.length > 0 && <dl className="rows">{rows.map(([what, much], i) => <div key={i}><dt>{what}</dt><dd>{much}</dd></div>)}</dl>}
+      <dl className="bill"><dt>{label ?? t.toPay}</dt><dd>{format.money(toPay, currency)}</dd></dl>
+    </div>
+  )
+}
+
+function useWords(format: Format) {
+  const { t } = useText()
+  const w = cartWords(t.cart, format)
+  return {
+    ...w,
+    /** What a code gives, where there is no sum to take it off. */
+    worth: ({ gift, discount }: Voucher) => (gift ? t.onCard(format.money(gift.balance, gift.currency)) : w.gives(discount) || undefined),
+    nameOf: (v: Voucher) => (v.gift ? `${t.giftCard} ${tail(v.code)}` : (v.campaign ?? tail(v.code))),
+    inCart: ({ needs }: Of<'lacks'>) => needs.flatMap((n) => (n.of && n.actual !== undefined ? [[t.inCart(w.names(n.of)), w.measure(n, n.actual)]] : [])),
+  }
+}
