@@ -16,6 +16,7 @@ const lacking = 'order_rules_violated'
 /** What "Try a code" leaves to pay, or why not. */
 async function tried(page, c, [code, ...others]) {
   await page.getByRole('link', { name: 'Home' }).first().click()
+  await page.locator('.try').waitFor({ state: 'detached' })
   await page.getByRole('link', { name: 'Try a code' }).first().click()
   await page.getByRole('textbox', { name: /^Code/ }).fill(code)
   if (!c.lines) await page.getByLabel('Order amount').fill(typed(c.sum))

@@ -82,7 +82,7 @@ function Add({ currency, onAdd }: { currency: string; onAdd: (article: Article &
   return (
     <div className="adding">
       <Select label={t.tried.what} data={[...offered].map(([value, a]) => ({ value, label: a.name }))} value={chosen ? keyOf(chosen) : null} onChange={pick} searchable searchValue={search} onSearchChange={setSearch} filter={({ options }) => options}
-        selectFirstOptionOnChange placeholder={t.tried.somethingElse} nothingFoundMessage={t.tried.nothingFound} onKeyDown={onEnter} autoFocus />
+        placeholder={t.tried.somethingElse} nothingFoundMessage={t.tried.nothingFound} onKeyDown={onEnter} autoFocus />
       {(found.error ?? sets.error) && <Failed error={found.error ?? sets.error} />}
       <TextInput ref={priceField} label={t.tried.price} value={typed} onChange={(e) => setTyped(e.currentTarget.value)} onFocus={(e) => e.currentTarget.select()} onKeyDown={onEnter} inputMode="decimal" autoComplete="off"
         error={pressed && price === undefined && f.notMoney(typed, t.badAmount, t.otherMoney, currency)} />

@@ -1,18 +1,33 @@
 import { useEffect, useState } from 'react'
-import { api, ask } from '../api/client'
-import { articlesOf, type Collection } from '../cart/lines'
+import { api, ask, Refused } from '../api/client'
+import { articlesOf, exactly, type Collection } from '../cart/lines'
 
 const answerMax = 10_000
+const pageMax = 100
+
+function unlessUnknown(e: unknown) {
+  if (!(e instanceof Refused && e.status === 404)) throw e
+  return undefined
+}
+
+/** The product that has a number, itself or in a variant. A short number is in more products than a search lists. */
+async function numbered(skuId: string, signal: AbortSignal) {
+  const sku = await ask(api.GET('/v1/skus/{skuId}', { params: { path: { skuId } }, signal })).catch(unlessUnknown)
+  const product = await ask(api.GET('/v1/products/{productId}', { params: { path: { productId: sku?.product_id ?? skuId } }, signal })).catch(unlessUnknown)
+  return product ? [product] : []
+}
 
 /** What the shop sells. Until the collections have come, the till works without their buttons. */
 export function useCatalog(currency: string, online: boolean) {
   const [collections, setCollections] = useState<Collection[]>([])
   useEffect(() => {
-    if (online) ask(api.GET('/v1/product-collections', { params: { query: { limit: 100 } } })).then((list) => setCollections(list.data.toSorted((a, b) => a.name.localeCompare(b.name))), () => undefined) // the next scan says what is wrong
+    if (online) ask(api.GET('/v1/product-collections', { params: { query: { limit: pageMax } } })).then((list) => setCollections(list.data.toSorted((a, b) => a.name.localeCompare(b.name))), () => undefined) // the next scan says what is wrong
   }, [online])
   const find = async (search: string) => {
-    const list = await ask(api.GET('/v1/products', { params: { query: { limit: 100, search } }, signal: AbortSignal.timeout(answerMax) }))
-    return articlesOf(list.products, collections, currency)
+    const signal = AbortSignal.timeout(answerMax)
+    const { products } = await ask(api.GET('/v1/products', { params: { query: { limit: pageMax, search } }, signal }))
+    const found = articlesOf(products, collections, currency)
+    return products.length < pageMax || exactly(found, search) ? found : [...articlesOf(await numbered(search, signal), collections, currency), ...found]
   }
   return { collections, find }
 }

@@ -96,7 +96,8 @@ async function together(known: Known[], order: Request['order'], customer: strin
   if (idle) return { is: 'refused', ...idle, error: own(isFreeShipping(idle.voucher.discount) ? 'no_shipping' : 'no_effect') }
   const { code, voucher } = known[known.length - 1] as Known
   const off = answer.order ? (answer.order.initial_amount ?? answer.order.amount) - answer.order.total_amount : undefined
-  return { is: 'worth', code, voucher, worth: { uses, body, off, toPay: answer.order?.total_amount, lines: answer.order?.items?.map((it) => it.discount_amount ?? 0) ?? [] } }
+  const items = answer.order && 'items' in answer.order ? answer.order.items : undefined
+  return { is: 'worth', code, voucher, worth: { uses, body, off, toPay: answer.order?.total_amount, lines: items?.map((it) => it.discount_amount ?? 0) ?? [] } }
 }
 
 /** What the customer pays less. An article that the code adds was not in the cart. */
