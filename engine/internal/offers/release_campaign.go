@@ -50,7 +50,7 @@ func (e *Offers) needOfCampaigns(v catalog.View, rules catalog.Releases, body ca
 	case *catalog.CreateCampaign:
 		return e.needOfCampaign(v, rules, nil, &catalog.Campaign{Project: b.Project, Name: b.Name, Type: b.Type, Start: b.Start, End: b.End,
 			Active: !b.Inactive && !b.Draft, Draft: b.Draft, Voucher: b.Voucher, VouchersCount: b.VouchersCount, Limits: b.Limits, Schedule: b.Schedule,
-			TimeZone: b.TimeZone, Publishing: b.Publishing, Rules: assignmentsOf(append([]uint32{b.Rule}, b.MoreRules...))})
+			TimeZone: b.TimeZone, Branches: b.Branches, Publishing: b.Publishing, Rules: assignmentsOf(append([]uint32{b.Rule}, b.MoreRules...))})
 	case *catalog.UpdateCampaign:
 		return edited(b.Campaign, func(old *catalog.Campaign) *catalog.Campaign {
 			now := b.On(old)
@@ -142,9 +142,9 @@ func (e *Offers) codesToBe(v catalog.View, m *catalog.Campaign) int64 {
 	return max(coming, e.CodesOf(m))
 }
 
-// isBudget reports a limit of the money that a whole campaign gives.
+// isBudget reports a limit of the money that a whole campaign gives, or a branch.
 func isBudget(l *catalog.Limit) bool {
-	return l.Scope == wire.ScopePerCampaign && (l.Measure == wire.MeasureDiscountAmount || l.Measure == wire.MeasureGiftAmount)
+	return (l.Scope == wire.ScopePerCampaign || l.Scope == wire.ScopePerBranch) && (l.Measure == wire.MeasureDiscountAmount || l.Measure == wire.MeasureGiftAmount)
 }
 
 // sameLimit finds the limit that counts what l counts.
@@ -170,15 +170,18 @@ func raisesBudget(was, now []catalog.Limit, from int64) bool {
 func givesMore(v catalog.View, was, now *catalog.Campaign, butBudgets bool) bool {
 	gives := func(m *catalog.Campaign) *giving {
 		g := &giving{claimable: m.Claimable, from: m.Start, until: m.End, sum: m.Voucher.GiftAmount,
-			terms: textOf([]any{m.Type, m.Voucher.Discount, m.Voucher.Currency, m.Voucher.GiftEffect, m.Schedule, m.TimeZone, m.PublishedFor})}
+			terms: textOf([]any{m.Type, m.Voucher.Discount, m.Voucher.Currency, m.Voucher.GiftEffect, m.Schedule, m.TimeZone, m.PublishedFor, m.Branches})}
 		for i := range m.Rules {
 			g.rules = append(g.rules, v.ValidationRule(m.Rules[i].Rule).ID)
 		}
 		return g
 	}
 	more := func(was, now, none int64) bool { return was != none && (now == none || now > was) }
+	own := slices.ContainsFunc(now.Limits, func(l catalog.Limit) bool { // it takes the place of the number for all branches
+		return l.Scope == wire.ScopePerBranch && l.Identifier != "" && sameLimit(was.Limits, l) == nil && !(butBudgets && isBudget(&l))
+	})
 	a, b := &was.Voucher, &now.Voucher
-	return gives(now).exceeds(gives(was)) || more(a.Quantity, b.Quantity, catalog.Unlimited) || more(a.PerCustomer, b.PerCustomer, 0) ||
+	return own || gives(now).exceeds(gives(was)) || more(a.Quantity, b.Quantity, catalog.Unlimited) || more(a.PerCustomer, b.PerCustomer, 0) ||
 		a.HolderOnly && !b.HolderOnly || was.JoinOnce && !now.JoinOnce || slices.ContainsFunc(was.Limits, func(l catalog.Limit) bool {
 		after := sameLimit(now.Limits, l)
 		return !(butBudgets && isBudget(&l)) && (after == nil || after.Most > l.Most)
@@ -207,9 +210,19 @@ func (e *Offers) campaignFields(v catalog.View, m *catalog.Campaign) map[string]
 		Schedule     json.RawMessage      `json:"schedule,omitempty"`
 		Limits       []wire.CampaignLimit `json:"limits,omitempty"`
 		Rules        []string             `json:"rules,omitempty"`
+		Branches     []string             `json:"branches,omitempty"`
 	}{Name: m.Name, Active: m.Active, Type: m.Type, Start: wire.Time(m.Start), End: wire.Time(m.End), Discount: e.RenderCampaignVoucher(m).Discount,
 		Gift: m.Voucher.GiftAmount, Currency: m.Voucher.Currency, Quantity: max(0, m.Voucher.Quantity), PerCustomer: m.Voucher.PerCustomer, HolderOnly: m.Voucher.HolderOnly,
 		JoinOnce: m.JoinOnce, Claimable: m.Claimable, PublishedFor: m.PublishedFor, TimeZone: m.TimeZone, Schedule: m.Schedule}
+	for _, id := range m.Branches {
+		if d, ok := v.DocumentByRef(m.Project, catalog.DocumentBranch, id); ok {
+			var branch struct{ Name string }
+			if ReadContent(d.Body, &branch) == nil {
+				id = cmp.Or(branch.Name, id)
+			}
+		}
+		shown.Branches = append(shown.Branches, id)
+	}
 	if m.Voucher.Type == wire.VoucherLoyalty {
 		shown.Gift, shown.Points = 0, shown.Gift
 	}
@@ -218,7 +231,7 @@ func (e *Offers) campaignFields(v catalog.View, m *catalog.Campaign) map[string]
 	}
 	budgets := map[string]int64{}
 	for i := range m.Limits {
-		if l := &m.Limits[i]; isBudget(l) {
+		if l := &m.Limits[i]; isBudget(l) && l.Scope == wire.ScopePerCampaign {
 			budgets[strings.TrimSuffix("budget."+l.Period, ".")] = l.Most
 		} else {
 			shown.Limits = append(shown.Limits, renderLimit(l))
