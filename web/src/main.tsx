@@ -36,6 +36,7 @@ const routes = top.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/home', component: lazyRouteComponent(() => import('./pages/live/home'), 'Home') }),
     createRoute({ getParentRoute: () => inside, path: '/live', component: lazyRouteComponent(() => import('./pages/live/live'), 'LiveWhich') }),
     createRoute({ getParentRoute: () => inside, path: '/live/$id', component: lazyRouteComponent(() => import('./pages/live/live'), 'Live') }),
+    createRoute({ getParentRoute: () => inside, path: '/requests', component: lazyRouteComponent(() => import('./pages/requests/requests'), 'Requests') }),
     createRoute({ getParentRoute: () => inside, path: '/campaigns', component: Campaigns, validateSearch: (s): { q: string; page: number; state?: string | undefined; kind?: string | undefined } => ({ q: text(s['q']), page: number(s['page']), state: text(s['state']) || undefined, kind: text(s['kind']) || undefined }) }),
     createRoute({ getParentRoute: () => inside, path: '/campaigns/new', component: lazyRouteComponent(() => import('./pages/offers/wizard'), 'NewCampaign'), validateSearch: (s) => ({ step: number(s['step']), draft: text(s['draft']), from: text(s['from']) }) }),
     createRoute({ getParentRoute: () => inside, path: '/campaigns/calendar', component: lazyRouteComponent(() => import('./pages/offers/calendar'), 'Calendar'), validateSearch: texts('month') }),

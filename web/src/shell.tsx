@@ -1,11 +1,12 @@
 import { ActionIcon, Drawer, Menu, useComputedColorScheme, useMantineColorScheme } from '@mantine/core'
 import { useDisclosure } from '@mantine/hooks'
-import { IconHistory, IconMail, IconActivity, IconAlertTriangle, IconArrowsExchange, IconBolt, IconBuildingStore, IconCalendarRepeat, IconChevronDown, IconFileImport, IconFlask, IconListCheck, IconGift, IconHome, IconKey, IconLanguage, IconLogout, IconMapPin, IconMenu2, IconMoon, IconReceipt, IconServer, IconSettings, IconShieldCheck, IconShoppingBag, IconSpeakerphone, IconStack2, IconStackPush, IconSun, IconTicket, IconUser, IconUserHeart, IconUsers, IconWebhook } from '@tabler/icons-react'
+import { IconHistory, IconMail, IconActivity, IconAlertTriangle, IconArrowsExchange, IconBolt, IconBuildingStore, IconCalendarRepeat, IconChevronDown, IconFileImport, IconFlask, IconListCheck, IconGift, IconHome, IconInbox, IconKey, IconLanguage, IconLogout, IconMapPin, IconMenu2, IconMoon, IconReceipt, IconServer, IconSettings, IconShieldCheck, IconShoppingBag, IconSpeakerphone, IconStack2, IconStackPush, IconSun, IconTicket, IconUser, IconUserHeart, IconUsers, IconWebhook } from '@tabler/icons-react'
 import { useQuery } from '@tanstack/react-query'
 import { Link, Outlet, useMatches, useRouterState } from '@tanstack/react-router'
 import { useEffect, type MouseEvent } from 'react'
 import { chooseProject, chosenProject } from './api/client'
 import * as projects from './api/projects'
+import * as requests from './api/requests'
 import * as session from './api/session'
 import { useFormat } from './format'
 import { Find } from './pages/service/find'
@@ -19,6 +20,7 @@ const groups = [
   { title: 'now', items: [
     ['home', '/home', IconHome, 'offers'],
     ['live', '/live', IconActivity, 'offers'],
+    ['requests', '/requests', IconInbox, 'offers'],
   ] },
   { title: 'offers', items: [
     ['campaigns', '/campaigns', IconSpeakerphone, 'offers'],
@@ -77,18 +79,27 @@ function useSees() {
   }
 }
 
+/** How many requests wait for the viewer. */
+function Waits() {
+  const { t } = useText()
+  const waiting = useQuery(requests.all).data?.data.filter((r) => r.may_decide).length
+  return waiting ? <i><span aria-hidden="true">{waiting}</span><span className="hidden">, {t.rq.inMenu(waiting)}</span></i> : null
+}
+
 function Nav({ onGo }: { onGo?: () => void }) {
   const { t } = useText()
   const sees = useSees()
+  const may = useMay()
+  const asks = may('offers', 'change') || may('goodwill', 'change')
   return (
     <nav className="nav" aria-label={t.pages}>
       {groups.map((g) => {
-        const items = g.items.filter(([, to]) => sees(to))
+        const items = g.items.filter(([, to]) => sees(to) && (to !== '/requests' || asks))
         return items.length > 0 && (
           <div key={g.title}>
             <h2>{t[g.title]}</h2>
             {items.map(([name, to, Icon]) => (
-              <Link key={to} to={to} onClick={onGo} activeProps={{ 'aria-current': 'page' }}><Icon size={17} stroke={1.6} aria-hidden="true" />{t[name]}</Link>
+              <Link key={to} to={to} onClick={onGo} activeProps={{ 'aria-current': 'page' }}><Icon size={17} stroke={1.6} aria-hidden="true" />{t[name]}{to === '/requests' && <Waits />}</Link>
             ))}
           </div>
         )

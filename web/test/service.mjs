@@ -24,6 +24,8 @@ async function colleague(olga, name, role, options) {
 await test(async () => {
   const olga = await owner()
   // Support finds the customer by what she says, and hands out a code without seeing those of others.
+  const voucher = { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 300 }, code_config: { pattern: 'SORRY-####-####' } }
+  await asks(olga, 'POST', '/v1/campaigns', { name: 'sorry', type: 'AUTO_UPDATE', voucher })
   const sam = await colleague(olga, 'Sam', 'support')
   await find(sam, 'elif.saddle@example.com', /Customer/)
   await sam.getByRole('heading', { name: 'Elif Saddle' }).waitFor()
@@ -32,10 +34,10 @@ await test(async () => {
   await examine(sam, 'customer')
   await sam.getByRole('button', { name: 'Hand out a code' }).click()
   const box = sam.getByRole('dialog')
-  await box.getByRole('combobox', { name: 'Campaign' }).fill('first')
-  await sam.getByRole('option', { name: 'first-ride' }).click()
+  await box.getByRole('combobox', { name: 'Campaign' }).fill('sor')
+  await sam.getByRole('option', { name: 'sorry' }).click()
   await box.getByRole('button', { name: 'Hand out a code' }).click()
-  await box.getByText(/^RIDE-\w{4}-\w{4}$/).waitFor()
+  await box.getByText(/^SORRY-\w{4}-\w{4}$/).waitFor()
   await box.getByRole('button', { name: 'Done' }).click()
 
   await find(sam, 'B-20101', /Order/)

@@ -1,9 +1,12 @@
 import { queryOptions } from '@tanstack/react-query'
-import { change } from './change'
+import { change, type Key } from './change'
 import { api, ask } from './client'
 import type { components } from './schema'
 
-const keys = { all: ['exports'] } as const
+export type Create = components['schemas']['ExportCreate']
+export type Kept = components['schemas']['KeptCodes']
+
+const keys = { all: ['exports'], kept: ['codes', 'kept'] } as const
 
 /** The files that were asked for. */
 export const all = queryOptions({
@@ -13,5 +16,12 @@ export const all = queryOptions({
 })
 
 /** Makes a file for people: amounts are in the units of their currency. */
-export const make = (body: components['schemas']['ExportCreate']) => change(() => ask(api.POST('/v1/exports', { body: { ...body, amounts: 'major' } })), 'exports')
+export const make = (body: Create) => change(() => ask(api.POST('/v1/exports', { body: { ...body, amounts: 'major' } })), 'exports', keys.kept)
 export const remove = (exportId: string) => change(() => ask(api.DELETE('/v1/exports/{exportId}', { params: { path: { exportId } } })), 'exports')
+
+/** How many codes of a campaign are free, and for which files others are kept. */
+export const kept = (campaignId: string) => queryOptions({
+  queryKey: [...keys.kept, campaignId] as Key,
+  queryFn: ({ signal }) => ask(api.GET('/v1/campaigns/{campaignId}/kept-codes', { signal, params: { path: { campaignId } } })),
+})
+export const letGo = (campaignId: string, fileId: string) => change(() => ask(api.DELETE('/v1/campaigns/{campaignId}/kept-codes/{fileId}', { params: { path: { campaignId, fileId } } })), keys.kept)

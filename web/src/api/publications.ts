@@ -12,3 +12,13 @@ export const list = (query: Query) => queryOptions({ queryKey: keys.list(query),
 
 /** Gives a customer a code of a campaign. */
 export const give = (customer: string) => change((campaign: string) => ask(api.POST('/v1/publications', { body: { customer: { id: customer }, campaign: { id: campaign, count: 1 } } })), 'publications', 'codes', 'campaigns', 'customers')
+
+/** The campaigns of discount codes that are switched on, and run or will. The server chooses them: there may be thousands that are over. */
+export const sources = (search: string) => queryOptions({
+  queryKey: ['campaigns', 'list', 'sources', search] as Key,
+  queryFn: async ({ signal }) => {
+    const of = async (filters: object) => (await ask(api.GET('/v1/campaigns', { signal, params: { query: filled({ limit: 50, search, campaign_type: 'DISCOUNT_COUPONS' as const, filters: JSON.stringify(filters) }) } }))).campaigns
+    const lists = await Promise.all([of({ status: { conditions: { $active: true } } }), of({ start_date: { conditions: { $after: new Date().toISOString() } } })])
+    return [...new Map(lists.flat().filter((c) => c.active).map((c) => [c.id, c])).values()]
+  },
+})

@@ -15,6 +15,7 @@ import { ExportAll } from './jobs/export-all'
 import { CampaignPick, CodeName } from './service/parts'
 
 const Many = lazy(() => import('./jobs/many'))
+const Files = lazy(() => import('./requests/files'))
 
 export function Codes() {
   const { t } = useText()
@@ -35,7 +36,7 @@ export function Codes() {
   const which = { ...(q && { search: q }), ...(campaign && { campaign_id: campaign }), ...(active[0] && { filters: active[0] as never }), ...(!q && !campaign && !only && { all: true }) }
   return (
     <>
-      <PageHead title={t.codes} lead={<>{list.data && (q || campaign || only ? t.matching(total) : t.total(total))} {!sees_codes && t.lastFour}</>}>
+      <PageHead title={t.codes} lead={<>{list.data && (q || campaign || only ? t.matching(total) : t.total(total))} {!sees_codes && t.lastFour} {!sees_codes && !campaign && may('offers', 'change') && t.rq.pickCampaign}</>}>
         <SavedFilters list="codes" />
         {filtered && <ExportAll of="voucher" campaign={campaign} filters={[...(q ? [{ $search: q }] : []), ...active]} />}
         {filtered && may('codes', 'change') && <Button variant="default" onClick={() => setChanging(true)}>{t.j.many.button}</Button>}
@@ -46,6 +47,7 @@ export function Codes() {
         {may('offers') && <CampaignPick label={t.campaign} value={campaign} onPick={(id) => void navigate({ search: { ...place, campaign: id, cursor: '' } })} />}
         <SegmentedControl aria-label={t.state} value={only} onChange={(next) => void navigate({ search: { ...place, state: next, cursor: '' } })} data={[{ value: '', label: t.j.many.which.all }, { value: 'on', label: t.j.many.which.on }, { value: 'off', label: t.j.many.which.off }]} />
       </div>
+      {campaign && may('offers') && <Suspense><Files campaign={campaign} /></Suspense>}
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {list.data?.vouchers.length === 0 ? (
         <Blank title={next ? t.notYetFound : campaign || only ? t.nothingFound : q ? t.going.noSuchCode : t.noCodes}>{(next || q) && <p role="status">{next ? t.notYetFoundWhy : t.going.noSuchCodeWhy}</p>}</Blank>

@@ -12,6 +12,7 @@ import { de as running } from './running'
 import { de as webhooks } from './webhooks'
 import { de as sinks } from './sinks'
 import { de as beyond } from './beyond'
+import { de as requests } from './requests'
 import { de as due } from './due'
 import { de as branches } from './branches'
 import { de as closing } from './closing'
@@ -36,6 +37,7 @@ export const de: Text = {
   ...products,
   ...promotions,
   ...beyond,
+  ...requests,
   ...due,
   ...pins,
   ...closing,

@@ -12,6 +12,7 @@ import { en as running } from './running'
 import { en as webhooks } from './webhooks'
 import { en as sinks } from './sinks'
 import { en as beyond } from './beyond'
+import { en as requests } from './requests'
 import { en as due } from './due'
 import { en as branches } from './branches'
 import { en as closing } from './closing'
@@ -35,6 +36,7 @@ export const en = {
   ...products,
   ...promotions,
   ...beyond,
+  ...requests,
   ...due,
   ...pins,
   ...closing,

@@ -1,18 +1,32 @@
+import { Button } from '@mantine/core'
 import { useNavigate } from '@tanstack/react-router'
+import { lazy, Suspense, useRef, useState } from 'react'
 import * as exports from '../../api/exports'
-import type { components } from '../../api/schema'
 import { ActButton } from '../../confirm'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 
-type Create = components['schemas']['ExportCreate']
+const Keep = lazy(() => import('../requests/keep'))
 
-/** Makes a file of all that a list shows, on whatever page of it. */
-export function ExportAll({ of, filters, campaign }: { of: NonNullable<Create['exported_object']>; filters: object[]; campaign?: string }) {
+/** Makes a file of all that a list shows, on whatever page of it. Of codes it asks first whether they are kept for it. */
+export function ExportAll({ of, filters, campaign }: { of: NonNullable<exports.Create['exported_object']>; filters: object[]; campaign?: string }) {
   const { t } = useText()
   const may = useMay()
   const navigate = useNavigate()
+  const [asks, setAsks] = useState(false)
+  const button = useRef<HTMLButtonElement>(null)
   if (!may('exports', 'change')) return null
   const parameters = { ...(filters.length > 0 && { filters: (filters.length > 1 ? filters : filters[0]) as never }), ...(campaign && { campaign_id: campaign }) }
-  return <ActButton label={t.j.exportAll} change={exports.make({ exported_object: of, parameters })} then={() => navigate({ to: '/jobs', search: { cursor: '' } })} />
+  const toFiles = () => navigate({ to: '/jobs', search: { cursor: '' } })
+  if (of !== 'voucher') return <ActButton label={t.j.exportAll} change={exports.make({ exported_object: of, parameters })} then={toFiles} />
+  const close = () => {
+    setAsks(false)
+    button.current?.focus()
+  }
+  return (
+    <>
+      <Button variant="default" ref={button} onClick={() => setAsks(true)}>{t.j.exportAll}</Button>
+      {asks && <Suspense><Keep list={{ exported_object: of, parameters }} onClose={close} onMade={toFiles} /></Suspense>}
+    </>
+  )
 }

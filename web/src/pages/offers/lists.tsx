@@ -14,6 +14,8 @@ import { currencyOf, tookOff, useWhat } from '../../redemption'
 import { Search } from '../../search'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { ExportAll } from '../jobs/export-all'
+import { InFile } from '../requests/in-file'
 import { useBecause } from './terms'
 
 /** One page of a list of a campaign. The place in it is in the address. */
@@ -47,6 +49,7 @@ function List({ found, rows, head, empty, why }: { found: Found; rows: ReactNode
 
 const Many = lazy(() => import('../jobs/many'))
 const More = lazy(() => import('../jobs/more'))
+const Files = lazy(() => import('../requests/files'))
 
 export function Codes({ campaign: c }: { campaign: Campaign }) {
   const campaign = c.id
@@ -66,12 +69,14 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   const may = useMay()
   return (
     <>
+      <Suspense><Files campaign={campaign} /></Suspense>
       <div className="filters">
         <Search value={search} label={t.searchCodes} onSearch={look} />
         {may('codes', 'change') && (
           <div className="acts">
             {(may('balances', 'change') || !(c.voucher?.gift ?? c.voucher?.loyalty_card)) && <Button variant="default" onClick={() => setBox('more')}>{t.j.more.button}</Button>}
             {!search && Boolean(found.data?.vouchers.length) && <Button variant="default" onClick={() => setBox('many')}>{t.j.many.button}</Button>}
+            {!search && Boolean(found.data?.vouchers.length) && <ExportAll of="voucher" campaign={campaign} filters={[]} />}
           </div>
         )}
       </div>
@@ -82,7 +87,7 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
       <List found={found} empty={!search ? t.noCodes : found.data?.next_cursor ? t.notYetFound : t.going.noSuchCode} why={search && (found.data?.next_cursor ? t.notYetFoundWhy : t.going.noSuchCodeHere)} head={<tr><th>{t.code}</th><th>{t.state}</th><th className="num">{t.used}</th></tr>} rows={found.data?.vouchers.map((v) => (
       <tr key={v.id}>
         <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row mono">{v.code}</Link></td>
-        <td className="a2"><StateWord state={state(v)} /></td>
+        <td className="a2"><StateWord state={state(v)} /><InFile code={v} /></td>
         <td className="num a3">{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
       </tr>
     ))} />

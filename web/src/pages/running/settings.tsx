@@ -12,6 +12,7 @@ import { useText } from '../../text'
 import { Choice } from '../offers/fields'
 import { readCount, type Amount } from '../offers/form'
 import '../offers/offers.css'
+import { Releases } from '../requests/setting'
 import { WhoseDefaults } from './defaults'
 
 type Update = components['schemas']['ProjectUpdate']
@@ -134,13 +135,16 @@ function Edit({ project }: { project: Project }) {
         {save.isSuccess && <Note tone="ok">{t.u.saved}</Note>}
         {fixed ? <p className="dim pad">{t.u.readOnly}</p> : <footer className="finish"><Button type="submit" loading={save.isPending} disabled={Object.keys(changes).length === 0}>{t.save}</Button></footer>}
       </form>
-      <Section title={t.u.fixed}>
-        <dl className="sums">
-          <div><dt>{t.name}</dt><dd>{project.name}</dd></div>
-          <div><dt>{t.u.currency}</dt><dd>{project.currency}</dd></div>
-          <div><dt>{t.u.letterCase}</dt><dd>{project.case_sensitive ? t.u.caseDiffer : t.u.caseSame}</dd></div>
-        </dl>
-      </Section>
+      <div>
+        <Releases project={project} />
+        <Section title={t.u.fixed}>
+          <dl className="sums">
+            <div><dt>{t.name}</dt><dd>{project.name}</dd></div>
+            <div><dt>{t.u.currency}</dt><dd>{project.currency}</dd></div>
+            <div><dt>{t.u.letterCase}</dt><dd>{project.case_sensitive ? t.u.caseDiffer : t.u.caseSame}</dd></div>
+          </dl>
+        </Section>
+      </div>
     </div>
   )
 }

@@ -13,6 +13,7 @@ import { Failed, PageHead, Section, StateWord } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { HandOut } from './hand-out'
+import { MayGet, useUsedOn } from './may-get'
 import { OrderRows, RedemptionRows, RefusalRows } from './rows'
 import { CodeName } from './parts'
 
@@ -33,7 +34,7 @@ export function Customer() {
     <>
       <PageHead crumb={<Link to="/customers" search={{ q: '', cursor: '' }}>{t.customers}</Link>} title={c.name || t.desk.nameless}
         lead={[c.email, c.phone, t.desk.customerSince(f.day(c.created_at))].filter(Boolean).join(' · ')}>
-        {may('hand_out', 'change') && <HandOut customer={c.id} />}
+        {may('hand_out', 'change') && <HandOut customer={c} />}
         {may('customers', 'change') && <ActButton danger label={t.desk.erase} question={t.desk.eraseSure} change={customers.erase(c.id)} />}
       </PageHead>
       <dl className="figs">
@@ -45,6 +46,7 @@ export function Customer() {
       <div className="cols">
         <div>
           {may('codes') && <Held customer={c.id} />}
+          {may('hand_out', 'change') && <MayGet customer={c} />}
           {may('redemptions') && <Orders customer={c.id} />}
           {may('redemptions') && <Uses customer={c.id} />}
           {may('redemptions') && <Refused customer={c.id} />}
@@ -82,6 +84,8 @@ function Held({ customer }: { customer: string }) {
   const gives = useGives()
   const list = useQuery(codes.list({ limit: 100, customer }))
   const state = useCodeState(list.data?.vouchers ?? [])
+  const f = useFormat()
+  const usedOn = useUsedOn(customer, list.data?.vouchers ?? [])
   return (
     <Section title={t.desk.codesAndCards} aside={list.data && t.total(list.data.total)}>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
@@ -89,7 +93,7 @@ function Held({ customer }: { customer: string }) {
       <table className="stack"><tbody>
         {list.data?.vouchers.map((v) => (
           <tr key={v.id}>
-            <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row"><CodeName id={v.id} code={v.code} /></Link><span className="sub">{v.campaign}</span></td>
+            <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row"><CodeName id={v.id} code={v.code} /></Link><span className="sub">{[v.campaign, usedOn(v) && t.rq.usedOn(f.day(usedOn(v)))].filter(Boolean).join(' · ')}</span></td>
             <td className="a3">{gives(v)}</td>
             <td className="a2 num"><StateWord state={state(v)} /></td>
           </tr>

@@ -1,50 +1,63 @@
-import { Button, Modal } from '@mantine/core'
-import { useDisclosure } from '@mantine/hooks'
+import { Button, Modal, Select } from '@mantine/core'
+import { useDebouncedValue, useDisclosure } from '@mantine/hooks'
 import { useMutation } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import * as publications from '../../api/publications'
+import { useGives } from '../../gives'
 import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
-import { CampaignPick } from './parts'
+import { useOffers, type Known, type Offer } from './may-get'
 
 /** Gives a customer a code of a campaign, and shows it to who has to read it out. */
-export function HandOut({ customer }: { customer: string }) {
+export function HandOut({ customer }: { customer: Known }) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
-  const [campaign, setCampaign] = useState('')
-  const give = useMutation(publications.give(customer))
-  const begin = () => {
-    give.reset()
-    setCampaign('')
-    box.open()
-  }
-  const submit = (e: FormEvent) => {
-    e.preventDefault()
-    if (campaign) give.mutate(campaign)
-  }
-  const code = give.data?.voucher?.code
   return (
     <>
-      <Button onClick={begin}>{t.desk.handOut}</Button>
-      <Modal opened={open} onClose={box.close} title={t.desk.handOut} closeButtonProps={{ 'aria-label': t.close }}>
-        {code ? (
-          <>
-            <Note tone="ok"><b>{t.desk.handedOut}</b></Note>
-            <p className="big mono">{code}</p>
-            <div className="acts end"><Button onClick={box.close}>{t.desk.done}</Button></div>
-          </>
-        ) : (
-          <form className="form" onSubmit={submit}>
-            <p>{t.desk.handOutLead}</p>
-            <CampaignPick value={campaign} onPick={setCampaign} label={t.desk.pickCampaign} type="DISCOUNT_COUPONS" required />
-            {give.error && <Failed error={give.error} />}
-            <div className="acts end">
-              <Button variant="default" onClick={box.close}>{t.cancel}</Button>
-              <Button type="submit" loading={give.isPending} disabled={!campaign}>{t.desk.handOut}</Button>
-            </div>
-          </form>
-        )}
-      </Modal>
+      <Button onClick={box.open}>{t.desk.handOut}</Button>
+      <Modal opened={open} onClose={box.close} title={t.desk.handOut} closeButtonProps={{ 'aria-label': t.close }}><Give customer={customer} close={box.close} /></Modal>
     </>
   )
 }
+
+function Give({ customer, close }: { customer: Known; close: () => void }) {
+  const { t } = useText()
+  const gives = useGives()
+  const [picked, setPicked] = useState<Offer>()
+  const [typed, setTyped] = useState('')
+  const [text] = useDebouncedValue(typed, 200)
+  const { offers, error, loads } = useOffers(customer, text === picked?.campaign.name ? '' : text)
+  const chosen = offers.find((o) => o.campaign.id === picked?.campaign.id) ?? picked
+  const give = useMutation(publications.give(customer.id))
+  const submit = (e: FormEvent) => {
+    e.preventDefault()
+    if (chosen && chosen.state !== 'spent') give.mutate(chosen.campaign.id)
+  }
+  const code = give.data?.voucher?.code
+  if (code) {
+    return (
+      <>
+        <Note tone={give.data?.replayed ? 'warn' : 'ok'}><b>{give.data?.replayed ? t.rq.sameAgain : t.desk.handedOut}</b></Note>
+        <p className="big mono">{code}</p>
+        <div className="acts end"><Button ref={focus} onClick={close}>{t.desk.done}</Button></div>
+      </>
+    )
+  }
+  const shown = [...(loads ? [] : offers.filter((o) => o !== chosen)), ...(chosen ? [chosen] : [])]
+  const options = (spent: boolean) => shown.filter((o) => (o.state === 'spent') === spent).map(({ campaign: c }) => ({ value: c.id, label: c.name })).sort((a, b) => a.label.localeCompare(b.label))
+  return (
+    <form className="form" onSubmit={submit}>
+      <p>{t.desk.handOutLead}</p>
+      <Select label={t.desk.pickCampaign} searchable required data-autofocus value={chosen?.campaign.id ?? null} onChange={(id) => setPicked(shown.find((o) => o.campaign.id === id))} onSearchChange={setTyped}
+        filter={({ options: all }) => all} data={[...options(false), { group: t.rq.notOffered, items: options(true) }]} nothingFoundMessage={loads ? '…' : t.rq.mayGetNone} />
+      {chosen && <Note tone={chosen.notes.length > 0 ? 'warn' : 'plain'}><b>{gives(chosen.campaign.voucher)}</b>{chosen.notes.map((note) => <p key={note}>{note}</p>)}</Note>}
+      {(give.error ?? error) && <Failed error={give.error ?? error} />}
+      <div className="acts end">
+        <Button variant="default" onClick={close}>{t.cancel}</Button>
+        <Button type="submit" loading={give.isPending} disabled={!chosen || chosen.state === 'spent'}>{t.desk.handOut}</Button>
+      </div>
+    </form>
+  )
+}
+
+const focus = (at: HTMLElement | null) => at?.focus()

@@ -1,0 +1,39 @@
+import { Button, TextInput } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { useState } from 'react'
+import type { Refused } from '../../api/client'
+import * as requests from '../../api/requests'
+import { Failed, Note } from '../../parts'
+import { useSaid } from '../../said'
+import { useText } from '../../text'
+import './requests.css'
+
+/** What every form shows for a change that needs a second person. It stands inside the form, so it is none itself. */
+export default function AskForRelease({ refused }: { refused: Refused }) {
+  const { t } = useText()
+  const said = useSaid()
+  const [reason, setReason] = useState('')
+  const ask = useMutation(requests.askFor(refused))
+  if (ask.data === 'done') return <Note tone="ok">{t.u.saved}</Note>
+  if (ask.data) return <Note tone="ok"><b>{t.rq.askedNow}</b> <Link to="/requests" ref={focus}>{t.rq.seeRequests}</Link></Note>
+  return (
+    <>
+      <Note tone="warn">
+        <b>{t.rq.askTitle}</b> {said(refused.answer?.details)}. {t.nothingChanged}
+        <div className="ask-release">
+          <TextInput label={t.rq.askWhy} value={reason} maxLength={500} autoComplete="off" ref={focus} onChange={(e) => setReason(e.currentTarget.value)}
+            onKeyDown={(e) => {
+              if (e.key !== 'Enter') return
+              e.preventDefault()
+              if (!ask.isPending) ask.mutate(reason)
+            }} />
+          <Button loading={ask.isPending} onClick={() => ask.mutate(reason)}>{t.rq.ask}</Button>
+        </div>
+      </Note>
+      {ask.error && <Failed error={ask.error} />}
+    </>
+  )
+}
+
+const focus = (at: HTMLElement | null) => at?.focus()

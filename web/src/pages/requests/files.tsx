@@ -1,0 +1,124 @@
+import { Button, Checkbox, TextInput } from '@mantine/core'
+import { IconCheck, IconFileText } from '@tabler/icons-react'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useNavigate } from '@tanstack/react-router'
+import { useRef, useState } from 'react'
+import * as campaigns from '../../api/campaigns'
+import * as exports from '../../api/exports'
+import * as requests from '../../api/requests'
+import type { Request } from '../../api/requests'
+import { ActButton } from '../../confirm'
+import { useFormat } from '../../format'
+import { Failed, Section } from '../../parts'
+import { saveFile } from '../../save'
+import { useMay } from '../../session'
+import { useText } from '../../text'
+import './requests.css'
+import { changeOf, nameOf, usePeople } from './shown'
+
+/** A file that the viewer was given, and can still load. */
+export const isReady = (r: Request) => r.mine && r.kind === 'file' && r.status === 'done' && Date.parse(r.expires_at ?? '') > Date.now()
+
+export function LoadFile({ request: r }: { request: Request }) {
+  const { t } = useText()
+  return <ActButton label={t.rq.load} change={requests.file(r.id)} then={(file) => saveFile(`${r.about.name}.csv`, file)} />
+}
+
+/** The files of a campaign, and for who sees only the ends of its codes the way to one. */
+export default function Files({ campaign }: { campaign: string }) {
+  const may = useMay()
+  const kept = useQuery(exports.kept(campaign))
+  const list = useQuery(requests.all).data
+  const mine = (list?.data ?? []).filter((r) => r.mine && r.kind === 'file' && r.about.id === campaign)
+  if (kept.error) return <Failed error={kept.error} again={() => void kept.refetch()} />
+  if (!kept.data || !list) return null
+  const asks = may('offers', 'change') && !may('exports', 'change') && list.deciders.length > 0
+  return (
+    <>
+      {asks && <AskForFile campaign={campaign} kept={kept.data} deciders={list.deciders} waiting={mine.find((r) => r.status === 'waiting')} />}
+      <FileList campaign={campaign} kept={kept.data} ready={mine.filter(isReady)} />
+    </>
+  )
+}
+
+function AskForFile({ campaign, kept, deciders, waiting }: { campaign: string; kept: exports.Kept; deciders: requests.Requests['deciders']; waiting: Request | undefined }) {
+  const { t } = useText()
+  const f = useFormat()
+  const people = usePeople()
+  const [reason, setReason] = useState('')
+  const [keep, setKeep] = useState(true)
+  const box = useRef<HTMLDivElement>(null)
+  const stay = () => box.current?.focus() // the button that was pressed is gone
+  const ask = useMutation({ ...requests.askForFile, onSuccess: stay })
+  const shared = useQuery(campaigns.one(campaign)).data?.type === 'STANDALONE'
+  if (!waiting && kept.free_count === 0) return kept.taken_count > 0 && kept.files.length === 0 && <p className="dim pad">{t.rq.noneFree}</p>
+  return (
+    <div ref={box} tabIndex={-1}>
+      {waiting ? (
+        <div className="handover" role="status">
+          <h2><IconCheck size={18} stroke={2} aria-hidden="true" />{t.rq.wereAsked(people.all(deciders), f.time(waiting.created_at))}</h2>
+          <p className="dim">{t.rq.wereAskedWhy}</p>
+          <ActButton label={t.rq.takeBack} change={requests.withdraw(waiting.id)} then={stay} />
+        </div>
+      ) : (
+        <form className="handover" onSubmit={(e) => { e.preventDefault(); ask.mutate({ campaign_id: campaign, reason, keep_codes: keep && !shared }) }}>
+          <h2><IconFileText size={18} stroke={1.6} aria-hidden="true" />{t.rq.askFile}</h2>
+          <p className="dim">{t.rq.askFileLead(people.oneOf(deciders))}</p>
+          <TextInput label={t.rq.purpose} value={reason} maxLength={100} autoComplete="off" onChange={(e) => setReason(e.currentTarget.value)} />
+          {!shared && <Checkbox checked={keep} onChange={(e) => setKeep(e.currentTarget.checked)} label={t.rq.keep(kept.free_count)} description={<KeepHelp kept={kept} />} />}
+          {ask.error && <Failed error={ask.error} />}
+          <Button type="submit" loading={ask.isPending}>{t.rq.askFileButton}</Button>
+        </form>
+      )}
+    </div>
+  )
+}
+
+export function KeepHelp({ kept }: { kept: exports.Kept }) {
+  const { t } = useText()
+  return <>{t.rq.keepHelp} {kept.taken_count > 0 && t.rq.takenOut(kept.taken_count)} {kept.kept_count > 0 && t.rq.keptOut(kept.kept_count)}</>
+}
+
+function FileList({ campaign, kept, ready }: { campaign: string; kept: exports.Kept; ready: Request[] }) {
+  const { t } = useText()
+  const f = useFormat()
+  const may = useMay()
+  const navigate = useNavigate()
+  // A file that the viewer was given stands once, with the way to load it.
+  const files = kept.files.filter((one) => !ready.some((r) => r.kept_id === one.id))
+  if (files.length + ready.length === 0) return null
+  return (
+    <div className="files">
+      <Section title={t.rq.files} aside={kept.files.length > 0 && t.rq.filesAside}>
+        <table className="stack">
+          <thead><tr><th>{t.rq.for}</th><th className="num">{t.rq.codes}</th><th>{t.rq.made}</th><td /></tr></thead>
+          <tbody>
+            {ready.map((r) => (
+              <tr key={r.id}>
+                <td className="a1">{r.reason || t.rq.unnamed}{!changeOf(r, 'keep_codes')?.after && <span className="sub">{t.rq.notKept}</span>}</td>
+                <td className="num a2">{f.count(kept.files.find((one) => one.id === r.kept_id)?.codes_count ?? r.codes_count)}</td>
+                <td className="wide">{t.rq.by(nameOf(r.decided_by), f.time(r.decided_at))}<span className="sub">{t.rq.readyUntil(f.time(r.expires_at))}</span></td>
+                <td className="wide"><div className="acts"><LoadFile request={r} /></div></td>
+              </tr>
+            ))}
+            {files.map((one) => (
+              <tr key={one.id}>
+                <td className="a1">{one.purpose || t.rq.unnamed}</td>
+                <td className="num a2">{f.count(one.codes_count)}</td>
+                <td className="wide">{one.by?.name ? t.rq.by(one.by.name, f.time(one.created_at)) : f.time(one.created_at)}</td>
+                <td className="wide">
+                  {may('exports', 'change') && (
+                    <div className="acts">
+                      <ActButton label={t.rq.again} change={exports.make({ exported_object: 'voucher', kept_id: one.id, parameters: { campaign_id: campaign } })} then={() => navigate({ to: '/jobs', search: { cursor: '' } })} />
+                      <ActButton danger label={t.rq.letGo} question={t.rq.letGoSure(f.count(one.codes_count))} change={exports.letGo(campaign, one.id)} />
+                    </div>
+                  )}
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </Section>
+    </div>
+  )
+}

@@ -1,0 +1,54 @@
+import { Button, Modal, TextInput } from '@mantine/core'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useState, type FormEvent } from 'react'
+import * as campaigns from '../../api/campaigns'
+import * as exports from '../../api/exports'
+import { Failed } from '../../parts'
+import { useText } from '../../text'
+import { Choice } from '../offers/fields'
+import '../offers/offers.css'
+import { KeepHelp } from './files'
+
+type Props = { list: exports.Create; onClose: () => void; onMade: () => unknown }
+
+/** Asks who makes a file of codes whether somebody else gives them out. list is the file that keeps none. */
+export default function Keep({ list, onClose, onMade }: Props) {
+  const { t } = useText()
+  const campaign = list.parameters?.campaign_id ?? ''
+  const found = useQuery({ ...exports.kept(campaign), enabled: campaign !== '', staleTime: 0 })
+  const shared = useQuery({ ...campaigns.one(campaign), enabled: campaign !== '' }).data?.type === 'STANDALONE'
+  const kept = found.data && found.data.free_count > 0 && !shared ? found.data : undefined
+  const [answer, setAnswer] = useState<'yes' | 'no' | ''>('')
+  const [purpose, setPurpose] = useState('')
+  const [open, setOpen] = useState(false)
+  const make = useMutation({ ...exports.make(kept && answer === 'yes' ? { exported_object: 'voucher', keep_codes: true, purpose, parameters: { campaign_id: campaign } } : list), onSuccess: onMade })
+  const submit = (e: FormEvent) => {
+    e.preventDefault()
+    if (kept && !answer) setOpen(true)
+    else make.mutate()
+  }
+  return (
+    <Modal opened onClose={onClose} title={t.rq.makeFile} centered closeButtonProps={{ 'aria-label': t.close }}>
+      <form className="form" onSubmit={submit}>
+        {!campaign && <p>{t.rq.keepNeedsCampaign}</p>}
+        {found.data && !kept && <p>{t.rq.keepNoHelp}</p>}
+        {kept && (
+          <Choice label={t.rq.keepQuestion(kept.free_count)} value={answer} onChange={setAnswer} error={open && !answer ? t.rq.keepChoose : undefined} options={[
+            { value: 'yes', label: t.rq.keepYes, more: (
+              <>
+                <p className="sub"><KeepHelp kept={kept} /> {list.parameters?.filters && t.rq.keepAll}</p>
+                <TextInput mt={8} label={t.rq.purpose} value={purpose} maxLength={100} autoComplete="off" onChange={(e) => setPurpose(e.currentTarget.value)} />
+              </>
+            ) },
+            { value: 'no', label: t.rq.keepNo, help: t.rq.keepNoHelp },
+          ]} />
+        )}
+        {(found.error ?? make.error) && <Failed error={found.error ?? make.error} />}
+        <div className="acts end">
+          <Button variant="default" onClick={onClose}>{t.cancel}</Button>
+          <Button type="submit" loading={make.isPending} disabled={found.isLoading}>{t.rq.make}</Button>
+        </div>
+      </form>
+    </Modal>
+  )
+}

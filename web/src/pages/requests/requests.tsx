@@ -1,0 +1,119 @@
+import { Button, Modal, TextInput } from '@mantine/core'
+import { useDisclosure } from '@mantine/hooks'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { useEffect, useRef, useState } from 'react'
+import * as requests from '../../api/requests'
+import type { Request } from '../../api/requests'
+import { ActButton } from '../../confirm'
+import { useFormat } from '../../format'
+import { Blank, Failed, Note, PageHead, Section } from '../../parts'
+import { useSaid } from '../../said'
+import { useMay } from '../../session'
+import { useText } from '../../text'
+import { isReady, LoadFile } from './files'
+import './requests.css'
+import { changeOf, Facts, nameOf, Subject, usePeople, useSubject } from './shown'
+
+/** What came of the last decision. Its request leaves the list, so the page says it. */
+type Outcome = { text: string } | { error: unknown }
+
+/** What waits for a second person: what changes, what follows from it, and one button. */
+export function Requests() {
+  const { t } = useText()
+  const list = useQuery({ ...requests.all, staleTime: 0 })
+  const [outcome, setOutcome] = useState<Outcome>()
+  const told = useRef<HTMLDivElement>(null)
+  useEffect(() => told.current?.focus(), [outcome])
+  const all = list.data?.data ?? []
+  const people = usePeople()
+  const others = list.data?.deciders ?? []
+  const waiting = all.filter((r) => r.status === 'waiting')
+  const forMe = waiting.filter((r) => r.may_decide).reverse()
+  const also = others.filter((d) => forMe.some((r) => r.asked_by.id !== d.id))
+  const groups = [[others.length > 0 ? t.rq.yours(people.oneOf(others)) : t.rq.yoursAlone, waiting.filter((r) => r.mine)], [t.rq.ofOthers, waiting.filter((r) => !r.mine && !r.may_decide)], [t.rq.earlier, all.filter((r) => r.status !== 'waiting')]] as const
+  return (
+    <>
+      <PageHead title={forMe.length > 0 ? t.rq.title(forMe.length) : t.requests} lead={also.length > 0 ? t.rq.others(people.oneOf(also)) : t.rq.lead} />
+      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
+      {outcome && <div ref={told} tabIndex={-1}>{'error' in outcome ? <Failed error={outcome.error} /> : <Note tone="ok">{outcome.text}</Note>}</div>}
+      {list.data && all.length === 0 && <Blank title={t.rq.none}><p>{t.rq.noneWhy}</p></Blank>}
+      {forMe.length > 0 && <ul className="requests">{forMe.map((r, i) => <ToDecide key={r.id} request={r} first={i === 0} tell={setOutcome} />)}</ul>}
+      {groups.map(([title, some]) => some.length > 0 && <Section key={title} title={title}><ul className="asked">{some.map((r) => <Row key={r.id} request={r} />)}</ul></Section>)}
+    </>
+  )
+}
+
+function ToDecide({ request: r, first, tell }: { request: Request; first: boolean; tell: (o: Outcome) => void }) {
+  const { t } = useText()
+  const f = useFormat()
+  const people = usePeople()
+  const what = useSubject()(r).join(' ')
+  const release = useMutation({ ...requests.release(r.id), onSuccess: () => tell({ text: t.rq.released(what) }), onError: (error) => tell({ error }) })
+  const { before, after } = changeOf(r, 'budget') ?? {}
+  const more = r.changes.length === 1 && typeof before === 'number' && typeof after === 'number' && after > before
+  const label = r.kind === 'file' ? t.rq.give(nameOf(r.asked_by)) : more ? t.rq.releaseMore(f.money(after - before, r.currency)) : t.rq.release
+  return (
+    <li>
+      <header><h2 id={r.id}><Subject request={r} /></h2><span className="state">{t.rq.since(f.time(r.created_at))}</span></header>
+      <p className="dim">{people.asked(r)}</p>
+      <Facts request={r} />
+      <footer>
+        <Button variant={first ? 'filled' : 'default'} aria-describedby={r.id} loading={release.isPending} onClick={() => release.mutate()}>{label}</Button>
+        <Refuse request={r} then={() => tell({ text: t.rq.refused(what) })} />
+      </footer>
+    </li>
+  )
+}
+
+function Refuse({ request: r, then }: { request: Request; then: () => void }) {
+  const { t } = useText()
+  const [open, box] = useDisclosure(false)
+  const [reason, setReason] = useState('')
+  const decline = useMutation({ ...requests.decline(r.id), onSuccess: then })
+  return (
+    <>
+      <Button variant="default" aria-describedby={r.id} onClick={box.open}>{t.rq.refuse}</Button>
+      <Modal opened={open} onClose={box.close} title={t.rq.refuseTitle} centered closeButtonProps={{ 'aria-label': t.close }}>
+        <form className="form" onSubmit={(e) => { e.preventDefault(); decline.mutate(reason) }}>
+          <TextInput label={t.rq.refuseWhy} value={reason} maxLength={500} data-autofocus autoComplete="off" onChange={(e) => setReason(e.currentTarget.value)} />
+          {decline.error && <Failed error={decline.error} />}
+          <div className="acts end">
+            <Button variant="default" onClick={box.close}>{t.cancel}</Button>
+            <Button type="submit" loading={decline.isPending}>{t.rq.refuseTitle}</Button>
+          </div>
+        </form>
+      </Modal>
+    </>
+  )
+}
+
+const tones: Partial<Record<Request['status'], string>> = { done: 'running', released: 'running', failed: 'bad', stale: 'warn' }
+
+function Row({ request: r }: { request: Request }) {
+  const { t } = useText()
+  const f = useFormat()
+  const said = useSaid()
+  const people = usePeople()
+  const may = useMay()
+  const waits = r.status === 'waiting'
+  const why = waits ? [r.mine && may('project', 'change') && t.rq.notYou, t.rq.until(f.time(r.expires_at))]
+    : r.status === 'stale' ? [t.rq.staleWhy]
+    : r.status === 'released' && r.send_again ? [t.rq.sendAgain(f.time(r.expires_at))]
+    : r.status === 'declined' && r.answer ? [t.rq.says(nameOf(r.decided_by), r.answer)] : [said(r.answer)]
+  return (
+    <li>
+      <div>
+        <b><Subject request={r} /></b>
+        {[people.asked(r), ...why].filter(Boolean).join(' ')}
+        {r.decided_by && <span className="sub">{t.rq.by(nameOf(r.decided_by), f.time(r.decided_at))}</span>}
+      </div>
+      <div className="acts">
+        {!waits && <span className={`state ${tones[r.status] ?? ''}`}>{t.rq.states[r.status]}</span>}
+        {waits && r.mine && <ActButton label={t.rq.takeBack} change={requests.withdraw(r.id)} />}
+        {isReady(r) && <LoadFile request={r} />}
+        {r.about.type === 'voucher' && !r.about.id && r.result_id && may('code') && <Link to="/codes/$id" params={{ id: r.result_id }}>{t.rq.open}</Link>}
+      </div>
+    </li>
+  )
+}
