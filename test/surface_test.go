@@ -71,6 +71,7 @@ func TestGoClient(t *testing.T) {
 		{"keys", tellKeys},
 		{"public keys", tellPublicKeys},
 		{"people", tellPeople},
+		{"requests", tellRequests},
 		{"projects", tellProjects},
 		{"webhooks", tellWebhooks},
 		{"sinks", tellSinks},
