@@ -32,7 +32,7 @@ export function useProject() {
 /** Shows the pages to who has signed in, and to everybody else the way in. */
 export function SignedIn({ children }: { children: ReactNode }) {
   const { data, error, refetch } = useQuery(session.current)
-  if (error instanceof Refused && error.status === 401) return <SignIn />
+  if (error instanceof Refused && error.status === 401) return <SignIn wasIn={data !== undefined} />
   if (error) return <main className="door"><Failed error={error} again={() => void refetch()} /></main>
   if (!data) return null
   return <Who value={data}>{children}</Who>

@@ -77,9 +77,14 @@ await test(async () => {
 
   // Who is disabled is out at her next step.
   await olga.getByRole('row', { name: /mia@shop.example/ }).getByRole('button', { name: 'Disable' }).click()
+  await olga.getByRole('dialog').getByRole('button', { name: 'Disable' }).click()
   await olga.getByRole('button', { name: 'Enable' }).waitFor()
   await mia.getByRole('link', { name: 'Kampagnen' }).click()
-  await mia.getByRole('button', { name: 'Anmelden' }).waitFor()
+  await mia.getByText('Sie wurden abgemeldet').waitFor()
+  await mia.getByLabel('E-Mail-Adresse').fill('mia@shop.example')
+  await mia.getByRole('textbox', { name: 'Passwort' }).fill('another good password')
+  await mia.getByRole('button', { name: 'Anmelden' }).click()
+  await mia.getByText('Ihr Zugang ist gesperrt.').waitFor()
 
   await olga.goto(`${address}/console/account`)
   await olga.getByRole('heading', { name: 'Your account' }).waitFor()

@@ -66,9 +66,13 @@ func (e *People) SignIn(ctx context.Context, c core.Call, from Visitor, req *wir
 	}
 	proven := staff.VerifyPassword(member.Password, req.Password)
 	done()
-	if !proven || member.Disabled {
+	if !proven {
 		tries.failed()
 		return nil, core.Fail(&c, wire.KeyUnauthorized, "The e-mail address or the password is not right")
+	}
+	if member.Disabled { // only who knows the password learns it
+		tries.failed()
+		return nil, core.Fail(&c, wire.KeyUnauthorized, "Somebody has disabled you here. An owner or admin can enable you again")
 	}
 	if member.Factor != "" && req.Code == "" {
 		return nil, core.Field(&c, wire.KeyUnauthorized, "code", "is required: the code of the authenticator app, or a backup code")

@@ -123,8 +123,13 @@ func TestWhoeverIsDisabledIsOut(t *testing.T) {
 		t.Fatal(err)
 	}
 	f(&wire.StaffMemberUpdate{Disabled: wire.Some(true)})
-	_, err = w.signIn("mia@shop.example", goodPassword, "")
-	w.Wants(err, wire.KeyUnauthorized)
+	for password, told := range map[string]bool{goodPassword: true, "a stranger's guess": false} {
+		_, err = w.signIn("mia@shop.example", password, "")
+		w.Wants(err, wire.KeyUnauthorized)
+		if strings.Contains(err.Error(), "disabled") != told {
+			t.Errorf("with %q she hears: %v", password, err)
+		}
+	}
 	w.OK(w.people.DeleteStaff(w.ctx, w.as(owner), mia.Session.Member.ID))
 }
 

@@ -4,7 +4,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useState, type FormEvent, type ReactNode } from 'react'
 import { Refused } from '../api/client'
 import * as session from '../api/session'
-import { Failed, Mark } from '../parts'
+import { Failed, Mark, Note } from '../parts'
 import { useText } from '../text'
 import { Forgotten } from './people/forgotten'
 import { ByProvider } from './people/provider'
@@ -15,7 +15,7 @@ export function Door({ title, children }: { title: string; children: ReactNode }
   return <main className="door"><Mark size={40} /><h1>{title}</h1>{children}</main>
 }
 
-export function SignIn() {
+export function SignIn({ wasIn }: { wasIn: boolean }) {
   const { t } = useText()
   const [email, setEmail] = useState('')
   const [password, setPassword] = useState('')
@@ -29,6 +29,7 @@ export function SignIn() {
   }
   return (
     <Door title={t.signIn}>
+      {wasIn && !enter.error && <Note tone="warn">{t.signedOut}</Note>}
       {forgotten ? <Forgotten known={email} back={() => setForgotten(false)} /> : (
       <form onSubmit={submit}>
         <TextInput type="email" label={t.email} value={email} onChange={(e) => setEmail(e.currentTarget.value)} autoComplete="username" required autoFocus />

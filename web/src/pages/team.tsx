@@ -37,7 +37,7 @@ export function Team() {
                   <div className="acts end">
                     <RoleButton member={m} />
                     <ActButton label={t.newLink} change={team.newLink(m.id)} then={setWay} />
-                    <ActButton label={m.state === 'disabled' ? t.enable : t.disable} change={team.disable(m.id, m.state !== 'disabled')} />
+                    <ActButton label={m.state === 'disabled' ? t.enable : t.disable} question={m.state === 'disabled' ? undefined : t.disableSure(m.name || m.email)} change={team.disable(m.id, m.state !== 'disabled')} />
                     <ActButton danger label={t.remove} question={t.removeSure(m.name || m.email)} change={team.remove(m.id)} />
                   </div>
                 )}
@@ -52,16 +52,17 @@ export function Team() {
   )
 }
 
-/** Which roles somebody may give. */
-function useRoles() {
+/** The roles that somebody may give, with what the chosen one may do. */
+function RolePick({ role, onPick }: { role: Role | undefined; onPick: (role: Role) => void }) {
   const { t } = useText()
   const me = useSession().member
-  return (Object.keys(t.roles) as Role[]).filter((r) => r !== 'owner' || me.role === 'owner').map((r) => ({ value: r, label: t.roles[r] }))
+  const roles = (Object.keys(t.roles) as Role[]).filter((r) => r !== 'owner' || me.role === 'owner').map((r) => ({ value: r, label: t.roles[r] }))
+  return <Select label={t.role} data={roles} value={role ?? null} onChange={(r) => r && onPick(r as Role)} allowDeselect={false}
+    description={role && t.roleMay[role]} descriptionProps={{ 'aria-live': 'polite' }} inputWrapperOrder={['label', 'input', 'description']} />
 }
 
 function RoleButton({ member }: { member: Member }) {
   const { t } = useText()
-  const roles = useRoles()
   const [role, setRole] = useState<Role>()
   const change = useMutation({ ...team.giveRole(member.id), onSuccess: () => setRole(undefined) })
   const submit = (e: FormEvent) => {
@@ -73,7 +74,7 @@ function RoleButton({ member }: { member: Member }) {
       <Button variant="default" onClick={() => setRole(member.role)}>{t.role}</Button>
       <Modal opened={role !== undefined} onClose={() => setRole(undefined)} title={t.changeRole} centered closeButtonProps={{ 'aria-label': t.close }}>
         <form className="form" onSubmit={submit}>
-          <Select label={t.role} data={roles} value={role ?? null} onChange={(r) => r && setRole(r as Role)} allowDeselect={false} />
+          <RolePick role={role} onPick={setRole} />
           <p className="dim small">{t.signOutsThem(member.name || member.email)}</p>
           {change.error && <Failed error={change.error} />}
           <Button type="submit" loading={change.isPending}>{t.save}</Button>
@@ -85,7 +86,6 @@ function RoleButton({ member }: { member: Member }) {
 
 function Invite({ open, close, made }: { open: boolean; close: () => void; made: (link: Way) => void }) {
   const { t } = useText()
-  const roles = useRoles()
   const [email, setEmail] = useState('')
   const [name, setName] = useState('')
   const [role, setRole] = useState<Role>('support')
@@ -106,7 +106,7 @@ function Invite({ open, close, made }: { open: boolean; close: () => void; made:
       <form className="form" onSubmit={submit}>
         <TextInput type="email" label={t.email} value={email} onChange={(e) => setEmail(e.currentTarget.value)} autoComplete="off" required data-autofocus />
         <TextInput label={t.name} value={name} onChange={(e) => setName(e.currentTarget.value)} autoComplete="off" />
-        <Select label={t.role} data={roles} value={role} onChange={(r) => r && setRole(r as Role)} allowDeselect={false} />
+        <RolePick role={role} onPick={setRole} />
         {invite.error && <Failed error={invite.error} />}
         <Button type="submit" loading={invite.isPending}>{t.invite}</Button>
       </form>

@@ -17,6 +17,8 @@ import { de as due } from './due'
 import { de as branches } from './branches'
 import { de as closing } from './closing'
 import { de as pins } from './pins'
+import { de as planning } from './planning'
+import { de as roles } from './roles'
 import { plural } from './plural'
 import { de as service } from './service'
 import { de as live } from './live'
@@ -42,6 +44,8 @@ export const de: Text = {
   ...pins,
   ...closing,
   ...branches,
+  ...roles,
+  plan: planning,
   o: offersText,
   cart,
   tried,
@@ -61,6 +65,8 @@ export const de: Text = {
   signOut: 'Abmelden',
   offers: 'Angebote',
   runningIt: 'Betrieb',
+  technical: 'Technik',
+  worked: 'Das hat geklappt.',
 
   signIn: 'Anmelden',
   email: 'E-Mail-Adresse',

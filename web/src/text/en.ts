@@ -17,6 +17,8 @@ import { en as due } from './due'
 import { en as branches } from './branches'
 import { en as closing } from './closing'
 import { en as pins } from './pins'
+import { en as planning } from './planning'
+import { en as roles } from './roles'
 import { plural } from './plural'
 import { en as live } from './live'
 import { en as going } from './going'
@@ -41,6 +43,8 @@ export const en = {
   ...pins,
   ...closing,
   ...branches,
+  ...roles,
+  plan: planning,
   o: offersText,
   cart,
   tried,
@@ -60,6 +64,8 @@ export const en = {
   signOut: 'Sign out',
   offers: 'Offers',
   runningIt: 'Running it',
+  technical: 'Technical',
+  worked: 'That has worked.',
 
   signIn: 'Sign in',
   email: 'E-mail address',

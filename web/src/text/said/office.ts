@@ -90,6 +90,7 @@ export const office: Record<string, string> = {
   'A part of the path is empty, where a code, an id or a name belongs': 'In der Adresse fehlt ein Code, eine Nummer oder ein Name',
 
   // The team, keys, mails and queues.
+  'Somebody has disabled you here. An owner or admin can enable you again': 'Ihr Zugang ist gesperrt. Ein Inhaber oder Admin kann die Sperre aufheben',
   'There is a member with the e-mail address {} already': 'Es gibt schon ein Mitglied mit der E-Mail-Adresse {1}',
   'The member with this address has signed in by another account of the identity provider. If you are the same, let an owner remove her from the team, and come again': 'Das Mitglied mit dieser Adresse hat sich mit einem anderen Konto des Anmeldedienstes angemeldet. Wenn Sie das sind, lassen Sie sich von einem Inhaber aus dem Team entfernen, und kommen Sie wieder',
   'You are in so many groups that the identity provider names none: let it send only those that are assigned to Scrip': 'Sie sind in so vielen Gruppen, dass der Anmeldedienst keine nennt: Er darf nur die schicken, die Scrip zugewiesen sind',

@@ -1,0 +1,48 @@
+// Planning a campaign: the short way to one code, and what the wizard has beside its questions.
+import { plural } from './plural'
+
+export const en = {
+  newCode: 'New code',
+  newCodeLead: 'One code for everybody, off the whole order.',
+  code: 'Code',
+  codeHelp: 'What customers type, such as HELLO.',
+  lastDay: 'Last day (may be empty)',
+  dayOver: 'This day is over.',
+  uses: 'How often in all? (may be empty)',
+  badUses: 'Write a whole number from 1 on, or nothing for no limit.',
+  onceEach: 'Once for each customer',
+  taken: 'There is a code or a campaign of this name already.',
+  make: 'Make the code',
+  more: 'More choices',
+  newCollection: 'New collection',
+  toProducts: 'Add products',
+  forCustomers: 'Name for customers (may be empty)',
+  forCustomersHelp: 'They read it on their own page and in mails.',
+  inLanguages: 'In other languages',
+  usesAll: plural('en', { one: 'one use', other: '# uses' }),
+  codes: plural('en', { one: 'one code', other: '# codes' }),
+  noLimits: 'No limits',
+}
+
+export const de: typeof en = {
+  newCode: 'Neuer Code',
+  newCodeLead: 'Ein Code für alle, auf die ganze Bestellung.',
+  code: 'Code',
+  codeHelp: 'Was Kunden eintippen, etwa HALLO.',
+  lastDay: 'Letzter Tag (darf leer sein)',
+  dayOver: 'Dieser Tag ist vorbei.',
+  uses: 'Wie oft insgesamt? (darf leer sein)',
+  badUses: 'Schreiben Sie eine ganze Zahl ab 1, oder nichts für keine Grenze.',
+  onceEach: 'Einmal für jeden Kunden',
+  taken: 'Es gibt schon einen Code oder eine Kampagne mit diesem Namen.',
+  make: 'Code anlegen',
+  more: 'Mehr Möglichkeiten',
+  newCollection: 'Neue Sammlung',
+  toProducts: 'Produkte anlegen',
+  forCustomers: 'Name für Kunden (darf leer sein)',
+  forCustomersHelp: 'Kunden lesen ihn auf ihrer eigenen Seite und in Mails.',
+  inLanguages: 'In anderen Sprachen',
+  usesAll: plural('de', { one: 'eine Nutzung', other: '# Nutzungen' }),
+  codes: plural('de', { one: 'ein Code', other: '# Codes' }),
+  noLimits: 'Keine Grenzen',
+}
