@@ -30,6 +30,7 @@ export function formats(locale: string, project: { currency?: string | null; tim
   const tenths = new Intl.NumberFormat(locale, { minimumFractionDigits: 1, maximumFractionDigits: 1 })
   const count = new Intl.NumberFormat(locale)
   const percent = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 2 })
+  const thousands = count.formatToParts(1_000_000).find((p) => p.type === 'group')?.value
   return {
     zone,
     currency,
@@ -45,8 +46,8 @@ export function formats(locale: string, project: { currency?: string | null; tim
     lastDay: (end: string) => day.format(Date.parse(end) - 1),
     /** An amount as somebody types it. */
     typed: (minor: number, in_: string = currency) => `${decimal(minor, in_)} ${in_}`,
-    /** The smallest units of what somebody has typed, or nothing where it could mean two things. */
-    amount: (typed: string, in_: string = currency): number | undefined => readAmount(typed, in_),
+    /** The smallest units of what somebody has typed, or nothing where it could mean two things. Of a large sum, "5,000" is what the page itself would mean by it. */
+    amount: (typed: string, in_: string = currency, large = false): number | undefined => readAmount(typed, in_, large ? thousands : undefined),
     /** Why it is no amount: the text for that, or that money is in another currency here. */
     notMoney: (typed: string, unclear: string, other: (currency: string) => string, in_: string = currency) => (isOtherMoney(typed, in_) ? other(in_) : unclear),
   }
@@ -97,9 +98,9 @@ export function isOtherMoney(typed: string, currency: string): boolean {
 
 /**
  * Reads "49.90", "49,90", "1,234.56", "1.234,56", "€ 50" and "1 500 Ft" in the smallest unit. "1.500" could be one
- * and a half or fifteen hundred, and is nothing, but where nobody pays with less than one.
+ * and a half or fifteen hundred, and is nothing, but where nobody pays with less than one, or its sign is known to part thousands.
  */
-export function readAmount(typed: string, currency: string): number | undefined {
+export function readAmount(typed: string, currency: string, partsThousands?: string): number | undefined {
   const { number, marks } = partsOf(typed)
   if (marks.length > 1 || marks.some((mark) => !marksOf(currency).has(mark.toLowerCase()))) return undefined
   const digits = digitsOf(currency)
@@ -112,5 +113,5 @@ export function readAmount(typed: string, currency: string): number | undefined 
     return value(whole, behind)
   }
   if (behind.length <= digits) return value(whole, behind)
-  return /^[1-9]\d{0,2}$/.test(whole) && behind.length === 3 && (digits === 0 || withoutCoins.has(currency)) ? value(whole + behind, '') : undefined
+  return /^[1-9]\d{0,2}$/.test(whole) && behind.length === 3 && (digits === 0 || withoutCoins.has(currency) || point === partsThousands) ? value(whole + behind, '') : undefined
 }

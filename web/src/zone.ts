@@ -17,6 +17,12 @@ export function wallAt(at: number, zone: string): Wall {
   return { date: `${part['year']}-${part['month']}-${part['day']}`, time: `${part['hour']}:${part['minute']}` }
 }
 
+/** Reads 1800, 930, 18.30 and 9 as times: 18:00, 09:30, 18:30 and 09:00. What is none stays as it is. */
+export function readClock(typed: string): string {
+  const found = /^(\d{1,2})(?:[:.,]?(\d\d))?$/.exec(typed.trim())
+  return found ? `${found[1]?.padStart(2, '0')}:${found[2] ?? '00'}` : typed
+}
+
 const asUTC = (w: Wall) => Date.parse(`${w.date}T${w.time}:00Z`)
 
 /** The instant at which the clocks of the zone show that, where 24:00 is the end of the day. Nothing for no time. */

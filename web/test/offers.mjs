@@ -1,5 +1,5 @@
 // A marketer plans a campaign, checks it, starts it, changes it, and reads what came of it.
-import { address, asks, examine, expect, owner, test } from './browser.mjs'
+import { address, asks, examine, expect, opened, owner, provoked, test } from './browser.mjs'
 
 await test(async () => {
   const olga = await owner()
@@ -86,4 +86,38 @@ await test(async () => {
   await olga.getByText('Running', { exact: true }).first().waitFor()
   const sorry = await asks(olga, 'GET', `/v1/campaigns/${olga.url().split('/').pop()}`)
   expect(`the campaign of a template is ${JSON.stringify(sorry)}`, sorry.name === 'To say sorry' && sorry.active && sorry.voucher.discount.amount_off === 500 && sorry.voucher.redemption.quantity === 1)
+
+  // One code for everybody is one dialog. One that is taken leaves nothing behind, and half a date is no "for ever".
+  await olga.getByRole('link', { name: 'Codes', exact: true }).first().click()
+  await olga.getByRole('button', { name: 'New code' }).click()
+  const box = await opened(olga)
+  await box.getByRole('textbox', { name: 'Code' }).fill('poster-31')
+  await box.getByLabel('What does it take off?').fill('10')
+  await box.getByLabel('Per cent').check()
+  await box.getByRole('button', { name: 'Make the code' }).click()
+  await box.getByText('There is a code or a campaign of this name already.').waitFor()
+  provoked(409)
+  expect('a draft stays behind', (await olga.request.get(`${address}/v1/campaigns/poster-31`, { headers: { 'X-Scrip-Console': '1' } })).status() === 404)
+  await box.getByRole('textbox', { name: 'Code' }).fill('HELLO')
+  await box.getByLabel('Last day').pressSequentially('1010')
+  await box.getByRole('button', { name: 'Make the code' }).click()
+  await box.getByText('That is half a date.').waitFor()
+  await examine(olga, 'new code')
+  await box.getByLabel('Last day').fill('2031-10-10')
+  await box.getByLabel('Once for each customer').check()
+  await box.getByRole('button', { name: 'Make the code' }).click()
+  await olga.getByRole('heading', { name: /^HELLO/, level: 1 }).waitFor()
+  const hello = await asks(olga, 'POST', '/v1/validations', { redeemables: [{ object: 'voucher', id: 'HELLO' }], customer: { source_id: 'new' }, order: { amount: 5000 } })
+  expect(`HELLO gives ${JSON.stringify(hello)}`, hello.valid && hello.order.total_amount === 4500)
+  const { expiration_date: end, limits } = await asks(olga, 'GET', '/v1/campaigns/HELLO')
+  expect(`HELLO ends at ${end}, with ${JSON.stringify(limits)}`, end?.startsWith('2031-10-1') && limits[0].scope === 'per_customer_per_campaign')
+
+  // A long name without a blank widens no page.
+  const long = await asks(olga, 'POST', '/v1/campaigns', { name: 'W'.repeat(190), voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 5 } } })
+  for (const page of ['campaigns', 'live']) {
+    await olga.goto(`${address}/console/${page}/${long.id}`)
+    await olga.getByRole('heading', { name: long.name }).first().waitFor()
+    expect(`a long name widens ${page}`, await olga.evaluate(() => document.documentElement.scrollWidth <= innerWidth))
+    await examine(olga, `${page} with a long name`)
+  }
 })

@@ -4,7 +4,7 @@ import { atOnce, change } from './change'
 import { api, ask, Refused, type Campaign } from './client'
 
 /** What the server has of a wizard's form. */
-export type Saved = { id: string; body: Create; rules: string[]; tier: string | undefined; extra?: Partial<Extra>; at: number }
+export type Saved = { id: string; body: Create; rules: string[]; tier: string | undefined; extra?: Partial<Extra>; at: number; /** Tells whether somebody has changed it since. */ stamp: string }
 
 const path = (campaignId: string) => ({ params: { path: { campaignId } } })
 
@@ -19,9 +19,9 @@ export function extraOf(c: Campaign): Partial<Extra> {
   return { ...(known && { kind: known }), ...(typeof count === 'string' && { count }), ...(typeof text === 'string' && { text }) }
 }
 
-function read(name: string): object {
+function read(storage: Storage, name: string): object {
   try {
-    const value: unknown = JSON.parse(localStorage.getItem(name) ?? '{}')
+    const value: unknown = JSON.parse(storage.getItem(name) ?? '{}')
     return typeof value === 'object' && value ? value : {}
   } catch {
     return {} // somebody else's text: there is nothing to offer
@@ -29,14 +29,25 @@ function read(name: string): object {
 }
 
 export const unsaved = {
-  read: (): Partial<Form> => read(unsavedName) as Partial<Form>,
+  read: (): Partial<Form> => read(localStorage, unsavedName) as Partial<Form>,
   keep: (form: Form) => localStorage.setItem(unsavedName, JSON.stringify(form)),
   forget: () => localStorage.removeItem(unsavedName),
 }
 
+const stampOf = (c: Campaign) => c.updated_at ?? c.created_at
+
+/** The form of a draft as it stands in this tab, with the answers of a step that is not saved. It holds until somebody else changes the draft. */
+export const underWay = {
+  read: (c: Campaign): Partial<Form> => {
+    const kept = read(sessionStorage, `${unsavedName}-${c.id}`) as { stamp?: string; form?: Partial<Form> }
+    return (kept.stamp === stampOf(c) && kept.form) || {}
+  },
+  keep: ({ id, stamp }: Saved, form: Form) => sessionStorage.setItem(`${unsavedName}-${id}`, JSON.stringify({ stamp, form })),
+}
+
 const kindOf = (b: Create) => b.campaign_type ?? b.voucher?.type
 
-export const savedOf = (c: Campaign, body: Create, rules: string[]): Saved => ({ id: c.id, body, rules, tier: c.promotion?.tiers?.[0]?.id, extra: extraOf(c), at: Date.parse(c.updated_at ?? c.created_at) })
+export const savedOf = (c: Campaign, body: Create, rules: string[]): Saved => ({ id: c.id, body, rules, tier: c.promotion?.tiers?.[0]?.id, extra: extraOf(c), at: Date.parse(stampOf(c)), stamp: stampOf(c) })
 
 /** Notes at the draft what is going to be made of it. A project may allow no such metadata: then this form alone knows it. */
 async function note(id: string, extra: Extra | null): Promise<void> {
@@ -51,7 +62,7 @@ async function note(id: string, extra: Extra | null): Promise<void> {
 type Asked = { form: Form; saved: Saved | undefined; zone: string; amount: Amount }
 
 /** Saves the form as a draft: only what was changed. Another kind of campaign is another draft. */
-export const save = atOnce(async ({ form, saved, zone, amount }: Asked): Promise<Saved> => {
+async function saveDraft({ form, saved, zone, amount }: Asked): Promise<Saved> {
   const body = createOf(form, zone, amount)
   const rules = form.who === 'some' ? form.rules : []
   let now = saved
@@ -72,12 +83,13 @@ export const save = atOnce(async ({ form, saved, zone, amount }: Asked): Promise
   if (action && now.tier && JSON.stringify(now.body.promotion) !== JSON.stringify(body.promotion)) {
     await ask(api.PUT('/v1/promotions/tiers/{promotionTierId}', { params: { path: { promotionTierId: now.tier } }, body: { name: body.name, banner: body.name, action } }))
   }
-  unsaved.forget()
-  return { ...now, body, rules, extra, at: Date.now() }
-}, 'campaigns', 'promotions')
+  return { ...now, body, rules, extra, at: Date.now(), stamp: stampOf(await readCampaign(now.id)) }
+}
 
-/** Makes the codes and switches the campaign on. The key has a second press make no second lot. */
-export const start = change(async ({ form, id }: { form: Form; id: string }): Promise<void> => {
+export const save = atOnce(saveDraft, 'campaigns', 'promotions')
+
+/** The key has a second press make no second lot. */
+async function makeCodes(form: Form, id: string): Promise<void> {
   const count = codesOf(form)
   const header = { 'Idempotency-Key': `wizard-${id}-${count}` }
   const there = await readCampaign(id)
@@ -88,6 +100,27 @@ export const start = change(async ({ form, id }: { form: Form; id: string }): Pr
       await ask(api.POST('/v1/campaigns/{campaignId}/vouchers', { params: { path: { campaignId: id }, query: { vouchers_count: count }, header }, body: {} }))
     }
   }
+}
+
+async function switchOn(id: string): Promise<void> {
   await note(id, null)
   await ask(api.POST('/v1/campaigns/{campaignId}/enable', path(id)))
+}
+
+/** Makes the codes and switches the campaign on. */
+export const start = change(async ({ form, id }: { form: Form; id: string }): Promise<void> => {
+  await makeCodes(form, id)
+  await switchOn(id)
 }, 'campaigns', 'codes', 'promotions')
+
+/** A draft with its one code, in one go. A code that is refused leaves no draft behind, whose name would be in the way. */
+export const withCode = atOnce(async (asked: Omit<Asked, 'saved'>): Promise<string> => {
+  const { id } = await saveDraft({ ...asked, saved: undefined })
+  try {
+    await makeCodes(asked.form, id)
+  } catch (e) {
+    if (e instanceof Refused && e.answer?.outcome === 'not_done') await ask(api.DELETE('/v1/campaigns/{campaignId}', path(id)))
+    throw e
+  }
+  return id
+}, 'campaigns', 'codes')

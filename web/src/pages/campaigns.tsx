@@ -13,6 +13,7 @@ import { Taken, ThisWeek } from './live/figures'
 import { useGoing, useNear } from './live/going'
 import { cityOf } from './offers/sentence'
 import { useOffer } from './offers/terms'
+import { NewCode } from './offers/new-code'
 
 const size = 50
 const states = ['running', 'scheduled', 'paused', 'draft', 'ended'] as const
@@ -38,6 +39,7 @@ export function Campaigns() {
       <PageHead title={t.campaigns} lead={<span role="status">{counts && `${g.lead(counts.running)}${counts.attention > 0 ? g.leadNeed(counts.attention) : ''}. `}{t.timesIn(cityOf(f.zone))}. {list.data?.refusals_incomplete && g.incomplete}</span>}>
         <SavedFilters list="campaigns" />
         <Button variant="default" renderRoot={(props) => <Link to="/campaigns/calendar" search={{ month: '' }} {...props} />}>{t.o.calendar}</Button>
+        <NewCode />
         {may('offers', 'change') && <Button renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 1, draft: '', from: '' }} {...props} />}>{t.o.newCampaign}</Button>}
       </PageHead>
       <div className="choose">

@@ -37,6 +37,16 @@ test('amounts are read as people type them', () => {
   for (const typed of ['0.500 Ft', '1.50.000 Ft']) reads('HUF', typed, undefined)
 })
 
+test('a large sum is read as the page writes it', () => {
+  const reads = (locale, typed, want, currency = 'EUR') => assert.equal(module.formats(locale, { currency }).amount(typed, currency, true), want, `${typed} in ${locale}`)
+  for (const typed of ['5,000 €', '€5,000', '€5,000.00', '5.000,00 €']) reads('en', typed, 500000)
+  for (const typed of ['5.000 €', '5.000,00 €', '€5,000.00']) reads('de', typed, 500000)
+  reads('en', '5.000', undefined)
+  reads('de', '5,000', undefined)
+  reads('en', '0,500', undefined)
+  reads('de', '5.000', 5000, 'KWD')
+})
+
 test('another currency is refused, and told from a typing error', () => {
   const other = (currency, typed, want) => {
     const f = module.formats('en', { currency })

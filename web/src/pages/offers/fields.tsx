@@ -1,9 +1,9 @@
 import { Radio, TextInput } from '@mantine/core'
-import type { ReactNode } from 'react'
+import { useState, type ReactNode } from 'react'
 import { DayInput } from '../../day-input'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
-import type { Wall } from '../../zone'
+import { readClock, type Wall } from '../../zone'
 
 type Option<V extends string> = { value: V; label: string; help?: string; more?: ReactNode; disabled?: boolean }
 
@@ -25,10 +25,15 @@ export function Choice<V extends string>({ label, value, options, error, onChang
 export function When({ value, error, onChange }: { value: Wall; error?: string | undefined; onChange: (v: Wall) => void }) {
   const { t } = useText()
   const { zone } = useFormat()
+  const [typed, setTyped] = useState<string>() // while the field has the focus
+  const write = (text: string) => {
+    setTyped(text)
+    onChange({ ...value, time: readClock(text) })
+  }
   return (
     <div className="when">
       <DayInput label={t.o.day} value={value.date} error={error} onDay={(date) => onChange({ ...value, date })} />
-      <TextInput label={t.o.clock} value={value.time} inputMode="numeric" maxLength={5} onChange={(e) => onChange({ ...value, time: e.currentTarget.value })} />
+      <TextInput label={t.o.clock} value={typed ?? value.time} inputMode="numeric" maxLength={5} autoComplete="off" onChange={(e) => write(e.currentTarget.value)} onBlur={() => setTyped(undefined)} />
       <p className="sub">{t.o.clockHelp(zone)}</p>
     </div>
   )

@@ -44,7 +44,7 @@ export const blank: Form = {
   ends: '', end: { date: '', time: '24:00' }, uses: '', usesMany: '', person: '', personSome: '', budgeted: '', budget: '', count: '', text: '', prefix: '', rest: {},
 }
 
-export type Amount = (typed: string, currency?: string) => number | undefined
+export type Amount = (typed: string, currency?: string, large?: boolean) => number | undefined
 export type Off = { percent: number } | { money: number } | 'unit' | undefined
 
 /** Reads what is taken off with the unit that was typed. "unit" is a number that has none. */
@@ -68,6 +68,15 @@ export function readCount(typed: string): number | undefined {
   return n > 0 ? n : undefined
 }
 
+/** A budget is a large sum, and the page repeats it: "5,000" is five thousand. */
+export const readBudget = (form: Form, amount: Amount) => (form.budgeted === 'yes' ? amount(form.budget, undefined, true) : undefined)
+
+/** The first letters of codes with the one dash behind them, whether it was typed or not. */
+export function readPrefix(typed: string): string {
+  const letters = typed.trim().replace(/[\s\p{Pd}]+$/u, '')
+  return letters && `${letters}-`
+}
+
 function discountOf(form: Form, amount: Amount): Discount | undefined {
   const off = readOff(form, amount)
   if (!off || off === 'unit') return undefined
@@ -84,7 +93,7 @@ function discountOf(form: Form, amount: Amount): Discount | undefined {
 function limitsOf(form: Form, amount: Amount): Limit[] {
   const person = form.person === 'some' ? readCount(form.personSome) : undefined
   const others = form.rest.limits ?? []
-  const budget = form.budgeted === 'yes' ? amount(form.budget) : undefined
+  const budget = readBudget(form, amount)
   const uses = form.kind === 'promotion' && form.uses === 'many' ? readCount(form.usesMany) : undefined
   return [
     ...others,
@@ -103,8 +112,8 @@ export function createOf(form: Form, zone: string, amount: Amount): Create {
   const end = form.ends === 'at' ? instantOf(form.end, zone) : undefined
   const limits = limitsOf(form, amount)
   const quantity = form.uses === 'ever' || form.uses === '' ? null : form.uses === 'once' ? 1 : (readCount(form.usesMany) ?? 1)
-  const prefix = form.prefix.trim()
-  const looks = form.kind !== 'shared' && prefix ? { code_config: { pattern: `${prefix}-##########` } } : {}
+  const prefix = readPrefix(form.prefix)
+  const looks = form.kind !== 'shared' && prefix ? { code_config: { pattern: `${prefix}##########` } } : {}
   const { limits: _, voucher: more, ...rest } = form.rest
   const held = more?.holder_only ? { holder_only: true } : {}
   const person = more?.redemption?.per_customer

@@ -1,7 +1,7 @@
 import type { Formats } from '../../formats'
 import type { Text } from '../../text/en'
 import { instantOf } from '../../zone'
-import { readCount, readOff, type Form } from './form'
+import { readBudget, readCount, readOff, type Form } from './form'
 
 export type Problems = Partial<Record<keyof Form, string>>
 
@@ -41,7 +41,7 @@ export function problemsOf(step: number, form: Form, t: Text, { zone, amount, no
     say(!form.person, 'person', o.choose)
     say(form.person === 'some' && !readCount(form.personSome), 'personSome', o.badCount)
     say(!form.budgeted, 'budgeted', o.choose)
-    say(form.budgeted === 'yes' && !amount(form.budget), 'budget', notMoney(form.budget, o.badMoney, t.otherMoney))
+    say(form.budgeted === 'yes' && !readBudget(form, amount), 'budget', notMoney(form.budget, o.badMoney, t.otherMoney))
   }
   if (step === 5) {
     say(form.kind === 'shared' && !form.text.trim(), 'text', o.needsCode)

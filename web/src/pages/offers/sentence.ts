@@ -1,7 +1,7 @@
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { instantOf, type Wall } from '../../zone'
-import { readCount, readOff, type Form } from './form'
+import { codesOf, readBudget, readCount, readOff, type Form } from './form'
 
 /** A day and a time as the clocks of the shop show them; the end of a day as 24:00. */
 export function useWhen() {
@@ -36,10 +36,32 @@ export function useSentence() {
     if (form.begins === 'at' && when(form.start)) parts.push(s.from(when(form.start)))
     if (form.ends === 'at' && when(form.end)) parts.push(s.until(when(form.end), cityOf(f.zone)))
     if (form.ends === 'never') parts.push(s.open)
-    const budget = form.budgeted === 'yes' ? f.amount(form.budget) : undefined
+    const budget = readBudget(form, f.amount)
     if (budget) parts.push(s.budget(f.money(budget)))
     if (form.budgeted === 'no' && form.kind !== 'cards') parts.push(s.noLimit)
     return `${parts.join(', ')}.`
+  }
+}
+
+/** The answers of the wizard's first five steps, each in a few words. */
+export function useAnswers() {
+  const { t } = useText()
+  const f = useFormat()
+  const when = useWhen()
+  const joined = (...parts: (string | number | false | undefined)[]) => parts.filter(Boolean).join(', ')
+  return (form: Form): string[] => {
+    const s = t.o.s
+    const off = form.kind === 'cards' ? { money: f.amount(form.off) } : readOff(form, f.amount)
+    const uses = form.uses === 'once' ? 1 : form.uses === 'many' && readCount(form.usesMany)
+    const person = form.person === 'some' && readCount(form.personSome)
+    const budget = readBudget(form, f.amount)
+    return [
+      t.o.kindNames[form.kind],
+      joined(off && off !== 'unit' && ('percent' in off ? f.percent(off.percent) : f.money(off.money)), form.kind !== 'cards' && form.products === 'some' && s.some(form.targets.length)),
+      joined(form.who === 'some' ? t.o.conditions : t.o.whoAll, form.begins === 'at' && s.from(when(form.start)), form.ends === 'at' && s.until(when(form.end), cityOf(f.zone))),
+      (form.kind !== 'cards' && joined(uses && t.plan.usesAll(uses), person && s.person(person), budget && f.money(budget))) || t.plan.noLimits,
+      form.kind === 'shared' ? form.text : form.kind === 'promotion' ? '' : t.plan.codes(codesOf(form)),
+    ]
   }
 }
 

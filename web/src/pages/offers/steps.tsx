@@ -1,5 +1,6 @@
 import { Button, MultiSelect, SegmentedControl, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import * as collections from '../../api/collections'
 import * as products from '../../api/products'
@@ -8,8 +9,9 @@ import { useFormat } from '../../format'
 import { Failed } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { NewCollection } from '../products/collections'
 import { Choice, When } from './fields'
-import { kinds, readOff, type Form } from './form'
+import { kinds, readOff, readPrefix, type Form } from './form'
 import type { Problems } from './problems'
 
 export type StepProps = { form: Form; wrong: Problems; set: (changes: Partial<Form>) => void }
@@ -27,6 +29,21 @@ export function KindStep({ form, wrong, set }: StepProps) {
   )
 }
 
+/** A percentage or an amount. A number without a unit is asked about. */
+export function TakesOff({ form, wrong, set }: StepProps) {
+  const { t } = useText()
+  const f = useFormat()
+  return (
+    <>
+      <TextInput label={t.o.takesOff} description={t.o.takesOffHelp(f.money(f.amount('5') ?? 500))} value={form.off} error={wrong.off} onChange={(e) => set({ off: e.currentTarget.value, unit: '' })} />
+      {(readOff(form, f.amount) === 'unit' || form.unit) && (
+        <Choice label={t.o.percentOrMoney(form.off.trim())} value={form.unit} error={wrong.unit} onChange={(unit) => set({ unit })}
+          options={[{ value: 'percent', label: t.o.percentUnit }, { value: 'money', label: t.o.moneyUnit(f.currency) }]} />
+      )}
+    </>
+  )
+}
+
 export function GivesStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
   const f = useFormat()
@@ -34,11 +51,7 @@ export function GivesStep({ form, wrong, set }: StepProps) {
   if (form.kind === 'cards') return <TextInput label={t.o.onCard} value={form.off} error={wrong.off} inputMode="decimal" rightSection={<span className="unit">{f.currency}</span>} rightSectionWidth={48} onChange={(e) => set({ off: e.currentTarget.value })} />
   return (
     <>
-      <TextInput label={t.o.takesOff} description={t.o.takesOffHelp(f.money(f.amount('5') ?? 500))} value={form.off} error={wrong.off} onChange={(e) => set({ off: e.currentTarget.value, unit: '' })} />
-      {(off === 'unit' || form.unit) && (
-        <Choice label={t.o.percentOrMoney(form.off.trim())} value={form.unit} error={wrong.unit} onChange={(unit) => set({ unit })}
-          options={[{ value: 'percent', label: t.o.percentUnit }, { value: 'money', label: t.o.moneyUnit(f.currency) }]} />
-      )}
+      <TakesOff form={form} wrong={wrong} set={set} />
       {off && off !== 'unit' && 'percent' in off && (
         <Choice label={t.o.cap} value={form.capped} error={wrong.capped} onChange={(capped) => set({ capped })} options={[
           { value: 'yes', label: t.o.capYes, more: <TextInput aria-label={t.o.capYes} value={form.cap} error={wrong.cap} inputMode="decimal" rightSection={<span className="unit">{f.currency}</span>} rightSectionWidth={48} onChange={(e) => set({ cap: e.currentTarget.value })} /> },
@@ -55,14 +68,21 @@ export function GivesStep({ form, wrong, set }: StepProps) {
 function Products({ form, wrong, set }: StepProps) {
   const { t } = useText()
   const [text, setText] = useState('')
+  const [collects, setCollects] = useState(false)
   const found = useQuery(products.found(text))
   const sets = useQuery(collections.all)
   const known = new Map(form.targets.map((id) => [id, id.split(' ')[1] ?? id]))
   for (const c of sets.data?.data ?? []) known.set(`products_collection ${c.id}`, c.name)
   for (const p of found.data?.products ?? []) known.set(`product ${p.id}`, p.name || p.source_id || p.id)
-  if (found.data?.total === 0 && !text && sets.data?.data.length === 0) return <p className="dim">{t.o.noProducts}</p>
-  return <MultiSelect label={t.o.productsPick} searchable value={form.targets} error={wrong.targets} searchValue={text} onSearchChange={setText} onChange={(targets) => set({ targets })}
-    data={[...known].map(([value, label]) => ({ value, label }))} maxDropdownHeight={240} nothingFoundMessage={t.nothingFound} />
+  if (found.data?.total === 0 && !text && sets.data?.data.length === 0) return <p className="dim">{t.o.noProducts} <Link to="/products" search={{ tab: '', q: '', cursor: '' }}>{t.plan.toProducts}</Link></p>
+  return (
+    <>
+      <MultiSelect label={t.o.productsPick} searchable value={form.targets} error={wrong.targets} searchValue={text} onSearchChange={setText} onChange={(targets) => set({ targets })}
+        data={[...known].map(([value, label]) => ({ value, label }))} maxDropdownHeight={240} nothingFoundMessage={t.nothingFound} />
+      <Button variant="default" onClick={() => setCollects(true)}>{t.plan.newCollection}</Button>
+      {collects && <NewCollection close={() => setCollects(false)} made={(c) => set({ targets: [...form.targets, `products_collection ${c.id}`] })} />}
+    </>
+  )
 }
 
 export function WhoStep({ form, wrong, set }: StepProps) {
@@ -141,11 +161,11 @@ export function CodesStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
   if (form.kind === 'promotion') return <p className="dim">{t.o.noCodesNeeded}</p>
   if (form.kind === 'shared') return <TextInput label={t.o.codeText} description={t.o.codeTextHelp} value={form.text} error={wrong.text} maxLength={128} autoComplete="off" spellCheck={false} onChange={(e) => set({ text: e.currentTarget.value })} />
-  const prefix = form.prefix.trim()
+  const prefix = readPrefix(form.prefix)
   return (
     <>
       <TextInput label={t.o.codeCount} description={t.o.codeCountHelp} value={form.count} error={wrong.count} inputMode="numeric" onChange={(e) => set({ count: e.currentTarget.value })} />
-      <TextInput label={t.o.prefix} description={t.o.prefixHelp(prefix ? `${prefix}-7KQ2MPTF4W` : '7KQ2MPTF4WXA')} value={form.prefix} maxLength={20} autoComplete="off" spellCheck={false} onChange={(e) => set({ prefix: e.currentTarget.value.replace(/#/g, '') })} />
+      <TextInput label={t.o.prefix} description={t.o.prefixHelp(prefix ? `${prefix}7KQ2MPTF4W` : '7KQ2MPTF4WXA')} value={form.prefix} maxLength={20} autoComplete="off" spellCheck={false} onChange={(e) => set({ prefix: e.currentTarget.value.replace(/#/g, '') })} />
     </>
   )
 }

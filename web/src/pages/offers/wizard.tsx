@@ -6,7 +6,7 @@ import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { useEffect, useRef, useState } from 'react'
 import { one } from '../../api/campaigns'
 import { Refused, type Campaign } from '../../api/client'
-import { extraOf, save, savedOf, start, unsaved, type Saved } from '../../api/drafts'
+import { extraOf, save, savedOf, start, underWay, unsaved, type Saved } from '../../api/drafts'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead } from '../../parts'
 import { useText } from '../../text'
@@ -14,7 +14,7 @@ import { apiCall } from './api-call'
 import { blank, codesOf, createOf, formOf, type Form } from './form'
 import { Preflight, usePreflight } from './preflight'
 import { problemsOf, type Problems } from './problems'
-import { useSentence, useWhen } from './sentence'
+import { useAnswers, useSentence, useWhen } from './sentence'
 import { CodesStep, GivesStep, KindStep, LimitsStep, WhoStep } from './steps'
 import { Templates } from './templates'
 import './offers.css'
@@ -35,11 +35,11 @@ export function NewCampaign() {
   if (named && !c) return null
   if (!c) {
     const kept = unsaved.read()
-    return <Wizard first={{ ...blank, ...kept }} campaign={undefined} offered={Boolean(kept.name)} />
+    return <Wizard first={{ ...blank, ...kept }} stored={undefined} offered={Boolean(kept.name)} />
   }
   const there = formOf(c, f.zone, f.typed)
-  if (draft) return <Wizard first={{ ...there, ...extraOf(c) }} campaign={c} offered={false} />
-  return <Wizard first={copyForm(c, there, t.o.copyOf(there.name))} campaign={undefined} offered={false} />
+  if (draft) return <Wizard first={{ ...there, ...extraOf(c), ...underWay.read(c) }} stored={savedOf(c, createOf({ ...there, ...extraOf(c) }, f.zone, f.amount), there.rules)} offered={false} />
+  return <Wizard first={copyForm(c, there, t.o.copyOf(there.name))} stored={undefined} offered={false} />
 }
 
 /** The form of a copy. It begins when it is started, and an end that is over is asked about again. */
@@ -48,19 +48,20 @@ function copyForm(c: Campaign, there: Form, name: string): Form {
   return { ...there, name, begins: 'now', start: blank.start, ...(over && { ends: '' as const, end: blank.end }), ...(c.vouchers_count === 1 && there.kind === 'each' && { kind: 'shared' as const }) }
 }
 
-type Props = { first: Form; campaign: Campaign | undefined; offered: boolean }
+type Props = { first: Form; stored: Saved | undefined; offered: boolean }
 
-function Wizard({ first, campaign, offered }: Props) {
+function Wizard({ first, stored, offered }: Props) {
   const { t, locale } = useText()
   const f = useFormat()
   const sentence = useSentence()
   const when = useWhen()
+  const answers = useAnswers()
   const { step, draft } = useSearch({ from: '/in/campaigns/new' })
   const navigate = useNavigate({ from: '/campaigns/new' })
   const [form, setForm] = useState(first)
   const [again, setAgain] = useState(offered)
   const [wrong, setWrong] = useState<Problems>({})
-  const [saved, setSaved] = useState<Saved | undefined>(() => campaign && savedOf(campaign, createOf(first, f.zone, f.amount), first.rules))
+  const [saved, setSaved] = useState(stored)
   const [call, box] = useDisclosure(false)
   const body = useRef<HTMLFormElement>(null)
   const problems = (at: number) => problemsOf(at, form, t, f)
@@ -71,7 +72,8 @@ function Wizard({ first, campaign, offered }: Props) {
     const next = { ...form, ...changes }
     setForm(next)
     setWrong({})
-    if (!saved) unsaved.keep(next)
+    if (saved) underWay.keep(saved, next)
+    else unsaved.keep(next)
   }
   const take = (other: Form) => {
     setAgain(false)
@@ -79,7 +81,11 @@ function Wizard({ first, campaign, offered }: Props) {
   }
   const keep = useMutation({
     ...save,
-    onSuccess: setSaved,
+    onSuccess: (now, asked) => {
+      setSaved(now)
+      underWay.keep(now, asked.form)
+      unsaved.forget()
+    },
     onError: async (e) => {
       if (!(e instanceof Refused) || e.answer?.key !== 'duplicate_found') return
       await navigate({ search: { step: 1, draft, from: '' } })
@@ -90,10 +96,11 @@ function Wizard({ first, campaign, offered }: Props) {
     ...start,
     onSuccess: (_, { id }) => navigate({ to: '/campaigns/$id', params: { id } }),
   })
-  // Who comes to a step begins with its first field.
+  // Who comes to a step begins with its first field, and else with the step itself.
   useEffect(() => {
     const step = body.current?.querySelector('.fields') ?? body.current
-    step?.querySelector<HTMLElement>('input:checked, input, button')?.focus({ preventScroll: true })
+    const field = step?.querySelector<HTMLElement>('input')
+    ;(at === last ? body.current : (field?.closest('.choice')?.querySelector<HTMLElement>('input:checked') ?? field ?? body.current))?.focus({ preventScroll: true })
   }, [at])
   useEffect(() => {
     if (Object.keys(wrong).length > 0) body.current?.querySelector<HTMLElement>('[aria-invalid=true], .choice:has([role=alert], .mantine-InputWrapper-error) input')?.focus()
@@ -112,7 +119,7 @@ function Wizard({ first, campaign, offered }: Props) {
   const begins = form.begins === 'at' && when(form.start)
   return (
     <>
-      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={form.name.trim() || t.o.newCampaign} lead={sentence(form)}>
+      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={form.name.trim() || t.o.newCampaign} state={saved && <span className="state">{t.o.draft}</span>} lead={sentence(form)}>
         {isDone(1) && isDone(2) && <Button variant="default" leftSection={<IconCode size={16} stroke={1.6} />} onClick={box.open}>{t.o.asCall}</Button>}
       </PageHead>
       {again && <Note action={<Button variant="default" onClick={() => { unsaved.forget(); setForm(blank); setAgain(false) }}>{t.o.beginAnew}</Button>}>{t.o.offeredAgain}</Note>}
@@ -126,14 +133,15 @@ function Wizard({ first, campaign, offered }: Props) {
                   <button type="button" disabled={i + 1 > open} aria-current={i + 1 === at ? 'step' : undefined} onClick={() => void go(i + 1)}>
                     <span className="dot">{done ? <IconCheck size={13} stroke={2.5} aria-hidden="true" /> : i + 1}</span><b>{name}</b>
                   </button>
+                  {done && i + 1 !== at && <p>{answers(form)[i]}</p>}
                 </li>
               )
             })}
           </ol>
-          <p className="stepnow">{t.o.stepOf(at, last)}: {t.o.stepNames[at - 1]}</p>
+          <p className="stepnow" id="step">{t.o.stepOf(at, last)}: {t.o.stepNames[at - 1]}</p>
           <p className="saved" role="status">{saved ? t.o.savedAt(time.format(saved.at)) : form.name && t.o.keptHere}</p>
         </nav>
-        <form ref={body} noValidate onSubmit={(e) => { e.preventDefault(); if (at < last) void go(at + 1) }}>
+        <form ref={body} tabIndex={-1} aria-labelledby="step" noValidate onSubmit={(e) => { e.preventDefault(); if (at < last) void go(at + 1) }}>
           {at === 1 && !saved && <Templates name={again ? '' : form.name} take={take} copy={(c) => { const there = formOf(c, f.zone, f.typed); take(copyForm(c, there, t.o.copyOf(there.name))) }} />}
           {Fields ? <div className="fields"><Fields form={form} wrong={wrong} set={set} /></div> : <Preflight found={preflight} shared={form.kind === 'shared'} />}
           {keep.error && !wrong.name && <Failed error={keep.error} />}
@@ -157,7 +165,7 @@ function ApiCall({ opened, onClose, text }: { opened: boolean; onClose: () => vo
   return (
     <Modal opened={opened} onClose={onClose} size="lg" title={t.o.asCall} closeButtonProps={{ 'aria-label': t.close }}>
       <p className="dim">{t.o.asCallHelp}</p>
-      <pre className="call mono" tabIndex={0}>{text}</pre>
+      <pre className="call mono" tabIndex={0} role="region" aria-label={t.o.asCall}>{text}</pre>
       <div className="acts end"><CopyButton value={text}>{({ copied, copy }) => <Button variant="default" onClick={copy}>{copied ? t.copied : t.copy}</Button>}</CopyButton></div>
     </Modal>
   )

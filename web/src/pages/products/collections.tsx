@@ -24,7 +24,7 @@ export function Collections() {
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {list.data?.data.length === 0 && <Blank title={t.g.noCollections}><p>{t.g.noCollectionsHelp}</p></Blank>}
       <ul className="life">{list.data?.data.map((c) => <One key={c.id} collection={c} />)}</ul>
-      {adds && <Add close={() => setAdds(false)} />}
+      {adds && <NewCollection close={() => setAdds(false)} />}
     </>
   )
 }
@@ -43,7 +43,7 @@ function One({ collection: c }: { collection: Collection }) {
   )
 }
 
-function Add({ close }: { close: () => void }) {
+export function NewCollection({ close, made }: { close: () => void; made?: (collection: Collection) => void }) {
   const { t } = useText()
   const [name, setName] = useState('')
   const [picked, setPicked] = useState<Map<string, string>>(new Map())
@@ -51,9 +51,16 @@ function Add({ close }: { close: () => void }) {
   const [wrong, setWrong] = useState(false)
   const found = useQuery(products.found(typed))
   const names = new Map([...picked, ...(found.data?.products ?? []).map((p): [string, string] => [p.id, p.name || p.source_id || p.id])])
-  const save = useMutation({ ...collections.make, onSuccess: close })
+  const save = useMutation({
+    ...collections.make,
+    onSuccess: (collection) => {
+      made?.(collection)
+      close()
+    },
+  })
   const submit = (e: FormEvent) => {
     e.preventDefault()
+    e.stopPropagation() // the dialog may stand in the form of a campaign
     setWrong(picked.size === 0)
     if (picked.size > 0) save.mutate({ name: name.trim(), products: [...picked.keys()] })
   }

@@ -1,0 +1,73 @@
+import { Button, Checkbox, Modal, TextInput } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
+import { useNavigate } from '@tanstack/react-router'
+import { useState, type FormEvent } from 'react'
+import { Refused } from '../../api/client'
+import { start, unsaved, withCode } from '../../api/drafts'
+import { DayInput } from '../../day-input'
+import { useFormat } from '../../format'
+import { Failed } from '../../parts'
+import { useText } from '../../text'
+import { blank, type Form } from './form'
+import { problemsOf, type Problems } from './problems'
+import { useSentence } from './sentence'
+import { TakesOff } from './steps'
+import './offers.css'
+
+const begun: Form = { ...blank, kind: 'shared', capped: 'no', ends: 'never', uses: 'ever', person: 'ever', personSome: '1', budgeted: 'no' }
+
+/** Makes and starts a campaign that has one code, and is called like it. What the wizard asks beside that is left open. */
+export default function NewCodeDialog({ close }: { close: () => void }) {
+  const { t } = useText()
+  const f = useFormat()
+  const sentence = useSentence()
+  const navigate = useNavigate()
+  const [form, setForm] = useState(begun)
+  const [wrong, setWrong] = useState<Problems>({})
+  const begin = useMutation({ ...start, onSuccess: (_, { id }) => navigate({ to: '/campaigns/$id', params: { id } }) })
+  const make = useMutation({
+    ...withCode,
+    onSuccess: (id) => begin.mutate({ form, id }),
+    onError: (e) => e instanceof Refused && e.answer?.key === 'duplicate_found' && setWrong({ text: t.plan.taken }),
+  })
+  const set = (changes: Partial<Form>) => {
+    setForm({ ...form, ...changes })
+    setWrong({})
+    make.reset()
+  }
+  const submit = (e: FormEvent<HTMLFormElement>) => {
+    e.preventDefault()
+    if (make.data) return begin.mutate({ form, id: make.data })
+    const found: Problems = Object.assign({}, ...[2, 3, 4, 5].map((step) => problemsOf(step, form, t, f)))
+    if (e.currentTarget.querySelector('[type=date]:invalid')) found.end = t.halfDay // it would be taken for no end
+    else if (found.end) found.end = t.plan.dayOver
+    setWrong(found)
+    if (Object.keys(found).length === 0) make.mutate({ form, zone: f.zone, amount: f.amount })
+  }
+  const toWizard = () => {
+    unsaved.keep(form)
+    void navigate({ to: '/campaigns/new', search: { step: 1, draft: '', from: '' } })
+  }
+  const error = wrong.text ? undefined : (make.error ?? begin.error)
+  return (
+    <Modal opened onClose={close} centered title={t.plan.newCode} closeButtonProps={{ 'aria-label': t.close }}>
+      <form className="form wide" noValidate onSubmit={submit}>
+        <fieldset className="form wide bare" disabled={make.isSuccess}>
+          <TextInput label={t.plan.code} description={t.plan.codeHelp} value={form.text} error={wrong.text} maxLength={128} autoComplete="off" spellCheck={false} data-autofocus
+            onChange={(e) => set({ text: e.currentTarget.value, name: e.currentTarget.value })} />
+          <TakesOff form={form} wrong={wrong} set={set} />
+          <DayInput label={t.plan.lastDay} value={form.end.date} error={wrong.end} min="1000-01-01" onDay={(date) => set({ ends: date ? 'at' : 'never', end: { ...blank.end, date } })} />
+          <TextInput label={t.plan.uses} value={form.usesMany} error={wrong.usesMany && t.plan.badUses} inputMode="numeric" autoComplete="off"
+            onChange={(e) => set({ uses: e.currentTarget.value.trim() ? 'many' : 'ever', usesMany: e.currentTarget.value })} />
+          <Checkbox label={t.plan.onceEach} description={t.o.personHelp} checked={form.person === 'some'} onChange={(e) => set({ person: e.currentTarget.checked ? 'some' : 'ever' })} />
+        </fieldset>
+        <p className="dim">{sentence(form) || t.plan.newCodeLead}</p>
+        {error && <Failed error={error} />}
+        <div className="acts end">
+          {!make.isSuccess && <Button variant="default" onClick={toWizard}>{t.plan.more}</Button>}
+          <Button type="submit" loading={make.isPending || begin.isPending}>{t.plan.make}</Button>
+        </div>
+      </form>
+    </Modal>
+  )
+}
