@@ -1,7 +1,7 @@
 import { Button, Skeleton } from '@mantine/core'
 import { useDocumentTitle } from '@mantine/hooks'
 import { IconAlertTriangle, IconCheck, IconInfoCircle } from '@tabler/icons-react'
-import { lazy, Suspense, type ReactNode } from 'react'
+import { lazy, Suspense, useEffect, useState, type ReactNode } from 'react'
 import { Refused } from './api/client'
 import { useSaid } from './said'
 import { useText } from './text'
@@ -44,10 +44,16 @@ type Tone = 'plain' | 'ok' | 'warn' | 'bad'
 
 export function Note({ tone = 'plain', action, children }: { tone?: Tone; action?: ReactNode; children: ReactNode }) {
   const Icon = tone === 'ok' ? IconCheck : tone === 'plain' ? IconInfoCircle : IconAlertTriangle
+  // A screen reader says what comes into a status, and not a status that comes with its text.
+  const [heard, setHeard] = useState(false)
+  useEffect(() => {
+    const soon = setTimeout(() => setHeard(true), 100)
+    return () => clearTimeout(soon)
+  }, [])
   return (
     <div className={`note ${tone}`} role={tone === 'bad' ? 'alert' : 'status'}>
       <Icon size={20} stroke={1.8} aria-hidden="true" />
-      <div>{children}</div>
+      <div inert={tone === 'ok' && !heard}>{children}</div>
       {action}
     </div>
   )

@@ -3,17 +3,19 @@ import { useDisclosure } from '@mantine/hooks'
 import { IconHistory, IconMail, IconActivity, IconAlertTriangle, IconArrowsExchange, IconBolt, IconBuildingStore, IconCalendarRepeat, IconChevronDown, IconFileImport, IconFlask, IconListCheck, IconGift, IconHome, IconInbox, IconKey, IconLanguage, IconLogout, IconMapPin, IconMenu2, IconMoon, IconReceipt, IconServer, IconSettings, IconShieldCheck, IconShoppingBag, IconSpeakerphone, IconStack2, IconStackPush, IconSun, IconTicket, IconUser, IconUserHeart, IconUsers, IconWebhook } from '@tabler/icons-react'
 import { useQuery } from '@tanstack/react-query'
 import { Link, Outlet, useMatches, useRouterState } from '@tanstack/react-router'
-import { useEffect, type MouseEvent } from 'react'
+import { useEffect, type MouseEvent, type ReactNode } from 'react'
 import { chooseProject, chosenProject } from './api/client'
 import * as projects from './api/projects'
 import * as requests from './api/requests'
 import * as session from './api/session'
+import { useFocusFollowsPage, useFocusIsKept } from './focus'
 import { useFormat } from './format'
 import { Find } from './pages/service/find'
 import { Mark, PageHead } from './parts'
 import { useMay, useProject, useSession } from './session'
 import { useText } from './text'
 import { languages } from './text/speech'
+import { Worked } from './worked'
 
 // A page stands behind a right; who has not the right does not see the page.
 const groups = [
@@ -42,6 +44,10 @@ const groups = [
   { title: 'runningIt', items: [
     ['jobs', '/jobs', IconFileImport, 'offers'],
     ['team', '/team', IconUsers, 'access'],
+    ['audit', '/audit', IconHistory, 'audit'],
+    ['settings', '/settings', IconSettings, 'project'],
+  ] },
+  { title: 'technical', items: [
     ['keys', '/keys', IconKey, 'access'],
     ['projects', '/projects', IconBuildingStore, 'access'],
     ['mail', '/mail', IconMail, 'access'],
@@ -49,8 +55,6 @@ const groups = [
     ['webhooks', '/webhooks', IconWebhook, 'access'],
     ['sinks', '/queues', IconStackPush, 'access'],
     ['guard', '/guard', IconShieldCheck, 'access'],
-    ['audit', '/audit', IconHistory, 'audit'],
-    ['settings', '/settings', IconSettings, 'project'],
     ['nodes', '/servers', IconServer, 'nodes'],
   ] },
 ] as const
@@ -86,6 +90,13 @@ function Waits() {
   return waiting ? <i><span aria-hidden="true">{waiting}</span><span className="hidden">, {t.rq.inMenu(waiting)}</span></i> : null
 }
 
+/** Pages under a title. What few people need is folded, so that the menu fits on a laptop; it opens for a page of its own. */
+function Group({ title, folds, pages, children }: { title: string; folds: boolean; pages: string[]; children: ReactNode }) {
+  const here = useRouterState({ select: (s) => pages.includes(s.location.pathname) })
+  if (!folds) return <div><h2>{title}</h2>{children}</div>
+  return <details open={here}><summary>{title}<IconChevronDown size={14} stroke={1.8} aria-hidden="true" /></summary>{children}</details>
+}
+
 function Nav({ onGo }: { onGo?: () => void }) {
   const { t } = useText()
   const sees = useSees()
@@ -96,12 +107,11 @@ function Nav({ onGo }: { onGo?: () => void }) {
       {groups.map((g) => {
         const items = g.items.filter(([, to]) => sees(to) && (to !== '/requests' || asks))
         return items.length > 0 && (
-          <div key={g.title}>
-            <h2>{t[g.title]}</h2>
+          <Group key={g.title} title={t[g.title]} folds={g.title === 'technical' && items.length > 2} pages={items.map(([, to]) => to)}>
             {items.map(([name, to, Icon]) => (
               <Link key={to} to={to} onClick={onGo} activeProps={{ 'aria-current': 'page' }}><Icon size={17} stroke={1.6} aria-hidden="true" />{t[name]}{to === '/requests' && <Waits />}</Link>
             ))}
-          </div>
+          </Group>
         )
       })}
     </nav>
@@ -164,6 +174,8 @@ export function Shell() {
   const shown = (match?.fullPath ?? '').replace('$id', id === 'new' ? 'new' : '$id')
   const loads = useRouterState({ select: (s) => s.isLoading })
   const pages = groups.flatMap((g) => g.items.filter(([, to]) => sees(to)).map(([name, to]) => ({ name: t[name], to })))
+  useFocusFollowsPage()
+  useFocusIsKept()
   if (shown === '/live/$id' && sees(shown)) return <main className="wall" id="page" tabIndex={-1}><Outlet /></main> // a wall has no menu
   const title = <div className="project"><Mark /><Projects name={project?.name} /></div>
   return (
@@ -178,6 +190,7 @@ export function Shell() {
         </header>
         <main className="page" id="page" tabIndex={-1} aria-busy={loads}>{sees(shown) ? <Outlet /> : <PageHead title={t.notYours} lead={t.notYoursWhy} />}</main>
       </div>
+      <Worked />
       <Drawer opened={open} onClose={menu.close} size={280} title={project?.name} closeButtonProps={{ 'aria-label': t.close }}><Nav onGo={menu.close} /><You /></Drawer>
     </>
   )

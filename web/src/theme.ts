@@ -17,4 +17,5 @@ export const theme = createTheme({
   defaultRadius: 6,
   cursorType: 'pointer',
   respectReducedMotion: true,
+  components: { InputError: { defaultProps: { role: 'alert' } } }, // a screen reader says what is wrong in a field, wherever the focus is
 })

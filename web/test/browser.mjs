@@ -55,6 +55,31 @@ export async function opened(page) {
   return box
 }
 
+/** Counts what a page asks, and gives a function that waits until all is answered and shown: nothing waits for the clock. */
+export function settler(page) {
+  const open = new Set()
+  page.on('request', (r) => !/\/stream\b/.test(r.url()) && open.add(r))
+  page.on('domcontentloaded', () => open.clear()) // what the document before has asked may never end
+  for (const end of ['requestfinished', 'requestfailed']) page.on(end, (r) => open.delete(r))
+  return async () => {
+    for (let quiet = 0; quiet < 2; quiet = open.size > 0 ? 0 : quiet + 1) { // an answer may lead to the next question
+      while (open.size > 0) await new Promise((done) => setTimeout(done, 5)) // polls a state
+      await page.waitForFunction(() => document.querySelector('main h1') && !document.querySelector('main[aria-busy=true], main [aria-busy=true]'))
+      await page.evaluate(() => new Promise((done) => requestIdleCallback(done, { timeout: 50 })))
+    }
+  }
+}
+
+/** Two addresses are of one page if only the thing differs that it shows. */
+export const kind = (path) => path.replace(/[?].*/, '').replace(/\/(campaigns|codes|customers|orders|redemptions|rules|jobs|live)\/(?!new|calendar|import)[^/]+/, '/$1/*')
+
+/** What breaks these rules of axe, however slightly. */
+export async function breaks(page, rules) {
+  if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe)
+  const found = await page.evaluate((values) => globalThis.axe.run({ runOnly: { type: 'rule', values } }), rules)
+  return found.violations.flatMap((v) => v.nodes.map((n) => `${v.id}: ${n.html.slice(0, 200)}`))
+}
+
 /** What a page is like for those who do not see it as we do, and on a phone. */
 export async function examine(page, name) {
   const size = page.viewportSize()

@@ -1,15 +1,12 @@
 // Every page as every role: nothing is refused, offered in vain, or empty where a part is not allowed.
-import { address, asks, expect, owner, person, test } from './browser.mjs'
+import { address, asks, expect, kind, owner, person, settler, test } from './browser.mjs'
 
 const roles = ['admin', 'marketer', 'support', 'finance', 'analyst', 'till', 'auditor']
 const notYours = 'Your role does not have this page'
 
-/** Counts what a page asks, so that nothing waits for the clock. What the server refuses is wrong. */
+/** What the server refuses is wrong. */
 function watch(page, role) {
-  const open = new Set()
   const at = () => `${role} at ${new URL(page.url()).pathname}`
-  page.on('request', (r) => !/\/stream\b/.test(r.url()) && open.add(r))
-  for (const end of ['requestfinished', 'requestfailed']) page.on(end, (r) => open.delete(r))
   page.on('response', (r) => expect(`${at()}: ${r.request().method()} ${r.url().replace(address, '')} gets ${r.status()}`, r.status() < 400))
   // What changes something is asked with nothing in it, or of nothing: the answer says whether this role may, and all stays as it is.
   void page.route((url) => /\/(v1|staff)\//.test(url.pathname), async (route) => {
@@ -22,13 +19,7 @@ function watch(page, role) {
     expect(`${at()}: a button asks ${r.method()} ${pathname}, which gets ${answer.status()}`, answer.status() !== 403)
     return route.abort()
   })
-  return async () => {
-    for (let quiet = 0; quiet < 2; quiet = open.size > 0 ? 0 : quiet + 1) { // an answer may lead to the next question
-      while (open.size > 0) await new Promise((done) => setTimeout(done, 5)) // polls a state
-      await page.waitForFunction(() => document.querySelector('main h1') && !document.querySelector('main[aria-busy=true], main [aria-busy=true]'))
-      await page.evaluate(() => new Promise((done) => requestIdleCallback(done, { timeout: 50 })))
-    }
-  }
+  return settler(page)
 }
 
 /** What is wrong with the page that is shown, and where it leads. */
@@ -59,9 +50,6 @@ const go = (page, to) => page.evaluate((path) => {
   history.pushState({}, '', path)
   dispatchEvent(new PopStateEvent('popstate'))
 }, to)
-
-/** Two addresses are of one page if only the thing differs that it shows. */
-const kind = (path) => path.replace(/[?].*/, '').replace(/\/(campaigns|codes|customers|orders|redemptions|rules|jobs|live)\/(?!new|calendar|import)[^/]+/, '/$1/*')
 
 /** Presses each button once that is there, by its name, until no new one comes. */
 async function pressAll(buttons, pressed, place, then) {

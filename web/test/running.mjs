@@ -73,6 +73,7 @@ await test(async () => {
   })
   await new Promise((done) => shop.listen(0, '127.0.0.1', done))
   shop.unref() // a failure ends the test
+  await olga.getByText('Technical').click()
   await olga.getByRole('link', { name: 'Webhooks' }).click()
   await olga.getByRole('heading', { name: 'Nobody listens yet' }).waitFor()
   await olga.getByRole('button', { name: 'New webhook' }).click()

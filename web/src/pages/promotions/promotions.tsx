@@ -48,7 +48,7 @@ function Tiers() {
       {list.data && groups.length === 0 && <Blank title={t.p.none}><p>{t.p.noneHelp}</p></Blank>}
       {!list.error && (!list.data || groups.length > 0) && (
         <table className="stack">
-          <thead><tr><th>{t.p.offer}</th><th>{t.state}</th><th className="num">{t.p.used}</th><th className="num">{t.p.given}</th><th /></tr></thead>
+          <thead><tr><th>{t.p.offer}</th><th>{t.state}</th><th className="num">{t.p.used}</th><th className="num">{t.p.given}</th><th><span className="hidden">{t.change}</span></th></tr></thead>
           <tbody aria-busy={!list.data}>
             {!list.data && <Waiting columns={5} rows={3} />}
             {groups.flatMap((group) => group.map((tier, i) => <TierRow key={tier.id} tier={tier} place={[i, group.length]} busy={put.isPending} move={move(group, i)} />))}

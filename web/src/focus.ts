@@ -1,0 +1,84 @@
+import { useRouterState } from '@tanstack/react-router'
+import { useEffect, useRef } from 'react'
+
+const inDialog = (e: Element) => e.closest('[role=dialog]') !== null
+const isLost = () => document.activeElement === null || document.activeElement === document.body
+
+/** Gives the focus to what is no control, for as long as it keeps it. */
+function rest(on: HTMLElement) {
+  if (!on.hasAttribute('tabindex')) {
+    on.tabIndex = -1
+    on.addEventListener('blur', () => on.removeAttribute('tabindex'), { once: true })
+  }
+  on.focus({ preventScroll: true })
+}
+
+let titleAwaited = false
+
+/** To the title of the page, which a screen reader then says; to the page, until it has one. */
+function focusTitle() {
+  const page = document.getElementById('page')
+  const title = page?.querySelector('h1')
+  titleAwaited = !title
+  if (page) rest(title ?? page)
+}
+
+/** What lies around an element inside the page, the nearest first. */
+const around = (e: HTMLElement): HTMLElement[] => (e.parentElement?.matches('main *') ? [e.parentElement, ...around(e.parentElement)] : [])
+
+/** Takes the focus along to another page, unless that has put it into a field of its own. */
+export function useFocusFollowsPage() {
+  const path = useRouterState({ select: (s) => s.resolvedLocation?.pathname })
+  const before = useRef(path)
+  useEffect(() => {
+    const was = before.current
+    before.current = path
+    if (was === undefined || was === '/' || was === path) return // the first page begins at its top, as any document does
+    if (!document.activeElement?.matches('main :is(input, textarea, select)')) focusTitle()
+  }, [path])
+}
+
+/**
+ * A browser drops the focus when its element goes, and when a button is disabled while it waits for the server.
+ * This gives it back: to the button when it works again, to what had opened a dialog that is gone, and else to the
+ * part of the page in which it was.
+ */
+export function useFocusIsKept() {
+  useEffect(() => {
+    let last: HTMLElement | undefined
+    let lastInDialog = false
+    let opener: HTMLElement | undefined
+    let waited = false
+    let parts: HTMLElement[] | undefined // around what has the focus, if that is in the page
+    const focused = ({ target }: FocusEvent) => {
+      if (!(target instanceof HTMLElement)) return
+      last = target
+      lastInDialog = inDialog(target)
+      waited = false
+      parts = target.closest('main') ? around(target) : undefined
+      if (!lastInDialog && !target.closest('[role=menu]')) opener = target
+    }
+    const changed = () => {
+      if (last?.matches(':disabled')) waited = true
+      if (titleAwaited && document.activeElement?.id === 'page') focusTitle()
+      if (!last || !isLost()) return
+      if (last.isConnected) {
+        if (waited && !last.matches(':disabled')) last.focus({ preventScroll: true })
+      } else if (lastInDialog && !document.querySelector('[role=dialog]')) {
+        if (opener?.isConnected) opener.focus({ preventScroll: true })
+        else focusTitle()
+      } else if (parts) {
+        const part = last.localName !== 'h1' && parts.find((one) => one.isConnected && one.checkVisibility())
+        if (part) rest(part)
+        else focusTitle()
+      }
+    }
+    const observer = new MutationObserver(changed)
+    observer.observe(document.body, { subtree: true, childList: true, attributeFilter: ['disabled'] })
+    document.addEventListener('focusin', focused)
+    return () => {
+      observer.disconnect()
+      document.removeEventListener('focusin', focused)
+    }
+  }, [])
+}
