@@ -26,17 +26,20 @@ var dryRun = []place{
 	{"../jobs/study*.go", nil}, {"../jobs/origin_rows.go", nil},
 }
 
-// elsewhere they are read more rarely. go test -v lists what is English there.
+// elsewhere the server refuses people and programs alike.
 var elsewhere = []place{
 	{"../jobs/generate.go", nil}, {"../jobs/campaigns.go", nil}, {"../jobs/work.go", nil}, {"../jobs/import.go", nil},
 	{"../staff/password.go", nil}, {"../engine/internal/offers/refuse.go", nil},
-	{"../wire/*.go", []string{"fieldErr"}}, {"../engine/internal/*/*.go", []string{"Field", "Fail", "tooManyFor"}}, {"../httpapi/*.go", []string{"refuse", "refuseField"}},
+	{"../wire/*.go", []string{"fieldErr"}}, {"../engine/internal/*/*.go", []string{"Field", "Fail", "Refused", "UntilHelped", "NewError", "tooManyFor", "conflict", "giveUpMail"}},
+	{"../httpapi/*.go", []string{"refuse", "refuseField", "NewError"}}, {"../jobs/*.go", []string{"NewError"}},
 }
 
 const (
 	germanFiles = "src/text/said/*.ts"
 	// unsaidFile lists what only looks like a sentence: names of columns, formats, lists of words.
 	unsaidFile = "testdata/unsaid.txt"
+	// programsFile lists what no page can cause, a sentence a line. It is kept by hand: each line is a decision.
+	programsFile = "testdata/for_programs.txt"
 )
 
 // Without it a new sentence of the server stands in English in the German console, and nobody knows. Write it
@@ -50,11 +53,6 @@ func TestWhatTheServerSaysIsInGerman(t *testing.T) {
 	for _, sentence := range serverSentences(t, dryRun) {
 		if !german[sentence] {
 			unsaid = append(unsaid, sentence)
-		}
-	}
-	for _, sentence := range serverSentences(t, elsewhere) {
-		if !german[sentence] {
-			t.Logf("English in the German console: %q", sentence)
 		}
 	}
 	text := strings.Join(unsaid, "\n") + "\n"
@@ -76,6 +74,27 @@ func TestWhatTheServerSaysIsInGerman(t *testing.T) {
 	}
 	if string(noted) != text && !t.Failed() {
 		t.Errorf("%s lists what is German by now, or is gone: SCRIP_WRITE=1 go test ./web writes it", unsaidFile)
+	}
+}
+
+// Without it a refusal that is added anywhere in the server reaches a German reader in English.
+func TestEachRefusalIsInGermanOrForPrograms(t *testing.T) {
+	german := germanSentences(t)
+	noted, err := os.ReadFile(programsFile)
+	if err != nil {
+		t.Fatal(err)
+	}
+	forPrograms := strings.Split(strings.TrimSpace(string(noted)), "\n")
+	all := serverSentences(t, elsewhere)
+	for _, sentence := range all {
+		if !german[sentence] && !slices.Contains(forPrograms, sentence) {
+			t.Errorf("no German for %q: write it into %s, or into %s if no page can cause it", sentence, germanFiles, programsFile)
+		}
+	}
+	for _, sentence := range forPrograms {
+		if german[sentence] || !slices.Contains(all, sentence) {
+			t.Errorf("%s has %q, which is German by now, or is gone", programsFile, sentence)
+		}
 	}
 }
 

@@ -36,6 +36,20 @@ export const office: Record<string, string> = {
   'The job has drawn no PINs: generate codes with draw_pin': 'Die Aufgabe hat keine PINs gezogen: Machen Sie Codes mit PIN',
   'The job has not ended. Its PINs are there when it has': 'Die Aufgabe läuft noch. Ihre PINs gibt es, wenn sie fertig ist',
 
+  // Names for customers, branches and releases.
+  'must have at most {} languages': 'darf höchstens {1} Sprachen haben',
+  'must have names by the tags of their languages, as de or pt-BR': 'muss Namen nach Sprachen wie de oder pt-BR haben',
+  'has more than {} entries': 'hat mehr als {1} Einträge',
+  'has one who is at another till, and has to be taken off there first: {}': 'nennt jemanden, der an einer anderen Kasse ist und dort erst ausgetragen werden muss: {1}',
+  'must be a day of this century, such as 2026-11-30': 'muss ein Tag in diesem Jahrhundert sein, wie 2026-11-30',
+  'needs a branch, and the project has none': 'braucht eine Filiale, und das Projekt hat keine',
+  'No server is there to carry it out': 'Es ist kein Server da, der es ausführt',
+  'Nothing has been refused for want of a release': 'Es wurde nichts abgelehnt, weil eine Freigabe fehlt',
+  'The files of the campaign kept changing under the request; try again': 'Die Dateien der Kampagne haben sich dabei geändert; versuchen Sie es noch einmal',
+  'This version has no {}': 'Das gibt es in dieser Version nicht: {1}',
+  'must be 0 or more, or null for no release': 'muss 0 oder mehr sein, oder leer für keine Freigabe',
+  'must be a text of at most {} characters': 'muss ein Text mit höchstens {1} Zeichen sein',
+
   // Files and jobs.
   '(line {}, column {}: {})': '(Zeile {1}, Spalte {2}: {3})',
   'A larger memory budget helps: --memory-budget and a restart, or in a cluster scrip cluster memory-budget': 'Mehr Speicher hilft: --memory-budget und ein Neustart, im Cluster scrip cluster memory-budget',
