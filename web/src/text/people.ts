@@ -60,6 +60,11 @@ export const en = {
     closed: 'closed', branch_id: 'branch', branch_ids: 'branches', key_ids: 'keys', member_ids: 'cashiers', start_date: 'begins', validation_rules: 'validation rules',
     description: 'description', disabled: 'disabled', email: 'e-mail address', phone: 'phone', metadata: 'notes', limits: 'limits', rules: 'conditions', time_zone: 'time zone', category: 'category', draft: 'draft', type: 'kind',
     redemptions: 'uses', reason: 'reason', status: 'state', url: 'address', events: 'events', subject: 'subject', body: 'text', scopes: 'rights', networks: 'networks', banner: 'banner', pattern: 'look of codes',
+    campaign_type: 'kind of campaign', effect: 'off what', evaluation: 'way of calculating', display_name: 'name for customers',
+  } as Record<string, string>,
+  auditValues: {
+    DISCOUNT_COUPONS: 'discount codes', GIFT_VOUCHERS: 'gift cards', PROMOTION: 'without a code', LOYALTY_PROGRAM: 'loyalty program', REFERRAL_PROGRAM: 'referrals', DISCOUNT_VOUCHER: 'discount code', GIFT_VOUCHER: 'gift card', LOYALTY_CARD: 'loyalty card',
+    STATIC: 'fixed', AUTO_UPDATE: 'grows by itself', PERCENT: 'per cent', AMOUNT: 'amount', APPLY_TO_ORDER: 'the whole order', APPLY_TO_ITEMS: 'certain products', unlimited: 'unlimited',
   } as Record<string, string>,
   auditAreas: {
     campaign: 'Campaigns', voucher: 'Codes and balances', vouchers: 'Many codes at once', validation_rule: 'Rules', promotion_tier: 'Promotions', product: 'Products', segment: 'Segments',
@@ -193,6 +198,11 @@ export const de: typeof en = {
     closed: 'geschlossen', branch_id: 'Filiale', branch_ids: 'Filialen', key_ids: 'Schlüssel', member_ids: 'Kassenkräfte', start_date: 'beginnt', validation_rules: 'Validierungsregeln',
     description: 'Beschreibung', disabled: 'gesperrt', email: 'E-Mail-Adresse', phone: 'Telefon', metadata: 'Notizen', limits: 'Grenzen', rules: 'Bedingungen', time_zone: 'Zeitzone', category: 'Kategorie', draft: 'Entwurf', type: 'Art',
     redemptions: 'Einlösungen', reason: 'Grund', status: 'Stand', url: 'Adresse', events: 'Ereignisse', subject: 'Betreff', body: 'Text', scopes: 'Rechte', networks: 'Netze', banner: 'Banner', pattern: 'Aussehen der Codes',
+    campaign_type: 'Art der Kampagne', effect: 'worauf', evaluation: 'Rechenweise', display_name: 'Name für Kunden',
+  },
+  auditValues: {
+    DISCOUNT_COUPONS: 'Rabattcodes', GIFT_VOUCHERS: 'Geschenkkarten', PROMOTION: 'ohne Code', LOYALTY_PROGRAM: 'Treueprogramm', REFERRAL_PROGRAM: 'Empfehlungen', DISCOUNT_VOUCHER: 'Rabattcode', GIFT_VOUCHER: 'Geschenkkarte', LOYALTY_CARD: 'Treuekarte',
+    STATIC: 'fest', AUTO_UPDATE: 'wächst von selbst', PERCENT: 'Prozent', AMOUNT: 'Betrag', APPLY_TO_ORDER: 'die ganze Bestellung', APPLY_TO_ITEMS: 'bestimmte Produkte', unlimited: 'unbegrenzt',
   },
   auditAreas: {
     campaign: 'Kampagnen', voucher: 'Codes und Guthaben', vouchers: 'Viele Codes auf einmal', validation_rule: 'Regeln', promotion_tier: 'Aktionen', product: 'Produkte', segment: 'Segmente',

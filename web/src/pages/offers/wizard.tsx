@@ -122,7 +122,7 @@ function Wizard({ first, stored, offered }: Props) {
       <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={form.name.trim() || t.o.newCampaign} state={saved && <span className="state">{t.o.draft}</span>} lead={sentence(form)}>
         {isDone(1) && isDone(2) && <Button variant="default" leftSection={<IconCode size={16} stroke={1.6} />} onClick={box.open}>{t.o.asCall}</Button>}
       </PageHead>
-      {again && <Note action={<Button variant="default" onClick={() => { unsaved.forget(); setForm(blank); setAgain(false) }}>{t.o.beginAnew}</Button>}>{t.o.offeredAgain}</Note>}
+      {again && !saved && <Note action={<Button variant="default" onClick={() => { unsaved.forget(); setForm(blank); setAgain(false) }}>{t.o.beginAnew}</Button>}>{t.o.offeredAgain}</Note>}
       <div className="wizard">
         <nav aria-label={t.o.steps}>
           <ol className="steps">

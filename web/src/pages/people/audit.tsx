@@ -60,6 +60,9 @@ export function Audit() {
   )
 }
 
+/** Fields whose values are words of the API, and nobody's own. */
+const isWord = (field: string) => /(type|effect|quantity)$/.test(field)
+
 /** What stood in each field before, and what stands there after. */
 export function Changes({ entry }: { entry: AuditEntry }) {
   const { t } = useText()
@@ -68,7 +71,7 @@ export function Changes({ entry }: { entry: AuditEntry }) {
     if (field === 'role' && typeof value === 'string') return (t.roles as Record<string, string>)[value] ?? t.keyRoles[value] ?? value
     if (typeof value === 'number') return currency ? f.money(value, currency) : f.count(value)
     if (typeof value === 'boolean') return value ? t.auditYes : t.auditNo
-    return typeof value === 'string' && /^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(value) ? f.time(value) : String(value)
+    return typeof value === 'string' && /^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(value) ? f.time(value) : isWord(field) ? (t.auditValues[String(value)] ?? String(value)) : String(value)
   }
   return (
     <ul className="changes">
