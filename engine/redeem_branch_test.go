@@ -272,3 +272,15 @@ func TestAChangedOrderCountsAsItIsNow(t *testing.T) {
 	_, err = w.saleAs(one)
 	w.wants(err, wire.KeyQuantityExceeded)
 }
+
+// Without this each redemption of a shop that has no tills pays for those of others.
+func TestToBeNowhereAllocatesNothing(t *testing.T) {
+	w := twoBranches(t, "")
+	v := w.core.Catalog.View()
+	allocs := testing.AllocsPerRun(1000, func() {
+		if at, err := w.core.SpotOf(&w.c, v); err != nil || at.Branch != 0 {
+			t.Fatal(at, err)
+		}
+	})
+	same(t, "allocations", allocs, 0)
+}
