@@ -12,7 +12,7 @@ async function stock(olga) {
   await post('campaigns', { name: 'Boots 20', voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 20, applicable_to }, redemption: { quantity: 1 } } })
   for (const code of ['BOOTS-9HWD', 'BOOTS-SUM1', 'BOOTS-RACE']) await post(`campaigns/Boots 20/vouchers/${code}`, {})
   const from60 = await post('validation-rules', { name: 'Shoes for 60', rules: { 1: { name: 'order.items.any', conditions: { $is: applicable_to }, rules: { 1: { name: 'order.items.aggregated_amount', conditions: { $more_than_or_equal: [6000] } } } } } })
-  await post('campaigns', { name: 'Warm feet', validation_rules: [from60.id], voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 1500 } } })
+  await post('campaigns', { name: 'Warm feet', validation_rules: [from60.id], voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 1500 }, redemption: { quantity: null } } })
   await post('campaigns/Warm feet/vouchers/WARM-4LXP', {})
   await post('vouchers/CARD-3TVA', { type: 'GIFT_VOUCHER', gift: { amount: 1840 } })
   await post('vouchers/SHIP-FREE', { discount: { type: 'UNIT', unit_off: 1, unit_type: 'prod_5h1pp1ng', effect: 'ADD_MISSING_ITEMS' } })
