@@ -45,7 +45,10 @@ type BeyondLimitQuery struct {
 // BeyondLimit lists what shops have given, and what could not be redeemed.
 func (e *Offers) BeyondLimit(ctx context.Context, c core.Call, q BeyondLimitQuery) (*wire.List[wire.BeyondLimit], error) {
 	show := func(_ catalog.View, d *catalog.Document) wire.BeyondLimit {
-		entry, _ := beyondOf(d) // one that a later version wrote has its id and its dates
+		entry, err := beyondOf(d)
+		if err != nil {
+			e.core.WarnSeldom(beyondKind.Name, "an entry of what was sold beyond the limit cannot be read, and is listed with its id and dates alone", "id", d.ID, "error", err)
+		}
 		return entry.BeyondLimit
 	}
 	var match func(*catalog.Document) bool

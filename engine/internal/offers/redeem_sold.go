@@ -27,7 +27,20 @@ func (e *Offers) redeemSold(ctx context.Context, c *core.Call, req *wire.RedeemR
 	if again {
 		_, err = e.tellSold(ctx, c, req, out, false)
 	}
+	if err == nil && len(out.Redemptions) == 0 {
+		err = e.releaseSold(ctx, c, req)
+	}
 	return err
+}
+
+// releaseSold lets go what the cart has reserved of codes that went beyond: there is no redemption that ends its session.
+func (e *Offers) releaseSold(ctx context.Context, c *core.Call, req *wire.RedeemRequest) error {
+	if req.Session == nil || req.Session.Key == "" {
+		return nil
+	}
+	own := *c
+	own.Key = "" // of the sale
+	return e.EndSession(ctx, own, req.Session.Key)
 }
 
 // tellSold redeems what can be, and lists the rest. again: nothing was redeemed, and the list has new entries. The same request may
