@@ -69,8 +69,9 @@ export class Scrip {
   async quote(cart: Cart, asking: Asking & { last?: Quote | null } = {}): Promise<Quote> {
     const scoped = { ...asking, scope: asking.scope ?? {} }
     const { asked, refused: unasked } = sortOut(cart.codes, asking.language)
-    const quote = await this.guarded('a cart', () => this.answered(cart, asked, scoped)) ?? this.kept({ ...cart, codes: asked }, asking)
-    return { ...quote, refused: [...quote.refused, ...unasked] }
+    const answered = await this.guarded('a cart', () => this.answered(cart, asked, scoped))
+    const quote = answered ?? this.kept({ ...cart, codes: asked }, asking)
+    return { ...quote, refused: [...quote.refused, ...unasked], ...!answered && cart.placed ? { unanswered: true } : {} }
   }
 
   /** For a cart that was merged, deleted or given up. */

@@ -94,6 +94,8 @@ export interface Refusal {
 export interface Quote {
   /** `scrip`: Scrip has answered, or there was nothing to ask. `last`: it has not, and lines keep what they had. */
   source: 'scrip' | 'last'
+  /** Scrip has not answered about a placed order. Staff can wait: an edit that adds goods would give them nothing off. */
+  unanswered?: true
   discounts: Discount[]
   gifts: Gift[]
   refused: Refusal[]

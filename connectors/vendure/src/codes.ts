@@ -3,7 +3,6 @@ import { Injectable } from '@nestjs/common'
 import { CouponCodeInvalidError, type ID, isGraphQlErrorResult, Order, OrderService, Promotion, PromotionService, type RequestContext } from '@vendure/core'
 import { around, step, within } from './around'
 import { codesOf, hasCode, sameCode } from './basket'
-import type { Refusal } from './connector'
 import { emptyCart } from './entities'
 import { Pricing, RefusedInEdit } from './pricing'
 import { ScripStore } from './store'
@@ -11,7 +10,7 @@ import { ScripStore } from './store'
 type Apply = OrderService['applyCouponCode']
 
 /** A plain object: of an instance of its own class Vendure would take the message for the key of a translation. */
-function errorOf({ code, message }: Refusal): CouponCodeInvalidError {
+function errorOf({ code, message }: RefusedInEdit['refusal']): CouponCodeInvalidError {
   return Object.assign({}, new CouponCodeInvalidError({ couponCode: code }), { message })
 }
 
@@ -108,8 +107,10 @@ export class Codes {
     // A new address or a surcharge must not move a discount.
     const sameCodes = wanted.length === order.couponCodes.length && wanted.every((code) => hasCode(order.couponCodes, code))
     const frozen = sameCodes && !input.addItems?.length && !input.adjustOrderLines?.length && !input.shippingMethodIds?.length
+    const quantityOf = (id: ID) => order.lines.find((line) => String(line.id) === String(id))?.quantity ?? 0
+    const grows = Boolean(input.addItems?.length || input.adjustOrderLines?.some((line) => line.quantity > quantityOf(line.orderLineId)))
     try {
-      return await within({ vouched: [...had, ...added], added, frozen }, () => original(ctx, input))
+      return await within({ vouched: [...had, ...added], added, frozen, grows }, () => original(ctx, input))
     } catch (error) {
       if (error instanceof RefusedInEdit) return errorOf(error.refusal)
       throw error

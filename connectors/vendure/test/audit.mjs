@@ -6,7 +6,7 @@ import { scrip, settled, world } from './rig/world.mjs'
 
 const sum = (numbers) => numbers.reduce((a, b) => a + b, 0)
 const inScrip = (order, amount) => (order.currencyCode === 'JPY' ? Math.round(amount / 100) : amount)
-const isOver = (order) => order.state === 'Cancelled' && (order.fulfillments.length === 0 || order.totalWithTax === 0)
+const isOver = (order) => order.state === 'Cancelled' && (order.fulfillments.length === 0 || order.shippingCancelled)
 const cardsOf = (order) => order.payments.filter(({ method, state }) => method === 'gift-card' && state === 'Settled')
 const paidBy = (payments) => sum(payments.map(({ amount, refunds }) => amount - sum(refunds.map(({ total }) => total))))
 
@@ -16,7 +16,8 @@ export function audit() {
     await settled()
     const { items, totalItems } = await staff.ask(`{ orders(options: { take: 200 }) { totalItems items { ${ORDER} orderPlacedAt fulfillments { state } } } }`)
     assert.equal(items.length, totalItems)
-    all = items
+    const cancelled = await world.database.sql(`SELECT "orderId" FROM shipping_line WHERE adjustments LIKE '%CANCEL_ORDER%'`)
+    all = items.map((order) => ({ ...order, shippingCancelled: cancelled.some(({ orderId }) => String(orderId) === order.id) }))
     sold = all.filter((order) => order.orderPlacedAt && !isOver(order))
     beyond = (await scrip.api('sold-beyond-limit?limit=100')).data
   })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { cartWith, merchant, staff, unitsOf } from './rig/people.mjs'
+import { cartWith, FREE_SHIPPING, merchant, ONCE, staff, unitsOf } from './rig/people.mjs'
 import { scrip, webhook } from './rig/world.mjs'
 
 export function cards() {
@@ -72,6 +72,17 @@ export function cards() {
     assert.equal((await staff.cancel(order, unitsOf(order, 'POT', 1))).state, 'Cancelled')
     await staff.refund(order.payments[0], order.subTotalWithTax)
     assert.equal(await merchant.balance('CARD-SENT'), 5000 - order.shippingWithTax)
+  })
+
+  it('the only item comes back, and its shipping was free: the code stays used, and the card gets what staff refund', async () => {
+    await merchant.card('CARD-FREE', 5000)
+    await merchant.code('SENT-FREE', FREE_SHIPPING, ONCE)
+    const order = await (await cartWith({ POT: 1 }, 'SENT-FREE')).checkOut('CARD-FREE')
+    await staff.ship(order)
+    assert.equal((await staff.cancel(order, unitsOf(order, 'POT', 1))).totalWithTax, 0)
+    assert.deepEqual([await merchant.balance('CARD-FREE'), await merchant.uses('SENT-FREE')], [5000 - order.totalWithTax, 1])
+    await staff.refund(order.payments[0], order.totalWithTax)
+    assert.deepEqual([await merchant.balance('CARD-FREE'), await merchant.uses('SENT-FREE')], [5000, 1])
   })
 
   it('5: cancelled by staff, by the provider and in Scrip, and refunded: the card is credited once', async () => {

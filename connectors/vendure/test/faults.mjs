@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { history } from './installation.mjs'
-import { cartWith, merchant, offOf, ONCE, orderWith, Shopper, staff, TEN_EUROS, TEN_PERCENT } from './rig/people.mjs'
+import { cartWith, merchant, offOf, ONCE, orderWith, Shopper, staff, TEN_EUROS, TEN_PERCENT, unitsOf, VARIANTS } from './rig/people.mjs'
 import { until } from './rig/processes.mjs'
 import { killShop, scrip, settled, startShop, webhook, world } from './rig/world.mjs'
 
@@ -48,6 +48,7 @@ export function faults() {
     await merchant.lapse(await late.cart())
     await orderWith({ POT: 1 }, 'CONTESTED')
     const regretted = await (await cartWith({ POT: 1 }, 'AWAY')).checkOut('CARD-AWAY')
+    const exchanged = await orderWith({ POT: 3 }, 'HELLO')
     await settled()
     await scrip.end('SIGTERM')
 
@@ -57,6 +58,11 @@ export function faults() {
     await staff.cancel(regretted)
     assert.equal((await staff.ask('{ scripOutbox { waiting } }')).waiting, 3)
     assert.equal((await staff.ask('{ scripConnection { ok } }')).ok, false)
+    await staff.move(exchanged, 'Modifying')
+    assert.match((await staff.modify(exchanged, { addItems: [{ productVariantId: VARIANTS.MUG, quantity: 8 }] })).message, /new goods would get no discount/)
+    assert.equal((await staff.order(exchanged)).totalWithTax, exchanged.totalWithTax)
+    await staff.move(exchanged, 'PaymentSettled')
+    assert.deepEqual(offOf(await staff.edit(exchanged, { adjustOrderLines: unitsOf(exchanged, 'POT', 1) })), { HELLO: 200 })
 
     await scrip.begin()
     assert.deepEqual([await merchant.uses('AWAY'), await merchant.uses('CONTESTED'), await merchant.balance('CARD-AWAY')], [1, 1, 500])
