@@ -34,6 +34,8 @@ type CreateCampaign struct {
 	AskPIN      string          `json:"ask_pin,omitempty" since:"3"`
 	Branches    []string        `json:"branch_ids,omitempty" since:"3"`
 	Publishing
+	DisplayName  string          `json:"display_name,omitempty" since:"3"`
+	DisplayNames json.RawMessage `json:"display_names,omitempty" since:"3"`
 	// Draft: the campaign is not enabled before SetCampaignEnabled, and says so.
 	Draft bool `json:"draft,omitempty"`
 	// Rule is the ordinal of a validation rule that the campaign follows; 0 is none.
@@ -93,6 +95,8 @@ func (b *CreateCampaign) check() error {
 	c.atLeast("session_seconds", b.SessionSeconds, 0)
 	c.raw("schedule", b.Schedule, RawBytesMax)
 	c.wordOrNone("published_for", b.PublishedFor)
+	c.text("display_name", b.DisplayName, 0, DescriptionBytesMax)
+	c.raw("display_names", b.DisplayNames, RawBytesMax)
 	c.raw("referral", b.Referral, RawBytesMax)
 	c.raw("tiers", b.Tiers, RawBytesMax)
 	c.that(len(b.MoreRules) < CampaignRulesMax, "more_rules", "too many")
@@ -156,7 +160,7 @@ func (x *txn) addCampaign(b *CreateCampaign, mint func(prefix string, campaign u
 	ordinal := uint32(x.next.campaigns.size()) + 1
 	m := &Campaign{
 		ID: mint(coupon.PrefixCampaign, ordinal), Ordinal: ordinal, Project: b.Project,
-		Name: b.Name, Description: b.Description, CampaignType: b.CampaignType, Type: b.Type,
+		Name: b.Name, Description: b.Description, DisplayName: b.DisplayName, DisplayNames: b.DisplayNames, CampaignType: b.CampaignType, Type: b.Type,
 		Category: b.Category, CategoryID: b.CategoryID, Start: b.Start, End: b.End, Active: !b.Inactive && !b.Draft, Draft: b.Draft,
 		Protected: b.Protected, Metadata: b.Metadata, Voucher: b.Voucher, VouchersCount: b.VouchersCount,
 		Limits: b.Limits, TimeZone: b.TimeZone, SessionSeconds: b.SessionSeconds, Schedule: b.Schedule, PublicCodes: b.PublicCodes,

@@ -44,6 +44,8 @@ type UpdateCampaign struct {
 	Tiers        Patch[json.RawMessage] `json:"tiers,omitzero" since:"3"`
 	Claimable    Patch[bool]            `json:"claimable,omitzero" since:"2"`
 	PublishedFor Patch[string]          `json:"published_for,omitzero"`
+	DisplayName  Patch[string]          `json:"display_name,omitzero" since:"3"`
+	DisplayNames Patch[json.RawMessage] `json:"display_names,omitzero" since:"3"`
 	// Rules are the ordinals of the validation rules that the campaign follows from now on.
 	Rules Patch[[]uint32] `json:"rules,omitzero"`
 }
@@ -90,6 +92,8 @@ func (b *UpdateCampaign) check() error {
 	c.atLeast("session_seconds", b.SessionSeconds.value, 0)
 	c.raw("schedule", b.Schedule.value, RawBytesMax)
 	c.wordOrNone("published_for", b.PublishedFor.value)
+	c.text("display_name", b.DisplayName.value, 0, DescriptionBytesMax)
+	c.raw("display_names", b.DisplayNames.value, RawBytesMax)
 	c.raw("tiers", b.Tiers.value, RawBytesMax)
 	c.that(len(b.Rules.value) <= CampaignRulesMax, "rules", "too many")
 	return c.err
@@ -148,6 +152,8 @@ func (b *UpdateCampaign) onto(m *Campaign) []string {
 	var changed []string
 	b.Name.onto(&m.Name, "name", &changed)
 	b.Description.onto(&m.Description, "description", &changed)
+	b.DisplayName.onto(&m.DisplayName, "display_name", &changed)
+	b.DisplayNames.onto(&m.DisplayNames, "display_names", &changed)
 	b.Type.onto(&m.Type, "type", &changed)
 	b.Category.onto(&m.Category, "category", &changed)
 	b.CategoryID.onto(&m.CategoryID, "category_id", &changed)

@@ -158,6 +158,9 @@ type Campaign struct {
 	AskPIN string `json:"ask_pin,omitempty"`
 	// Branches has the ids of those in which its codes hold; none is everywhere.
 	Branches []string `json:"branch_ids,omitempty"`
+	// DisplayName is what customers read, and DisplayNames the same by language, opaque here.
+	DisplayName  string          `json:"display_name,omitempty"`
+	DisplayNames json.RawMessage `json:"display_names,omitempty"`
 	Publishing
 	// VouchersCount is what was asked for at creation. How many codes there are
 	// is counted in the shards.

@@ -8602,6 +8602,8 @@ components:
         claimable: {type: boolean, description: 'An addition to the Voucherify API. Customers can claim a code on their own page, one each.'}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'An addition to the Voucherify API. When cards that have a PIN need it. Absent at first means TYPED: unless a server or a till says scanned.'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'An addition to the Voucherify API. The branches in which its codes hold, by ids or source ids; without any, everywhere.'}
+        display_name: {type: string, maxLength: 100, description: 'An addition to the Voucherify API. What customers call the campaign.'}
+        display_names: {type: object, additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'An addition to the Voucherify API. The same by the tags of languages, as de or pt-BR. Replaced as a whole.'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
         validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
@@ -8675,6 +8677,8 @@ components:
         claimable: {type: boolean, description: 'An addition to the Voucherify API. Customers can claim a code on their own page, one each.'}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'An addition to the Voucherify API. When cards that have a PIN need it. Absent at first means TYPED: unless a server or a till says scanned.'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'An addition to the Voucherify API. The branches in which its codes hold, by ids or source ids; without any, everywhere.'}
+        display_name: {type: string, maxLength: 100, description: 'An addition to the Voucherify API. What customers call the campaign.'}
+        display_names: {type: object, additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'An addition to the Voucherify API. The same by the tags of languages, as de or pt-BR. Replaced as a whole.'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
         validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
@@ -8702,6 +8706,8 @@ components:
         claimable: {type: [boolean, 'null']}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER]}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'An addition to the Voucherify API. The branches in which its codes hold, by ids or source ids; without any, everywhere.'}
+        display_name: {type: [string, 'null'], maxLength: 100, description: 'An addition to the Voucherify API. What customers call the campaign.'}
+        display_names: {type: [object, 'null'], additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'An addition to the Voucherify API. The same by the tags of languages, as de or pt-BR. Replaced as a whole.'}
         validity_timeframe: {oneOf: [{$ref: '#/components/schemas/ValidityTimeframe'}, {type: 'null'}]}
         validity_day_of_week: {type: [array, 'null'], items: {type: integer}}
         validity_hours: {oneOf: [{$ref: '#/components/schemas/ValidityHours'}, {type: 'null'}]}
@@ -11181,6 +11187,8 @@ components:
         start_date: {type: string, format: date-time}
         expiration_date: {type: string, format: date-time}
         refusal: {$ref: '#/components/schemas/Error', description: 'Why it could not be used now.'}
+        display_name: {type: string, description: 'Of the campaign, in a language of Accept-Language.'}
+        terms: {$ref: '#/components/schemas/Terms', description: 'What it is for, and what it asks of an order.'}
     WalletCode:
       description: 'WalletCode is a code of the customer. What is over stays, with the reason.'
       type: object
@@ -11191,6 +11199,17 @@ components:
         refusal: {$ref: '#/components/schemas/Error', description: 'Why it would be refused now, whatever is bought.'}
         qr: {type: string, description: 'A drawing (SVG), black on white with its margin.'}
         barcode: {type: string, description: 'As qr. Absent where scanners do not read the text in one line.'}
+        display_name: {type: string, description: 'Of the campaign, in a language of Accept-Language.'}
+        terms: {$ref: '#/components/schemas/Terms', description: 'What it is for, and what it asks of an order.'}
+        next_reward: {$ref: '#/components/schemas/WalletReward'}
+    WalletReward:
+      description: 'WalletReward is the cheapest reward for which a member has too few points; if she has enough for all, the dearest.'
+      type: object
+      required: [name, points, missing]
+      properties:
+        name: {type: string}
+        points: {type: integer, format: int64}
+        missing: {type: integer, format: int64}
     PortalClaim:
       description: 'PortalClaim is the body of POST /portal/v1/claims.'
       type: object

@@ -133,6 +133,9 @@ type CampaignTerms struct {
 	AskPIN string `json:"ask_pin,omitempty" enum:"TYPED,ALWAYS,NEVER"`
 	// BranchIDs are the branches in which its codes hold; absent means everywhere.
 	BranchIDs []string `json:"branch_ids,omitempty" max:"255"`
+	// DisplayName is what customers call the campaign, and DisplayNames the same by the tags of languages, as de or pt-BR.
+	DisplayName  string            `json:"display_name,omitempty"`
+	DisplayNames map[string]string `json:"display_names,omitempty"`
 }
 
 // When a card needs its PIN.
@@ -165,6 +168,8 @@ type CampaignUpdate struct {
 	Claimable         Opt[bool]              `json:"claimable,omitzero" null:"keep"`
 	AskPIN            string                 `json:"ask_pin,omitempty" enum:"TYPED,ALWAYS,NEVER"`
 	BranchIDs         Opt[[]string]          `json:"branch_ids,omitzero" null:"keep" max:"255"`
+	DisplayName       Opt[string]            `json:"display_name,omitzero" null:"keep"`
+	DisplayNames      Opt[map[string]string] `json:"display_names,omitzero" null:"keep"`
 
 	ActivityDurationAfterPublishing Opt[string] `json:"activity_duration_after_publishing,omitzero" null:"keep" max:"64"`
 	// ValidationRules has the ids of the validation rules that the campaign follows from now on.

@@ -73,6 +73,10 @@ type WalletOffer struct {
 	ExpirationDate Time             `json:"expiration_date,omitzero"`
 	// Refusal is why she cannot have one now.
 	Refusal *Error `json:"refusal,omitempty"`
+	// DisplayName is that of the campaign, in her language.
+	DisplayName string `json:"display_name,omitempty"`
+	// Terms say what it is for, and what it asks of an order.
+	Terms *Terms `json:"terms,omitempty"`
 }
 
 // WalletCode is a code of the customer's. What is over stays, with the reason.
@@ -85,6 +89,18 @@ type WalletCode struct {
 	// there is no network. A text that scanners do not read in one line has no barcode.
 	QR      string `json:"qr,omitempty"`
 	Barcode string `json:"barcode,omitempty"`
+	// DisplayName and Terms are as those of an offer.
+	DisplayName string `json:"display_name,omitempty"`
+	Terms       *Terms `json:"terms,omitempty"`
+	// NextReward is that of a loyalty card.
+	NextReward *WalletReward `json:"next_reward,omitempty"`
+}
+
+// WalletReward is the cheapest reward for which a member has too few points; if she has enough for all, the dearest.
+type WalletReward struct {
+	Name    string `json:"name"`
+	Points  int64  `json:"points"`
+	Missing int64  `json:"missing"`
 }
 
 // PortalClaim is the body of POST /portal/v1/claims.

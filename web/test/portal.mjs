@@ -12,6 +12,19 @@ await test(async () => {
   await asks(olga, 'POST', '/v1/vouchers/ANNS-OLD', { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 }, holder_id: 'ann', expiration_date: '2025-12-24T00:00:00Z' })
   await asks(olga, 'POST', '/v1/vouchers/BOBS-CARD', { type: 'GIFT_VOUCHER', gift: { amount: 7000 }, holder_id: 'bob' })
   await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'ANNS-CARD' }], order: { amount: 1200 }, customer: { source_id: 'ann' } })
+  for (const [code, amount] of [['ANNS-LITTLE', 614], ['ANNS-EMPTY', 300]]) await asks(olga, 'POST', `/v1/vouchers/${code}`, { type: 'GIFT_VOUCHER', gift: { amount }, holder_id: 'ann' })
+  await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'ANNS-EMPTY' }], order: { source_id: '10590', amount: 300 }, customer: { source_id: 'ann' } })
+  const rule = await asks(olga, 'POST', '/v1/validation-rules', { name: 'Sixty', rules: { 1: { name: 'order.amount', conditions: { $more_than_or_equal: [6000] } }, logic: '1' } })
+  await asks(olga, 'POST', '/v1/campaigns', { name: 'Q1 win-back B', display_name: 'Welcome back', display_names: { de: 'Wieder da' }, type: 'AUTO_UPDATE', validation_rules: [rule.id],
+    expiration_date: new Date(Date.now() + 47 * 3_600_000).toISOString(), voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 20 } } })
+  await asks(olga, 'POST', '/v1/publications', { campaign: { name: 'Q1 win-back B' }, customer: { source_id: 'ann' } })
+  const club = await asks(olga, 'POST', '/v1/loyalties', { name: 'Club', type: 'AUTO_UPDATE', voucher: { type: 'LOYALTY_CARD', loyalty_card: { points: 273 } } })
+  for (const [name, points] of [['A mug', 900], ['A coffee', 100], ['A cake', 500]]) {
+    const product = await asks(olga, 'POST', '/v1/products', { source_id: name, name })
+    const reward = await asks(olga, 'POST', '/v1/rewards', { name, parameters: { product: { id: product.id } } })
+    await asks(olga, 'POST', `/v1/loyalties/${club.id}/rewards`, { reward: reward.id, parameters: { loyalty: { points } } })
+  }
+  await asks(olga, 'POST', `/v1/loyalties/${club.id}/members`, { customer: { source_id: 'ann' } })
   const link = async (who) => (await asks(olga, 'POST', `/v1/customers/${who}/portal-link`, {})).path
 
   // Ann comes from the shop. One tap claims, and the code is hers.
@@ -22,9 +35,13 @@ await test(async () => {
   expect('the token stays in the address', !ann.url().includes('#'))
   expect('a name is taken for HTML', (await ann.getByText('ann <b>example</b>').count()) === 1)
   expect("she sees another's card", !(await ann.locator('body').innerText()).includes('70'))
+  const wallet = (await ann.locator('main').innerText()).replace(/\s+/g, ' ')
+  expect(`money is first, then what ends soon: ${wallet}`, /Money on your cards \S*44\.14 \S*38\.00 Your card of .* …CARD .*6\.14 .* …TTLE .* Ends soon 20% Welcome back From \S*60\.00 Until .*, 2 days left .*To claim.* Club 273 points At 500 you get: A cake Empty, used and ended 2$/.test(wallet))
+  await ann.getByText('Empty, used and ended').tap()
   await ann.getByText('Ended on 23 Dec 2025').waitFor()
+  await ann.getByText(/Last used on .*, order 10590/).waitFor()
   await examine(ann, 'wallet')
-  await ann.getByRole('button', { name: 'Claim' }).tap()
+  await ann.getByRole('button', { name: 'Claim: 10% off' }).tap()
   await ann.getByText('Show this at the till').waitFor()
   await examine(ann, 'code')
   const claimed = await ann.locator('.ticket p').innerText()
@@ -46,7 +63,7 @@ await test(async () => {
   await later.getByText('No network. As of').waitFor({ state: 'detached' })
 
   await later.getByRole('link', { name: 'Back' }).click()
-  await later.getByText('Gift card', { exact: true }).click()
+  await later.getByText('…CARD').click()
   await later.getByText('Paid', { exact: true }).waitFor()
   await examine(later, 'gift card')
   await later.goto(`${address}/my/you`)
@@ -59,6 +76,11 @@ await test(async () => {
   await later.getByRole('button', { name: 'Download all that is known of you' }).click()
   expect('her data have another name', (await saved).suggestedFilename() === 'my-data.json')
   await examine(later, 'profile')
+  await later.getByRole('button', { name: 'Deutsch' }).click()
+  await later.getByRole('link', { name: 'Zurück' }).click()
+  await later.getByText('Wieder da').waitFor()
+  await later.goto(`${address}/my/you`)
+  await later.getByRole('button', { name: 'English' }).click()
   const { address: home, metadata } = await asks(olga, 'GET', '/v1/customers/ann')
   expect(`the shop knows ${JSON.stringify([home, metadata])}`, home.city === 'Ulm' && metadata.letters === true)
 

@@ -104,6 +104,9 @@ func (e *Offers) updateOf(c *core.Call, campaign *catalog.Campaign, req *wire.Ca
 	if body.Branches, err = e.patchBranches(c, campaign, req.BranchIDs); err != nil {
 		return body, err
 	}
+	if err := patchDisplayNames(c, req, body); err != nil {
+		return body, err
+	}
 	if err := e.patchCampaignMetadata(c, campaign, req, body); err != nil {
 		return body, err
 	}

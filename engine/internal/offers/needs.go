@@ -90,6 +90,22 @@ func (r *Redemption) termsOf(p *part) *wire.Terms {
 	return out
 }
 
+// TermsForShopper are those of the offer that was just tried, as far as they are about an order; nil for none. What a rule
+// asks of a customer is the shop's own business.
+func (r *Redemption) TermsForShopper() *wire.Terms {
+	all := r.termsOf(&r.Parts[0])
+	if all == nil {
+		return nil
+	}
+	needs := slices.DeleteFunc(all.Needs, func(n wire.Need) bool {
+		return n.Kind == wire.NeedCustomer || n.Kind == wire.NeedOrder || n.Kind == wire.NeedOther && n.Message == ""
+	})
+	if len(needs)+len(all.For)+len(all.NotFor) == 0 {
+		return nil
+	}
+	return &wire.Terms{For: all.For, NotFor: all.NotFor, Needs: needs}
+}
+
 // namedNeeds gives the goods of needs their names, and says each thing once: who needs 60.00 of shoes needs a shoe.
 func (r *Redemption) namedNeeds(needs []wire.Need) (out []wire.Need) {
 	for i := range needs {

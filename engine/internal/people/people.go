@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/handout"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,6 +23,8 @@ type People struct {
 	Track func(ctx context.Context, c core.Call, req *wire.CustomEvent) (*wire.CustomEventAnswer, error)
 	// Export begins a file.
 	Export func(ctx context.Context, c core.Call, req *wire.ExportCreate) (*wire.Export, error)
+	// NextReward is what the member with a card saves for.
+	NextReward func(ctx context.Context, c *core.Call, card *shard.CodeView) (*wire.WalletReward, error)
 
 	guesses    *guesses  // of codes, with public keys
 	publicActs actCounts // of public keys

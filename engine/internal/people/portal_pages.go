@@ -55,7 +55,7 @@ func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 			continue
 		}
 		has[one.Campaign] = one.Campaign != 0
-		code, err := walletCode(q, one, refusal)
+		code, err := e.walletCode(ctx, q, one, refusal)
 		if err != nil {
 			return nil, err
 		}
@@ -67,15 +67,23 @@ func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 func walletOffer(q *offers.Qualification, o *offers.Offer, refusal *wire.Error) wire.WalletOffer {
 	c := q.View.Campaign(o.Campaign)
 	return wire.WalletOffer{CampaignID: c.ID, Name: c.Name, Description: c.Description, Voucher: q.E.RenderCampaignVoucher(c),
-		StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End), Refusal: refusal}
+		StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End), Refusal: refusal, DisplayName: offers.DisplayName(q.C, c), Terms: q.TermsForShopper()}
 }
 
-func walletCode(q *offers.Qualification, o *offers.Offer, refusal *wire.Error) (out wire.WalletCode, err error) {
+func (e *People) walletCode(ctx context.Context, q *offers.Qualification, o *offers.Offer, refusal *wire.Error) (out wire.WalletCode, err error) {
 	var l shard.Look
 	o.Ref.Look(&l)
-	out = wire.WalletCode{Voucher: q.E.RenderVoucher(q.View, &l.View), Refusal: refusal}
+	out = wire.WalletCode{Voucher: q.E.RenderVoucher(q.View, &l.View), Refusal: refusal, Terms: q.TermsForShopper()}
 	if c := q.View.Campaign(o.Campaign); c != nil {
-		out.Description = c.Description
+		out.Description, out.DisplayName = c.Description, offers.DisplayName(q.C, c)
+	}
+	if refusal != nil && refusal.ValidationRuleID == "" && refusal.Key == coupon.RedemptionRules.Key() {
+		out.Refusal = nil // the code is fine: a checkout says what points are spent on, or names her device
+	}
+	if l.View.InPoints() {
+		if out.NextReward, err = e.NextReward(ctx, q.C, &l.View); err != nil {
+			return out, err
+		}
 	}
 	text := string(l.View.Code)
 	drawn, err := codeimage.QR(text)

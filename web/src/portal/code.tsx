@@ -3,8 +3,7 @@ import { api, ask } from '../api/client'
 import type { components } from '../api/schema'
 import type { Code } from './entry'
 import { useText } from './text'
-import { why } from './wallet'
-import { useWorth, type Format } from './worth'
+import { useWords, type Format } from './words'
 
 /** A drawing of the server's, which is there without network. */
 export const picture = (svg: string) => `data:image/svg+xml,${encodeURIComponent(svg)}`
@@ -12,16 +11,16 @@ export const picture = (svg: string) => `data:image/svg+xml,${encodeURIComponent
 /** A code as a till reads it: black on white with its margin, in the dark scheme, too. */
 export function CodePage({ code, format }: { code: Code; format: Format }) {
   const { t } = useText()
-  const worth = useWorth(format)
+  const words = useWords(format)
   const [copied, setCopied] = useState(false)
-  const { voucher: v, refusal, description } = code
+  const { voucher: v, refusal } = code
   const limit = v.redemption?.quantity
   const copy = () => void navigator.clipboard.writeText(v.code).then(() => setCopied(true), () => undefined) // the code is there to read
   return (
     <>
-      <h1>{worth(v).words}</h1>
-      <p>{description || v.campaign}</p>
-      {refusal ? <p className="offline">{why(refusal, t.reasons)}</p> : <p className="dim">{t.showIt}</p>}
+      <h1>{words.worth(v).words}</h1>
+      {[...new Set([words.name(code), code.description])].map((line) => line && line !== words.worth(v).words && <p key={line}>{line}</p>)}
+      {refusal ? <p className="offline">{words.why(refusal)}</p> : <p className="dim">{t.showIt}</p>}
       <div className="ticket">
         {code.qr && <img src={picture(code.qr)} alt="" />}
         {code.barcode && <img className="bars" src={picture(code.barcode)} alt="" />}
@@ -30,6 +29,7 @@ export function CodePage({ code, format }: { code: Code; format: Format }) {
       <button type="button" className="big plain" onClick={copy}>{copied ? t.copied : t.copy}</button>
       <ul className="terms">
         <li>{v.start_date && Date.parse(v.start_date) > Date.now() ? `${t.from(format.day(v.start_date))}. ` : ''}{v.expiration_date ? t.until(format.lastDay(v.expiration_date)) : t.noEnd}</li>
+        {words.conditions(code.terms).map((one) => <li key={one}>{one}</li>)}
         {v.has_pin && <li>{t.hasPIN}</li>}
         {limit != null && !v.gift && <li>{t.usesLeft(Math.max(0, limit - (v.redemption?.redeemed_quantity ?? 0)))}</li>}
       </ul>

@@ -1,5 +1,6 @@
 import { api, ask, Refused } from '../api/client'
 import type { components } from '../api/schema'
+import { acceptLanguage } from '../text/speech'
 
 type Schemas = components['schemas']
 export type Session = Schemas['PortalSession']
@@ -15,6 +16,7 @@ export const inFrame = window.top !== window
 let frameToken = ''
 api.use({
   onRequest: ({ request }) => {
+    request.headers.set('Accept-Language', acceptLanguage())
     if (frameToken) request.headers.set('X-Customer-Token', frameToken)
     return request
   },

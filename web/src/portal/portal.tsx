@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useMemo, useState, type FormEvent } from 'react'
+import { useCallback, useEffect, useMemo, useRef, useState, type FormEvent } from 'react'
 import { api, ask, Refused } from '../api/client'
 import { formats } from '../formats'
 import { CodePage } from './code'
@@ -11,7 +11,7 @@ import { WalletPage } from './wallet'
 type Door = 'opening' | 'in' | 'nobody' | 'link gone' | 'offline'
 
 export function Portal() {
-  const { t, locale } = useText()
+  const { t, language, locale } = useText()
   const place = usePlace()
   const [known, setKnown] = useState<Known | undefined>(remembered)
   const [door, setDoor] = useState<Door>('opening')
@@ -32,6 +32,12 @@ export function Portal() {
     addEventListener('online', again)
     return () => removeEventListener('online', again)
   }, [refresh])
+  // What the shop has written comes in her language.
+  const loadedIn = useRef(language)
+  useEffect(() => {
+    if (loadedIn.current !== language) void refresh()
+    loadedIn.current = language
+  }, [language, refresh])
   // The first try after the network is back may come too soon.
   useEffect(() => {
     if (door !== 'offline') return undefined

@@ -5,7 +5,7 @@ import { picture } from './code'
 import { remember, type Known } from './entry'
 import { OtherLanguages } from '../text/speech'
 import { useText } from './text'
-import type { Format } from './worth'
+import type { Format } from './words'
 
 type Profile = { name: string; email: string; phone: string; birthdate: string; line_1: string; postal_code: string; city: string }
 type Consent = { id: string; name: string; given: boolean }

@@ -1,38 +1,49 @@
-import { useState } from 'react'
+import { useState, type ReactNode } from 'react'
 import { api, ask, Refused, type ApiError } from '../api/client'
 import type { Code, Known, Offer, Use } from './entry'
 import { go, to } from './place'
+import { daysLeft, sorted, sumsOf } from './sorted'
 import { useText } from './text'
-import { useWorth, type Format } from './worth'
+import { useWords, type Format } from './words'
 
-const day = 86_400_000
-const soon = 3 * day
-/** What does not come back by itself. */
-const over = ['voucher_expired', 'quantity_exceeded', 'gift_amount_exceeded']
+/** From so many days before its end a code is marked. */
+const urgentDays = 3
 
-export function WalletPage({ known, format, onChange }: { known: Known; format: Format; onChange: () => Promise<void> }) {
+type Page = { known: Known; format: Format; onChange: () => Promise<void> }
+
+/** Money first, then what ends soon. What is over is one line at the end. */
+export function WalletPage({ known, format, onChange }: Page) {
   const { t } = useText()
   const { offers, codes } = known.wallet
-  const isOver = (c: Code) => over.includes(c.refusal?.key ?? '')
-  const ends = (c: Code) => (c.voucher.expiration_date ? Date.parse(c.voucher.expiration_date) : Infinity)
-  const mine = codes.filter((c) => !isOver(c)).sort((a, b) => (ends(a) === ends(b) ? 0 : ends(a) - ends(b)))
-  const past = codes.filter(isOver)
+  const { cards, soon, others, points, past } = sorted(codes, Date.now())
+  const rows = (list: Code[]) => <ul className="mine">{list.map((c) => <Mine key={c.voucher.id} code={c} among={list} format={format} />)}</ul>
   return (
     <>
       <h1>{t.title}</h1>
-      {offers.length > 0 && <section><h2>{t.toClaim}</h2>{offers.map((o) => <ToClaim key={o.campaign_id} offer={o} format={format} onChange={onChange} />)}</section>}
-      <section>
-        {mine.length > 0 ? <><h2>{t.yours}</h2><ul className="mine">{mine.map((c) => <Mine key={c.voucher.id} code={c} format={format} />)}</ul></> : <><h2>{t.nothing}</h2><p className="dim">{t.nothingWhy}</p></>}
-      </section>
-      {past.length > 0 && <section><h2>{t.over}</h2><ul className="mine past">{past.map((c) => <Past key={c.voucher.id} code={c} uses={known.uses} format={format} />)}</ul></section>}
+      {cards.length > 0 && <Part title={t.money} beside={sumsOf(cards).map(([currency, sum]) => format.money(sum, currency)).join(' + ')}>{rows(cards)}</Part>}
+      {soon.length > 0 && <Part title={t.endsSoon}>{rows(soon)}</Part>}
+      {others.length > 0 && <Part title={cards.length + soon.length > 0 ? t.moreOfYours : t.yours}>{rows(others)}</Part>}
+      {offers.length > 0 && <Part title={t.toClaim}>{offers.map((o) => <ToClaim key={o.campaign_id} offer={o} format={format} onChange={onChange} />)}</Part>}
+      {points.map((c) => <Points key={c.voucher.id} code={c} format={format} />)}
+      {codes.length === past.length && offers.length === 0 && <Part title={past.length > 0 ? t.nothingNow : t.nothing}><p className="dim">{t.nothingWhy}</p></Part>}
+      {past.length > 0 && (
+        <details className="past">
+          <summary>{t.over}<span>{format.count(past.length)}</span></summary>
+          <ul className="mine">{past.map((c) => <Past key={c.voucher.id} code={c} uses={known.uses} format={format} />)}</ul>
+        </details>
+      )}
     </>
   )
 }
 
+function Part({ title, beside, children }: { title: string; beside?: string; children: ReactNode }) {
+  return <section><h2>{title}{beside && <> <b>{beside}</b></>}</h2>{children}</section>
+}
+
 /** One tap claims. The code is shown when it is hers for good. */
-function ToClaim({ offer, format, onChange }: { offer: Offer; format: Format; onChange: () => Promise<void> }) {
+function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'known'>) {
   const { t } = useText()
-  const worth = useWorth(format)
+  const words = useWords(format)
   const [busy, setBusy] = useState(false)
   const [error, setError] = useState<ApiError | true>()
   const claim = async () => {
@@ -47,38 +58,39 @@ function ToClaim({ offer, format, onChange }: { offer: Offer; format: Format; on
       setBusy(false)
     }
   }
-  const begins = offer.start_date && Date.parse(offer.start_date) > Date.now()
-  const later = offer.refusal && !begins
+  const later = offer.refusal && !words.begins(offer)
+  const gives = words.worth(offer.voucher).words
   return (
     <div className={later ? 'offer later' : 'offer'}>
       <div>
-        <b>{worth(offer.voucher).words}</b>
-        <p>{offer.description || offer.name}</p>
-        <p>{begins ? t.from(format.day(offer.start_date)) : offer.expiration_date ? t.until(format.lastDay(offer.expiration_date)) : t.noEnd}</p>
-        {later && <p>{why(offer.refusal, t.reasons)}</p>}
-        {error && <p className="wrong" role="alert">{t.claimFailed} {error === true ? t.noNetwork : why(error, t.reasons)}</p>}
+        <b>{gives}</b>
+        <p>{offer.display_name || offer.description || offer.name}</p>
+        <p>{[...words.conditions(offer.terms), words.when(offer)].join(' · ')}</p>
+        {later && <p>{words.why(offer.refusal)}</p>}
+        {error && <p className="wrong" role="alert">{t.claimFailed} {error === true ? t.noNetwork : words.why(error)}</p>}
       </div>
-      {!later && <button type="button" className="big" disabled={busy} onClick={() => void claim()}>{t.claim}</button>}
+      {!later && <button type="button" className="big" aria-label={`${t.claim}: ${gives}`} disabled={busy} onClick={() => void claim()}>{t.claim}</button>}
     </div>
   )
 }
 
-function Mine({ code: { voucher: v, description, refusal }, format }: { code: Code; format: Format }) {
+function Mine({ code, among, format }: { code: Code; among: Code[]; format: Format }) {
   const { t } = useText()
-  const worth = useWorth(format)
-  const left = v.expiration_date ? Date.parse(v.expiration_date) - Date.now() : Infinity
-  const begins = v.start_date && Date.parse(v.start_date) > Date.now()
+  const words = useWords(format)
+  const { voucher: v, refusal } = code
+  const left = daysLeft(code, Date.now())
+  const urgent = left <= urgentDays && !words.begins(v)
+  const name = words.name(code)
+  const conditions = words.conditions(code.terms)
   return (
     <li>
       <a {...to(`codes/${v.id}`)}>
-        <span className="figure">{worth(v).figure}</span>
+        <span className="figure">{words.worth(v).figure}</span>
         <span>
-          <b>{description || v.campaign || (v.gift ? t.card : v.loyalty_card ? t.pointsCard : worth(v).words)}</b>
-          <small className={left < soon ? 'soon' : undefined}>
-            {begins ? t.from(format.day(v.start_date)) : v.expiration_date ? t.until(format.lastDay(v.expiration_date)) : t.noEnd}
-            {left < soon && `, ${t.daysLeft(Math.max(1, Math.ceil(left / day)))}`}
-          </small>
-          {refusal && !begins && <small>{why(refusal, t.reasons)}</small>}
+          <b>{name}{among.some((other) => other !== code && words.name(other) === name) && <span className="dim mono"> …{v.code.slice(-4)}</span>}</b>
+          {conditions.length > 0 && <small>{conditions.join(' · ')}</small>}
+          <small className={urgent ? 'soon' : undefined}>{words.when(v)}{urgent && `, ${t.daysLeft(left)}`}</small>
+          {refusal && !words.begins(v) && <small>{words.why(refusal)}</small>}
         </span>
         <span aria-hidden="true">›</span>
       </a>
@@ -86,20 +98,32 @@ function Mine({ code: { voucher: v, description, refusal }, format }: { code: Co
   )
 }
 
-/** What is over stays, with when and where. */
-function Past({ code: { voucher: v, description, refusal }, uses, format }: { code: Code; uses: Use[]; format: Format }) {
+/** A loyalty card, and how far it is to the next reward. */
+function Points({ code, format }: { code: Code; format: Format }) {
   const { t } = useText()
-  const worth = useWorth(format)
-  const use = uses.find((u) => u.voucher === v.id)
-  const ended = refusal?.key === 'voucher_expired' && v.expiration_date ? t.endedAt(format.lastDay(v.expiration_date)) : ''
-  const used = use ? [t.usedAt(format.day(use.at)), use.order && t.order(use.order)].filter(Boolean).join(', ') : ''
+  const words = useWords(format)
+  const { voucher: v, next_reward: next, refusal } = code
   return (
-    <li><a {...to(`codes/${v.id}`)}><span><b>{worth(v).words}</b><small>{description || v.campaign}</small><small>{[ended, used].filter(Boolean).join('. ') || why(refusal, t.reasons)}</small></span></a></li>
+    <Part title={words.name(code)}>
+      <a className="points" {...to(`codes/${v.id}`)}>
+        <b>{words.worth(v).words}</b>
+        {next && <small>{next.missing ? t.atPoints(format.count(next.points), next.name) : t.enoughFor(next.name)}</small>}
+        {next && <progress aria-hidden="true" max={next.points} value={next.points - next.missing} />}
+        {refusal && <small>{words.why(refusal)}</small>}
+      </a>
+    </Part>
   )
 }
 
-/** The words of whoever made the rule, or ours. */
-export function why(error: ApiError | undefined, reasons: Record<string, string>) {
-  if (!error) return ''
-  return (error.validation_rule_id && error.details) || reasons[error.key] || error.message
+/** What is over stays, with when and where. */
+function Past({ code, uses, format }: { code: Code; uses: Use[]; format: Format }) {
+  const { t } = useText()
+  const words = useWords(format)
+  const { voucher: v, refusal } = code
+  const empty = v.gift?.balance === 0
+  const use = uses.find((u) => u.voucher === v.id)
+  const ended = refusal?.key === 'voucher_expired' && v.expiration_date && !empty ? t.endedAt(format.lastDay(v.expiration_date)) : ''
+  const used = use ? [(v.gift ? t.lastUsedAt : t.usedAt)(format.day(use.at)), use.order && t.order(use.order)].filter(Boolean).join(', ') : ''
+  const title = empty ? t.emptyCard : [...new Set([words.worth(v).words, words.name(code)])].join(' · ')
+  return <li><a {...to(`codes/${v.id}`)}><span><b>{title}</b><small>{[ended, used].filter(Boolean).join('. ') || (empty ? words.name(code) : words.why(refusal))}</small></span></a></li>
 }
