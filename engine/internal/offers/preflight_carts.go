@@ -61,7 +61,7 @@ func (e *Offers) withGoods(p *catalog.Project, o *wire.Order, lacks *wire.Lacks,
 		if len(need.Of) == 0 || need.Kind != wire.NeedItem && !need.Least.Set {
 			continue
 		}
-		lines := e.pricedProducts(p, func(g *goods) bool { return e.isAmong(p, g, need.Of) })
+		lines := e.pricedProducts(p, func(g *goods) bool { return e.isOneOf(p, g, need.Of) })
 		if len(lines) == 0 {
 			continue
 		}
@@ -75,7 +75,7 @@ func (e *Offers) withGoods(p *catalog.Project, o *wire.Order, lacks *wire.Lacks,
 	return added
 }
 
-func (e *Offers) isAmong(p *catalog.Project, g *goods, named []wire.NamedGoods) bool {
+func (e *Offers) isOneOf(p *catalog.Project, g *goods, named []wire.NamedGoods) bool {
 	v := e.core.Catalog.View()
 	return slices.ContainsFunc(named, func(one wire.NamedGoods) bool {
 		if one.Object != objectCollection {
