@@ -150,6 +150,7 @@ func TestWhatASecondPersonReleases(t *testing.T) {
 	f("campaign", del, "/v1/validation-rules/{RULE}/assignments/{ASSIGNED}", ``)
 	f("budget", put, "/v1/campaigns/{RUNS}", budget+`10001}]}`)
 	f("budget", put, "/v1/campaigns/{RUNS}", `{"limits":[]}`)
+	n.want(200, "olga", post, "/v1/branches", `{"name":"Harbour","source_id":"harbour"}`)
 	f("budget", put, "/v1/campaigns/{RUNS}", `{"limits":[{"scope":"per_branch","discount_amount":10001}]}`)
 	f("card", post, "/v1/vouchers", `{"type":"GIFT_VOUCHER","gift":{"amount":10001}}`)
 	f("card", post, "/v1/campaigns/{GIFTS}/vouchers/CARD-0002", `{"gift":{"amount":10001}}`)
