@@ -5,7 +5,7 @@ import { useFormat } from '../../format'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
-import type { Explained } from './ask'
+import type { Explained } from '../../api/try'
 
 type Check = components['schemas']['ExplainCheck']
 

@@ -10,7 +10,7 @@ import { useMay } from '../../session'
 import { useText } from '../../text'
 import { instantOf } from '../../zone'
 import { cityOf } from '../offers/sentence'
-import { tryCodes } from './ask'
+import { tryCodes } from '../../api/try'
 import { Verdict } from './verdict'
 
 const blank = { code: '', others: [] as string[], customer: '', pin: '', time: '', currency: '', sum: '', lines: [] as Line[] }

@@ -7,7 +7,7 @@ import { useFormat } from '../../format'
 import { Section } from '../../parts'
 import { useMay, useSession } from '../../session'
 import { useText } from '../../text'
-import type { Caller, Explained, Tried } from './ask'
+import type { Caller, Explained, Tried } from '../../api/try'
 import { Checks } from './checks'
 
 type Answer = Tried & { is: 'answer' }

@@ -1,6 +1,6 @@
-import { question } from '../../api/change'
-import { api, ask } from '../../api/client'
-import type { components } from '../../api/schema'
+import { question } from './change'
+import { api, ask } from './client'
+import type { components } from './schema'
 
 type Schemas = components['schemas']
 export type Explanation = Schemas['ExplainResponse']
