@@ -3,10 +3,13 @@ import * as beyond from '../../api/beyond-limit'
 import * as mails from '../../api/mails'
 import * as servers from '../../api/nodes'
 import { every, type Progress } from '../../api/overview'
+import * as requests from '../../api/requests'
 import * as webhooks from '../../api/webhooks'
 import { useFormat } from '../../format'
 import { useMay, useProject, useSession } from '../../session'
 import { useText } from '../../text'
+import { isReady } from '../requests/files'
+import { nameOf, useSubject } from '../requests/shown'
 import { freeOf, tightest, useGoing, useNear, useRemedy } from './going'
 
 /** Something that needs somebody. Where it is urgent, customers feel it now or soon. */
@@ -54,6 +57,8 @@ export function useOtherNeeds() {
   const hooks = useQuery({ ...webhooks.of(project?.id ?? ''), ...when('access'), enabled: may('access') && project !== undefined })
   const letters = useQuery({ ...mails.queue, ...when('access') })
   const nodes = useQuery({ ...servers.all, ...when('nodes') })
+  const handed = useQuery({ ...requests.all, enabled: may('offers', 'change') })
+  const subject = useSubject()
   const since = (at: string) => g.since(near.moment(Date.parse(at)))
   const whoChanges = (area: string) => (may(area, 'change') ? g.you : g.admins)
   const needs: Need[] = []
@@ -62,12 +67,17 @@ export function useOtherNeeds() {
     if (servers.isUnwell(n)) needs.push({ ...there, key: `server ${n.name}`, what: g.server(n.name), why: g.serverWhy })
     if (n.backup_fails) needs.push({ ...there, key: `backup ${n.name}`, what: g.backup, why: g.backupWhy(n.name) })
   }
+  for (const r of handed.data?.data ?? []) {
+    const there = { key: r.id, who: g.you, label: g.seeRequests, to: '/requests', what: subject(r).join(' ').trim() }
+    if (r.may_decide) needs.push({ ...there, when: since(r.created_at), why: g.requestWhy(nameOf(r.asked_by)) })
+    if (isReady(r)) needs.push({ ...there, when: g.now, why: g.fileWhy(nameOf(r.decided_by)) })
+  }
   for (const h of hooks.data?.data ?? []) {
     if (h.failing_since) needs.push({ key: h.id, when: since(h.failing_since), what: g.webhook(new URL(h.target_url).host), why: g.webhookWhy(h.waiting ?? 1), who: whoChanges('access'), label: g.seeWebhooks, to: '/webhooks', search: { hook: h.id } })
   }
   const failed = letters.data?.data.filter((m) => m.error).map((m) => m.created_at).sort() ?? []
   if (failed[0]) needs.push({ key: 'mails', when: since(failed[0]), what: g.mails(failed.length), why: g.mailsWhy, who: whoChanges('access'), label: g.seeMails, to: '/mail' })
   if (sold.data?.data.length) needs.push({ key: 'beyond', when: g.now, what: g.beyond(sold.data.total), why: g.beyondWhy, who: whoChanges('redemptions'), label: g.seeSales, to: '/sold-beyond-limit' })
-  const asked = [sold, hooks, letters, nodes]
+  const asked = [sold, hooks, letters, nodes, handed]
   return { needs, loading: !project || asked.some((q) => q.isLoading), failed: asked.find((q) => q.error) }
 }
