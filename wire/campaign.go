@@ -134,8 +134,8 @@ type CampaignTerms struct {
 	// BranchIDs are the branches in which its codes hold; absent means everywhere.
 	BranchIDs []string `json:"branch_ids,omitempty" max:"255"`
 	// DisplayName is what customers call the campaign, and DisplayNames the same by the tags of languages, as de or pt-BR.
-	DisplayName  string            `json:"display_name,omitempty"`
-	DisplayNames map[string]string `json:"display_names,omitempty"`
+	DisplayName  string `json:"display_name,omitempty"`
+	DisplayNames Raw    `json:"display_names,omitempty"`
 }
 
 // When a card needs its PIN.
@@ -169,7 +169,7 @@ type CampaignUpdate struct {
 	AskPIN            string                 `json:"ask_pin,omitempty" enum:"TYPED,ALWAYS,NEVER"`
 	BranchIDs         Opt[[]string]          `json:"branch_ids,omitzero" null:"keep" max:"255"`
 	DisplayName       Opt[string]            `json:"display_name,omitzero" null:"keep"`
-	DisplayNames      Opt[map[string]string] `json:"display_names,omitzero" null:"keep"`
+	DisplayNames      Opt[Raw]               `json:"display_names,omitzero" null:"keep"`
 
 	ActivityDurationAfterPublishing Opt[string] `json:"activity_duration_after_publishing,omitzero" null:"keep" max:"64"`
 	// ValidationRules has the ids of the validation rules that the campaign follows from now on.

@@ -96,7 +96,7 @@ func renderTerms(m *catalog.Campaign) (out wire.CampaignTerms) {
 		out.Limits = append(out.Limits, renderLimit(&m.Limits[i]))
 	}
 	out.TimeZone, out.AskPIN, out.BranchIDs = m.TimeZone, m.AskPIN, m.Branches
-	out.DisplayName, out.DisplayNames = m.DisplayName, displayNamesOf(m)
+	out.DisplayName, out.DisplayNames = m.DisplayName, wire.Raw(m.DisplayNames)
 	if m.SessionSeconds != 0 {
 		out.SessionTTLMax = wire.Some(m.SessionSeconds)
 	}

@@ -26,7 +26,12 @@ const (
 )
 
 // compileDisplayNames checks the names for customers, and returns those by language as the catalog keeps them.
-func compileDisplayNames(c *core.Call, name string, byLanguage map[string]string) (json.RawMessage, error) {
+func compileDisplayNames(c *core.Call, name string, names wire.Raw) (json.RawMessage, error) {
+	const byTags = "must have names by the tags of their languages, as de or pt-BR"
+	var byLanguage map[string]string
+	if len(names) > 0 && json.Unmarshal(names, &byLanguage) != nil {
+		return nil, core.Field(c, wire.KeyInvalidPayload, "display_names", byTags)
+	}
 	tooLong := fmt.Sprintf("must have at most %d characters", displayCharsMax)
 	if utf8.RuneCountInString(name) > displayCharsMax {
 		return nil, core.Field(c, wire.KeyInvalidPayload, "display_name", tooLong)
@@ -39,7 +44,7 @@ func compileDisplayNames(c *core.Call, name string, byLanguage map[string]string
 		parsed, err := language.Parse(tag)
 		switch text := byLanguage[tag]; {
 		case err != nil || parsed == language.Und || len(tag) > len("zh-Hant-TW"):
-			return nil, core.Field(c, wire.KeyInvalidPayload, "display_names", "must have names by the tags of their languages, as de or pt-BR")
+			return nil, core.Field(c, wire.KeyInvalidPayload, "display_names", byTags)
 		case utf8.RuneCountInString(text) > displayCharsMax:
 			return nil, core.Field(c, wire.KeyInvalidPayload, "display_names."+tag, tooLong)
 		case strings.TrimSpace(text) != "":
@@ -61,15 +66,11 @@ func patchDisplayNames(c *core.Call, req *wire.CampaignUpdate, body *catalog.Upd
 	return err
 }
 
-func displayNamesOf(m *catalog.Campaign) (names map[string]string) {
-	if len(m.DisplayNames) > 0 && json.Unmarshal(m.DisplayNames, &names) != nil {
-		return nil // of a later version: customers read the one for all languages
-	}
-	return names
-}
-
 // DisplayName is what the caller's reader calls a campaign; "" where it has no name for her.
 func DisplayName(c *core.Call, m *catalog.Campaign) string {
-	names := promo.Message{Text: m.DisplayName, In: displayNamesOf(m)}
+	names := promo.Message{Text: m.DisplayName}
+	if len(m.DisplayNames) > 0 && json.Unmarshal(m.DisplayNames, &names.In) != nil {
+		return m.DisplayName // the others are of a later version
+	}
 	return names.For(Languages(c))
 }

@@ -34,7 +34,7 @@ func TestCustomersReadACampaignInTheirLanguage(t *testing.T) {
 	w.OK(update(`{"description":"other"}`))
 	w.reopen()
 	reads("Welcome|Willkommen|Bem-vindo")
-	for _, bad := range []string{`{"display_names":{"German!":"a"}}`, `{"display_name":"` + strings.Repeat("ä", 101) + `"}`, `{"display_names":{"de":"` + strings.Repeat("ä", 101) + `"}}`} {
+	for _, bad := range []string{`{"display_names":{"German!":"a"}}`, `{"display_names":{"de":1}}`, `{"display_name":"` + strings.Repeat("ä", 101) + `"}`, `{"display_names":{"de":"` + strings.Repeat("ä", 101) + `"}}`} {
 		if err := update(bad); !core.IsKey(err, wire.KeyInvalidPayload) {
 			t.Errorf("%s: %v", bad, err)
 		}
