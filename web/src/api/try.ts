@@ -11,10 +11,16 @@ export type Tried = { is: 'answer'; whole: Explanation; codes: Explained[]; call
 
 const find = async (text: string) => (await ask(api.POST('/v1/find', { body: { text } }))).data
 
+/** Who has this address or number; else who is called so. */
+async function customersOf(text: string): Promise<{ id?: string; name?: string | null }[]> {
+  const found = (await find(text)).filter((f) => f.object === 'customer')
+  return found.length > 0 ? found : (await ask(api.GET('/v1/customers', { params: { query: { limit: 2, search: text } } }))).customers
+}
+
 /** What a customer would get, whose code and name are typed as she says them. */
 export const tryCodes = question(async ({ codes, pin, customer, order, now, finds }: Asked): Promise<Tried> => {
-  const people = customer && finds ? (await find(customer)).filter((f) => f.object === 'customer') : []
-  if (people.filter((p) => p.by === people[0]?.by).length > 1) return { is: 'several customers' }
+  const people = customer && finds ? await customersOf(customer) : []
+  if (people.length > 1) return { is: 'several customers' }
   const caller = people[0]?.id ? { id: people[0].id, name: people[0].name ?? customer } : undefined
   const explain = async (ids: string[]) => {
     const redeemables = ids.map((id, i) => ({ object: 'voucher' as const, id, ...(pin && i === 0 ? { pin } : { scanned: true }) }))
