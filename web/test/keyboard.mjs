@@ -1,0 +1,162 @@
+// Four people use every page by keys alone, and each does a piece of her work. No mouse moves in this test.
+import { readFile } from 'node:fs/promises'
+import { address, asks, expect, opened, owner, person, provoked, settler, test } from './browser.mjs'
+import { inside } from './keyboard/inside.mjs'
+import { heard, tabTo, walk } from './keyboard/walk.mjs'
+
+/** Tabs to a control, and then presses a key or types a text. */
+function hands(page) {
+  const to = (role, name, within = page) => tabTo(page, within.getByRole(role, { name, exact: true }).first())
+  return {
+    to,
+    press: (role, name, within) => to(role, name, within).then(() => page.keyboard.press(role === 'radio' ? 'Space' : 'Enter')),
+    write: (name, text, within = page) => tabTo(page, within.getByLabel(name).and(page.locator('input:not([type=radio])')).first()).then(() => page.keyboard.type(text)),
+    /** Goes with the arrows to an answer of a question. */
+    async choose(question, answer) {
+      const group = page.getByRole('radiogroup', { name: question })
+      const chosen = group.getByRole('radio', { checked: true })
+      await tabTo(page, (await chosen.count()) ? chosen : group.getByRole('radio').first())
+      await page.keyboard.press('Space')
+      for (let n = 0; n < 4 && !(await group.getByRole('radio', { name: answer, exact: true }).isChecked()); n++) await page.keyboard.press('ArrowDown')
+      return group
+    },
+    async pick(name) {
+      await page.getByRole('option', { name }).waitFor()
+      await page.keyboard.press('ArrowDown')
+      await page.keyboard.press('Enter')
+    },
+    focused: (role, name) => page.getByRole(role, { name }).and(page.locator(':focus')).waitFor(),
+  }
+}
+
+async function invites(olga) {
+  const { press, write, focused } = hands(olga)
+  await press('link', 'Team')
+  await focused('heading', 'Team')
+  await press('button', 'Invite')
+  const box = await opened(olga)
+  await write('E-mail address', 'finance@shop.example', box)
+  await olga.keyboard.press('Enter')
+  await heard(olga, 'There is a member with the e-mail address finance@shop.example already')
+  provoked(409)
+  await olga.keyboard.press('Control+A')
+  await olga.keyboard.type('nia@shop.example')
+  await tabTo(olga, box.getByRole('combobox', { name: 'Role' }))
+  for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await olga.keyboard.press(key)
+  await heard(olga, 'what gift cards owe')
+  await press('button', 'Invite', box)
+  await olga.getByRole('dialog', { name: /nia@shop.example/ }).locator(':focus').waitFor()
+  await heard(olga, 'That has worked.')
+  await olga.keyboard.press('Escape')
+  await focused('button', 'Invite')
+  const { data } = await asks(olga, 'GET', '/staff/v1/members')
+  expect(`the team is ${JSON.stringify(data)}`, data.some((m) => m.email === 'nia@shop.example' && m.role === 'finance'))
+}
+
+async function plans(mia) {
+  const { press, write, choose, pick, focused } = hands(mia)
+  const step = async (n) => {
+    await press('button', 'Next')
+    await mia.getByRole('form', { name: `Step ${n} of 6` }).and(mia.locator(':focus-within')).waitFor()
+  }
+  await press('link', 'Campaigns')
+  await press('link', 'New campaign')
+  await focused('textbox', 'Name of the campaign')
+  await mia.keyboard.press('Enter')
+  await heard(mia, 'A campaign needs a name.')
+  await mia.keyboard.type('Winter shoes')
+  await step(2)
+  await mia.keyboard.type('20 %')
+  await choose('Does an expensive order get more?', 'Yes, there is no upper limit')
+  await choose('Off what?', 'Certain products')
+  await press('button', 'New collection')
+  const box = await opened(mia)
+  await mia.keyboard.type('For snow')
+  await mia.keyboard.press('Tab')
+  await mia.keyboard.type('Snow boot')
+  await pick('Snow boot')
+  await press('button', 'Save', box)
+  await focused('button', 'New collection')
+  await step(3)
+  const begins = await choose('When does it begin?', 'On a day')
+  await write('Day', '10102031', begins)
+  await write('Time', '930', begins)
+  await write('Day', '11112031', await choose('When does it end?', 'On a day'))
+  await mia.keyboard.press('Tab')
+  await mia.getByText(/from Fri.* 10 Oct 2031, 09:30, until Tue.* 11 Nov 2031, 24:00/).first().waitFor()
+
+  // Who loads the page again finds her answers, and no others.
+  await mia.reload()
+  await mia.getByText(/from Fri.* 10 Oct 2031, 09:30, until Tue.* 11 Nov 2031, 24:00/).first().waitFor()
+  await step(4)
+  expect('questions have answered themselves', (await mia.getByRole('radio', { checked: true }).count()) === 0)
+  await choose('How often does a code work?', 'Once')
+  await choose('How often may one customer use it?', 'As often as the codes allow')
+  await write('Yes, it stops', '5,000', await choose('Is there a budget?', 'Yes, it stops when it has given away'))
+  await step(5)
+  await mia.keyboard.type('3')
+  await write('First letters', 'SCHUH-')
+  await step(6)
+  await press('button', /^Start on/)
+  await mia.getByText('Scheduled', { exact: true }).first().waitFor()
+  await focused('heading', 'Winter shoes')
+  const c = await asks(mia, 'GET', '/v1/campaigns/Winter shoes')
+  const zone = (await asks(mia, 'GET', '/v1/project')).time_zone || 'UTC'
+  const made = [...[c.start_date, c.expiration_date].map((at) => new Date(at).toLocaleString('en-GB', { timeZone: zone })), c.limits[0].discount_amount, c.voucher.code_config.pattern, c.voucher.discount.applicable_to[0].object].join('; ')
+  expect(`the campaign is ${made}`, made === '10/10/2031, 09:30:00; 12/11/2031, 00:00:00; 500000; SCHUH-##########; products_collection')
+}
+
+async function rollsBack(sam) {
+  const { press, focused } = hands(sam)
+  const [{ id }] = (await asks(sam, 'GET', '/v1/redemptions?limit=1&campaign=bell-week&status=SUCCEEDED')).redemptions
+  await sam.keyboard.press('/')
+  await opened(sam)
+  await sam.keyboard.type(id)
+  await heard(sam, 'result')
+  await sam.getByRole('option', { name: /^Redemption/, selected: true }).first().waitFor()
+  await sam.keyboard.press('Enter')
+  await sam.locator('main h1:focus').waitFor()
+  await press('button', 'Roll back')
+  await focused('textbox', 'Reason')
+  await sam.keyboard.type('sent twice\n')
+  await heard(sam, 'That has worked.')
+  await sam.locator('main :focus').waitFor()
+  expect('the redemption stands', (await asks(sam, 'GET', `/v1/redemptions/${id}`)).status === 'ROLLED_BACK')
+}
+
+async function closesAPeriod(fritz) {
+  const { press, write, focused } = hands(fritz)
+  await press('link', 'Gift cards')
+  await focused('heading', /^Gift cards$/)
+  await write('From', '01012025')
+  await write('To and including', '12122031')
+  await fritz.keyboard.press('Enter')
+  await fritz.waitForURL(/from=2025-01-01&until=2031-12-12/)
+  const saved = fritz.waitForEvent('download')
+  await press('button', 'File by card')
+  const rows = (await readFile(await (await saved).path(), 'utf8')).trim().split(/\r?\n/)
+  expect(`the file by card has ${rows.length} rows`, rows.length > 1)
+  await focused('button', 'File by card')
+}
+
+await test(async () => {
+  const olga = await owner()
+  await asks(olga, 'POST', '/v1/products', { source_id: 'snow-boot', name: 'Snow boot', price: 12900 })
+  const people = [[olga, 'owner', invites]]
+  for (const [role, work] of Object.entries({ marketer: plans, support: rollsBack, finance: closesAPeriod })) {
+    const page = await person()
+    const { token } = await asks(olga, 'POST', '/staff/v1/members', { email: `${role}@shop.example`, name: role, role })
+    await asks(page, 'POST', '/staff/v1/links', { token, password: 'another good password' })
+    people.push([page, role, work])
+  }
+  await Promise.all(people.map(async ([page, role, work]) => {
+    const settled = settler(page)
+    const begin = () => page.goto(`${address}/console/account`).then(settled)
+    await page.addInitScript(inside)
+    await begin()
+    const stuck = (e) => expect(`${role} is stuck at ${page.url()}: ${e.stack}`, false) // the others go on
+    await work(page).catch(stuck)
+    await begin()
+    await walk(page, role, settled).then((pages) => expect(`${role} has seen only ${pages} pages`, pages > (role === 'owner' ? 22 : 12)), stuck)
+  }))
+})
