@@ -10,6 +10,9 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Next' }).click()
   await olga.getByText('A campaign needs a name.').waitFor()
   await olga.getByLabel('Name of the campaign').fill('Poster <b>sale</b>')
+  await olga.getByLabel('Name for customers').fill('Poster offer')
+  await olga.getByText('In other languages').click()
+  await olga.getByLabel('German').fill('Plakataktion')
   await olga.getByLabel('One code for everybody').check()
   await examine(olga, 'wizard, kind')
   await olga.getByRole('button', { name: 'Next' }).click()
@@ -52,6 +55,7 @@ await test(async () => {
   const id = new URL(olga.url()).searchParams.get('draft')
   const draft = await asks(olga, 'GET', `/v1/campaigns/${id}`)
   expect(`the draft is ${JSON.stringify(draft)}`, draft.name === 'Poster <b>sale</b>' && draft.creation_status === 'DRAFT' && draft.voucher.discount.amount_limit === 350)
+  expect(`customers call it ${draft.display_name}, ${JSON.stringify(draft.display_names)}`, draft.display_name === 'Poster offer' && JSON.stringify(draft.display_names) === '{"de":"Plakataktion"}')
   const zone = (await asks(olga, 'GET', '/v1/project')).time_zone || 'UTC'
   expect(`the last day ends at ${draft.expiration_date}`, new Date(draft.expiration_date).toLocaleString('en-GB', { timeZone: zone }) === '11/10/2031, 00:00:00')
   await olga.getByRole('button', { name: 'Show as API call' }).click()
@@ -64,6 +68,19 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Start now' }).click()
   await olga.getByText('Running', { exact: true }).first().waitFor()
   expect('the code is not there', (await asks(olga, 'GET', '/v1/vouchers/POSTER-31')).campaign_id === id)
+
+  // Its name for customers can change, and so can that of a campaign which the form cannot say.
+  await olga.goto(`${address}/console/campaigns/${id}?tab=settings`)
+  await olga.getByLabel('German').fill('')
+  await olga.locator('.settings form').getByRole('button').last().click()
+  await olga.getByRole('button', { name: 'Save', exact: true }).click()
+  await olga.locator('.note.ok').first().waitFor()
+  await olga.goto(`${address}/console/campaigns/spokes-club?tab=settings`)
+  await olga.getByLabel('Name for customers').fill('Our club')
+  await olga.keyboard.press('Enter')
+  await olga.locator('.note.ok').waitFor()
+  const [poster, club] = await Promise.all([id, 'spokes-club'].map((one) => asks(olga, 'GET', `/v1/campaigns/${one}`)))
+  expect(`customers read ${JSON.stringify([poster.display_name, poster.display_names, club.display_name])}`, poster.display_name === 'Poster offer' && !poster.display_names?.de && club.display_name === 'Our club')
 
   // The next one begins with a former one, which the form may not be able to say, or with one that is nearly ready.
   await olga.goto(`${address}/console/campaigns/new`)

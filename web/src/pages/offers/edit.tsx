@@ -11,7 +11,7 @@ import { changesOf, createOf, formOf, isPlain, type Form, type Update } from './
 import { Preflight, usePreflight } from './preflight'
 import { problemsOf, type Problems } from './problems'
 import { useSentence } from './sentence'
-import { GivesStep, LimitsStep, WhoStep } from './steps'
+import { GivesStep, LimitsStep, NameForCustomers, WhoStep } from './steps'
 
 /** What can change of a campaign that is there: the steps of the wizard, with what the change would come to. */
 export function Settings({ campaign }: { campaign: Campaign }) {
@@ -39,7 +39,9 @@ export function Settings({ campaign }: { campaign: Campaign }) {
     },
   })
   // What it cannot say whole it does not change: something would be lost.
-  if (!may('offers', 'change') || !isPlain(campaign)) return <p className="pad">{sentence(before) || t.o.notHere}</p>
+  const said = <p className="pad">{sentence(before) || t.o.notHere}</p>
+  if (!may('offers', 'change')) return said
+  if (!isPlain(campaign)) return <>{said}<OnlyNames campaign={campaign} /></>
   const set = (changes: Partial<Form>) => {
     setForm({ ...form, ...changes })
     setWrong({})
@@ -66,6 +68,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
     <div className="cols settings">
       <form noValidate onSubmit={(e) => { e.preventDefault(); check() }}>
         <div className="fields">
+          <NameForCustomers {...step} />
           {campaign.campaign_type !== 'PROMOTION' && <GivesStep {...step} />}
           <WhoStep {...step} />
           <LimitsStep {...step} />
@@ -87,6 +90,28 @@ export function Settings({ campaign }: { campaign: Campaign }) {
         )}
       </div>
     </div>
+  )
+}
+
+/** Whatever a campaign gives, its name for customers can change. */
+function OnlyNames({ campaign }: { campaign: Campaign }) {
+  const { t } = useText()
+  const f = useFormat()
+  const before = formOf(campaign, f.zone, f.typed)
+  const [names, setNames] = useState<Partial<Form>>({})
+  const put = useMutation(campaigns.save(campaign.id))
+  const form = { ...before, ...names }
+  const set = (changes: Partial<Form>) => {
+    setNames({ ...names, ...changes })
+    put.reset()
+  }
+  return (
+    <form className="fields" onSubmit={(e) => { e.preventDefault(); put.mutate(changesOf(createOf(before, f.zone, f.amount), createOf(form, f.zone, f.amount), undefined)) }}>
+      <NameForCustomers form={form} wrong={{}} set={set} />
+      {put.error && <Failed error={put.error} />}
+      {put.isSuccess && <Note tone="ok">{t.o.changed}</Note>}
+      <div className="acts"><Button type="submit" loading={put.isPending}>{t.save}</Button></div>
+    </form>
   )
 }
 

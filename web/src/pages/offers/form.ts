@@ -14,6 +14,8 @@ export const kinds: Kind[] = ['each', 'shared', 'promotion', 'cards']
 /** What somebody has chosen and typed. Texts stay as they were typed, so that going back loses nothing. */
 export type Form = {
   name: string
+  shownAs: string // to customers
+  shownIn: Record<string, string> // the same, by language
   kind: Kind
   off: string // "20 %", "5,00 €"
   unit: '' | 'percent' | 'money' // of a number without a unit
@@ -40,7 +42,7 @@ export type Form = {
 }
 
 export const blank: Form = {
-  name: '', kind: 'each', off: '', unit: '', capped: '', cap: '', products: 'all', targets: [], who: 'all', rules: [], begins: 'now', start: { date: '', time: '00:00' },
+  name: '', shownAs: '', shownIn: {}, kind: 'each', off: '', unit: '', capped: '', cap: '', products: 'all', targets: [], who: 'all', rules: [], begins: 'now', start: { date: '', time: '00:00' },
   ends: '', end: { date: '', time: '24:00' }, uses: '', usesMany: '', person: '', personSome: '', budgeted: '', budget: '', count: '', text: '', prefix: '', rest: {},
 }
 
@@ -117,10 +119,13 @@ export function createOf(form: Form, zone: string, amount: Amount): Create {
   const { limits: _, voucher: more, ...rest } = form.rest
   const held = more?.holder_only ? { holder_only: true } : {}
   const person = more?.redemption?.per_customer
+  const shownIn = Object.keys(form.shownIn).sort().map((tag) => [tag, form.shownIn[tag]?.trim()]).filter(([, name]) => name)
   return {
     ...rest,
     name: form.name.trim(),
     draft: true,
+    ...(form.shownAs.trim() && { display_name: form.shownAs.trim() }),
+    ...(shownIn.length > 0 && { display_names: Object.fromEntries(shownIn) }),
     ...(form.kind === 'promotion' && discount
       ? { campaign_type: 'PROMOTION', promotion: { tiers: [{ name: form.name.trim(), banner: form.name.trim(), action: { discount } }] } }
       : form.kind === 'cards'
@@ -139,6 +144,8 @@ const differ = (a: unknown, b: unknown) => JSON.stringify(a ?? null) !== JSON.st
 export function changesOf(was: Create, now: Create, rules: string[] | undefined): Update {
   const out: Update = {}
   if (was.name !== now.name) out.name = now.name
+  if (differ(was.display_name, now.display_name)) out.display_name = now.display_name ?? null
+  if (differ(was.display_names, now.display_names)) out.display_names = now.display_names ?? null
   if (differ(was.start_date, now.start_date)) out.start_date = now.start_date ?? null
   if (differ(was.expiration_date, now.expiration_date)) out.expiration_date = now.expiration_date ?? null
   if (differ(was.limits, now.limits)) out.limits = now.limits ?? null
@@ -197,6 +204,8 @@ export function formOf(c: Campaign, zone: string, money: (minor: number) => stri
   return {
     ...blank,
     name: c.name,
+    shownAs: c.display_name ?? '',
+    shownIn: c.display_names ?? {},
     kind: c.campaign_type === 'PROMOTION' ? 'promotion' : c.voucher?.gift ? 'cards' : 'each',
     off: c.voucher?.gift ? byMoney(money, c.voucher.gift.amount) : d?.percent_off ? `${d.percent_off} %` : byMoney(money, d?.amount_off),
     capped: cap ? 'yes' : 'no',

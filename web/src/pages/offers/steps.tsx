@@ -9,6 +9,7 @@ import { useFormat } from '../../format'
 import { Failed } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { languages } from '../../text/speech'
 import { NewCollection } from '../products/collections'
 import { Choice, When } from './fields'
 import { kinds, readOff, readPrefix, type Form } from './form'
@@ -23,9 +24,28 @@ export function KindStep({ form, wrong, set }: StepProps) {
   return (
     <>
       <TextInput label={t.o.campaignName} description={t.o.campaignNameHelp} value={form.name} error={wrong.name} maxLength={200} onChange={(e) => set({ name: e.currentTarget.value })} />
+      <NameForCustomers form={form} wrong={wrong} set={set} />
       <Choice label={t.o.kind} value={form.kind} onChange={(kind) => set({ kind, ...(kind === 'shared' && form.uses === 'once' && { uses: '' }) })}
         options={kinds.map((value) => ({ value, label: t.o.kindNames[value], help: value === 'cards' && !cards ? t.o.noCards : t.o.kindHelp[value], disabled: value === 'cards' && !cards }))} />
     </>
+  )
+}
+
+/** What customers call the campaign: one name, and others for the languages of the pages and those that it has already. */
+export function NameForCustomers({ form, set }: StepProps) {
+  const { t, locale } = useText()
+  const [some] = useState(Object.keys(form.shownIn).length > 0)
+  const language = new Intl.DisplayNames(locale, { type: 'language' })
+  const tags = [...new Set([...languages().map((l) => l.tag), ...Object.keys(form.shownIn)])]
+  return (
+    <div>
+      <TextInput label={t.plan.forCustomers} description={t.plan.forCustomersHelp} value={form.shownAs} maxLength={100} autoComplete="off" onChange={(e) => set({ shownAs: e.currentTarget.value })} />
+      <details className="languages" open={some}>
+        <summary>{t.plan.inLanguages}</summary>
+        {tags.map((tag) => <TextInput key={tag} label={language.of(tag)} value={form.shownIn[tag] ?? ''} placeholder={form.shownAs} maxLength={100} autoComplete="off"
+          onChange={(e) => set({ shownIn: { ...form.shownIn, [tag]: e.currentTarget.value } })} />)}
+      </details>
+    </div>
   )
 }
 
