@@ -10167,7 +10167,7 @@ components:
       required: [answers, id, kind, text]
       properties:
         id: {type: string, description: 'Four digits. They follow from the column and the answers, and stay when the counts change.'}
-        kind: {type: string, enum: [column, worth, secret, state, filled, person, day, number, limit, type, remarks, common, amounts, dates, balance, twice, gives]}
+        kind: {type: string, enum: [column, worth, secret, state, filled, person, day, number, limit, type, remarks, common, amounts, dates, balance, twice, gives, kind]}
         column: {type: string}
         text: {type: string}
         values: {type: array, items: {$ref: '#/components/schemas/ImportValue'}, description: 'All that the column has, or some samples. Those of a secret are never told.'}
@@ -10176,6 +10176,7 @@ components:
         stops: {type: boolean, description: 'While it is open, it stops an import in a project with questions_stop_imports.'}
         remembered: {type: boolean, description: 'It was given with an earlier list.'}
         rows: {type: integer, description: 'How many codes it concerns, where values has the first of them.'}
+        more: {type: array, items: {$ref: '#/components/schemas/ImportChoice'}, description: 'The other meanings that the column can be given. One that is chosen stands in answers.'}
     ImportValue:
       description: 'ImportValue is what stands in some rows of a column; an empty text is nothing.'
       type: object
@@ -10193,7 +10194,7 @@ components:
       properties:
         id: {type: string, description: 'A letter.'}
         text: {type: string}
-        means: {type: string, description: 'note, nothing, pin, values, filled, empty, skip, percent_off, amount_off, once, unlimited, ask, a unit of money, an order of dates, or the name of a column in the docs.'}
+        means: {type: string, description: 'note, nothing, pin, values, filled, empty, skip, percent_off, amount_off, card, discount, free_shipping, once, unlimited, ask, a unit of money, an order of dates, or the name of a column in the docs.'}
         column: {type: string, description: 'The column that it chooses.'}
         value: {type: string, description: 'The value that it chooses, or what the sample is by it.'}
         samples: {type: array, items: {type: string}}
@@ -10254,7 +10255,7 @@ components:
         kind: {type: string, description: 'Of the question.'}
         column: {type: string}
         means: {type: string, description: 'As in ImportChoice.'}
-        works: {type: array, items: {type: string}, description: 'The values under which codes work, in small letters.'}
+        works: {type: array, items: {type: string}, description: 'The values under which codes work, or the word for a kind of code, in small letters.'}
         'off': {type: array, items: {type: string}, description: 'Those under which they are switched off.'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
@@ -10306,7 +10307,7 @@ components:
         count: {type: integer}
         row: {type: integer, description: 'Of the example. The header does not count.'}
         code: {type: string}
-        reason: {type: string, description: 'An error key.'}
+        reason: {type: string, description: 'An error key, or left_out for a row that an answer or a correction leaves out.'}
         details: {type: string}
     CodeFields:
       description: 'CodeFields are what one request changes of many codes.'

@@ -190,6 +190,8 @@ func (s *source) studyTable(p *ImportParams, t *tally, add func(record) error) e
 						texts[i] = s.from.inTheirs(texts[i])
 					}
 				}
+			} else { // the first reading gives up on rows whose days or money it cannot tell yet
+				s.doubts = append(slices.DeleteFunc(s.doubts, func(d wire.Doubt) bool { return d.Rows > 0 }), codes.Doubts()...)
 			}
 			if s.doubts = slices.DeleteFunc(s.doubts, func(d wire.Doubt) bool { return d.Kind == wire.QuestionTwice }); len(refused) == 0 {
 				s.doubts = append(s.doubts, s.twice.doubts()...) // of the last reading, which knows the money
@@ -299,6 +301,9 @@ func (s *source) eachRow(codes *wire.VoucherCSV, yield func(record) error) error
 		case errors.As(err, &bad):
 			bad.Message = s.from.inTheirs(bad.Message)
 			rec.bad, rec.code = &wire.FieldError{Key: wire.KeyInvalidPayload, Message: bad.Error()}, bad.Code
+			if bad.LeftOut {
+				rec.bad.Key = wire.ReasonLeftOut
+			}
 		case err != nil:
 			return fmt.Errorf("read the spooled file: %w", err)
 		}

@@ -112,11 +112,11 @@ func (s *source) watching(t *tally, codes *wire.VoucherCSV, add func(record) err
 	s.talk.BeginMoney()
 	s.twice = newTwice()
 	return func(rec record) error {
-		rec.line, rec.corrected = codes.Line(), codes.Corrected()
+		rec.line, rec.corrected = codes.Line(), codes.Corrected() || codes.Freed()
 		if s.from != nil || rec.bare {
 			return add(rec)
 		}
-		if t.check != nil && len(t.report.Review) < reviewMax {
+		if t.check != nil && (len(t.report.Review) < reviewMax || rec.item == nil) {
 			rec.remark = s.talk.Remark(s.watched.cells)
 		}
 		if rec.item == nil {

@@ -25,7 +25,10 @@ const (
 
 // review adds a row of a dry run to those that can be corrected. no is why it would be rejected.
 func (t *tally) review(rec *record, no string) {
-	if t.check == nil || rec.line == 0 || len(t.report.Review) == reviewMax || no == "" && rec.remark == "" && !rec.corrected {
+	if t.check == nil || rec.line == 0 || no == "" && rec.remark == "" && !rec.corrected {
+		return
+	}
+	if len(t.report.Review) == reviewMax && (no == "" || !t.makeRoom()) {
 		return
 	}
 	row := wire.ImportRow{Line: rec.line, Code: rec.code, Remark: rec.remark, Rejected: no}
@@ -38,6 +41,17 @@ func (t *tally) review(rec *record, no string) {
 		writeDays(&row, t.q.Reading.Zone)
 	}
 	t.report.Review = append(t.report.Review, row)
+}
+
+// makeRoom takes the last row that is not rejected out of a full review.
+func (t *tally) makeRoom() bool {
+	for i, row := range slices.Backward(t.report.Review) {
+		if row.Rejected == "" {
+			t.report.Review = slices.Delete(t.report.Review, i, i+1)
+			return true
+		}
+	}
+	return false
 }
 
 // writeTerms says the money of a row, and its conditions. currency is that of amounts without one.

@@ -63,7 +63,9 @@ func inColumns(e *wire.Error, header func(column string) string) string {
 }
 
 func columnOf(field string, header func(column string) string) string {
-	field, _, _ = strings.Cut(field, "[")
+	if field, _, _ = strings.Cut(field, "["); field == "" {
+		return ""
+	}
 	columns := columnsOf[field]
 	if columns == nil {
 		columns = []string{field}

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -34,6 +35,9 @@ func csvMoneyIn(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError 
 		}
 		if zero || isPlaceholder(cell) || hasWord(bounds, row.column.name) && isNoBound(cell) {
 			return nil
+		}
+		if row.column.name == "minimum_order_amount" {
+			cell, _ = withoutWords(cell, vocabulary.LeastWords, "")
 		}
 		f, wrong := parseFigure(cell)
 		if wrong != "" {
@@ -109,7 +113,7 @@ func (row *csvRow) settle() (bad *FieldError) {
 
 // isForeign reports an amount that is not in the currency of the campaign or the project.
 func (row *csvRow) isForeign(f *numeral, currency string) bool {
-	if f.point.digits == 0 && f.comma.digits == 0 {
+	if f.point.digits == 0 && f.comma.digits == 0 || f.currency != "" && currenciesOf(f.currency) == "" {
 		return false
 	}
 	return currency != row.how.Currency || f.currency != "" && !hasWord(currenciesOf(f.currency), row.how.Currency)
@@ -171,7 +175,7 @@ func (u *understanding) money(f *numeral, currency string) (v int64, wrong strin
 		case all == "" && monthOf(strings.ToLower(strings.Trim(f.currency, ".- "))) > 0:
 			return 0, "is a date, as a spreadsheet makes of 12.50: write the original number"
 		case all == "":
-			return 0, "has words beside the number that are no known currency: write its code there, such as EUR"
+			return 0, "has words beside the number that are no known currency: write its code there, such as " + cmp.Or(currency, "EUR")
 		case currency != "" && !hasWord(all, currency):
 			return 0, "is not in " + currency + ": write it in " + currency + ", or name the currency of a card in the column currency"
 		}
@@ -221,7 +225,7 @@ func (row *csvRow) settleValue(currency string) *FieldError {
 		f.currency = row.unit
 	}
 	if row.discountType == "" && (kind == VoucherDiscount || kind == "") {
-		return under(row.valued.header, fieldErr(KeyInvalidPayload, "", "is %q, and nothing says of what: write 10 %% or 10 EUR, or call the column gift_amount if these are cards", shown(row.value)))
+		return under(row.valued.header, fieldErr(KeyInvalidPayload, "", "is %q, and nothing says of what: write 10 %% or 10 %s, or call the column gift_amount if these are cards", shown(row.value), cmp.Or(currency, "EUR")))
 	}
 	f.in(currency)
 	f.cents, f.major, f.byPeople = row.valued.cents, row.valued.fixed, row.inWords
@@ -299,8 +303,10 @@ func (u *understanding) percent(f *numeral, column, cell string, line int) (v in
 }
 
 func csvValue(row *csvRow, cell string) *FieldError {
-	row.valued = row.column
-	return csvText(IDBytesMax, func(r *csvRow) *string { return &r.value })(row, cell)
+	if row.valued = row.column; row.how != nil && !row.column.fixed && saysShipping(cell) {
+		row.strange = strange{row.column, cell}
+	}
+	return csvText(IDBytesMax, func(r *csvRow) *string { return &r.value })(row, row.withoutMost(cell))
 }
 
 // worth is what the column value says.

@@ -16,6 +16,8 @@ const (
 	FixOn   = "on"   // the code works, whatever its row says
 	FixOff  = "off"  // it is switched off
 	FixSkip = "skip" // the row is left out
+	// FixShipping makes it a code for free shipping.
+	FixShipping = MeansShipping
 )
 
 // FixesMax bounds the corrections of a request, and FixBytesMax all of them together: they stand in its query, and its job keeps them.
@@ -30,7 +32,7 @@ func FixOfLine(line int) string { return "line " + strconv.Itoa(line) + ":" }
 // fix is one correction.
 type fix struct {
 	text   string
-	does   string    // FixOn, FixOff or FixSkip; "" for one that has a cell
+	does   string    // FixOn, FixOff, FixSkip or FixShipping; "" for one that has a cell
 	column csvColumn // that reads the cell
 	at     int       // the column of the file into which it is written instead; -1 for none
 	cell   string
@@ -56,7 +58,7 @@ func (v *VoucherCSV) readFixes() (bad string) {
 		row, name := strings.ToLower(strings.TrimSpace(where[:max(colon, 0)])), strings.TrimSpace(where[colon+1:])
 		f := &fix{text: text, at: -1, cell: strings.TrimSpace(cell)}
 		switch {
-		case row == "", !sets && !slices.Contains([]string{FixOn, FixOff, FixSkip}, name):
+		case row == "", !sets && !slices.Contains([]string{FixOn, FixOff, FixSkip, FixShipping}, name):
 			return fmt.Sprintf("the correction %q is not understood: write CODE:column=value, CODE:off, CODE:on or CODE:skip", shown(text))
 		case !sets:
 			f.does = name
@@ -109,7 +111,7 @@ func (v *VoucherCSV) corrected(cells []string) []string {
 		for i := range v.columns {
 			if f.at == i {
 				own[i] = f.cell
-			} else if f.replaces(&v.columns[i], own[i]) {
+			} else if kind := v.how.kindOf(&v.columns[i], own[i]); kind != MeansCard && kind != MeansDiscount && f.replaces(&v.columns[i], own[i]) {
 				own[i] = ""
 			}
 		}
@@ -120,6 +122,9 @@ func (v *VoucherCSV) corrected(cells []string) []string {
 
 // replaces reports a cell that says the same thing. 10 % and 5 EUR say the type of the discount, too.
 func (f *fix) replaces(c *csvColumn, cell string) bool {
+	if f.does == FixShipping {
+		return hasWord(" value discount discount_type voucher_type type unit ", c.name)
+	}
 	if f.does != "" || f.at >= 0 {
 		return false
 	}
@@ -138,6 +143,8 @@ func (v *VoucherCSV) applyFixes(row *csvRow) (failed string) {
 			row.off, row.notYet, row.out.Active = false, false, Opt[bool]{}
 		case f.does == FixOff:
 			row.off = true
+		case f.does == FixShipping:
+			row.kind = MeansShipping
 		case f.does != "", f.at >= 0, f.cell == "":
 		case !slices.ContainsFunc(v.fixes.now[i+1:], func(later *fix) bool { return later.column.name == f.column.name }):
 			row.column = &f.column

@@ -40,7 +40,7 @@ type gapSeen struct {
 
 // noteGap adds a row that has one.
 func (v *VoucherCSV) noteGap(g gap) {
-	if g == noGap || !v.how.studying {
+	if g == noGap {
 		return
 	}
 	s := &v.how.noBalance
@@ -50,11 +50,17 @@ func (v *VoucherCSV) noteGap(g gap) {
 	case gapOfValue, gapOfUnit:
 		s = &v.how.noKind
 	}
+	s.add(v)
+	s.unsure = s.unsure || g == gapOfKind || g == gapOfUnit
+}
+
+// add notes the row that was read last.
+func (s *gapSeen) add(v *VoucherCSV) {
 	code := strings.TrimSpace(v.codeText)
 	if s.rows++; len(s.first) < gapSamplesMax {
 		s.first = append(s.first, ImportValue{Rows: 1, Line: v.rows.Line(), Code: strings.Clone(shown(code))})
 	}
-	s.unsure, s.lengths = s.unsure || g == gapOfKind || g == gapOfUnit, s.lengths || len(shown(code)) != len(s.first[0].Code)
+	s.lengths = s.lengths || len(shown(code)) != len(s.first[0].Code)
 }
 
 // gapDoubts are the questions about them.
@@ -88,7 +94,7 @@ func (v *VoucherCSV) lacksMoney(row *csvRow) gap {
 	has := func(names string) bool {
 		return slices.ContainsFunc(row.money, func(m csvMoney) bool { return hasWord(names, m.column.name) })
 	}
-	if row.how == nil || row.gift.Balance.Set || has(" gift_balance ") || row.value == "" && !has(" gift_amount ") || !v.has(" gift_balance ") {
+	if row.how == nil || row.unread || row.gift.Balance.Set || has(" gift_balance ") || row.value == "" && !has(" gift_amount ") || !v.has(" gift_balance ") {
 		return noGap
 	}
 	switch kind := cmp.Or(row.out.Type, row.how.Type); {

@@ -65,6 +65,7 @@ func (v *VoucherCSV) readHeader(header []string) (first string) {
 	}
 	if v.how != nil {
 		v.settleHeader()
+		v.shareWorth()
 	}
 	if !v.has(" gift_balance loyalty_balance ") {
 		v.forgetBegan()

@@ -123,7 +123,7 @@ func (v *VoucherCSV) settleHeader() {
 		c := &v.columns[uses] // beside a limit of uses
 		c.name, c.set, c.needed = "redeemed_quantity", setterOf("redeemed_quantity"), false
 	}
-	if slices.ContainsFunc(v.columns, is("value", "gift_amount")) {
+	if slices.ContainsFunc(v.columns, func(c csvColumn) bool { return !c.meant && is("value", "gift_amount")(c) }) {
 		return
 	}
 	v.settleWorth()
@@ -172,7 +172,7 @@ func csvEither(row *csvRow, cell string) *FieldError {
 	if f, wrong := parseFigure(cell); isPlaceholder(cell) || wrong == "" && f.point.digits == 0 && f.comma.digits == 0 {
 		return nil
 	}
-	if row.value != "" {
+	if row.value != "" && !row.column.fixed {
 		return fieldErr(KeyInvalidPayload, "", "says %q, and another column %q: a code takes off one of them", shown(cell), shown(row.value))
 	}
 	return csvValue(row, cell)

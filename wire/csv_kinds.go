@@ -142,8 +142,12 @@ func csvUnit(row *csvRow, cell string) *FieldError {
 	case unitOf(strings.TrimSpace(cell)) != "":
 		row.discountType, row.unit = DiscountAmount, strings.TrimSpace(cell)
 	case isName(vocabulary.GiftKinds, foldName(cell)):
+		row.column.callsCards = true
 		return csvVoucherType(row, cell)
 	default:
+		if kindOfCode(cell) == "" {
+			row.misses(row.column, cell)
+		}
 		row.metadata = append(row.metadata, csvMember{row.column.key, cell})
 	}
 	return nil

@@ -1,7 +1,6 @@
 package wire
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -32,7 +31,7 @@ func (u *understanding) meaningOf(header string) *ColumnMeaning {
 // meantColumn is newColumn for a header of which something was said. It has no plain name: nothing is to be found by it.
 func meantColumn(header string, m *ColumnMeaning) csvColumn {
 	plain, unit := plainHeader(header)
-	c := csvColumn{header: header, key: header, name: m.Means, unit: unit, utc: inUTC(header), twin: -1}
+	c := csvColumn{header: header, key: header, name: m.Means, unit: unit, utc: inUTC(header), twin: -1, meant: true}
 	switch m.Means {
 	case MeansValues, MeansFilled, MeansEmpty, MeansSkip:
 		if known, _ := newColumn(header, false); known.name == "status" && m.Means == MeansValues {
@@ -55,8 +54,24 @@ func meantColumn(header string, m *ColumnMeaning) csvColumn {
 		c.plain = plain // which may say that these are gift cards
 	}
 	c.cents = slices.ContainsFunc(words(header), func(word string) bool { return hasWord(vocabulary.CentWords, word) })
-	c.set = setterOf(c.name)
+	if c.set = setterOf(c.name); c.name == "redemption_quantity" || c.name == "gift_balance" {
+		c.set = csvAsPeopleDo(c.set)
+	}
 	return c
+}
+
+// csvAsPeopleDo reads what a limit or a balance has in place of a number. A till writes 0 for a limit that it does not have: that
+// is asked about as an empty cell is. A card that is called used has nothing left.
+func csvAsPeopleDo(set func(*csvRow, string) *FieldError) func(*csvRow, string) *FieldError {
+	return func(row *csvRow, cell string) *FieldError {
+		switch name := row.column.name; {
+		case name == "redemption_quantity" && strings.TrimSpace(cell) == "0":
+			return nil
+		case name == "gift_balance" && hasWord(vocabulary.UsedStates, foldName(cell)):
+			cell = "0"
+		}
+		return set(row, cell)
+	}
 }
 
 // csvKindOrNote is for a column of which somebody has said that it tells what a code is. Words that nobody knows are a note.
@@ -99,12 +114,9 @@ func (v *VoucherCSV) switchedOff(cells []string) bool {
 
 // skipped says why a row is left out by what was said; "" for one that is not.
 func (v *VoucherCSV) skipped(cells []string) string {
-	if v.Corrected() {
-		return ""
-	}
 	for i, cell := range cells {
 		if c := &v.columns[i]; c.state != nil && c.state.Means == MeansSkip && CellValue(cell) != "" {
-			return fmt.Sprintf("%s says %q, and by your answer such rows are left out", c.header, shown(cell))
+			return leftOutFor(c, cell)
 		}
 	}
 	return ""

@@ -131,6 +131,7 @@ func quotedIn(code string) bool {
 
 // rowsAbove is what the rows so far had in common.
 type rowsAbove struct {
+	read   int64 // with those that were refused, and the one at hand
 	rows   int64
 	summed int64 // rows with money or points
 	total  int64 // of these; it may wrap
@@ -165,7 +166,7 @@ func (v *VoucherCSV) besideTable(row *VoucherImport, bare bool) string {
 	below := bare && !above.bare && above.rows > 0 // all rows above have more than a code
 	same := has && (above.summed > 0 && amount == above.total || above.parts > 0 && amount == above.part)
 	switch {
-	case sum && above.rows > 0 && (same || only && (has || blank || above.countedBy(row))):
+	case sum && above.read > 1 && (same || only && (has || blank || above.countedBy(row))):
 		above.part, above.parts = 0, 0
 		return "is the sum of the rows above, and no code"
 	case same && above.summed > 1 && (blank && only || code == strconv.FormatInt(above.rows, 10)):

@@ -234,7 +234,7 @@ func thousands(whole string) bool {
 
 // currencySigns are what amounts are written with, and the currencies that it may be.
 var currencySigns = map[string]string{
-	"€": "EUR", "euro": "EUR", "euros": "EUR", "£": "GBP EGP", "¥": "JPY CNY", "￥": "JPY CNY", "円": "JPY", "元": "CNY", "zł": "PLN", "₹": "INR", "rs": "INR PKR LKR",
+	"€": "EUR", "euro": "EUR", "euros": "EUR", "£": "GBP EGP", "pound": "GBP EGP", "pounds": "GBP EGP", "¥": "JPY CNY", "￥": "JPY CNY", "円": "JPY", "元": "CNY", "zł": "PLN", "₹": "INR", "rs": "INR PKR LKR",
 	"rs.": "INR PKR LKR", "r$": "BRL", "kč": "CZK", "korun": "CZK", "ft": "HUF", "forint": "HUF", "złotych": "PLN", "kronor": "SEK", "fr.": "CHF", "fr": "CHF", "sfr.": "CHF", "kr": "SEK NOK DKK ISK", "kr.": "SEK NOK DKK ISK", "₽": "RUB",
 	"₺": "TRY", "tl": "TRY", "₴": "UAH", "₩": "KRW", "₪": "ILS", "₫": "VND", "฿": "THB", "₱": "PHP", "₦": "NGN", "lei": "RON", "leu": "RON", "лв": "BGN", "лв.": "BGN", "us$": "USD", "ca$": "CAD", "c$": "CAD", "a$": "AUD",
 	"au$": "AUD", "nz$": "NZD", "hk$": "HKD", "s$": "SGD", "mx$": "MXN", "r": "ZAR", "$": "USD CAD AUD NZD HKD SGD MXN ARS CLP COP TWD",

@@ -26,6 +26,8 @@ type CSVError struct {
 	Message string
 	// Code is what stands in the column of codes, or in the first, as far as it was read.
 	Code string
+	// LeftOut says that nothing is wrong with the row: somebody has said so.
+	LeftOut bool
 }
 
 // Error gives the line and what is wrong with it.

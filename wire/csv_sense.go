@@ -125,9 +125,9 @@ type Doubt struct {
 	Lines  map[string][]int
 }
 
-// Doubts are those for which Understood has refused the file, one of each kind, and the gaps of its rows.
+// Doubts are those for which Understood has refused the file, one of each kind, its words for kinds of codes, and the gaps of its rows.
 func (v *VoucherCSV) Doubts() (doubts []Doubt) {
 	all := slices.Clone(v.how.doubts)
 	slices.SortFunc(all, func(a, b Doubt) int { return strings.Compare(a.Kind+a.Column, b.Kind+b.Column) })
-	return append(slices.CompactFunc(all, func(a, b Doubt) bool { return a.Kind == b.Kind }), v.gapDoubts()...)
+	return slices.Concat(slices.CompactFunc(all, func(a, b Doubt) bool { return a.Kind == b.Kind }), v.kindDoubts(), v.gapDoubts())
 }

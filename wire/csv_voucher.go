@@ -53,27 +53,31 @@ type VoucherCSV struct {
 	alike                  *alikeRows    // nil where rows are not remembered
 	bare                   bool          // it has a code and nothing else
 	fixes                  fixes
+	strange                []strangeSeen
+	freed                  bool // the row that was read last was used, and has no limit by an answer alone
 }
 
 type csvColumn struct {
-	header   string
-	plain    string                            // the header without a unit
-	unit     string                            // what the header says of money, or %
-	cents    bool                              // it says that money is in the smallest unit
-	utc      bool                              // and that its moments are in UTC
-	key      string                            // in the metadata
-	name     string                            // in vocabulary.Codes; "" for one that is not there
-	first    bool                              // the first release had the name
-	set      func(*csvRow, string) *FieldError // nil: metadata
-	twin     int                               // an earlier column for the same; -1 for none
-	limits   bool                              // it says of every code who may use it
-	pays     string                            // the currency of its first amount of money; "" while it has none
-	needed   bool                              // without it money or uses would be back, or nothing taken off
-	figures  figures                           // what was counted of one that nobody knows
-	somebody bool                              // it is no metadata, since it names persons
-	misspelt bool                              // its name is nearly one that weighs
-	fixed    bool                              // it reads the cell of a correction
-	state    *ColumnMeaning                    // under which of its cells a code works, where somebody has said so
+	header     string
+	plain      string                            // the header without a unit
+	unit       string                            // what the header says of money, or %
+	cents      bool                              // it says that money is in the smallest unit
+	utc        bool                              // and that its moments are in UTC
+	key        string                            // in the metadata
+	name       string                            // in vocabulary.Codes; "" for one that is not there
+	first      bool                              // the first release had the name
+	set        func(*csvRow, string) *FieldError // nil: metadata
+	twin       int                               // an earlier column for the same; -1 for none
+	limits     bool                              // it says of every code who may use it
+	pays       string                            // the currency of its first amount of money; "" while it has none
+	needed     bool                              // without it money or uses would be back, or nothing taken off
+	figures    figures                           // what was counted of one that nobody knows
+	somebody   bool                              // it is no metadata, since it names persons
+	misspelt   bool                              // its name is nearly one that weighs
+	fixed      bool                              // it reads the cell of a correction
+	meant      bool                              // somebody has said what it is
+	callsCards bool                              // a cell of it is a word for a gift card
+	state      *ColumnMeaning                    // under which of its cells a code works, where somebody has said so
 }
 
 // csvRow is a row while its cells come in: the discount and the gift are put
@@ -113,6 +117,10 @@ type csvRow struct {
 	single, once Opt[bool]  // one use, in all or for each customer
 	forEach      bool       // a correction limits it for each customer
 	began        bool       // it says what the card began with
+	kind         string     // what somebody has said that it is
+	leftOut      string     // or why it is left out
+	strange      strange
+	unread       bool // something stands for its balance that is no amount
 	asides       []csvAside
 	unseen       bool // as in VoucherCSV
 	cards        bool
@@ -157,8 +165,9 @@ func (v *VoucherCSV) Read() (*VoucherImport, error) {
 	}
 	cells = v.corrected(cells)
 	if no := v.leftOutByHand(); no != "" {
-		return nil, v.bad(no)
+		return nil, v.onPurpose(no)
 	}
+	v.above.read++
 	if v.bare = v.alone && !v.Corrected() && len(cells) == 1 && len(cells[0]) <= CodeBytesMax && isPlainCode(cells[0]); v.bare {
 		v.studied = VoucherImport{Code: cells[0]}
 		v.above.add(&v.studied, true)
@@ -182,6 +191,11 @@ func (v *VoucherCSV) Read() (*VoucherImport, error) {
 		says, no = v.understand(out, cells)
 	}
 	v.noteGap(says.gap)
+	v.noteStrange(says.strange)
+	if says.leftOut {
+		return nil, v.onPurpose(no)
+	}
+	v.freed = says.gap == gapOfLimit && out.Redemption.Quantity.Null && out.Redemption.RedeemedQuantity.Or(0) > 0
 	if no == "" {
 		no = cmp.Or(v.besideTable(out, says.bare), says.no)
 	}
@@ -197,8 +211,12 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	*row = csvRow{out: out, made: &v.made, zone: v.zone, how: v.how, line: v.rows.Line(), unseen: v.unseen, cards: v.cards,
 		metadata: row.metadata[:0], money: row.money[:0], asides: row.asides[:0], text: row.text[:0]}
 	failed, refused, filled := v.fill(row, cells)
+	if no = cmp.Or(row.leftOut, v.skipped(cells)); no != "" && !v.Corrected() {
+		return verdict{leftOut: true}, no
+	}
 	row.off = row.off || v.switchedOff(cells)
-	failed = cmp.Or(v.applyFixes(row), failed)
+	failed, says.strange = cmp.Or(v.applyFixes(row), failed), row.strange
+	v.asAnswered(row)
 	if says.gap = v.lacksMoney(row); says.gap == noGap {
 		says.gap = v.fillKind(row)
 	}
@@ -237,7 +255,7 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	if bad := row.finishTargets(); bad != nil {
 		return says, bad.Error()
 	}
-	says.bare, says.no = filled == 1 && !v.Corrected(), cmp.Or(card, v.noBalance(row, cells), v.skipped(cells))
+	says.bare, says.no = filled == 1 && !v.Corrected(), cmp.Or(card, v.noBalance(row, cells), v.overfull(row))
 	v.remember(row, says)
 	if out != &v.studied {
 		v.keep(row)
@@ -249,6 +267,9 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 // of codes may have millions of such rows, and all of them mean the same.
 func (v *VoucherCSV) Bare() bool { return v.bare }
 
+// Freed reports that the row which was read last was used before, and has no limit since its cells tell none. A note may.
+func (v *VoucherCSV) Freed() bool { return v.freed }
+
 // fill reads the cells of a row. failed is the first that cannot be read; refused are the columns
 // that say something which is not carried out.
 func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, refused []string, filled int) {
@@ -258,6 +279,9 @@ func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, refused [
 		}
 		filled++
 		column := &v.columns[i]
+		if row.takesKind(column, cell) {
+			continue
+		}
 		if column.set == nil {
 			if v.how != nil && column.key != column.header { // as an export names metadata
 				cell = FromSheet(cell)
@@ -282,6 +306,7 @@ func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, refused [
 		}
 		row.column = column
 		if bad := column.set(row, cell); bad != nil && bad.Key != KeyNotSupported {
+			row.misses(column, cell)
 			failed = cmp.Or(failed, under(column.header, bad).Error())
 		} else if bad != nil && (refused == nil || row.how != nil && row.how.studying) {
 			if column.name == "" && !column.needed {
@@ -300,7 +325,7 @@ func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, refused [
 
 // read returns the cells of the next row.
 func (v *VoucherCSV) read() (cells []string, err error) {
-	v.codeText, v.bare, v.fixes.now = "", false, nil
+	v.codeText, v.bare, v.freed, v.fixes.now = "", false, false, nil
 	cells, err = v.rows.Read()
 	var bad *csvrows.Error
 	if errors.As(err, &bad) {
@@ -314,4 +339,8 @@ func (v *VoucherCSV) read() (cells []string, err error) {
 
 func (v *VoucherCSV) bad(message string) error {
 	return &CSVError{Line: v.rows.Line(), Message: message, Code: v.codeText}
+}
+
+func (v *VoucherCSV) onPurpose(message string) error {
+	return &CSVError{Line: v.rows.Line(), Message: message, Code: v.codeText, LeftOut: true}
 }

@@ -171,7 +171,7 @@
 //	csv_carried.go        what the code brings along
 //	csv_uses.go           how often it can be used, or was
 //	csv_states.go         whether it is active, and until when
-//	csv_kinds.go          which kind of code and discount
+//	csv_kinds.go          which kind of code and discount; csv_kinds_asked.go by answers, and side by side
 //	csv_export_paths.go   the columns of an export that somebody has chosen
 //	csv_code.go           the code itself
 //

@@ -15,6 +15,7 @@ const (
 	QuestionGives   = "gives"   // whether a value is on a card, money off or per cent
 	QuestionTwice   = "twice"   // which row holds of a code that has several
 	QuestionType    = "type"    // words that may say which codes are gift cards
+	QuestionKind    = "kind"    // what the codes are that have one word there
 	QuestionRemarks = "remarks" // free text beside some codes
 	QuestionCommon  = "common"  // whether one of the remaining columns matters
 	QuestionAmounts = "amounts" // the unit of money
@@ -23,23 +24,24 @@ const (
 
 // Values of ColumnMeaning.Means and ImportChoice.Means, beside the names that columns have in the docs.
 const (
-	MeansNote      = "note"        // it is metadata
-	MeansNothing   = "nothing"     // it is left out
-	MeansPIN       = "pin"         // whoever types the code types it, too
-	MeansValues    = "values"      // codes work under some of its values, and are switched off under others
-	MeansFilled    = "filled"      // codes work where something stands in it
-	MeansEmpty     = "empty"       // and where nothing does
-	MeansSkip      = "skip"        // rows in which something stands there are left out
-	MeansPercent   = "percent_off" // it is the discount, in per cent
-	MeansAmount    = "amount_off"  // or in money
-	MeansUnlimited = "unlimited"   // of the limit of uses: an empty cell is none
-	MeansOnce      = "once"        // or one use
-	MeansOnceEach  = "once_each"   // or one for each customer
-	MeansFull      = "full"        // of a balance: an empty cell is what the card had at first, less what was spent
-	MeansSpent     = "spent"       // or nothing
-	MeansCard      = "card"        // of a value: it is on a gift card
-	MeansDiscount  = "discount"    // or money off an order
-	MeansFirst     = "first"       // of the rows of one code
+	MeansNote      = "note"          // it is metadata
+	MeansNothing   = "nothing"       // it is left out
+	MeansPIN       = "pin"           // whoever types the code types it, too
+	MeansValues    = "values"        // codes work under some of its values, and are switched off under others
+	MeansFilled    = "filled"        // codes work where something stands in it
+	MeansEmpty     = "empty"         // and where nothing does
+	MeansSkip      = "skip"          // rows in which something stands there are left out
+	MeansPercent   = "percent_off"   // it is the discount, in per cent
+	MeansAmount    = "amount_off"    // or in money
+	MeansUnlimited = "unlimited"     // of the limit of uses: an empty cell is none
+	MeansOnce      = "once"          // or one use
+	MeansOnceEach  = "once_each"     // or one for each customer
+	MeansFull      = "full"          // of a balance: an empty cell is what the card had at first, less what was spent
+	MeansSpent     = "spent"         // or nothing
+	MeansCard      = "card"          // of a value: it is on a gift card
+	MeansDiscount  = "discount"      // or money off an order
+	MeansShipping  = "free_shipping" // of a word for a kind of code
+	MeansFirst     = "first"         // of the rows of one code
 	MeansLast      = "last"
 	MeansAsk       = "ask" // of the common question: the column gets a question of its own
 )
@@ -48,7 +50,7 @@ const (
 type ImportQuestion struct {
 	// ID has four digits. They follow from the column and the answers, and stay when the counts change.
 	ID     string `json:"id"`
-	Kind   string `json:"kind" enum:"column,worth,secret,state,filled,person,day,number,limit,type,remarks,common,amounts,dates,balance,twice,gives"`
+	Kind   string `json:"kind" enum:"column,worth,secret,state,filled,person,day,number,limit,type,remarks,common,amounts,dates,balance,twice,gives,kind"`
 	Column string `json:"column,omitempty"`
 	Text   string `json:"text"`
 	// Values are all that the column has, or some samples. Those of a secret are never told.
@@ -61,6 +63,8 @@ type ImportQuestion struct {
 	Remembered bool   `json:"remembered,omitempty"`
 	// Rows is how many codes it concerns, where Values has the first of them.
 	Rows int64 `json:"rows,omitempty"`
+	// More are the other meanings that a column can be given. One that is chosen stands in Answers.
+	More []ImportChoice `json:"more,omitempty"`
 }
 
 // ImportValue is what stands in some rows of a column; "" is nothing.

@@ -62,11 +62,13 @@ type ImportReading struct {
 	NoBalance string `json:"no_balance,omitempty"`
 	NoKind    string `json:"no_kind,omitempty"`
 	Outdated  []int  `json:"outdated,omitempty"`
+	// Kinds are what was answered about words for kinds of codes, each of which stands in Works.
+	Kinds []ColumnMeaning `json:"kinds,omitempty"`
 }
 
 // Answered reports that somebody has said more of the file than the first releases could be told.
 func (r *ImportReading) Answered() bool {
-	return len(r.Meanings)+len(r.Fix)+len(r.Outdated) > 0 || r.NoLimit+r.NoBalance+r.NoKind != ""
+	return len(r.Meanings)+len(r.Kinds)+len(r.Fix)+len(r.Outdated) > 0 || r.NoLimit+r.NoBalance+r.NoKind != ""
 }
 
 // DateForm is the order of dates in one column, where their numbers have this sign between them.
@@ -165,12 +167,15 @@ type ImportMoney struct {
 	Inactive string `json:"inactive,omitempty"`
 }
 
+// ReasonLeftOut stands in place of an error key for a row that is left out by an answer or a correction.
+const ReasonLeftOut = "left_out"
+
 // ImportReject is one kind of row that is not created, with an example.
 type ImportReject struct {
 	Count   int64  `json:"count"`
 	Row     int64  `json:"row"`
 	Code    string `json:"code,omitempty"`
-	Reason  string `json:"reason"` // an error key
+	Reason  string `json:"reason"` // an error key, or ReasonLeftOut
 	Details string `json:"details"`
 }
 

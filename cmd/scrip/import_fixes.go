@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -30,12 +31,13 @@ var corrections = []correction{
 	{"what it gives", "value", "What it gives, as 10% or 5.00 EUR"},
 	{"only some products", "applicable_to", "The ids that they have in your orders, with | between them"},
 	{"another cell", "", "A column of the file and what belongs there, as Status=active; nothing behind = empties it"},
+	{text: "free shipping", says: wire.FixShipping},
 }
 
 // correct goes through rows, and returns the corrections that somebody has typed.
 func (a *app) correct(rows []wire.ImportRow) (fixes []string, err error) {
 	a.say("\nFor each row type one letter or several. a keeps it as it is, and z all that follow.")
-	rows = slices.Clone(rows)
+	rows = rejectedFirst(rows)
 	for i := 0; i < len(rows); i++ {
 		if i%10 == 0 {
 			a.sayCorrections()
@@ -62,6 +64,22 @@ func (a *app) correct(rows []wire.ImportRow) (fixes []string, err error) {
 		}
 	}
 	return fixes, nil
+}
+
+// rejectedFirst is the order in which rows are gone through.
+func rejectedFirst(rows []wire.ImportRow) []wire.ImportRow {
+	return slices.Concat(slices.DeleteFunc(slices.Clone(rows), func(row wire.ImportRow) bool { return row.Rejected == "" }),
+		slices.DeleteFunc(slices.Clone(rows), func(row wire.ImportRow) bool { return row.Rejected != "" }))
+}
+
+// correctOne returns the corrections that somebody types for any row of the file. which is its code, or line and a number.
+func (a *app) correctOne(which string) (fixes []string, err error) {
+	a.sayCorrections()
+	said, _, err := a.askCorrections(oneLine(which))
+	for _, what := range said {
+		fixes = append(fixes, which+":"+what)
+	}
+	return fixes, err
 }
 
 // askCorrections returns what stands behind the colon of each that is typed for a row. last says that no more rows are to be asked.
@@ -134,6 +152,7 @@ func worthWords(row *wire.ImportRow) string {
 	if d := v.Discount; d != nil {
 		add(d.AmountOff.Set, "%s off", row.Money)
 		add(d.PercentOff.Set, "%g %% off", float64(d.PercentOff.Value)/100)
+		add(d.UnitType == promo.ShippingUnit, "free shipping")
 		add(len(d.ApplicableTo) > 0, "for some products")
 	}
 	r := &v.Redemption

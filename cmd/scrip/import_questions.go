@@ -60,18 +60,20 @@ func (a *app) interview(try trial, answers string, fixes *[]string) (string, err
 			if !asked && !unread {
 				return settledAnswers(r), nil
 			}
-			more, again, err := a.agreesTo(r)
+			more, again, err := a.agreesTo(r, fixes != nil)
+			if fixes != nil {
+				sound, *fixes = len(*fixes), append(*fixes, more...)
+			}
 			if !again || err != nil {
 				return settledAnswers(r), err
 			}
-			sound, *fixes = len(*fixes), append(*fixes, more...)
 			continue
 		}
 		a.say("%d rows. Before they are imported:", r.Rows)
 		for i := range r.Questions {
 			letters, err := a.ask(&r.Questions[i])
 			if err != nil {
-				return "", err
+				return strings.Join(known, "-"), err
 			}
 			known = append(known, r.Questions[i].ID+letters)
 		}
@@ -83,7 +85,7 @@ var errNotAgreed = errors.New("nothing was imported")
 
 // agreesTo shows what the answers make of a list, and asks a last time where there is something to read. again says that
 // somebody has gone through its rows instead.
-func (a *app) agreesTo(r *wire.ImportReport) (fixes []string, again bool, err error) {
+func (a *app) agreesTo(r *wire.ImportReport, fixable bool) (fixes []string, again bool, err error) {
 	if len(r.Refused) > 0 || len(r.Notes)+len(r.Rejects)+len(r.Review) == 0 { // the import says why it refuses
 		return nil, false, nil
 	}
@@ -92,11 +94,14 @@ func (a *app) agreesTo(r *wire.ImportReport) (fixes []string, again bool, err er
 		a.say("%s", oneLine(note))
 	}
 	for _, no := range r.Rejects {
-		a.say("%d rejected, as row %d, %s", no.Count, no.Row, oneLine(no.Code+": "+no.Details))
+		a.say("%d %s, as %s", no.Count, fateOf(no.Reason), oneLine(exampleOf(&no)))
 	}
 	ways := "yes or no"
+	if fixable {
+		ways = "yes, no, or fix CODE or fix line 7 to correct a row"
+	}
 	if len(r.Review) > 0 {
-		ways = "yes, no, or fix to correct these rows one by one"
+		ways = "yes, no, fix for these rows one by one, or fix CODE or fix line 7 for any row"
 		a.say("\nRows to look at. Scrip does not read remarks:")
 	}
 	for i := range r.Review {
@@ -111,8 +116,22 @@ func (a *app) agreesTo(r *wire.ImportReport) (fixes []string, again bool, err er
 		case len(r.Review) > 0 && (line == "fix" || line == "f"):
 			fixes, err = a.correct(r.Review)
 			return fixes, true, err
+		case fixable && strings.HasPrefix(line, "fix "):
+			fixes, err = a.correctOne(strings.Join(strings.Fields(line)[1:], " "))
+			return fixes, true, err
 		}
 	}
+}
+
+// sayResuming prints the command that goes on with what was typed, where somebody has not agreed to an import.
+func (a *app) sayResuming(why error, command, answers string) {
+	if !errors.Is(why, errNotAgreed) && !errors.Is(why, errUnanswered) || answers == "" && !strings.Contains(command, " --fix ") {
+		return
+	}
+	if command += a.connectionFlags(); answers != "" {
+		command += " --answers " + quoted(answers)
+	}
+	a.say("\nThis command has your answers and corrections. It asks only what is still open; with --dry-run it imports nothing:\n  %s", command)
 }
 
 func partsOf(answers string) []string {
@@ -138,14 +157,23 @@ func (a *app) ask(q *wire.ImportQuestion) (string, error) {
 	if slices.ContainsFunc(q.Answers, func(one wire.ImportChoice) bool { return one.Several }) && len(q.Answers) > 3 {
 		prompt += ", or several of those with +"
 	}
+	if len(q.More) > 0 {
+		prompt += ", or more for other meanings"
+	}
 	for {
 		line, ok := a.prompt(prompt + "): ")
 		if !ok {
 			return "", errUnanswered
 		}
+		if line == "more" && len(q.More) > 0 {
+			for _, one := range q.More {
+				a.say("      %s  %s", one.ID, oneLine(one.Text))
+			}
+			continue
+		}
 		typed := strings.NewReplacer(" ", "", ",", "", "+", "").Replace(line)
 		letters, alone := "", false
-		for _, one := range q.Answers {
+		for _, one := range slices.Concat(q.Answers, q.More) {
 			if strings.Contains(typed, one.ID) {
 				letters, alone = letters+one.ID, alone || !one.Several
 			}
@@ -199,6 +227,13 @@ func (a *app) sayQuestions(open []wire.ImportQuestion, given string, commands ..
 	for i := range open {
 		q := &open[i]
 		a.sayQuestion(q)
+		var more []string
+		for _, one := range q.More {
+			more = append(more, one.ID+" "+one.Means)
+		}
+		if more != nil {
+			a.say("      or another column of the docs: %s", oneLine(strings.Join(more, ", ")))
+		}
 		answers = append(slices.DeleteFunc(answers, func(part string) bool { return strings.HasPrefix(part, q.ID) }), q.ID+likely(q))
 	}
 	a.say("\nTo answer, put the letters that you choose behind the numbers. Those below are only an example:")

@@ -79,7 +79,7 @@ func TestThePrintedCommandCarriesTheAnswers(t *testing.T) {
 // Without this what somebody types about a row does not reach the import, or reaches it in small letters.
 func TestATerminalGoesThroughRows(t *testing.T) {
 	report := reply{200, `{"rows_count":3,"review":[{"line":2,"code":"FIVER","remark":"min spend 20","as":{}},{"line":3,"code":"COFFEE","rejected":"no number"},{"line":4,"remark":"family","as":{}},{"line":5,"rejected":"no number"}]}`}
-	const fixes = "fix=line+2%3Aminimum_order_amount%3D20&fix=line+2%3Aredemption_per_customer%3D1&fix=line+3%3AValue%3D3+EUR&fix=line+5%3AValue%3D3+EUR"
+	const fixes = "fix=line+3%3AValue%3D3+EUR&fix=line+5%3AValue%3D3+EUR&fix=line+2%3Aminimum_order_amount%3D20&fix=line+2%3Aredemption_per_customer%3D1"
 	server := newFake(t, map[string]reply{
 		"POST /v1/vouchers/importCSV?dry=true":          report,
 		"POST /v1/vouchers/importCSV?dry=true&" + fixes: report,
@@ -87,9 +87,36 @@ func TestATerminalGoesThroughRows(t *testing.T) {
 		"GET /v1/async-actions/aa_1":                    done(`{"id":"aa_1","status":"DONE","result":{"done_count":3}}`),
 	})
 	var out, said bytes.Buffer
-	typed := strings.NewReader("fix\n?\ne h\n20\no\nValue=3 EUR\nyes\nz\nyes\n")
+	typed := strings.NewReader("fix\n?\no\nValue=3 EUR\nyes\ne h\n20\nz\nyes\n")
 	got := run(&app{ctx: t.Context(), out: &out, err: &said, answers: typed}, server.connected(t, "import", write(t, "codes.csv", "Code\nFIVER\n")))
 	if got != 0 || server.requests[len(server.requests)-2].line != "POST /v1/vouchers/importCSV?"+fixes {
 		t.Errorf("exit %d\n%s", got, &said)
+	}
+}
+
+// Without this a meaning that the rule has not guessed, or a row that it has not listed, cannot be reached; no loses all that
+// was typed; or a row that somebody has left out fails the command.
+func TestWhatWasTypedIsNotLost(t *testing.T) {
+	const open = `{"id":"0042","kind":"number","answers":[{"id":"a","means":"note"}],"more":[{"id":"b","means":"percent_off","text":"per cent off"}]}`
+	answered := reply{200, `{"rows_count":2,"notes":["read"],"answered":[{"id":"0042","answer":"0042b"}]}`}
+	const sent = "POST /v1/vouchers/importCSV?answers=0042b&fix=post%3Afree_shipping"
+	server := newFake(t, map[string]reply{
+		"POST /v1/vouchers/importCSV?dry=true":                                        {200, `{"questions":[` + open + `]}`},
+		"POST /v1/vouchers/importCSV?answers=0042b&dry=true":                          answered,
+		"POST /v1/vouchers/importCSV?answers=0042b&dry=true&fix=post%3Afree_shipping": answered,
+		sent:                                     {202, `{"async_action_id":"aa_1"}`},
+		"GET /v1/async-actions/aa_1":             done(`{"id":"aa_1","status":"DONE","result":{"done_count":1,"failed_count":1}}`),
+		"GET /v1/async-actions/aa_1/rejects.csv": {200, "row,code,reason,details\n2,OLD,left_out,line 3: is left out by your correction\n"},
+	})
+	var out, said bytes.Buffer
+	typed := strings.NewReader("more\nb\nfix POST\np\nno\n")
+	got := run(&app{ctx: t.Context(), out: &out, err: &said, answers: typed}, server.connected(t, "import", write(t, "codes.csv", "Code\nPOST\nOLD\n")))
+	_, command, _ := strings.Cut(said.String(), "\n  scrip ")
+	command, _, _ = strings.Cut(command, "\n")
+	if got != 1 || !strings.Contains(said.String(), "b  per cent off") || command == "" {
+		t.Fatalf("exit %d\n%s", got, &said)
+	}
+	if pasted := call(t, strings.Fields(command)...); pasted.code != 0 || !strings.Contains(pasted.err, "1 left out") {
+		t.Error(pasted)
 	}
 }

@@ -42,6 +42,7 @@ func (c *listFlags) run(a *app, list, verb, path string) (err error) {
 func importAsking(a *app, cl *client.Client, try trial, answers, command, path string, send func(answers string) (*wire.Accepted, error)) error {
 	answers, err := a.interview(try, answers, nil)
 	if err != nil {
+		a.sayResuming(err, command, answers)
 		return err
 	}
 	job, err := send(answers)

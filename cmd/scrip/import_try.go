@@ -124,8 +124,16 @@ func showSums(t *table, r *wire.ImportReport) {
 
 func showRejects(t *table, r *wire.ImportReport) {
 	for _, no := range r.Rejects {
-		t.row(fmt.Sprintf("%d rejected", no.Count), fmt.Sprintf("row %d, %s: %s", no.Row, no.Code, no.Details))
+		t.row(fmt.Sprintf("%d %s", no.Count, fateOf(no.Reason)), exampleOf(&no))
 	}
+}
+
+// exampleOf has one number: the line where the reason tells it, or else the row.
+func exampleOf(no *wire.ImportReject) string {
+	if tellsLine.MatchString(no.Details) {
+		return strings.TrimPrefix(no.Code+", "+no.Details, ", ")
+	}
+	return fmt.Sprintf("row %d, %s: %s", no.Row, no.Code, no.Details)
 }
 
 // campaignWords says how many codes go to a campaign, and what a new one is.

@@ -19,20 +19,41 @@ import (
 // the code, the reason, which is an error key, and a sentence. The file is replaced
 // whole. It says each kind of reason once.
 func writeRejects(a *app, cl *client.Client, job, path string) error {
+	_, err := saveRejects(a, cl, job, path)
+	return err
+}
+
+// saveRejects is writeRejects that counts the rows which were left out on purpose.
+func saveRejects(a *app, cl *client.Client, job, path string) (leftOut int64, _ error) {
 	var text bytes.Buffer
 	if err := cl.RejectsCSV(a.ctx, job, wire.NewCellWriter(&text)); err != nil {
-		return fmt.Errorf("read the rejects: %w", err)
+		return 0, fmt.Errorf("read the rejects: %w", err)
 	}
 	if err := placeFile(path, text.Bytes(), os.Rename); err != nil {
-		return fmt.Errorf("write the rejects: %w", err)
+		return 0, fmt.Errorf("write the rejects: %w", err)
+	}
+	rows := csv.NewReader(bytes.NewReader(text.Bytes()))
+	for row, err := rows.Read(); err == nil; row, err = rows.Read() { // a row that cannot be read counts as rejected
+		if len(row) > 2 && row[2] == wire.ReasonLeftOut {
+			leftOut++
+		}
 	}
 	if !a.json {
 		for _, line := range kindsOfRejects(&text) {
 			a.say("%s", line)
 		}
 	}
-	return nil
+	return leftOut, nil
 }
+
+func fateOf(reason string) string {
+	if reason == wire.ReasonLeftOut {
+		return "left out"
+	}
+	return "rejected"
+}
+
+var tellsLine = regexp.MustCompile(`^line [0-9]+: `)
 
 // rejectKindsMax is how many kinds of reasons are told; the file has all.
 const rejectKindsMax = 10
@@ -64,17 +85,20 @@ func kindsOfRejects(list io.Reader) (lines []string) {
 			if len(row) > 3 && row[3] != "" {
 				example += " (" + row[3] + ")"
 			}
-			if example += ", as row " + row[0]; row[1] != "" {
+			if len(row) < 4 || !tellsLine.MatchString(row[3]) {
+				example += ", as row " + row[0]
+			}
+			if row[1] != "" {
 				example += ", " + row[1]
 			}
-			i, kinds = len(kinds), append(kinds, kind{reason: reason, example: example})
+			i, kinds = len(kinds), append(kinds, kind{reason: reason, example: fateOf(row[2]) + ": " + example})
 		}
 		kinds[i].rows++
 	}
 	slices.SortStableFunc(kinds, func(a, b kind) int { return cmp.Compare(b.rows, a.rows) })
 	told := min(len(kinds), rejectKindsMax)
 	for _, k := range kinds[:told] {
-		lines = append(lines, fmt.Sprintf("%d rejected: %s", k.rows, k.example))
+		lines = append(lines, fmt.Sprintf("%d %s", k.rows, k.example))
 	}
 	rest := 0
 	for _, k := range kinds[told:] {

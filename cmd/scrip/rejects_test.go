@@ -11,7 +11,7 @@ import (
 // learn that they have imported it before.
 func TestKindsOfRejects(t *testing.T) {
 	got := kindsOfRejects(strings.NewReader("row,code,reason,details\n1,A-1,invalid_voucher,\"line 2: a, b\"\n2,A-2,duplicate_found,It exists.\n3,A-3,duplicate_found,It exists.\n4,,invalid_code,\n"))
-	want := []string{"2 rejected: duplicate_found (It exists.), as row 2, A-2", "1 rejected: invalid_voucher (line 2: a, b), as row 1, A-1", "1 rejected: invalid_code, as row 4"}
+	want := []string{"2 rejected: duplicate_found (It exists.), as row 2, A-2", "1 rejected: invalid_voucher (line 2: a, b), A-1", "1 rejected: invalid_code, as row 4"}
 	if !slices.Equal(got, want) {
 		t.Errorf("%q", got)
 	}
@@ -33,7 +33,7 @@ func TestKindsOfRejectsWithOneKey(t *testing.T) {
 		list += row + "\n"
 	}
 	got := kindsOfRejects(strings.NewReader(list))
-	want := []string{`3 rejected: invalid_payload (email is "a", which is no e-mail address), as row 1`, "2 rejected: invalid_payload (line 4: a quote is not closed), as row 3"}
+	want := []string{`3 rejected: invalid_payload (email is "a", which is no e-mail address), as row 1`, "2 rejected: invalid_payload (line 4: a quote is not closed)"}
 	if !slices.Equal(got, want) {
 		t.Errorf("%q", got)
 	}

@@ -35,6 +35,7 @@ type choice struct {
 	of     *column
 	works  *value // the rows that it lets work
 	hidden bool   // of the common question: the column is settled
+	more   bool   // the rule has not guessed it
 }
 
 // choicesMax is the number of letters.
@@ -49,7 +50,7 @@ func (q *question) add(means string) *choice {
 }
 
 func (q *question) offers(means string) bool {
-	return slices.ContainsFunc(q.choices, func(one *choice) bool { return one.Means == means })
+	return slices.ContainsFunc(q.choices, func(one *choice) bool { return one.Means == means && !one.more })
 }
 
 // checksum is what the id is made of (Q2).
@@ -59,6 +60,9 @@ func (q *question) checksum() uint32 {
 		text += "\x00" + nameOf(q.of.header)
 	}
 	for _, one := range q.choices {
+		if one.more { // which follow from the others
+			break
+		}
 		text += fmt.Sprintf("\x00%s\x00%s", one.Means, nameOf(one.Column))
 		if one.works != nil {
 			text += "\x00" + one.works.key
@@ -143,6 +147,8 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		q.addFilled()
 	case c.isMark() || c.isYesAndNo() || c.few() && before != nil && before.Kind == wire.QuestionState:
 		l.aboutState(q, kind)
+	case c.hasLimitsInWords():
+		l.aboutNumbers(q, gives{})
 	case c.most(isEmail) || c.most(isPhone) || l.sense.NamesPeople(c.at) || !c.most(isNumber) && slices.Contains(vocabulary.Words(c.header), "by") && !l.hasCodes(c):
 		l.aboutPeople(q)
 	case c.most(isNumber) && !l.hasCodes(c):
@@ -160,7 +166,23 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 			l.addFields(q, "applicable_to")
 		}
 	}
+	if !named {
+		q.addMore()
+	}
 	return q
+}
+
+// meanings are all that a column can be given, whatever the rule takes it for. The last ones may find no letter.
+var meanings = []string{"redemption_quantity", "redeemed_quantity", wire.MeansPercent, wire.MeansAmount, "gift_balance", "gift_amount", "minimum_order_amount",
+	"once_per_customer", "start_date", "expiration_date", "voucher_type", "status", "uses_left", "redemption_per_customer", "single_use", "redeemed_amount",
+	"discount_amount_limit", "first_order", "loyalty_balance", "applicable_to", "maximum_order_amount"}
+
+func (q *question) addMore() {
+	for _, means := range meanings {
+		if !q.offers(means) && (means != "status" || q.kind != wire.QuestionState) {
+			q.add(means).more = true
+		}
+	}
 }
 
 func (l *Codes) aboutState(q *question, kind gives) {
@@ -202,7 +224,10 @@ func (l *Codes) aboutNumbers(q *question, kind gives) {
 	c := q.of
 	q.kind = wire.QuestionNumber
 	q.add(wire.MeansNote)
-	whole := !c.any(isFraction)
+	if c.any(isPercent) || strings.Contains(c.header, "%") {
+		q.add(wire.MeansPercent)
+	}
+	whole := c.most(func(v *value) bool { return !isFraction(v) }) // 1.000 may be a thousand
 	ofCards := []string{"gift_balance", "gift_amount", "redeemed_amount", "minimum_order_amount"}
 	ofDiscounts := []string{"minimum_order_amount", "maximum_order_amount", "discount_amount_limit"}
 	if whole {
@@ -211,7 +236,7 @@ func (l *Codes) aboutNumbers(q *question, kind gives) {
 	}
 	if kind.cards {
 		l.addFields(q, ofCards...)
-	} else if l.sense.Mixed && !c.any(isPercent) {
+	} else if (l.sense.Mixed || !whole && c.partly()) && !c.any(isPercent) {
 		l.addFields(q, "gift_balance", "redeemed_amount")
 	}
 	if !kind.cards || l.sense.Mixed {

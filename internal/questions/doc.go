@@ -21,5 +21,6 @@
 //	objects.go   the same for lists of customers and products; orders.go of past orders
 //	talk.go      takes answers, of the request and of earlier ones, and says what they mean
 //	doubts.go    what only a reading finds: the unit of money, empty cells, a code twice
+//	kinds.go     and what the codes are that it calls by a word of its own
 //	text.go      the questions in words
 package questions

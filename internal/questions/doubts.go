@@ -24,6 +24,10 @@ var doubtLetters = map[string]string{
 // the list is to be read again. These answers hold for the same header alone: 50 of one till may be the 5000 of another.
 func (t *Talk) Doubts(doubts []wire.Doubt, how *wire.ImportReading) (again bool) {
 	for _, d := range doubts {
+		if d.Kind == wire.QuestionKind {
+			again = t.putKind(&d, how) || again
+			continue
+		}
 		if d.Rows > 0 && again {
 			break // the rows may be others by that answer
 		}
@@ -69,7 +73,9 @@ func (t *Talk) waitsFor(kind string) bool {
 	return t.said[t.doubts[kind]] == "" && slices.ContainsFunc(t.put, func(q *question) bool {
 		switch {
 		case q.chosen != nil || q.doubt != nil:
-			return false
+			return q.chosen == nil && q.kind == wire.QuestionKind
+		case q.kind == wire.QuestionCommon:
+			return kind == wire.QuestionLimit && slices.ContainsFunc(q.choices[1:], func(one *choice) bool { return !one.hidden && one.of.most(isNumber) })
 		case kind == wire.QuestionGives:
 			return q.kind == wire.QuestionType || q.offers("gift_balance")
 		case kind == wire.QuestionLimit:
@@ -82,6 +88,8 @@ func (t *Talk) waitsFor(kind string) bool {
 // gapText is the question about some rows.
 func gapText(d *wire.Doubt) string {
 	switch {
+	case d.Kind == wire.QuestionKind:
+		return fmt.Sprintf("%s: %s in %s. What are these codes?", d.Column, d.Cell, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionBalance:
 		return fmt.Sprintf("%s: empty in %s. What do these cards have left?", d.Column, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionGives:
@@ -89,9 +97,9 @@ func gapText(d *wire.Doubt) string {
 	case d.Kind == wire.QuestionTwice:
 		return fmt.Sprintf("Codes that stand in several rows which differ: %d. Which row holds?", d.Rows)
 	case d.Column != "":
-		return fmt.Sprintf("%s: empty beside %s. How often can these codes be used?", d.Column, counted(d.Rows, "discount"))
+		return fmt.Sprintf("%s: no limit stands beside %s. How often can these codes be used?", d.Column, counted(d.Rows, "discount"))
 	}
-	return fmt.Sprintf("The list has no limit for %s. How often can these codes be used?", counted(d.Rows, "discount"))
+	return fmt.Sprintf("No column is known to limit %s. How often can these codes be used?", counted(d.Rows, "discount"))
 }
 
 // gapMeans say what follows from its answers.
@@ -101,7 +109,7 @@ var gapMeans = map[string]string{
 	wire.MeansSkip:      "leave these codes out",
 	wire.MeansAmount:    "they are no cards, but money off an order, unless their row calls them cards",
 	wire.MeansOnce:      "once: the first order uses a code up",
-	wire.MeansUnlimited: "without a limit, by anybody, until they end. Those that the list calls used stay so",
+	wire.MeansUnlimited: "without a limit, by anybody, until they end, however often they were used. Those whose status says used stay so",
 	wire.MeansOnceEach:  "once by each customer. Uses before the import count for nobody",
 	wire.MeansCard:      "money on a gift card: what an order leaves stays on it",
 	wire.MeansDiscount:  "money off an order: what an order leaves is gone",

@@ -155,3 +155,8 @@ func (c *column) isHarmless() (yes bool) {
 func (c *column) isForeign() bool {
 	return strings.ContainsFunc(c.header, func(r rune) bool { return unicode.IsLetter(r) && !unicode.Is(unicode.Latin, r) })
 }
+
+// hasLimitsInWords reports cells like once and unlimited among numbers.
+func (c *column) hasLimitsInWords() bool {
+	return c.most(func(v *value) bool { return wire.IsLimit(v.text) }) && c.any(func(v *value) bool { return !isNumber(v) && wire.IsLimit(v.text) })
+}

@@ -282,7 +282,7 @@ func (l *Codes) weighOne(c *column, kind gives) weight {
 func (l *Codes) weighNumbers(c *column, kind gives) weight {
 	money := c.any(isFraction)
 	switch {
-	case c.says(vocabulary.Limit), c.any(isPercent), money && !kind.cards, kind.cards && !kind.balance && (money || !c.differs()):
+	case c.says(vocabulary.Limit), c.any(isPercent), strings.Contains(c.header, "%"), c.hasLimitsInWords(), money && !kind.cards, kind.cards && !kind.balance && (money || !c.differs()):
 		return own
 	case money && l.sense.Mixed && c.partly():
 		return common // it may be a condition of the discounts

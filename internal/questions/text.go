@@ -40,6 +40,7 @@ var fields = map[string]string{
 	"applicable_to": "the products that a code is for, by the ids that orders have",
 	wire.MeansOnce:  "once", wire.MeansUnlimited: "without a limit, as an export means it",
 	"voucher_type": "it says which codes are gift cards, and which are discounts",
+	"status":       "whether a code works, in words like active, used or expired",
 	wire.MeansPIN:  "yes: the card asks for it",
 	"holder_email": holder, "holder_phone": holder, "holder_source_id": holder,
 }
@@ -56,11 +57,14 @@ func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 			out.Column = q.of.header
 		case q.doubt != nil:
 			out.Column, out.Rows = q.doubt.Column, q.doubt.Rows
-			out.Stops = q.kind != wire.QuestionLimit && q.kind != wire.QuestionGives // one use, and a discount, give nothing away
+			out.Stops = q.kind != wire.QuestionLimit && q.kind != wire.QuestionGives && q.kind != wire.QuestionKind // one use, and a discount, give nothing away
 		}
 		for _, one := range q.choices {
-			if !one.hidden || slices.Contains(q.chosen, one) {
+			switch {
+			case !one.hidden && !one.more, slices.Contains(q.chosen, one):
 				out.Answers = append(out.Answers, t.worded(q, one, priced))
+			case one.more:
+				out.More = append(out.More, t.worded(q, one, priced))
 			}
 		}
 		if q.chosen == nil {
@@ -117,9 +121,9 @@ func (q *question) text() string {
 		}
 		return "Which column is " + fields[q.field] + "?"
 	case wire.QuestionWorth:
-		return "Which column says what a code is worth?"
+		return "Which column says what a code is worth? Of several choose one: the others are asked next"
 	case wire.QuestionCommon:
-		return "Does one of these columns say what a code is for, who may use it, or whether it works?"
+		return "Does one of these columns say what a code is worth or is for, who may use it and how often, or whether it works?"
 	case wire.QuestionAmounts:
 		return fmt.Sprintf("%s: how much is %s?", q.doubt.Column, q.doubt.Cell)
 	case wire.QuestionDates:
@@ -198,6 +202,10 @@ func (t *Talk) worded(q *question, one *choice, priced bool) wire.ImportChoice {
 
 func (q *question) answerText(one *choice) string {
 	switch {
+	case one.more:
+		return fields[one.Means]
+	case q.kind == wire.QuestionKind:
+		return kindMeans[one.Means]
 	case q.doubt != nil && q.doubt.Rows > 0:
 		return gapMeans[one.Means]
 	case q.doubt != nil:
@@ -216,6 +224,8 @@ func (q *question) answerText(one *choice) string {
 		return one.Column
 	case one.Means == wire.MeansValues && one.works != nil:
 		return one.works.shown()
+	case one.Means == wire.MeansValues && q.of.field == "status":
+		return "none of these: their codes come switched off"
 	case one.Means == wire.MeansValues, one.Means == wire.MeansEmpty && one.works.rows == 0:
 		return "none: the codes are switched off, since it says something that they cannot have here"
 	case one.Means == wire.MeansFilled:
@@ -258,7 +268,7 @@ func ForJob(open []wire.ImportQuestion) []wire.ImportQuestion {
 				}
 			}
 		}
-		q.Answers = slices.Clone(q.Answers)
+		q.Answers, q.More = slices.Clone(q.Answers), nil
 		for a := range q.Answers {
 			q.Answers[a].Samples = nil
 		}

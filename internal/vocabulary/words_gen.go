@@ -220,7 +220,7 @@ const OrderPaid = " paid authorized processing complete completed shipped delive
 const OrderFulfilled = " fulfilled "
 
 // OrderRefunded: All of its money went back.
-const OrderRefunded = " refunded erstattet rückerstattet zurückerstattet remboursé remboursée reembolsado rimborsato terugbetaald zwrócone iadeedildi vráceno återbetald refunderet refundert visszatérítve "
+const OrderRefunded = " refunded erstattet rückerstattet zurückerstattet remboursé remboursée reembolsado devuelto rimborsato terugbetaald zwrócone iadeedildi vráceno återbetald refunderet refundert visszatérítve "
 
 // OrderPartlyRefunded: Some of it did.
 const OrderPartlyRefunded = " partiallyrefunded partlyrefunded teilweiseerstattet teilerstattet partiellementremboursé partiellementremboursée parcialmentereembolsado parzialmenterimborsato gedeeltelijkterugbetaald "
@@ -318,6 +318,15 @@ const PercentUnits = " percent pct prozent pourcent porciento percento procent p
 // OffWords: They stand behind what a code takes off: 10% off.
 const OffWords = " off discount rabatt nachlass de réduction remise descuento di sconto korting rabatu zniżki desconto indirim sleva slevy kedvezmény "
 
+// MostWords: They stand between per cent and the most that it takes off: 20% (max £15).
+const MostWords = " max maximum up to capped at höchstens maximal bis zu máx máximo hasta massimo "
+
+// LeastWords: They stand before the least that an order must cost: over £60.
+const LeastWords = " over from min minimum ab mindestens dès desde mín mínimo da minimo "
+
+// ShippingWords: A cell with one of them may say free shipping, which is then asked.
+const ShippingWords = " shipping postage delivery versand versandkostenfrei gratisversand portofrei livraison envío spedizione verzending dostawa frete portes "
+
 // SumWords: In place of a code they begin the row with the sum.
 const SumWords = " total totals grandtotal subtotal sum zwischensumme summe gesamt gesamtsumme somme totalgénéral suma totale somma totaal razem celkem totalt összesen итого "
 
@@ -331,7 +340,7 @@ const BesideSumWords = " grand cards card codes code vouchers voucher rows of th
 const AnswerCells = " true false yes no ja nein wahr falsch oui non vrai faux si sí verdadero falso vero tak nie sim não evet hayır doğru yanlış "
 
 // NoEndCells: In place of a day: the code never ends.
-const NoEndCells = " never unlimited forever noexpiry noexpiration noexpirydate noexpirationdate doesnotexpire doesntexpire neverexpires noend noenddate open openended ongoing indefinite always notset lifetime kein keine keins ohne unbegrenzt unbefristet keinablauf ohneablauf ohneablaufdatum läuftnichtab nie aucun aucune jamais illimité sansexpiration ninguno ninguna nunca indefinido sincaducidad nessuna nessuno mai senzascadenza geen onbeperkt brak nigdy bezterminowo yok süresiz sınırsız ingen soha nincs korlátlan határozatlan "
+const NoEndCells = " never unlimited forever noexpiry noexpiration noexpirydate noexpirationdate doesnotexpire doesntexpire neverexpires noend noenddate open openended ongoing indefinite always notset lifetime kein keine keins ohne unbegrenzt unbefristet keinablauf ohneablauf ohneablaufdatum läuftnichtab nie aucun aucune jamais illimité sansexpiration ninguno ninguna nunca indefinido sincaducidad nocaduca nessuna nessuno mai senzascadenza geen onbeperkt brak nigdy bezterminowo yok süresiz sınırsız ingen soha nincs korlátlan határozatlan "
 
 // DateWords: They stand between the parts of a date, or before its time.
 const DateWords = " at um à de del kl "

@@ -16,6 +16,7 @@ import (
 // standing is what a code is worth, as far as two rows or a row and a code are compared.
 type standing struct {
 	balance, until, used int64
+	limit                int64  // of uses; 0 for none of its own
 	discount             uint32 // a checksum; 0 for none of its own
 	currency             uint16
 	card, off            bool
@@ -29,6 +30,9 @@ func standingOfRow(row *wire.VoucherImport, spec *shard.Spec) standing {
 	if spec.Mask&shard.SpecUntil != 0 {
 		s.until = spec.Until
 	}
+	if row.Redemption.Quantity.Set && spec.Mask&shard.SpecLimit != 0 {
+		s.limit = spec.Limit
+	}
 	if row.Gift != nil && spec.Mask&shard.SpecGift != 0 {
 		if s.card, s.balance, s.currency = true, spec.Gift, spec.Currency; spec.Opening != nil {
 			s.balance = spec.Opening.Balance
@@ -41,6 +45,9 @@ func standingOfCode(v *shard.CodeView) standing {
 	s := standing{used: v.Used, discount: crc32.ChecksumIEEE(v.Discount), off: v.Disabled, card: v.IsGift, balance: v.Balance, currency: v.Currency}
 	if v.Mask&shard.SpecUntil != 0 {
 		s.until = v.Until
+	}
+	if v.Mask&shard.SpecLimit != 0 {
+		s.limit = v.Limit
 	}
 	return s
 }
@@ -61,6 +68,9 @@ func (row standing) differences(stays standing) string {
 	if row.until != 0 && stays.until != 0 && row.until != stays.until {
 		say("end", time.UnixMilli(row.until).UTC().Format(time.RFC3339), time.UnixMilli(stays.until).UTC().Format(time.RFC3339))
 	}
+	if row.limit != 0 && stays.limit != 0 && row.limit != stays.limit {
+		say("uses in all", row.uses(), stays.uses())
+	}
 	if row.used != 0 && row.used != stays.used {
 		say("times used", row.used, stays.used)
 	}
@@ -68,6 +78,13 @@ func (row standing) differences(stays standing) string {
 		all = append(all, "this row gives something else")
 	}
 	return strings.Join(all, "\n")
+}
+
+func (s standing) uses() any {
+	if s.limit == shard.Unlimited {
+		return "∞"
+	}
+	return s.limit
 }
 
 func (s standing) money() string { return wire.Money(s.balance, coupon.Currency(s.currency).String()) }

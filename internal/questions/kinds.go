@@ -1,0 +1,51 @@
+package questions
+
+import (
+	"fmt"
+	"hash/crc32"
+	"slices"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// kindMeans say what the codes are that a list calls by a word of its own.
+var kindMeans = map[string]string{
+	wire.MeansCard:     "gift cards: what an order leaves stays on them",
+	wire.MeansDiscount: "discounts, in per cent or in money, as their cells say",
+	wire.MeansPercent:  "per cent off an order",
+	wire.MeansAmount:   "money off an order: what an order leaves is gone",
+	wire.MeansShipping: "free shipping",
+	wire.MeansNote:     "the word tells nothing: the other cells decide",
+	wire.MeansSkip:     "leave these codes out",
+}
+
+// putKind asks what the codes are that have one word. The answer holds for each list with that column and that word (Q3).
+// It reports that how has changed.
+func (t *Talk) putKind(d *wire.Doubt, how *wire.ImportReading) (again bool) {
+	word := wire.CellValue(d.Cell)
+	if slices.ContainsFunc(t.put, func(q *question) bool {
+		return q.kind == d.Kind && q.doubt.Column == d.Column && wire.CellValue(q.doubt.Cell) == word
+	}) {
+		return false
+	}
+	sum := crc32.ChecksumIEEE([]byte(d.Kind + "\x00" + nameOf(d.Column) + "\x00" + word))
+	q := &question{id: t.newID(sum), kind: d.Kind, doubt: d}
+	for _, way := range d.Ways {
+		q.add(way.Means).Value = way.Value
+	}
+	t.put = append(t.put, q)
+	key := t.key(fmt.Sprintf("%s %08x", d.Kind, sum), d.Column)
+	heard := t.hear(q)
+	if at := slices.IndexFunc(q.choices, func(one *choice) bool { return one.Means == t.memory[key].Means }); !heard && at >= 0 {
+		q.chosen, q.remembered = q.choices[at:at+1], true
+	}
+	if q.chosen == nil {
+		return false
+	}
+	m := wire.ColumnMeaning{Column: d.Column, Means: q.chosen[0].Means, Works: []string{word}}
+	if heard {
+		t.learn(key, q.kind, m)
+	}
+	how.Kinds = append(slices.Clip(how.Kinds), m)
+	return true
+}

@@ -1,0 +1,227 @@
+package wire
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/vocabulary"
+)
+
+// Lists with cards and discounts side by side: words for kinds that nobody knows, which are asked about one by one, and columns
+// that only some kinds fill.
+
+const (
+	// strangeMax is how many words of a list are asked about.
+	strangeMax = 24
+	// shippingUnit is the product that every project knows as shipping.
+	shippingUnit = "prod_5h1pp1ng"
+)
+
+// strange is a cell that may say what kind of code its row has, in words that nobody knows.
+type strange struct {
+	column *csvColumn
+	cell   string
+}
+
+// strangeSeen is the rows that have one.
+type strangeSeen struct {
+	strange
+	gapSeen
+}
+
+// kindOf returns what was answered about a cell; "" for nothing.
+func (u *understanding) kindOf(c *csvColumn, cell string) string {
+	if u == nil {
+		return ""
+	}
+	for _, m := range u.Kinds {
+		if m.Column == c.header && slices.Contains(m.Works, CellValue(shown(strings.TrimSpace(cell)))) {
+			return m.Means
+		}
+	}
+	return ""
+}
+
+// takesKind reads a cell about which somebody has answered. It is false for any other.
+func (row *csvRow) takesKind(c *csvColumn, cell string) bool {
+	switch means := row.how.kindOf(c, cell); means {
+	case "":
+		return false
+	case MeansSkip:
+		row.leftOut = leftOutFor(c, cell)
+	case MeansNote:
+		row.metadata = append(row.metadata, csvMember{c.key, cell})
+	default:
+		row.kind = means
+	}
+	return true
+}
+
+func leftOutFor(c *csvColumn, cell string) string {
+	return fmt.Sprintf("%s says %q, and by your answer such rows are left out", c.header, shown(cell))
+}
+
+// misses notes a cell that its column has not understood.
+func (row *csvRow) misses(c *csvColumn, cell string) {
+	row.unread = row.unread || c.name == "gift_balance"
+	if hasWord(" voucher_type type discount_type unit ", c.name) && CellValue(cell) != "" && row.strange.column == nil {
+		row.strange = strange{c, cell}
+	}
+}
+
+// noteStrange adds a row that has such a cell.
+func (v *VoucherCSV) noteStrange(s strange) {
+	if s.column == nil || v.how == nil {
+		return
+	}
+	s.cell = shown(strings.TrimSpace(s.cell))
+	at := slices.IndexFunc(v.strange, func(o strangeSeen) bool { return o.column == s.column && strings.EqualFold(o.cell, s.cell) })
+	if at < 0 && len(v.strange) < strangeMax {
+		at, v.strange = len(v.strange), append(v.strange, strangeSeen{strange: strange{s.column, strings.Clone(s.cell)}})
+	}
+	if at >= 0 {
+		v.strange[at].add(v)
+	}
+}
+
+// kindDoubts are the questions about them. A column that may be of anything has them where it calls other rows cards, or has
+// the short forms of a till.
+func (v *VoucherCSV) kindDoubts() (all []Doubt) {
+	const shortMax = 3
+	for _, s := range v.strange {
+		ways := []string{MeansCard, MeansDiscount, MeansPercent, MeansAmount, MeansShipping, MeansNote, MeansSkip}
+		switch short := len(s.cell) <= shortMax && strings.ToLower(s.cell) != s.cell && strings.ToUpper(s.cell) == s.cell; {
+		case s.column.name == "value":
+			ways = []string{MeansShipping, MeansSkip}
+		case s.column.name == "unit" && !s.column.callsCards && !short && !saysShipping(s.cell):
+			continue
+		}
+		d := Doubt{Kind: QuestionKind, Column: s.column.header, Cell: s.cell, Rows: s.rows, Values: s.first}
+		for _, means := range ways {
+			d.Ways = append(d.Ways, ImportChoice{Means: means, Value: s.cell})
+		}
+		all = append(all, d)
+	}
+	return all
+}
+
+func saysShipping(cell string) bool {
+	return !strings.ContainsAny(cell, digits) && slices.ContainsFunc(words(cell), func(word string) bool { return isName(vocabulary.ShippingWords, word) })
+}
+
+// shareWorth lets each column of per cent or money hold for the rows that fill it, where somebody has named one.
+func (v *VoucherCSV) shareWorth() {
+	if !slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.meant && c.name == "value" }) {
+		return
+	}
+	for i := range v.columns {
+		if c := &v.columns[i]; c.name == "value" {
+			c.set, c.twin = csvEither, -1
+		}
+	}
+}
+
+// asAnswered makes a row what was said of its kind and its columns. Its amounts are not settled yet.
+func (v *VoucherCSV) asAnswered(row *csvRow) {
+	if v.how == nil || row.kind == "" && len(v.how.Meanings) == 0 {
+		return
+	}
+	switch row.kind {
+	case MeansCard:
+		row.out.Type = VoucherGift
+	case MeansDiscount:
+		row.out.Type = VoucherDiscount
+	case MeansPercent:
+		row.out.Type, row.discountType = VoucherDiscount, DiscountPercent
+	case MeansAmount:
+		row.out.Type, row.discountType = VoucherDiscount, DiscountAmount
+	case MeansShipping:
+		row.out.Type, row.discountType, row.value, row.money = VoucherDiscount, "", "", slices.DeleteFunc(row.money, isOfCard)
+		row.discount = &Discount{Type: DiscountUnit, UnitOff: Some[int64](1), UnitType: shippingUnit, Effect: EffectAddMissingItems}
+	}
+	row.inWords = row.inWords || row.kind != ""
+	if row.out.Type == VoucherDiscount || row.out.Type == "" && row.value != "" && (row.valued.isDiscount() || row.valued.unit == "%") {
+		row.withoutCard()
+	}
+	if r := &row.out.Redemption; (r.PerCustomer.Set || row.once.Value) && r.RedeemedQuantity.Or(0) > 0 && r.RedeemedBy == nil &&
+		slices.ContainsFunc(v.columns, func(c csvColumn) bool {
+			return c.meant && hasWord(" redemption_quantity redemption_per_customer once_per_customer ", c.name)
+		}) {
+		r.RedeemedBy = &Users{} // whoever named the column knows that the file does not say who has used a code
+	}
+}
+
+func isOfCard(m csvMoney) bool {
+	return m.column.name == "gift_amount" || m.column.name == "gift_balance"
+}
+
+// withoutCard reads the columns of cards beside a discount. A till writes 0.00 there, or the money that it takes off.
+func (row *csvRow) withoutCard() {
+	row.money = slices.DeleteFunc(row.money, func(m csvMoney) bool {
+		return isOfCard(m) && m.figure.point.digits == 0 && m.figure.comma.digits == 0 && (row.out.Type != "" || m.column.name == "gift_amount")
+	})
+	at := slices.IndexFunc(row.money, isOfCard)
+	if at < 0 || row.out.Type == "" || row.discount != nil {
+		return
+	}
+	switch first := row.money[at]; {
+	case row.value != "" && row.valued.fixed:
+	case row.value != "", slices.ContainsFunc(row.money, func(m csvMoney) bool { return isOfCard(m) && m.cell != first.cell }):
+		return // it says two things, and is refused
+	default:
+		if row.value, row.valued, row.inWords = first.cell, first.column, true; row.discountType == "" {
+			row.discountType = DiscountAmount
+		}
+	}
+	row.money = slices.DeleteFunc(row.money, isOfCard)
+}
+
+// overfull is for a card that has more left than it had at first. Where somebody has named the column of what is left, it was topped up.
+func (v *VoucherCSV) overfull(row *csvRow) string {
+	g := row.out.Gift
+	if g == nil || v.how == nil || !g.Amount.Set || g.Balance.Or(0) <= g.Amount.Value || !v.how.Answered() {
+		return ""
+	}
+	if slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.meant && c.name == "gift_balance" }) {
+		g.Amount = g.Balance
+		return ""
+	}
+	currency := row.currencyOf()
+	return under(v.Header("gift_balance"), fieldErr(KeyInvalidPayload, "", "would be %s of %s: say in %s all that the card was ever given",
+		Money(g.Balance.Value, currency), Money(g.Amount.Value, currency), "gift_amount")).Error()
+}
+
+// withoutMost reads the end of 20% (max £15), and returns the rest; any other cell as it is.
+func (row *csvRow) withoutMost(cell string) string {
+	percent, rest, _ := strings.Cut(cell, "%")
+	if row.how == nil || rest == "" {
+		return cell
+	}
+	most, said := withoutWords(strings.Trim(rest, " ,()"), vocabulary.MostWords, vocabulary.OffWords)
+	f, wrong := parseFigure(most)
+	if !said || wrong != "" || f.percent {
+		return cell
+	}
+	column := *row.column
+	column.name, column.unit, f.major = "discount_amount_limit", "", true
+	row.money = append(row.money, csvMoney{&column, cell, f, func(r *csvRow) *Opt[int64] { return &r.amountLimit }})
+	return percent + "%"
+}
+
+// withoutWords cuts the words of two lists from the beginning of a text. said reports one of the first.
+func withoutWords(text, list, besides string) (rest string, said bool) {
+	for {
+		word, after, more := strings.Cut(strings.TrimLeft(text, " ("), " ")
+		folded := foldName(word)
+		if !more || !isName(list, folded) && !isName(besides, folded) {
+			return text, said
+		}
+		text, said = after, said || isName(list, folded)
+	}
+}
+
+// IsLimit reports a cell that can say how often a code can be used: 100, once, unlimited, 1 per customer.
+func IsLimit(cell string) bool {
+	return isUnlimited(cell) || (&csvRow{out: new(VoucherImport)}).usesInWords(cell)
+}
