@@ -33,8 +33,8 @@ await test(async () => {
     ['TEA15,-15.0,percentage,Amount Off,order', 'BOOTS20,-20.0,percentage,Amount Off,product'].map((line) => `${line},0,100,Active,2026-03-01 00:00:00 +0100,`).join('\n'))
   await olga.getByText(/^Taken so, BOOTS20 gives 20/).waitFor()
   await olga.getByRole('button', { name: 'Leave these codes out' }).click()
-  await olga.getByRole('button', { name: /^Create/ }).waitFor()
-  expect('the code is not left out', (await olga.getByText('BOOTS20').count()) === 2) // as the example of what is, and as a row to look at
+  await olga.getByRole('button', { name: 'Create 1 code', exact: true }).waitFor()
+  await olga.getByRole('listitem').filter({ has: olga.getByRole('button', { name: 'Correct BOOTS20' }) }).locator('.state.bad').waitFor() // it is the one that is left out
   await olga.getByRole('button', { name: 'Another file' }).click()
 
   // Whole amounts are read in the smallest unit. She sees the card of 50 cents, and says that it has fifty.

@@ -41,7 +41,7 @@ await test(async () => {
   expect('a forgotten answer still holds', (await olga.getByRole('button', { name: /^Create/ }).count()) === 0)
 
   // A list that somebody keeps by hand: empty cells, a code in two rows, and remarks that matter.
-  await choose(['Code,Value,Balance,Remarks', 'HAND-1,€25.00,,', 'HAND-2,€20.00,€16.00,', 'HAND-2,€20.00,€9.00,came again', 'FIVER,€5 off,,min spend 20', 'COFFEE,free coffee,,'].join('\n'))
+  await choose(['Code,Value,Balance,Remarks', 'HAND-1,$25.00,,', 'HAND-2,$20.00,$16.00,', 'HAND-2,$20.00,$9.00,came again', 'FIVER,$5 off,,min spend 20', 'COFFEE,free coffee,,'].join('\n'))
   for (const answer of [/^They are only notes/, /^What they had at first/, /^Without a limit/, /^The last row/]) {
     await olga.getByRole('button', { name: answer }).click()
     await olga.getByRole('button', { name: answer, pressed: true }).waitFor()
@@ -56,9 +56,31 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Apply' }).click()
   await olga.getByRole('button', { name: 'Take back: Switched off' }).waitFor()
   await olga.getByRole('button', { name: 'Create 3 codes' }).click()
-  await olga.getByText(/Value is "free coffee", which is no number/).waitFor()
+  await olga.getByRole('cell', { name: /Value is "free coffee", which is no number/ }).waitFor()
   const left = async (code) => (await asks(olga, 'GET', `/v1/vouchers/${code}`)).gift.balance
   expect('a card has something else than its list says', (await left('HAND-1')) === 2500 && (await left('HAND-2')) === 900)
+
+  // The list of a till: kinds of its own, a column that the rule takes for something else, and a row that nothing lists.
+  await choose(['Code,Type,Value,Max x', 'TILL-1,GV,$30.50,', 'TILL-2,FS,,2020-01-31', 'TILL-3,GV,$9.50,'].join('\n'))
+  for (const [word, answer] of [['GV', 'Gift cards'], ['FS', 'Free shipping']]) {
+    const kind = olga.getByRole('group', { name: `“Type” says “${word}”: what are these codes?` })
+    await kind.getByRole('button', { name: answer }).click()
+    await kind.getByRole('button', { name: answer, pressed: true }).waitFor()
+  }
+  const column = olga.getByRole('group', { name: /^“Max x”/ })
+  await column.getByLabel('It is something else').selectOption('How often a code can be used')
+  await column.getByRole('button', { name: 'Apply' }).click()
+  await olga.getByText(/Max x is "2020-01-31"/).first().waitFor()
+  await column.getByRole('button', { name: 'The first day on which a code works' }).click()
+  await olga.getByRole('button', { name: /^Once The first order/ }).click()
+  await olga.getByRole('button', { name: /^Once The first order/, pressed: true }).waitFor()
+  await olga.getByLabel('Another row: its code').fill('TILL-3')
+  await examine(olga, 'kinds of codes')
+  await olga.getByRole('button', { name: 'Apply' }).click()
+  await olga.getByRole('button', { name: 'Take back: TILL-3: Switched off' }).waitFor()
+  await olga.getByRole('button', { name: 'Create 3 codes' }).click()
+  await olga.getByText('All of it is done.').waitFor()
+  expect('a code is not what was answered', (await left('TILL-1')) === 3050 && (await asks(olga, 'GET', '/v1/vouchers/TILL-2')).discount.type === 'UNIT' && !(await asks(olga, 'GET', '/v1/vouchers/TILL-3')).active)
 
   await olga.goto(`${address}/console/jobs/import`)
   await olga.getByRole('radiogroup', { name: 'What is in the file?' }).getByText('Customers').click()

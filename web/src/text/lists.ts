@@ -29,13 +29,20 @@ export const en = {
   twice: 'A code stands in several rows: which one holds?',
   concerns: n('It concerns # code.', 'It concerns # codes.'),
   line: (line: number) => `Line ${line}`,
+  kind: (column: string, word: string) => `“${column}” says “${word}”: what are these codes?`,
+  kinds: {
+    card: 'Gift cards', discount: 'Discounts, in per cent or in money, as their cells say', percent_off: 'Per cent off an order', amount_off: 'Money off an order', free_shipping: 'Free shipping',
+    note: 'The word tells nothing: the other cells decide', skip: 'Leave these codes out',
+  } as Record<string, string>,
+  another: 'Another row: its code',
+  anotherHelp: 'Or “line 7”',
   gaps: {
     full: ['What they had at first', 'Less what the list says was spent'],
     spent: ['Nothing', 'They come in empty'],
     skip: ['Leave these codes out', 'They stand in the list of what was left out'],
     amount_off: ['They are no cards', 'They take money off an order, unless their row calls them cards'],
     once: ['Once', 'The first order uses a code up'],
-    unlimited: ['Without a limit', 'By anybody, until they end. Those that the list calls used stay so'],
+    unlimited: ['Without a limit', 'By anybody, until they end, however often they were used. Those whose status says used stay so'],
     once_each: ['Once by each customer', 'Uses before the import count for nobody'],
     card: ['Money on a gift card', 'What an order leaves stays on it'],
     discount: ['Money off an order', 'What an order leaves is gone'],
@@ -63,7 +70,7 @@ export const en = {
   fixes: {
     off: 'Switched off', on: 'Switched on', skip: 'Leave it out', minimum_order_amount: 'Least order', discount_amount_limit: 'The most that it takes off', redemption_quantity: 'Uses in all',
     'redemption_per_customer=1': 'Once for each customer', 'first_order=yes': 'First order only', start_date: 'First day', expiration_date: 'Last day', gift_balance: 'Money left', value: 'What it gives',
-    applicable_to: 'Only some products', other: 'Another cell',
+    applicable_to: 'Only some products', free_shipping: 'Free shipping', other: 'Another cell',
   } as Record<string, string>,
   forms: { money: 'As 20.00', redemption_quantity: 'A number, or unlimited', value: 'As 10% or 5.00 EUR', applicable_to: 'The ids that they have in your orders, with | between them', other: 'Nothing empties it' } as Record<string, string>,
   fields: {
@@ -100,13 +107,20 @@ export const de: typeof en = {
   twice: 'Ein Code steht in mehreren Zeilen: Welche gilt?',
   concerns: m('Das betrifft # Code.', 'Das betrifft # Codes.'),
   line: (line) => `Zeile ${line}`,
+  kind: (column, word) => `In „${column}“ steht „${word}“: Was sind das für Codes?`,
+  kinds: {
+    card: 'Geschenkkarten', discount: 'Rabatte, in Prozent oder in Geld, wie ihre Zellen sagen', percent_off: 'Rabatt in Prozent', amount_off: 'Rabatt in Geld', free_shipping: 'Kostenloser Versand',
+    note: 'Das Wort sagt nichts: Die anderen Zellen entscheiden', skip: 'Diese Codes weglassen',
+  },
+  another: 'Eine andere Zeile: ihr Code',
+  anotherHelp: 'Oder „line 7“',
   gaps: {
     full: ['Was sie am Anfang hatten', 'Abzüglich dessen, was laut Liste ausgegeben ist'],
     spent: ['Nichts', 'Sie werden leer übernommen'],
     skip: ['Diese Codes weglassen', 'Sie stehen in der Liste des Weggelassenen'],
     amount_off: ['Es sind keine Karten', 'Sie ziehen Geld von einer Bestellung ab, außer ihre Zeile nennt sie Karten'],
     once: ['Einmal', 'Die erste Bestellung verbraucht den Code'],
-    unlimited: ['Unbegrenzt', 'Für alle, bis sie enden. Was die Liste verbraucht nennt, bleibt es'],
+    unlimited: ['Unbegrenzt', 'Für alle, bis sie enden, wie oft sie auch benutzt wurden. Was laut Status verbraucht ist, bleibt es'],
     once_each: ['Einmal je Kunde', 'Einlösungen vor dem Import zählen für niemanden'],
     card: ['Geld auf einer Geschenkkarte', 'Was eine Bestellung übrig lässt, bleibt darauf'],
     discount: ['Rabatt in Geld', 'Was eine Bestellung übrig lässt, verfällt'],
@@ -134,7 +148,7 @@ export const de: typeof en = {
   fixes: {
     off: 'Ausgeschaltet', on: 'Eingeschaltet', skip: 'Weglassen', minimum_order_amount: 'Mindestbestellwert', discount_amount_limit: 'Was er höchstens abzieht', redemption_quantity: 'Einlösungen insgesamt',
     'redemption_per_customer=1': 'Einmal je Kunde', 'first_order=yes': 'Nur die erste Bestellung', start_date: 'Erster Tag', expiration_date: 'Letzter Tag', gift_balance: 'Restguthaben', value: 'Was er gibt',
-    applicable_to: 'Nur manche Produkte', other: 'Eine andere Zelle',
+    applicable_to: 'Nur manche Produkte', free_shipping: 'Kostenloser Versand', other: 'Eine andere Zelle',
   },
   forms: { money: 'Etwa 20,00', redemption_quantity: 'Eine Zahl oder unbegrenzt', value: 'Etwa 10% oder 5,00 EUR', applicable_to: 'Ihre Kennungen in Ihren Bestellungen, mit | dazwischen', other: 'Ohne Eingabe wird sie geleert' },
   fields: {

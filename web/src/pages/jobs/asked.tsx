@@ -1,4 +1,4 @@
-import { Button, Checkbox } from '@mantine/core'
+import { Button, Checkbox, NativeSelect } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import * as imports from '../../api/imports'
@@ -39,7 +39,7 @@ function useWorded() {
     return {
       column: which === 'code' ? w.code : `${field(which)}?`, worth: w.worth, common: w.common, amounts: t.j.howMoney, dates: t.j.howDates, secret: w.secret(column),
       state: w.redeemed(column), filled: w.redeemed(column), person: w.redeemed(column), day: w.what(column), number: w.what(column), limit: q.rows ? t.j.l.limit : w.limit(column),
-      type: w.what(column), remarks: w.remarks(column), balance: t.j.l.balance(column), twice: t.j.l.twice, gives: t.j.l.gives(column),
+      type: w.what(column), remarks: w.remarks(column), balance: t.j.l.balance(column), twice: t.j.l.twice, gives: t.j.l.gives(column), kind: t.j.l.kind(column, q.answers[0]?.value ?? ''),
     }[q.kind]
   }
   const note = (q: Question) => {
@@ -51,6 +51,7 @@ function useWorded() {
     return offers('applicable_to') ? w.notes.everything : w.notes.all
   }
   const label = (q: Question, a: Choice) => {
+    if (q.kind === 'kind') return t.j.l.kinds[a.means] ?? a.text
     if (q.rows) return t.j.l.gaps[a.means]?.[0] ?? a.text
     if (q.kind === 'amounts') return written(a.value)
     if (q.kind === 'dates') return dayInWords(locale, a.value ?? '')
@@ -62,7 +63,7 @@ function useWorded() {
     if (!a.rows) return field('none')
     return a.means === 'values' ? a.value || w.empty : field(a.means)
   }
-  const follows = (q: Question, a: Choice) => (q.rows ? t.j.l.gaps[a.means]?.[1] : a.rows ? `${w.cards(a.rows)}${a.money ? `, ${written(a.money)}` : ''}${q.kind === 'state' ? '' : `. ${w.others}`}` : undefined)
+  const follows = (q: Question, a: Choice) => (q.kind === 'kind' ? undefined : q.rows ? t.j.l.gaps[a.means]?.[1] : a.rows ? `${w.cards(a.rows)}${a.money ? `, ${written(a.money)}` : ''}${q.kind === 'state' ? '' : `. ${w.others}`}` : undefined)
   const seen = (q: Question) => q.kind === 'amounts' || q.kind === 'dates'
     ? `${q.column}: ${q.values?.[0]?.value ?? ''}`
     : (q.values ?? []).map((v) => `${v.code ? `${v.code}: ` : ''}${v.value || w.empty} (${f.count(v.rows)}${v.new ? `, ${w.fresh}` : ''})`).join(' · ')
@@ -75,7 +76,7 @@ const cellsMax = 4
 /** One question. Nothing is chosen beforehand; an answer that was given can be changed. */
 export function Asks({ q, answer }: { q: Question; answer: (letters: string) => void }) {
   const { t } = useText()
-  const { title, label, follows } = useWorded()
+  const { title, label, follows, field } = useWorded()
   const given = q.answer?.slice(q.id.length) ?? ''
   const several = q.answers.filter((a) => a.several)
   const ticks = several.length > 2 || q.kind === 'common' ? several : []
@@ -96,8 +97,21 @@ export function Asks({ q, answer }: { q: Question; answer: (letters: string) => 
             <button key={a.id} type="button" className="way" aria-pressed={given.includes(a.id)} onClick={() => answer(a.id)}>{label(q, a)} <span className="sub">{follows(q, a)}</span></button>
           ))}
         </div>
+        {q.more && <Other meanings={q.more.map((a) => ({ value: a.id, label: field(a.means) }))} answer={answer} />}
       </div>
     </li>
+  )
+}
+
+/** The meanings that the rule has not guessed. Arrow keys go through them without answering. */
+function Other({ meanings, answer }: { meanings: { value: string; label: string }[]; answer: (letters: string) => void }) {
+  const { t } = useText()
+  const [chosen, setChosen] = useState('')
+  return (
+    <form className="other" onSubmit={(e) => { e.preventDefault(); answer(chosen) }}>
+      <NativeSelect label={t.j.q.more} value={chosen} onChange={(e) => setChosen(e.currentTarget.value)} data={[{ value: '', label: t.j.q.choose }, ...meanings]} />
+      {chosen && <Button type="submit" variant="default">{t.j.l.apply}</Button>}
+    </form>
   )
 }
 
@@ -147,7 +161,7 @@ export function Remembered() {
       <ul className="asked">
         {all.data.map((a) => (
           <li key={a.id}>
-            <div>{a.column || (a.kind === 'twice' ? t.j.l.twice : a.kind === 'limit' ? t.j.l.limit : '')}<span className="sub">{['balance', 'twice', 'limit', 'gives'].includes(a.kind) ? t.j.l.gaps[a.means]?.[0] : a.means !== 'values' ? field(a.means) : a.works ? t.j.q.works(a.works.map((v) => v || t.j.q.empty).join(', ')) : field('none')}</span></div>
+            <div>{a.column || (a.kind === 'twice' ? t.j.l.twice : a.kind === 'limit' ? t.j.l.limit : '')}<span className="sub">{a.kind === 'kind' ? `${a.works?.join(', ')}: ${t.j.l.kinds[a.means]}` : ['balance', 'twice', 'limit', 'gives'].includes(a.kind) ? t.j.l.gaps[a.means]?.[0] : a.means !== 'values' ? field(a.means) : a.works ? t.j.q.works(a.works.map((v) => v || t.j.q.empty).join(', ')) : field('none')}</span></div>
             <Button variant="subtle" aria-label={t.j.q.forgetOf(a.column)} onClick={() => forget.mutate(a.id ?? '')}>{t.j.q.forget}</Button>
           </li>
         ))}

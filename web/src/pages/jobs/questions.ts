@@ -44,7 +44,8 @@ export function questionsOf(report: Report, skip: string[]): Question[] {
 export function answersWith(report: Report, q: components['schemas']['ImportQuestion'], letters: string) {
   const given = (report.answered ?? []).filter((other) => !other.remembered)
   const first = q.answer !== undefined && (q.kind === 'column' || q.kind === 'worth')
-  return [...given.filter((other) => other.id !== q.id && (!first || other.kind === 'column')).map((other) => other.answer ?? ''), q.id + letters]
+  const follows = (other: typeof q) => other.kind === 'kind' && q.kind !== 'kind' && other.column === q.column
+  return [...given.filter((other) => other.id !== q.id && !follows(other) && (!first || other.kind === 'column')).map((other) => other.answer ?? ''), q.id + letters]
 }
 
 /** A word that a shell leaves as it is. */

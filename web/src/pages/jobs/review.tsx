@@ -13,7 +13,7 @@ type Report = components['schemas']['ImportReport']
 type Row = components['schemas']['ImportRow']
 
 /** Corrections that say all by their name. The others take a cell. */
-const isWhole = (what: string) => ['off', 'on', 'skip'].includes(what) || what.includes('=')
+const isWhole = (what: string) => ['off', 'on', 'skip', 'free_shipping'].includes(what) || what.includes('=')
 const ofLine = (row: Row) => `line ${row.line}:`
 const reasonOf = (row: Row) => row.rejected?.replace(`${ofLine(row)} `, '')
 
@@ -22,14 +22,19 @@ export function Review({ report, fixes, say }: { report: Report; fixes: string[]
   const { t } = useText()
   const w = t.j.l
   const [open, setOpen] = useState<number>()
+  const [another, setAnother] = useState('')
   const worded = (fix: string) => {
     const what = fix.slice(fix.indexOf(':') + 1)
     const [column = '', ...cell] = what.split('=')
     return w.fixes[what] ?? `${w.fixes[column] ?? column}: ${cell.join('=')}`
   }
   const alike = (row: Row) => report.review?.filter((other) => other !== row && (row.remark || row.rejected) && other.remark === row.remark && reasonOf(other) === reasonOf(row)) ?? []
-  const take = (what: string, rows: Row[]) => {
-    const taken = rows.map((row) => ofLine(row) + what)
+  const back = (fix: string, text: string) => (
+    <Button key={fix} size="compact-sm" variant="light" rightSection={<IconX size={14} aria-hidden="true" />} aria-label={w.takeBack(text)} onClick={() => say(fixes.filter((other) => other !== fix))}>{text}</Button>
+  )
+  const take = (what: string, rows: string[]) => {
+    const taken = rows.map((row) => row + what)
+    setAnother('')
     setOpen(undefined)
     say([...fixes.filter((fix) => !taken.some((one) => one.split('=')[0] === fix.split('=')[0])), ...taken])
   }
@@ -43,15 +48,18 @@ export function Review({ report, fixes, say }: { report: Report; fixes: string[]
             <div>{row.remark && <q>{row.remark}</q>}</div>
             <div>
               <Becomes row={row} />
-              {fixes.filter((fix) => fix.startsWith(ofLine(row))).map((fix) => (
-                <Button key={fix} size="compact-sm" variant="light" rightSection={<IconX size={14} aria-hidden="true" />} aria-label={w.takeBack(worded(fix))} onClick={() => say(fixes.filter((other) => other !== fix))}>{worded(fix)}</Button>
-              ))}
+              {fixes.filter((fix) => fix.startsWith(ofLine(row))).map((fix) => back(fix, worded(fix)))}
             </div>
             <Button variant="subtle" aria-label={w.correctOf(row.code || w.line(row.line))} aria-expanded={open === row.line} onClick={() => setOpen(open === row.line ? undefined : row.line)}>{w.correct}</Button>
-            {open === row.line && <Correct report={report} others={alike(row).length} take={(what, all) => take(what, all ? [row, ...alike(row)] : [row])} />}
+            {open === row.line && <Correct report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
           </li>
         ))}
       </ul>
+      <div className="another">
+        <TextInput label={w.another} placeholder={w.anotherHelp} value={another} onChange={(e) => setAnother(e.currentTarget.value)} />
+        {another.trim() && <Correct report={report} others={0} take={(what) => take(what, [`${another.trim()}:`])} />}
+        <div>{fixes.filter((fix) => !report.review?.some((row) => fix.startsWith(ofLine(row)))).map((fix) => back(fix, `${fix.slice(0, fix.indexOf(':'))}: ${worded(fix)}`))}</div>
+      </div>
     </Section>
   )
 }

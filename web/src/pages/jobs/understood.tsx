@@ -34,7 +34,7 @@ export function Understood({ list, report: r, hints, say }: Shown & { list: List
         <div><dt>{t.j.leftOut}</dt><dd>{f.count(r.rejected_count)}<small>{t.j.rows(r.rejected_count).replace(/^\S+ /, '')}</small></dd></div>
       </dl>
       <Questions report={r} hints={hints} say={say} />
-      {r.review && !r.questions?.some((q) => q.kind === 'column' || q.kind === 'worth') && <Review report={r} fixes={hints.fix} say={(fix) => say({ fix })} />}
+      {(r.review || hints.fix.length > 0 || (r.answered && r.first.length > 0)) && !r.questions?.some((q) => q.kind === 'column' || q.kind === 'worth') && <Review report={r} fixes={hints.fix} say={(fix) => say({ fix })} />}
       <div className="cols">
         <div>
           {r.columns.length > 0 && <Columns report={r} kept={list === 'codes' ? t.j.keptAs : t.j.l.keptAs} />}
