@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"cmp"
 	"context"
 
 	"github.com/scrip-engine/scrip/engine"
@@ -37,7 +36,7 @@ func (f *fake) WithdrawRequest(_ context.Context, c engine.Call, id string) erro
 }
 
 func (f *fake) RequestedFile(_ context.Context, c engine.Call, id string) (string, error) {
-	return "", cmp.Or[error](f.saw(c, "RequestedFile", id), refuse(wire.KeyNotFound, "The fake has no files"))
+	return "exp_1", f.saw(c, "RequestedFile", id)
 }
 
 func (f *fake) KeptCodes(_ context.Context, c engine.Call, campaign string) (*wire.KeptCodes, error) {

@@ -148,7 +148,7 @@ func TestQueriesReachTheEngine(t *testing.T) {
 		"&created_at[after]=2026-01-01T02:00:00+02:00&created_at%5Bbefore%5D=2026-02-01",
 		"Redemptions {Page:{Limit:100 Number:10000 Cursor: StartingAfter: Order:-created_at Filters:} Result:SUCCESS Status:ROLLED_BACK Campaign:c Customer:u Voucher:v Order:o After:"+jan+" Before:"+feb+"}")
 	f("/v1/vouchers?cursor=abc&campaign_id=c&holder_id=h&category=k&code=A%2FB",
-		"Vouchers {Page:{Limit:10 Number:0 Cursor:abc StartingAfter: Order: Filters:} Campaign:c Customer:h Category:k Code:A/B After: Before:}")
+		"Vouchers {Page:{Limit:10 Number:0 Cursor:abc StartingAfter: Order: Filters:} Campaign:c Customer:h Category:k Code:A/B After: Before: ReadOut:}")
 	f("/v1/orders?customer_id=u&status=PAID",
 		"Orders {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} Customer:u Status:PAID After: Before:}")
 	f("/v1/campaigns?campaign_type=GIFT_VOUCHERS",

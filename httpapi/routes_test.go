@@ -35,7 +35,7 @@ var calls = map[string]struct {
 	"requests.withdraw":     {"/v1/requests/ask_1", "", "WithdrawRequest ask_1", 204},
 	"requests.release":      {"/v1/requests/ask_1/release", "", "ReleaseRequest ask_1", 200},
 	"requests.decline":      {"/v1/requests/ask_1/decline", `{"reason":"no"}`, "DeclineRequest ask_1 no", 200},
-	"requests.download":     {"/v1/requests/ask_1/file", "", "RequestedFile ask_1", 404},
+	"requests.download":     {"/v1/requests/ask_1/file", "", "RequestedFile ask_1; ExportFile exp_1", 200},
 	"campaigns.kept_codes":  {"/v1/campaigns/c/kept-codes", "", "KeptCodes c", 200},
 	"campaigns.free_codes":  {"/v1/campaigns/c/kept-codes/file_1", "", "FreeKeptCodes c file_1", 204},
 	"automations.update":    {"/v1/automations", `{"consent":"offers"}`, "UpdateAutomations offers", 200},

@@ -78,8 +78,8 @@ func TestTheTillUndoesWhatIsNew(t *testing.T) {
 	f("support", "r_of_yesterday", http.StatusOK)
 }
 
-// Without it somebody at the till uses up codes that nobody has scanned.
-func TestTheTillTakesOneCodeAtATime(t *testing.T) {
+// Without it a till cannot redeem the codes of a sale together, or redeems for many sales at once.
+func TestTheTillTakesOneSaleAtATime(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(role, path, body string, want int) {
 		t.Helper()
@@ -89,7 +89,7 @@ func TestTheTillTakesOneCodeAtATime(t *testing.T) {
 	}
 	one, other := `{"object":"voucher","id":"SPRING"}`, `{"object":"voucher","id":"SUMMER"}`
 	f("till", "/v1/redemptions", `{"redeemables":[`+one+`]}`, 200)
-	f("till", "/v1/redemptions", `{"redeemables":[`+one+`,`+other+`]}`, 403)
+	f("till", "/v1/redemptions", `{"redeemables":[`+one+`,`+other+`]}`, 200)
 	f("owner", "/v1/redemptions", `{"redeemables":[`+one+`,`+other+`]}`, 200)
 	f("till", "/v1/redemptions/batch", `{"redemptions":[{"redeemables":[`+one+`]}]}`, 403)
 }

@@ -42,7 +42,7 @@ func importAs(x *exchange, campaign string, format engine.ImportFormat) error {
 		From: q.text("from"), Answers: q.text("answers"), Amounts: q.oneOf("amounts", wire.AmountsMajor, wire.AmountsMinor),
 		Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY, wire.DatesYMD)}}
 	req.Drop, req.Skip = namesIn(q.text("drop")), namesIn(q.text("skip"))
-	req.Fix = q.texts(repeated)
+	req.Fix = q.texts("fix")
 	if q.err != nil {
 		return q.err
 	}
