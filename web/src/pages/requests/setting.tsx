@@ -25,7 +25,7 @@ export function Releases({ project }: { project: Project }) {
   const [typed, setTyped] = useState<Record<Bound, string | null>>({ budget_above: typedOf('budget_above'), card_above: typedOf('card_above'), codes_above: typedOf('codes_above') })
   const [checked, setChecked] = useState(false)
   const save = useMutation(projects.save)
-  const alone = useQuery(requests.all).data?.deciders.length === 0 && !fixed
+  const alone = useQuery({ ...requests.all, enabled: !fixed }).data?.deciders.length === 0 && !fixed
   const any = was.campaigns || bounds.some((name) => was[name] !== null)
   const read = (name: Bound) => {
     const text = typed[name]?.trim()
