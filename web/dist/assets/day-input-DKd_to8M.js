@@ -1,1 +1,0 @@
-import{Y as e,jt as t}from"./index-BkYGHNOH.js";import{t as n}from"./day-field-Cs1ANiHi.js";import{b as r}from"./unhandled-CpmJypOh.js";var i=r();function a({value:r,onDay:a,error:o,...s}){let{t:c}=e(),{field:l,half:u}=n(r,a);return i.jsx(t,{...s,...l,error:u?c.halfDay:o})}export{a as t};

@@ -1,1 +1,0 @@
-function e(e,t){let n=new Intl.PluralRules(e),r=new Intl.NumberFormat(e);return e=>(n.select(e)===`one`?t.one:t.other).replace(`#`,r.format(e))}export{e as t};
