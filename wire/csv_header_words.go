@@ -164,7 +164,8 @@ func csvActivated(row *csvRow, cell string) *FieldError {
 	return row.flag(cell, func(r *csvRow) *Opt[bool] { return &r.out.Active })
 }
 
-// csvSpentOf is csvSpent for cards. Where the file says what they have left, it is a note.
+// csvSpentOf is csvSpent for cards. Where the file says what they have left, it is a note; for a discount among them
+// see settleSpent.
 func csvSpentOf(told bool) func(*csvRow, string) *FieldError {
 	spent := csvMoneyIn(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.RedeemedAmount })
 	return func(row *csvRow, cell string) *FieldError {
@@ -172,6 +173,7 @@ func csvSpentOf(told bool) func(*csvRow, string) *FieldError {
 			return nil
 		}
 		if told {
+			row.spent = cell
 			row.metadata = append(row.metadata, csvMember{row.column.key, cell})
 			return nil
 		}

@@ -90,6 +90,9 @@ func TestSumsOfParts(t *testing.T) {
 	if got := codesOf(t, "", "Code,Balance\nA,12.50\nB,50.00\nSubtotal North,62.50\nC,10.00\nSubtotal South,10.00\nTotal,72.50\n"); got != "A=1250 B=5000 "+sum+" C=1000 "+sum+" "+sum {
 		t.Error(got)
 	}
+	if got := codesOf(t, "", "Code,Balance\nGV 1,12.50\nGV 2,50.00\nTotal Care 7,5.00\nTotal outstanding,419.90\n"); got != "GV 1=1250 GV 2=5000 Total Care 7=500 "+sum {
+		t.Error(got)
+	}
 	if got := codesOf(t, "", "Code,Balance\nA,12.50\nB,50.00\n2 cards,62.50\n"); got != "A=1250 B=5000 (is the number and the sum of the rows above, and no code)" {
 		t.Error(got)
 	}
@@ -130,6 +133,7 @@ func TestUsesAsPeopleSayThem(t *testing.T) {
 	is("Code,Discount,Used\nA,10%,yes\nB,10%,no\n", "A:1/ B:0/")
 	is("Code,Discount,Limit,Used\nA,10%,1,yes\nB,10%,5,ja\nC,10%,5,2\n", `A:1/1 (is said to be used ("ja"), and nothing says what is left: say it in gift_balance or redeemed_quantity) C:2/5`)
 	is("Code,Balance,Used\nA,12.50,yes\nB,0.00,yes\n", `(is said to be used ("yes"), and nothing says what is left: say it in gift_balance or redeemed_quantity) B:0/`)
+	is("Code,Balance,Value,Max uses,Used\nA,12.50,,,37.50\nB,,10%,20,20\nC,,10%,5,0\n", "A:0/ B:20/20 C:0/5")
 	is("Code,Discount,Max uses\nA,10%,0\n", "(Max uses is 0, which may be no limit or no use that is left: write unlimited, or how often the code can be used)")
 	is("Code,Discount,Limit per customer,Used by\nA,10%,1,ann@shop.example\n", "A:0/(1 each)")
 }

@@ -2,6 +2,7 @@ package wire
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -166,7 +167,7 @@ func (v *VoucherCSV) besideTable(row *VoucherImport, bare bool) string {
 	below := bare && !above.bare && above.rows > 0 // all rows above have more than a code
 	same := has && (above.summed > 0 && amount == above.total || above.parts > 0 && amount == above.part)
 	switch {
-	case sum && above.read > 1 && (same || only && (has || blank || above.countedBy(row))):
+	case sum && above.read > 1 && (same || only && (has || blank || above.countedBy(row)) || blank && has && isCaption(code, row)):
 		above.part, above.parts = 0, 0
 		return "is the sum of the rows above, and no code"
 	case same && above.summed > 1 && (blank && only || code == strconv.FormatInt(above.rows, 10)):
@@ -204,6 +205,13 @@ func (a *rowsAbove) countedBy(row *VoucherImport) bool {
 		return a.rows > 1 && (limit > 0 && limit == a.limits || uses > 0 && uses == a.uses)
 	}
 	return a.limits > 0 && limit >= a.limits || a.uses > 0 && uses >= a.uses
+}
+
+// isCaption reports words about a sum, such as "Total outstanding": no number stands in them, and their row has no days.
+// Such a sum is often not that of the rows, if it was typed or one of them was refused.
+func isCaption(code string, row *VoucherImport) bool {
+	return !strings.ContainsAny(code, digits) && row.StartDate == 0 && row.ExpirationDate == 0 &&
+		slices.ContainsFunc(strings.Fields(strings.ToLower(code)), func(word string) bool { return hasWord(vocabulary.SumWords, strings.Trim(word, ":=.()")) })
 }
 
 // saysSum reports a code with a word for a sum, and one without any other word.

@@ -259,3 +259,18 @@ func isUnlimited(cell string) bool {
 	return isPlaceholder(cell) && strings.Trim(cell, "? ") != "" || strings.TrimSpace(cell) == "∞" ||
 		hasWord(vocabulary.UnlimitedCells, strings.ReplaceAll(strings.ToLower(strings.TrimSpace(cell)), " ", ""))
 }
+
+// settleSpent counts the uses of a discount that stands in a list of cards: the column that has money for those has times for it.
+func (row *csvRow) settleSpent() *FieldError {
+	isCard := row.out.Type == VoucherGift || row.out.Type == VoucherLoyalty || row.gift.Amount.Set || row.gift.Balance.Or(0) > 0
+	isDiscount := row.discount != nil || row.discountType != "" || row.value != "" || row.out.Type == VoucherDiscount
+	if row.spent == "" || isCard || !isDiscount || row.out.Redemption.RedeemedQuantity.Set {
+		return nil
+	}
+	times, ok := plainDigits([]byte(strings.TrimSpace(row.spent)))
+	if !ok {
+		return csvSpent(row, row.spent)
+	}
+	row.out.Redemption.RedeemedQuantity = Some(times)
+	return nil
+}

@@ -93,6 +93,7 @@ type csvRow struct {
 	notYet       bool       // and that it will from its start on
 	usedUp       string     // the status that says that nothing is left
 	usedPart     string     // and one that says that something is
+	spent        string     // what was used of it, in a list of cards
 	usedAt       string     // the day on which the code was used
 	value        string
 	valued       *csvColumn // of value
