@@ -35,6 +35,9 @@ func fill(rng *rand.Rand, v reflect.Value, tag reflect.StructTag) {
 	switch into := v.Addr().Interface().(type) {
 	case *Raw:
 		*into = randomRaw(rng)
+		if strings.HasPrefix(tag.Get("json"), "display_names") { // an object of texts alone
+			*into = Raw(`{"de":"Frühling ` + strconv.Itoa(rng.IntN(100)) + `"}`)
+		}
 		return
 	case *Time:
 		*into = Time(rng.Int64N(4e12))

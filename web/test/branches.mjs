@@ -57,7 +57,7 @@ await test(async () => {
   await kim.getByLabel('Neues Passwort').fill('another good password')
   await kim.getByRole('button', { name: 'Passwort setzen und anmelden' }).click()
   await kim.getByRole('button', { name: /keinen Scanner/ }).click()
-  await kim.getByLabel('Code', { exact: true }).fill('OPENING')
+  await kim.getByLabel('Artikel, Code oder Kunde').fill('OPENING')
   await kim.keyboard.press('Enter')
   await kim.getByText('Der Code gilt nur in diesen Filialen: Market').waitFor()
   await examine(kim, 'a code of another branch')

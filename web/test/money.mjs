@@ -59,6 +59,6 @@ await test(async () => {
     const ann = await person()
     await ann.context().addInitScript(otherDigits)
     await ann.goto(address + path)
-    await says(rest, ann.getByText('Gift card', { exact: true }), ann)
+    await says(rest, ann.getByText('Your card of'), ann)
   }
 })

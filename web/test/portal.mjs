@@ -22,7 +22,7 @@ await test(async () => {
   for (const [name, points] of [['A mug', 900], ['A coffee', 100], ['A cake', 500]]) {
     const product = await asks(olga, 'POST', '/v1/products', { source_id: name, name })
     const reward = await asks(olga, 'POST', '/v1/rewards', { name, parameters: { product: { id: product.id } } })
-    await asks(olga, 'POST', `/v1/loyalties/${club.id}/rewards`, { reward: reward.id, parameters: { loyalty: { points } } })
+    await asks(olga, 'POST', `/v1/loyalties/${club.id}/rewards`, [{ reward: reward.id, parameters: { loyalty: { points } } }])
   }
   await asks(olga, 'POST', `/v1/loyalties/${club.id}/members`, { customer: { source_id: 'ann' } })
   const link = async (who) => (await asks(olga, 'POST', `/v1/customers/${who}/portal-link`, {})).path

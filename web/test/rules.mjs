@@ -73,7 +73,7 @@ await test(async () => {
   await olga.getByRole('link', { name: 'summer-sale' }).click()
   await olga.getByRole('button', { name: 'Pause' }).click()
   await olga.getByRole('dialog').getByRole('button', { name: 'Pause' }).click()
-  await olga.getByText('Paused').waitFor()
+  await olga.getByText('Paused', { exact: true }).waitFor()
   await olga.getByRole('tab', { name: 'History' }).click()
   await olga.getByRole('cell', { name: 'olga@shop.example' }).first().waitFor()
   await examine(olga, 'history')
