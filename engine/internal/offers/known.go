@@ -68,9 +68,7 @@ func (r *Redemption) knowLines() {
 func (r *Redemption) lendLines() {
 	for i := range r.lines {
 		it := &r.cart.order.Items[i]
-		if it.Known = &r.lines[i]; r.lines[i].isCard() {
-			it.Role = promo.RoleFee
-		}
+		it.Known, it.Role = &r.lines[i], r.lines[i].role(it.Role)
 	}
 }
 
@@ -223,8 +221,27 @@ func (k *knownLine) In(collection string) promo.Answer {
 // isGoods reports a line that is neither shipping, nor a fee, nor a gift card.
 func (k *knownLine) isGoods() bool {
 	it := toItem(k.said)
-	it.Role = roleOf(k.r.project, &it)
-	return it.IsGoods() && !k.isCard()
+	it.Role = k.role(roleOf(k.r.project, &it))
+	return it.IsGoods()
+}
+
+// role is what a line is by its product, where what it says itself makes it goods: a till names a product by Scrip's id, and
+// the project by the shop's.
+func (k *knownLine) role(said promo.Role) promo.Role {
+	switch {
+	case k.isCard():
+		return promo.RoleFee
+	case said != promo.RoleGoods:
+		return said
+	}
+	var known promo.Item
+	if k.Product != nil {
+		known.ProductID = k.Product.Key
+	}
+	if k.Sku != nil {
+		known.SKUID = k.Sku.Key
+	}
+	return roleOf(k.r.project, &known)
 }
 
 // field is what a filter asks of a line: its own metadata go before those of the product, and a product that is not
