@@ -5,6 +5,12 @@ import { address, asks, examine, expect, owner, test } from './browser.mjs'
 
 await test(async () => {
   const olga = await owner()
+  /** Goes to a page of the group that is folded unless one of its pages is shown. */
+  const technical = async (name) => {
+    const link = olga.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name })
+    if (!(await link.isVisible())) await olga.getByText('Technical').click()
+    await link.click()
+  }
 
   // A setting changes alone: what a colleague has changed meanwhile stays.
   await olga.getByRole('link', { name: 'Settings' }).click()
@@ -30,7 +36,7 @@ await test(async () => {
 
   // A page of the shop tries a code that does not exist.
   const key = await asks(olga, 'POST', '/v1/keys', { name: 'shop page', role: 'CLIENT' })
-  await olga.getByRole('link', { name: 'Wrong guesses' }).click()
+  await technical('Wrong guesses')
   await olga.getByRole('heading', { name: 'Nobody guesses' }).waitFor()
   const headers = { Origin: 'https://shop.example', 'X-Client-Application-Id': key.app_id, 'X-Client-Token': key.app_token }
   await olga.request.get(`${address}/client/v1/validate?code=NOBODY-HAS-IT&amount=2000`, { headers })
@@ -73,8 +79,7 @@ await test(async () => {
   })
   await new Promise((done) => shop.listen(0, '127.0.0.1', done))
   shop.unref() // a failure ends the test
-  await olga.getByText('Technical').click()
-  await olga.getByRole('link', { name: 'Webhooks' }).click()
+  await technical('Webhooks')
   await olga.getByRole('heading', { name: 'Nobody listens yet' }).waitFor()
   await olga.getByRole('button', { name: 'New webhook' }).click()
   const box = olga.getByRole('dialog')
@@ -116,7 +121,7 @@ await test(async () => {
   const deaf = createTCPServer((line) => line.destroy())
   await new Promise((done) => deaf.listen(0, '127.0.0.1', done))
   deaf.unref()
-  await olga.getByRole('link', { name: 'Queues' }).click()
+  await technical('Queues')
   await olga.getByRole('heading', { name: 'No queue yet' }).waitFor()
   await olga.getByRole('button', { name: 'New queue' }).click()
   await box.getByLabel('Name').fill('Warehouse')
@@ -142,7 +147,7 @@ await test(async () => {
   deaf.close()
 
   // One server is well, and may not be stopped.
-  await olga.getByRole('link', { name: 'Servers' }).click()
+  await technical('Servers')
   await olga.getByText('All well').waitFor()
   await olga.getByText('No, it is the only one').waitFor()
   await examine(olga, 'servers')

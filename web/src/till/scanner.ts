@@ -52,8 +52,16 @@ export function listenToScanner(onScan: (text: string) => void, codeField: () =>
     text += e.key
     last = e.timeStamp
   }
+  // What was typed before a tap is no part of the next scan, however soon that comes.
+  const onTap = () => {
+    text = ''
+  }
   document.addEventListener('keydown', onKey, true)
-  return () => document.removeEventListener('keydown', onKey, true)
+  document.addEventListener('pointerdown', onTap, true)
+  return () => {
+    document.removeEventListener('keydown', onKey, true)
+    document.removeEventListener('pointerdown', onTap, true)
+  }
 }
 
 /** Puts text into a field of React's, as if it was typed. */

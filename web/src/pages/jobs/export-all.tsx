@@ -1,12 +1,11 @@
 import { Button } from '@mantine/core'
 import { useNavigate } from '@tanstack/react-router'
-import { lazy, Suspense, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 import * as exports from '../../api/exports'
 import { ActButton } from '../../confirm'
 import { useMay } from '../../session'
 import { useText } from '../../text'
-
-const Keep = lazy(() => import('../requests/keep'))
+import Keep from '../requests/keep'
 
 /** Makes a file of all that a list shows, on whatever page of it. Of codes it asks first whether they are kept for it. */
 export function ExportAll({ of, filters, campaign }: { of: NonNullable<exports.Create['exported_object']>; filters: object[]; campaign?: string }) {
@@ -26,7 +25,7 @@ export function ExportAll({ of, filters, campaign }: { of: NonNullable<exports.C
   return (
     <>
       <Button variant="default" ref={button} onClick={() => setAsks(true)}>{t.j.exportAll}</Button>
-      {asks && <Suspense><Keep list={{ exported_object: of, parameters }} onClose={close} onMade={toFiles} /></Suspense>}
+      {asks && <Keep list={{ exported_object: of, parameters }} onClose={close} onMade={toFiles} />}
     </>
   )
 }
