@@ -157,7 +157,7 @@ func (x *exchange) headers() error {
 			}
 		}
 	}
-	if x.route.body == bodyJSON {
+	if x.route.body == bodyJSON || x.route.access == accessCustomer {
 		if languages := h.Peek("Accept-Language"); len(languages) > 0 {
 			x.call.Languages = string(languages)
 		}
