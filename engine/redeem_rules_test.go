@@ -64,7 +64,8 @@ func TestCampaignsFollowTheirRules(t *testing.T) {
 		w.ok(err)
 		text, err := json.Marshal(e.Checks)
 		w.ok(err)
-		want := `{"name":"rule 1: order.amount","key":"order_rules_violated","passed":false,"actual":"4999","wanted":"at least 5000"}`
+		want := `{"name":"rule 1: order.amount","key":"order_rules_violated","passed":false,"actual":"4999","wanted":"at least 5000",` +
+			`"need":{"kind":"amount","least":5000,"actual":4999,"missing":1,"message":"From 50 euros on"}}`
 		if e.Valid || e.Key != wire.KeyOrderRulesViolated || !strings.Contains(string(text), want) {
 			t.Errorf("explained as %s", text)
 		}

@@ -119,6 +119,9 @@ func (f *ExportFile) Size() int64 { return f.state.bytes() }
 
 // Write copies the bytes from first on, as many as length says, to w, while the caller may read.
 func (f *ExportFile) Write(ctx context.Context, c core.Call, w io.Writer, first, length int64) error {
+	if length == 0 {
+		return nil
+	}
 	w = f.e.offers.WhileOpen(&c, w)
 	for i, size := range f.state.Pieces {
 		if first >= size {
