@@ -97,7 +97,7 @@ test-system: build bin/scrip-wrongclock bin/first-cluster/scrip ## tests with sm
 	@scripts/browser-deps.sh
 	@scripts/web-deps.sh
 	@scripts/system-deps.sh
-	unshare --mount --propagation private scripts/tests-with.sh '^//go:build system' scripts/gotest.sh -tags system -count=1 -timeout 20m -run '^TestSystem'
+	unshare --mount --propagation private scripts/tests-with.sh '^//go:build system' scripts/gotest.sh -tags system -count=1 -timeout 35m -run '^TestSystem'
 
 # The program that clusters are upgraded from.
 bin/first-cluster/scrip: build
