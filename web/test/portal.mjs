@@ -92,6 +92,7 @@ await test(async () => {
   const frame = { src: address + (await link('bob')) }
   const shop = createServer((_, answer) => answer.setHeader('Content-Type', 'text/html').end(`<!doctype html><title>Shop</title><iframe title="Vouchers" src="${frame.src}" width="360" height="700"></iframe>`))
   await new Promise((done) => shop.listen(0, '127.0.0.1', done))
+  shop.unref() // a test that fails ends, too
   const shopAt = `http://localhost:${shop.address().port}` // another site than 127.0.0.1
   const bob = await eve.context().browser().newContext({ locale: 'en-GB' })
   const visit = await bob.newPage()
@@ -101,7 +102,7 @@ await test(async () => {
   await asks(olga, 'PUT', '/v1/project', { public_keys: { origins: [shopAt], allow: [] } })
   await visit.reload()
   const inside = visit.frameLocator('iframe')
-  await inside.getByText('70.00').waitFor()
+  await inside.getByRole('link', { name: /70\.00/ }).waitFor()
   await inside.getByRole('button', { name: 'Claim' }).click()
   await inside.getByText('Show this at the till').waitFor()
   expect('a frame has left a cookie', (await bob.cookies()).length === 0)
@@ -124,7 +125,7 @@ await test(async () => {
   // Whoever deletes herself says that she gives up her money.
   await later.getByRole('button', { name: 'Delete all that is known of you' }).click()
   expect('she can lose her card without knowing', await later.getByRole('button', { name: 'Delete me' }).isDisabled())
-  await later.getByLabel(/^I lose .*38\.00/).check()
+  await later.getByLabel(/^I lose .*44\.14/).check()
   await later.getByRole('button', { name: 'Delete me' }).click()
   await later.getByRole('heading', { name: 'Open this page from the shop' }).waitFor()
   await examine(later, 'door')
