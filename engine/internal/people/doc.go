@@ -6,6 +6,7 @@
 //   - W3 A mail is sent by the leader, once but for a crash in between, and no request waits for it: mails_send.go.
 //   - W4 The audit log says who has changed what, and cannot be changed unseen: audit.go.
 //   - W5 A customer's page shows and changes what is hers.
+//   - W6 Nobody releases what she has asked for, and what is released is done once: requests_decide.go.
 //
 // It stands on offers and handout.
 //
