@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/cockroachdb/errors/oserror"
@@ -32,7 +33,7 @@ func (g *Group[R]) Snapshot(ctx context.Context) (SnapshotInfo, error) {
 		g.met.snapshotsRefused.Inc()
 		return SnapshotInfo{}, fmt.Errorf("make snapshot: %w", err)
 	}
-	if err := g.raft.Snapshot().Error(); err != nil {
+	if err := g.askForSnapshot(ctx); err != nil {
 		if cause := g.snapshots.failure.Load(); cause != nil {
 			err = *cause
 		}
@@ -46,6 +47,30 @@ func (g *Group[R]) Snapshot(ctx context.Context) (SnapshotInfo, error) {
 		return SnapshotInfo{}, errors.New("make snapshot: none in the books") // Close of the sink adds it
 	}
 	return k.SnapshotInfo, nil
+}
+
+// A change of the members is applied a moment after it is committed. Until then raft refuses a snapshot, by a text alone.
+const (
+	membersNotApplied = "wait until the configuration entry"
+	membersPause      = 10 * time.Millisecond
+	membersTriesMax   = 500
+)
+
+// askForSnapshot has raft make one, and waits for that moment.
+func (g *Group[R]) askForSnapshot(ctx context.Context) error {
+	for tries := 1; ; tries++ {
+		err := g.raft.Snapshot().Error()
+		if err == nil || tries == membersTriesMax || !strings.Contains(err.Error(), membersNotApplied) {
+			return err
+		}
+		select {
+		case <-time.After(membersPause):
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-g.stop:
+			return ErrClosed
+		}
+	}
 }
 
 // joinLogPart: a node that joins applies at most one part in so many of a snapshot's length from the log. To load
