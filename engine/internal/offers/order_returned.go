@@ -33,7 +33,7 @@ func (o *ShopOrder) eachReturn(show func(g *core.ShardGroup, back *shard.Record,
 		var back shard.Record
 		if found, err := NewestReversal(on.G, shard.KindReturn, sold, &back); err != nil {
 			return err
-		} else if !found {
+		} else if !found || o.isChangedSince(&back) {
 			continue
 		}
 		done, err := ReturnedBy(&back)
@@ -54,6 +54,12 @@ func (o *ShopOrder) isGivenUp(at int) bool {
 	return on.Over != (Moment{}) && !on.Replaced && slices.ContainsFunc(o.Redemptions[at+1:], func(next RedeemedOn) bool {
 		return !IsChange(&next.Rec) && o.IsPlacedAgain(&next.Rec)
 	})
+}
+
+// isChangedSince reports a return whose goods a change has left out since. Its record may be that of a redemption which was rolled
+// back, and so was not replaced.
+func (o *ShopOrder) isChangedSince(back *shard.Record) bool {
+	return slices.ContainsFunc(o.Redemptions, func(next RedeemedOn) bool { return IsChange(&next.Rec) && MomentOf(back).IsBefore(&next.Rec) })
 }
 
 // soldNow is the record of which goods come back: that of the redemption or, if a change took all codes off the order, of the
