@@ -50,7 +50,7 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Pause' }).focus()
   await olga.keyboard.press('Enter')
   await (await opened(olga)).getByRole('button', { name: 'Pause' }).press('Enter')
-  await olga.getByText('Paused').waitFor()
+  await olga.getByText('Paused', { exact: true }).waitFor()
   await olga.getByRole('button', { name: 'Go on' }).focus()
   await olga.keyboard.press('Enter')
   await olga.getByText('Running', { exact: true }).waitFor()
