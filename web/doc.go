@@ -15,6 +15,7 @@
 //	main.tsx          the address of each page of the console
 //	shell.tsx         the menu, and who sees which page
 //	session.tsx       who has signed in, and what her role may do
+//	presses.ts        which click or key would do something twice
 //	pages             the console. Its folders are below
 //	till              the till: sale.ts decides what a scan means, acts.ts what is redeemed and taken back,
 //	                  trouble.ts what is shown without an answer, scanner.ts what comes from a scanner

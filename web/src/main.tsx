@@ -14,6 +14,7 @@ import { Entered } from './pages/people/provider'
 import { Team } from './pages/team'
 import { Welcome } from './pages/welcome'
 import { Failed, PageHead } from './parts'
+import { guardPresses } from './presses'
 import { SignedIn } from './session'
 import { Shell } from './shell'
 import { Speaks, useText } from './text'
@@ -93,6 +94,9 @@ declare module '@tanstack/react-router' {
     router: typeof router
   }
 }
+
+const begins = guardPresses()
+queries.getMutationCache().subscribe((e) => e.type === 'added' && Boolean(e.mutation.meta?.outdates.length) && begins(e.mutation)) // a question changes nothing
 
 const nonce = document.querySelector<HTMLMetaElement>('meta[name=csp-nonce]')?.content ?? ''
 setNonce(nonce) // for what dialogs do to the page behind them
