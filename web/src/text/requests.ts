@@ -67,6 +67,11 @@ export const en = {
     load: 'Load the file',
     readyUntil: (when: string) => `Ready until ${when}`,
     open: 'Open',
+    toRequests: 'See the request',
+    waitsForRelease: (what: string) => `Waits for a second person: ${what}.`,
+    changeOutdates: 'If the campaign is changed meanwhile, it has to be asked for again.',
+    cameTo: (state: string, what: string) => `${state}: ${what}.`,
+    goingOnWaits: 'To go on afterwards, a second person has to release it.',
 
     askTitle: 'A second person has to release this.',
     askWhy: 'Why is it needed?',
@@ -198,6 +203,11 @@ export const de: typeof en = {
     load: 'Datei laden',
     readyUntil: (when) => `Bereit bis ${when}`,
     open: 'Öffnen',
+    toRequests: 'Zur Anfrage',
+    waitsForRelease: (what) => `Wartet auf eine zweite Person: ${what}.`,
+    changeOutdates: 'Wird die Kampagne inzwischen geändert, muss neu angefragt werden.',
+    cameTo: (state, what) => `${state}: ${what}.`,
+    goingOnWaits: 'Dass es danach weitergeht, muss eine zweite Person freigeben.',
 
     askTitle: 'Das muss eine zweite Person freigeben.',
     askWhy: 'Wofür ist es nötig?',

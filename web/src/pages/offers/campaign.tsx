@@ -14,6 +14,7 @@ import { endOf } from '../../zone'
 import { InBranches } from '../branches/campaign'
 import { usesOf } from '../live/budget'
 import { useCampaignNeed } from '../live/needs'
+import { RequestsOf } from '../requests/of-campaign'
 import { Settings } from './edit'
 import { isPlain } from './form'
 import { History, LastChanges } from './history'
@@ -54,6 +55,7 @@ export function Campaign() {
           </>
         )}
       </PageHead>
+      <RequestsOf campaign={c.id} />
       <Tabs value={at} onChange={(next) => void navigate({ search: { range, as, tab: next ?? 'overview', cursor: '' } })} keepMounted={false} className="tabs">
         <Tabs.List aria-label={c.name}>{tabs.map(([name, label]) => <Tabs.Tab key={name} value={name}>{label}</Tabs.Tab>)}</Tabs.List>
         <Tabs.Panel value="overview"><Overview c={c} summary={summary.data} error={summary.error} /></Tabs.Panel>
