@@ -292,3 +292,30 @@ func TestAPublishedCodeSaysSo(t *testing.T) {
 		}
 	}
 }
+
+// Without it nobody hears that a campaign is about to have no code left to give.
+func TestACampaignWithFewCodesNeedsSomebody(t *testing.T) {
+	w := newWorld(t, 1)
+	w.TenPercent("Club", `,"type":"STATIC"`, `,"redemption":{"quantity":1}`)
+	for i := range 20 {
+		w.Add("Club", fmt.Sprint("CLUB-", i), `{}`)
+	}
+	w.Advance(8 * 24 * time.Hour)
+	given := 0
+	f := func(left int64, want string) {
+		t.Helper()
+		for ; given < 20-int(left); given++ {
+			w.publish(fmt.Sprintf(`{"customer":{"source_id":"c%d"},"campaign":{"name":"Club"}}`, given))
+		}
+		w.OK(w.Offers.AwaitViews(t.Context()))
+		all, err := w.Offers.CampaignOverview(t.Context(), w.Call, offers.OverviewQuery{})
+		w.OK(err)
+		if got := all.Data[0]; got.Attention != want || got.CodesLeft.Value != left {
+			t.Errorf("%q with %d codes left, want %q with %d", got.Attention, got.CodesLeft.Value, want, left)
+		}
+	}
+	f(2, "")
+	f(1, wire.AttentionFewCodes)
+	w.Advance(8 * 24 * time.Hour) // nobody asks for one any more
+	f(1, "")
+}

@@ -128,7 +128,7 @@
 //	campaign_create.go        what a new campaign has to say, by type
 //	campaign_delete.go        what ends with a campaign
 //	campaign_terms.go         what can be changed of a campaign, and what that means for its codes
-//	display_name.go  what customers call a campaign
+//	display_name.go           what customers call a campaign
 //	campaign_limits.go        how limits and reservations of a campaign are said
 //	campaign_gifts.go         what the gift cards of a campaign have paid
 //	campaign_totals.go        the summary of a campaign by the names of Voucherify's description

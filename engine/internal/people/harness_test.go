@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"context"
 	"testing"
 
@@ -26,9 +27,12 @@ type config struct {
 	PublicURL  string
 	Mail       Mailer
 	ShowMails  bool
+	Supports   uint32 // as with basetest.Older
 }
 
-func (c *config) base(b *base.Config) { b.Registerer, b.PublicURL = c.Registerer, c.PublicURL }
+func (c *config) base(b *base.Config) {
+	b.Registerer, b.PublicURL, b.Supports = c.Registerer, c.PublicURL, cmp.Or(c.Supports, b.Supports)
+}
 
 func newWorld(t testing.TB, shards int, change ...func(*config)) *world {
 	t.Helper()
