@@ -4,40 +4,74 @@ package test
 
 import (
 	"context"
+	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 )
 
-// consoleMax ends a browser that hangs.
-const consoleMax = 15 * time.Minute
+// Without them a page is empty, asks another host, or cannot be used by keyboard, on a phone or by who sees little, and
+// nobody notices before a customer does. Each file of web/test is a test of its own, so that one which fails is run again
+// and named by itself: all together take longer than a second try may.
 
-// Without it a page is empty, asks another host, or cannot be used by keyboard, on a phone or by who
-// sees little, and nobody notices before a customer does. Each file of web/test is a test with a
-// server of its own.
-func TestSystemConsole(t *testing.T) {
+func TestSystemConsoleBranches(t *testing.T)  { usePages(t, "branches.mjs") }
+func TestSystemConsoleCart(t *testing.T)      { usePages(t, "cart.mjs") }
+func TestSystemConsoleClosing(t *testing.T)   { usePages(t, "closing.mjs") }
+func TestSystemConsoleBasics(t *testing.T)    { usePages(t, "console.mjs") }
+func TestSystemConsoleDue(t *testing.T)       { usePages(t, "due.mjs") }
+func TestSystemConsoleGoods(t *testing.T)     { usePages(t, "goods.mjs") }
+func TestSystemConsoleJobs(t *testing.T)      { usePages(t, "jobs.mjs") }
+func TestSystemConsoleKeyboard(t *testing.T)  { usePages(t, "keyboard.mjs") }
+func TestSystemConsoleLanguages(t *testing.T) { usePages(t, "languages.mjs") }
+func TestSystemConsoleLive(t *testing.T)      { usePages(t, "live.mjs") }
+func TestSystemConsoleMoney(t *testing.T)     { usePages(t, "money.mjs") }
+func TestSystemConsoleOffers(t *testing.T)    { usePages(t, "offers.mjs") }
+func TestSystemConsoleOverview(t *testing.T)  { usePages(t, "overview.mjs") }
+func TestSystemConsolePeople(t *testing.T)    { usePages(t, "people.mjs") }
+func TestSystemConsolePins(t *testing.T)      { usePages(t, "pins.mjs") }
+func TestSystemConsolePortal(t *testing.T)    { usePages(t, "portal.mjs") }
+func TestSystemConsoleQuestions(t *testing.T) { usePages(t, "questions.mjs") }
+func TestSystemConsoleRequests(t *testing.T)  { usePages(t, "requests.mjs") }
+func TestSystemConsoleRoles(t *testing.T)     { usePages(t, "roles.mjs") }
+func TestSystemConsoleRules(t *testing.T)     { usePages(t, "rules.mjs") }
+func TestSystemConsoleRunning(t *testing.T)   { usePages(t, "running.mjs") }
+func TestSystemConsoleService(t *testing.T)   { usePages(t, "service.mjs") }
+func TestSystemConsoleTill(t *testing.T)      { usePages(t, "till.mjs") }
+
+// Without it a new file of web/test is never run.
+func TestSystemConsoleHasATestForEachFile(t *testing.T) {
+	tests, err := os.ReadFile("system_console_test.go")
+	if err != nil {
+		t.Fatal(err)
+	}
 	files, err := filepath.Glob("../web/test/*.mjs")
 	if err != nil || len(files) == 0 {
 		t.Fatal("there are no tests of pages", err)
 	}
 	for _, file := range files {
-		name := filepath.Base(file)
-		if name == "browser.mjs" { // what they share
-			continue
+		// browser.mjs is what they share.
+		if name := filepath.Base(file); name != "browser.mjs" && !strings.Contains(string(tests), `usePages(t, "`+name+`")`) {
+			t.Errorf("no test here runs %s", file)
 		}
-		t.Run(name, func(t *testing.T) {
-			s := start(t, t.TempDir(), "--demo", "--webhook-networks", "127.0.0.0/8", "--languages", "../web/test/languages")
-			if s.welcome == "" {
-				t.Fatal("the server gave no link for its first owner")
-			}
-			ctx, cancel := context.WithTimeout(t.Context(), consoleMax)
-			defer cancel()
-			cmd := exec.CommandContext(ctx, "node", "test/"+name, s.url, s.welcome)
-			cmd.Dir = "../web"
-			if out, err := cmd.CombinedOutput(); err != nil {
-				t.Errorf("%v\n%s", err, out)
-			}
-		})
+	}
+}
+
+// consoleMax ends a browser that hangs.
+const consoleMax = 15 * time.Minute
+
+// usePages runs a file of web/test with a server of its own.
+func usePages(t *testing.T, name string) {
+	s := start(t, t.TempDir(), "--demo", "--webhook-networks", "127.0.0.0/8", "--languages", "../web/test/languages")
+	if s.welcome == "" {
+		t.Fatal("the server gave no link for its first owner")
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), consoleMax)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, "node", "test/"+name, s.url, s.welcome)
+	cmd.Dir = "../web"
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Errorf("%v\n%s", err, out)
 	}
 }
