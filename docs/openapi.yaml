@@ -7319,7 +7319,7 @@ components:
     ImportDates: {name: dates, in: query, schema: {type: string, enum: [dmy, mdy, ymd]}, description: 'An addition: the order of day, month and year in dates of three numbers.'}
     ImportDrop: {name: drop, in: query, schema: {type: string}, description: 'An addition: columns, parted by commas, without which the codes are imported.'}
     ImportAnswers: {name: answers, in: query, schema: {type: string}, description: 'An addition: answers to the questions about the file, with a hyphen between them. Each is the id of a question and the letters of its answers: 4821b-0937a. The project remembers them. A list in JSON has no questions.'}
-    ImportFix: {name: fix, in: query, explode: true, schema: {type: array, maxItems: 200, items: {type: string}}, description: 'An addition: corrects one row of a table, and may be repeated. The code or a line, a colon, and on, off, skip or a column with its cell: FIVER:minimum_order_amount=20, line 7:skip.'}
+    ImportFix: {name: fix, in: query, explode: true, schema: {type: array, maxItems: 200, items: {type: string}}, description: 'An addition: corrects one row of a table, and may be repeated. The code or a line, a colon, and on, off, skip, free_shipping, undo or a column with its cell: FIVER:minimum_order_amount=20, line 7:skip.'}
     ImportSkip: {name: skip, in: query, schema: {type: string}, description: 'An addition: columns, parted by commas. A code that would lose what one of them says is left out.'}
     Now: {name: now, in: query, schema: {type: string, format: date-time}, description: 'An addition to the Voucherify API. As in the body: the instant to decide for, where nothing is changed.'}
   schemas:
@@ -10167,7 +10167,7 @@ components:
       required: [answers, id, kind, text]
       properties:
         id: {type: string, description: 'Four digits. They follow from the column and the answers, and stay when the counts change.'}
-        kind: {type: string, enum: [column, worth, secret, state, filled, person, day, number, limit, type, remarks, common, amounts, dates, balance, twice, gives, kind]}
+        kind: {type: string, enum: [column, worth, secret, state, filled, person, day, number, limit, type, remarks, common, amounts, dates, balance, twice, gives, kind, zero]}
         column: {type: string}
         text: {type: string}
         values: {type: array, items: {$ref: '#/components/schemas/ImportValue'}, description: 'All that the column has, or some samples. Those of a secret are never told.'}
@@ -10307,7 +10307,7 @@ components:
         count: {type: integer}
         row: {type: integer, description: 'Of the example. The header does not count.'}
         code: {type: string}
-        reason: {type: string, description: 'An error key, or left_out for a row that an answer or a correction leaves out.'}
+        reason: {type: string, description: 'An error key, or left_out for a sum, and for a row that an answer or a correction leaves out.'}
         details: {type: string}
     CodeFields:
       description: 'CodeFields are what one request changes of many codes.'

@@ -149,6 +149,9 @@ func (w *work) place(rec record) (p placed, s int, err error) {
 }
 
 func (w *work) fail(r Reject) error {
+	if w.file != nil && slices.Contains(w.file.There, r.Row) {
+		r.Reason, r.Details = wire.KeyDuplicateFound, ThereAlready
+	}
 	fresh, err := w.rejects.add(r)
 	if fresh {
 		w.r.met.rowsFailed.Inc()

@@ -62,6 +62,8 @@ type ImportParams struct {
 	// Listed says that the codes of the rows are out of use until this job deletes them, also those that were used. It needs
 	// the same.
 	Listed bool `json:"listed,omitempty"`
+	// There are the rows that cannot become codes, and whose codes were there before: somebody has corrected them with an earlier list.
+	There []int64 `json:"there,omitempty"`
 	// Refused is why nothing of the file may be imported.
 	Refused string `json:"refused,omitempty"`
 	// Questions are those about the file that nobody had answered.

@@ -41,6 +41,7 @@ type source struct {
 	// talk is what is asked about a table that is studied, doubts what its last reading has left open, and watched its rows.
 	talk    *questions.Talk
 	doubts  []wire.Doubt
+	lost    []string // the columns for which it was refused
 	watched watched
 	twice   *twice
 }

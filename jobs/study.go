@@ -31,6 +31,8 @@ type Asked struct {
 	// Sums begins a reading of a file that is imported, as Check does, and is asked for rows that say money: the notes
 	// leave out those that are refused.
 	Sums func() RowCheck
+	// Exists reports a code that the project has. What is wrong with its row does not matter: an import changes no code.
+	Exists func(code string) bool
 }
 
 // RowCheck says why a row would not become a code. Of a code that is there, or stands in the file before, differs says in what
@@ -88,7 +90,7 @@ func (r *Runner) Study(ctx context.Context, name string, q *Asked) (*Studied, er
 	case t.campaigns.many:
 		t.report.Refused = append(t.report.Refused, fmt.Sprintf("the rows name more than %d campaigns. To let the codes stand alone, say --drop campaign", CampaignsNamedMax))
 	}
-	p.Rows, p.Named = t.report.Rows, len(t.campaigns.all) > 0
+	p.Rows, p.Named, p.There = t.report.Rows, len(t.campaigns.all) > 0, t.there
 	out := &Studied{Params: p, Report: t.done(&p), Campaigns: t.campaigns.all, Learned: learned, CommandBytes: t.commandBytes, Customers: t.customers}
 	for kind, s := range t.money {
 		if kind.of == "gift_cards" {
@@ -184,7 +186,7 @@ func (s *source) studyTable(p *ImportParams, t *tally, add func(record) error) e
 			}
 			if study {
 				*p.Reading, again, refused = codes.Understood()
-				found, s.doubts = codes.Notes(), codes.Doubts()
+				found, s.doubts, s.lost = codes.Notes(), codes.Doubts(), codes.Lost()
 				for _, texts := range [...][]string{refused, found} {
 					for i := range texts {
 						texts[i] = s.from.inTheirs(texts[i])

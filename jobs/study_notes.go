@@ -35,6 +35,9 @@ func (t *tally) note() {
 	if r.From != "" && r.Codes == 0 && r.Rejected > 0 {
 		r.Notes = append(r.Notes, "no row can be read so. If another program has written the file, say --from none")
 	}
+	if t.unlisted > 0 {
+		r.Notes = append(r.Notes, fmt.Sprintf("more rows to look at than are listed: %d. Read their remarks in the file", t.unlisted))
+	}
 	if t.ended > 0 {
 		r.Notes = append(r.Notes, fmt.Sprintf("codes that have ended already: %d. Nobody can use them", t.ended))
 	}

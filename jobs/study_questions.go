@@ -37,6 +37,7 @@ func (s *source) studyAsking(p *ImportParams, t *tally, add func(record) error, 
 		}
 		*p.Reading = before
 	}
+	s.talk.Insist(s.lost)
 	if len(leftOut) > 0 {
 		t.report.Notes = append(t.report.Notes, "left out, since whoever sees a code would read its PIN: "+strings.Join(leftOut, ", "))
 	}
@@ -116,7 +117,7 @@ func (s *source) watching(t *tally, codes *wire.VoucherCSV, add func(record) err
 		if s.from != nil || rec.bare {
 			return add(rec)
 		}
-		if t.check != nil && (len(t.report.Review) < reviewMax || rec.item == nil) {
+		if t.check != nil {
 			rec.remark = s.talk.Remark(s.watched.cells)
 		}
 		if rec.item == nil {

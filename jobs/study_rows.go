@@ -28,8 +28,10 @@ func (t *tally) review(rec *record, no string) {
 	if t.check == nil || rec.line == 0 || no == "" && rec.remark == "" && !rec.corrected {
 		return
 	}
-	if len(t.report.Review) == reviewMax && (no == "" || !t.makeRoom()) {
-		return
+	if len(t.report.Review) == reviewMax {
+		if t.unlisted++; no == "" || !t.makeRoom() {
+			return
+		}
 	}
 	row := wire.ImportRow{Line: rec.line, Code: rec.code, Remark: rec.remark, Rejected: no}
 	if rec.item != nil {

@@ -19,6 +19,8 @@ type tally struct {
 	ended  int64 // codes that nobody can use any more
 
 	firstOnce   []string // the first of the codes that can be used once
+	there       []int64  // see ImportParams
+	unlisted    int64    // rows to look at for which the report has no room
 	differing   int64    // rows that say something else than the code that stays
 	differences []string // of the first of them
 
@@ -58,6 +60,7 @@ func (t *tally) begin() {
 	t.money, t.rejects, t.once, t.ended = make(map[moneyKind]*sum), make(rejectKinds), 0, 0
 	t.commandBytes, t.customers = 0, 0
 	t.firstOnce, t.differing, t.differences = nil, 0, nil
+	t.there, t.unlisted = nil, 0
 	if t.q.Check != nil {
 		t.check = t.q.Check()
 	}
@@ -72,16 +75,12 @@ func (t *tally) add(rec record) error {
 		rec.item.Campaign, rec.item.CampaignID = "", ""
 	}
 	if rec.bad != nil {
-		t.reject(rec.row, rec.code, rec.bad.Key, rec.bad.Error())
-		t.review(&rec, rec.bad.Error())
+		t.refuse(&rec, rec.code, rec.bad.Key, rec.bad.Error())
 		return nil
 	}
 	if t.check != nil {
 		if bad := t.ask(t.check, rec.item); bad != nil {
-			t.reject(rec.row, rec.item.Code, bad.Key, inColumns(bad, t.header))
-			if bad.Key != wire.KeyDuplicateFound {
-				t.review(&rec, inColumns(bad, t.header))
-			}
+			t.refuse(&rec, rec.item.Code, bad.Key, inColumns(bad, t.header))
 			return nil
 		}
 	}
@@ -92,10 +91,38 @@ func (t *tally) add(rec record) error {
 		t.report.First = append(t.report.First, *shownAs(rec.item))
 	}
 	t.review(&rec, "")
-	if says := rec.item.Gift != nil || rec.item.Discount != nil; t.sums == nil || !says || t.ask(t.sums, rec.item) == nil {
-		t.sumUp(rec.item)
+	says := rec.item.Gift != nil || rec.item.Discount != nil
+	lacks := !says && !rec.bare && rec.item.LoyaltyCard == nil && t.q.Reading.Type+rec.item.Campaign == "" // nothing says what it gives
+	if t.sums != nil && (says || lacks) {
+		if bad := t.ask(t.sums, rec.item); bad != nil {
+			t.isThere(rec.row, rec.item.Code, bad.Key)
+			return nil
+		}
 	}
+	t.sumUp(rec.item)
 	return nil
+}
+
+// ThereAlready is what is said of a row whose code the project has.
+const ThereAlready = "The code is there already"
+
+// refuse counts a row that would not become a code.
+func (t *tally) refuse(rec *record, code, key, details string) {
+	if t.isThere(rec.row, code, key) {
+		key, details = wire.KeyDuplicateFound, ThereAlready
+	}
+	if t.reject(rec.row, code, key, details); key != wire.KeyDuplicateFound {
+		t.review(rec, details)
+	}
+}
+
+// isThere notes a row that is refused for what it says, and whose code the project has. A job keeps as many as an import corrects.
+func (t *tally) isThere(row int64, code, key string) bool {
+	if key == wire.KeyDuplicateFound || key == wire.ReasonLeftOut || code == "" || t.q.Exists == nil || len(t.there) == wire.FixesMax || !t.q.Exists(code) {
+		return false
+	}
+	t.there = append(t.there, row)
+	return true
 }
 
 // ask checks a row, and notes in what it differs from the code that stays.

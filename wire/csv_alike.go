@@ -22,11 +22,13 @@ type alikeRow struct {
 
 // verdict is what is known of a row once its cells are read.
 type verdict struct {
-	bare    bool // nothing stands beside the code
-	gap     gap
-	strange strange
-	leftOut bool   // by an answer
-	no      string // why the row is no code, if it is one at all and does not stand below the table
+	bare     bool // nothing stands beside the code
+	gap      gap
+	zero     bool // its limit is 0
+	supposed bool // it is money off for its minus alone
+	strange  strange
+	leftOut  bool   // by an answer
+	no       string // why the row is no code, if it is one at all and does not stand below the table
 }
 
 // alikeRows remembers what rows said.

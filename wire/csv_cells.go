@@ -40,6 +40,11 @@ func csvMoneyIn(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError 
 			cell, _ = withoutWords(cell, vocabulary.LeastWords, "")
 		}
 		f, wrong := parseFigure(cell)
+		if wrong == notNegative && row.column.name == "gift_amount" && row.value == "" { // a till has there what a discount takes off, too
+			if _, minus := withoutMinus(cell); minus {
+				return csvValue(row, cell)
+			}
+		}
 		if wrong != "" {
 			return says(cell, wrong)
 		}
@@ -200,10 +205,15 @@ func (u *understanding) money(f *numeral, currency string) (v int64, wrong strin
 
 // settleValue reads the column value, which is money, per cent, points or a number of items.
 func (row *csvRow) settleValue(currency string) *FieldError {
-	row.value = row.withoutMinus()
 	f, wrong := parseFigure(row.value)
+	switch {
+	case isInWords(row.value, &f, wrong):
+		wrong = noAmount
+	case row.isOverdrawn(&f):
+		wrong = notNegative
+	}
 	if wrong != "" {
-		return under(row.valued.header, says(row.value, wrong))
+		return under(row.valued.header, says(cmp.Or(row.negative, row.value), wrong))
 	}
 	u, kind := row.how, row.out.Type
 	if kind == "" && row.discountType == "" && row.gift.Balance.Set && !f.percent && !(row.dashed && row.calledDiscount()) {
@@ -228,7 +238,7 @@ func (row *csvRow) settleValue(currency string) *FieldError {
 		return under(row.valued.header, fieldErr(KeyInvalidPayload, "", "is %q, and nothing says of what: write 10 %% or 10 %s, or call the column gift_amount if these are cards", shown(row.value), cmp.Or(currency, "EUR")))
 	}
 	f.in(currency)
-	f.cents, f.major, f.byPeople = row.valued.cents, row.valued.fixed, row.inWords
+	f.cents, f.major, f.byPeople = row.valued.cents, row.valued.fixed, row.inWords || row.negative != ""
 	var bad *FieldError
 	switch {
 	case kind == VoucherLoyalty, kind != VoucherGift && row.discountType == DiscountUnit:
@@ -251,21 +261,11 @@ func (row *csvRow) settleValue(currency string) *FieldError {
 	return under(row.valued.header, bad)
 }
 
-// withoutMinus is the column value. People and some shops write what a code takes off with a minus: -10%.
-func (row *csvRow) withoutMinus() string {
-	if row.value[0] == '-' || strings.HasPrefix(row.value, "−") {
-		if row.out.Type != VoucherGift && (row.discountType != "" || isName(" discount "+vocabulary.DiscountNames, foldName(row.valued.plain))) {
-			return strings.TrimLeft(row.value, "-−")
-		}
-	}
-	return row.value
-}
-
 // implyDiscount takes the type from the sign beside the number, or from the campaign.
 func (row *csvRow) implyDiscount(f *numeral) {
 	switch {
 	case row.discountType != "":
-	case f.percent, row.valued.unit == "%":
+	case f.percent, row.valued.unit == "%" && (f.currency == "" || !row.valued.meant):
 		row.discountType = DiscountPercent
 	case f.currency != "", hasWord(vocabulary.AmountOffNames, foldName(row.valued.plain)):
 		row.discountType = DiscountAmount
@@ -305,6 +305,12 @@ func (u *understanding) percent(f *numeral, column, cell string, line int) (v in
 func csvValue(row *csvRow, cell string) *FieldError {
 	if row.valued = row.column; row.how != nil && !row.column.fixed && saysShipping(cell) {
 		row.strange = strange{row.column, cell}
+	}
+	if rest, minus := withoutMinus(cell); row.how != nil {
+		if row.negative = ""; minus {
+			row.negative = cell
+		}
+		cell = rest
 	}
 	return csvText(IDBytesMax, func(r *csvRow) *string { return &r.value })(row, row.withoutMost(cell))
 }

@@ -85,7 +85,7 @@ func stateSetterOf(name string) func(*csvRow, string) *FieldError {
 	case "redemption_quantity":
 		return csvQuantity
 	case "redemption_per_customer":
-		return csvCount(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.PerCustomer })
+		return csvPerCustomer
 	case "spent":
 		return csvSpent
 	case "status":
@@ -348,7 +348,8 @@ func csvQuantity(row *csvRow, cell string) *FieldError {
 	}
 	v, err := row.count(cell)
 	if err == nil && v == 0 && row.how != nil {
-		return fieldErr(KeyInvalidPayload, "", "is 0, which may be no limit or no use that is left: write unlimited, or how often the code can be used")
+		row.zero = row.column
+		return nil
 	}
 	if err == nil {
 		row.out.Redemption.Quantity = Some(v)

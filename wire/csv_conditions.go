@@ -64,7 +64,7 @@ func (row *csvRow) finishTargets() *FieldError {
 	if used := &row.out.Redemption; used.RedeemedQuantity.Or(0) > 0 && used.RedeemedBy == nil && row.how.mayLose(usersColumn) {
 		used.RedeemedBy = &Users{}
 	}
-	if row.applicableTo == nil {
+	if row.applicableTo == nil && row.collections == nil {
 		return nil
 	}
 	d := row.out.Discount
@@ -76,6 +76,12 @@ func (row *csvRow) finishTargets() *FieldError {
 	}
 	for _, id := range row.applicableTo {
 		d.ApplicableTo = append(d.ApplicableTo, DiscountTarget{SourceID: id})
+	}
+	for _, name := range row.collections {
+		d.ApplicableTo = append(d.ApplicableTo, DiscountTarget{Object: "products_collection", ID: name})
+	}
+	if d == row.given && d.Buy != nil { // two coffees for one, and not a coffee for a cake
+		d.Buy.Of = d.ApplicableTo
 	}
 	return nil
 }

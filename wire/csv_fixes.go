@@ -16,6 +16,7 @@ const (
 	FixOn   = "on"   // the code works, whatever its row says
 	FixOff  = "off"  // it is switched off
 	FixSkip = "skip" // the row is left out
+	FixUndo = "undo" // the row's corrections before this one are taken back
 	// FixShipping makes it a code for free shipping.
 	FixShipping = MeansShipping
 )
@@ -32,11 +33,12 @@ func FixOfLine(line int) string { return "line " + strconv.Itoa(line) + ":" }
 // fix is one correction.
 type fix struct {
 	text   string
-	does   string    // FixOn, FixOff, FixSkip or FixShipping; "" for one that has a cell
+	does   string    // FixOn, FixOff, FixSkip, FixShipping or FixUndo; "" for one that has a cell
 	column csvColumn // that reads the cell
 	at     int       // the column of the file into which it is written instead; -1 for none
 	cell   string
 	met    bool
+	place  int // among those of the request
 }
 
 // fixes are those of a file.
@@ -52,13 +54,13 @@ func (v *VoucherCSV) readFixes() (bad string) {
 	if len(said) > FixesMax || len(strings.Join(said, "")) > FixBytesMax {
 		return fmt.Sprintf("an import takes %d corrections, of %d bytes together: make the others in the file", FixesMax, FixBytesMax)
 	}
-	for _, text := range said {
+	for place, text := range said {
 		where, cell, sets := strings.Cut(text, "=")
 		colon := strings.LastIndexByte(where, ':')
 		row, name := strings.ToLower(strings.TrimSpace(where[:max(colon, 0)])), strings.TrimSpace(where[colon+1:])
-		f := &fix{text: text, at: -1, cell: strings.TrimSpace(cell)}
+		f := &fix{text: text, at: -1, cell: strings.TrimSpace(cell), place: place}
 		switch {
-		case row == "", !sets && !slices.Contains([]string{FixOn, FixOff, FixSkip, FixShipping}, name):
+		case row == "", !sets && !slices.Contains([]string{FixOn, FixOff, FixSkip, FixShipping, FixUndo}, name):
 			return fmt.Sprintf("the correction %q is not understood: write CODE:column=value, CODE:off, CODE:on or CODE:skip", shown(text))
 		case !sets:
 			f.does = name
@@ -75,6 +77,10 @@ func (v *VoucherCSV) readFixes() (bad string) {
 
 // placeFix finds the column that a correction names.
 func (v *VoucherCSV) placeFix(f *fix, name string) bool {
+	if set := offerSetterOf(name); set != nil {
+		f.column = csvColumn{header: name, name: name, set: set, fixed: true}
+		return true
+	}
 	c, _ := newColumn(name, false) // one that is refused has no name
 	at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return foldName(c.header) == foldName(name) })
 	if at >= 0 {
@@ -101,13 +107,13 @@ func (v *VoucherCSV) corrected(cells []string) []string {
 		return cells
 	}
 	code := strings.ToLower(strings.TrimSpace(FromSheet(v.codeText)))
-	if v.fixes.now = slices.Concat(v.fixes.byRow[code+":"], v.fixes.byRow[FixOfLine(v.rows.Line())]); len(v.fixes.now) == 0 {
+	if v.fixes.now = holding(slices.Concat(v.fixes.byRow[code+":"], v.fixes.byRow[FixOfLine(v.rows.Line())])); len(v.fixes.now) == 0 {
 		return cells
 	}
+	v.noteStrangeAsWritten(cells)
 	own := make([]string, max(len(cells), len(v.columns)))
 	copy(own, cells)
 	for _, f := range v.fixes.now {
-		f.met = true
 		for i := range v.columns {
 			if f.at == i {
 				own[i] = f.cell
@@ -120,24 +126,57 @@ func (v *VoucherCSV) corrected(cells []string) []string {
 	return own
 }
 
+// holding returns those of a row's corrections that no later one has replaced, whether they name its code or its line.
+func holding(all []*fix) (now []*fix) {
+	slices.SortFunc(all, func(a, b *fix) int { return a.place - b.place })
+	for _, f := range all {
+		f.met = true
+		now = slices.DeleteFunc(now, func(before *fix) bool {
+			return f.does == FixUndo || before.does == FixSkip || before.topic() == f.topic()
+		})
+		if f.does != FixUndo {
+			now = append(now, f)
+		}
+	}
+	return now
+}
+
+// topic is what a correction is about.
+func (f *fix) topic() string {
+	switch {
+	case f.does == FixOn, f.does == FixOff:
+		return FixOn
+	case f.givesThing(), f.column.name == "value":
+		return "value"
+	case f.at >= 0:
+		return strconv.Itoa(f.at)
+	}
+	return f.does + f.column.name
+}
+
+func (f *fix) givesThing() bool {
+	return f.does == FixShipping || f.cell != "" && hasWord(" free_item one_free_of ", f.column.name)
+}
+
 // replaces reports a cell that says the same thing. 10 % and 5 EUR say the type of the discount, too.
 func (f *fix) replaces(c *csvColumn, cell string) bool {
-	if f.does == FixShipping {
+	if f.givesThing() {
 		return hasWord(" value discount discount_type voucher_type type unit ", c.name)
 	}
 	if f.does != "" || f.at >= 0 {
 		return false
 	}
 	if f.column.name == "value" && hasWord(" discount_type type unit ", c.name) && kindOfCode(cell) == "" {
-		figure, wrong := parseFigure(f.cell)
+		number, _ := withoutMinus(f.cell)
+		figure, wrong := parseFigure(number)
 		return wrong == "" && (figure.percent || figure.currency != "")
 	}
 	return c.name == f.column.name
 }
 
-// applyFixes reads the cells of the row's corrections. Of two for the same the later one holds.
+// applyFixes reads the cells of the row's corrections.
 func (v *VoucherCSV) applyFixes(row *csvRow) (failed string) {
-	for i, f := range v.fixes.now {
+	for _, f := range v.fixes.now {
 		switch {
 		case f.does == FixOn:
 			row.off, row.notYet, row.out.Active = false, false, Opt[bool]{}
@@ -146,8 +185,10 @@ func (v *VoucherCSV) applyFixes(row *csvRow) (failed string) {
 		case f.does == FixShipping:
 			row.kind = MeansShipping
 		case f.does != "", f.at >= 0, f.cell == "":
-		case !slices.ContainsFunc(v.fixes.now[i+1:], func(later *fix) bool { return later.column.name == f.column.name }):
-			row.column = &f.column
+		default:
+			if row.column = &f.column; f.column.name == "value" && row.kind == MeansShipping {
+				row.kind = ""
+			}
 			if bad := f.column.set(row, f.cell); bad != nil {
 				failed = cmp.Or(failed, under(f.column.header, bad).Error())
 			}

@@ -79,6 +79,10 @@ func (v *VoucherCSV) gapDoubts() (all []Doubt) {
 		}
 		all = append(all, Doubt{Kind: QuestionBalance, Column: v.Header("gift_balance"), Rows: s.rows, Values: s.first, Ways: ways})
 	}
+	if s := &v.how.zeroLimit; s.rows > 0 {
+		all = append(all, Doubt{Kind: QuestionZero, Column: v.Header("redemption_quantity"), Rows: s.rows, Values: s.first,
+			Ways: []ImportChoice{{Means: MeansUsedUp}, {Means: MeansUnlimited}}})
+	}
 	s, column := &v.how.noLimit, v.Header("redemption_quantity")
 	ofProgram := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.header == "discount_type" || c.header == "discount" })
 	if s.rows > 0 && !v.paths && (column != "" || !ofProgram && (v.has(" redeemed_quantity ") || s.rows < drawnMin || s.lengths)) {
@@ -105,7 +109,7 @@ func (v *VoucherCSV) lacksMoney(row *csvRow) gap {
 	case row.value == "":
 		return gapOfMoney
 	}
-	if f, wrong := parseFigure(row.value); wrong != "" || f.percent || row.valued.unit == "%" {
+	if f, wrong := parseFigure(row.value); wrong != "" || f.percent || row.valued.unit == "%" || row.negative != "" || isInWords(row.value, &f, "") {
 		return noGap
 	}
 	if _, called := row.calledCard(v.columns); called || row.how.ofCards {
@@ -123,8 +127,11 @@ func (v *VoucherCSV) fillKind(row *csvRow) gap {
 		row.card.Balance.Set || row.card.Points.Set || slices.ContainsFunc(row.money, func(m csvMoney) bool { return hasWord(" gift_balance gift_amount ", m.column.name) }) {
 		return noGap
 	}
-	f, wrong := parseFigure(row.withoutMinus())
+	f, wrong := parseFigure(row.value)
 	if wrong != "" || f.percent || row.valued.unit == "%" || hasWord(vocabulary.AmountOffNames, foldName(row.valued.plain)) {
+		return noGap
+	}
+	if isInWords(row.value, &f, "") {
 		return noGap
 	}
 	_, card := row.calledCard(v.columns)
@@ -135,7 +142,7 @@ func (v *VoucherCSV) fillKind(row *csvRow) gap {
 		return gapOfValue
 	case answer == "":
 		return gapOfUnit
-	case answer == MeansCard:
+	case answer == MeansCard && row.negative == "":
 		row.out.Type, row.inWords = VoucherGift, true
 	case answer == MeansPercent && !money:
 		row.out.Type, row.discountType = VoucherDiscount, DiscountPercent
@@ -207,4 +214,26 @@ func (row *csvRow) fillLimit() gap {
 		}
 	}
 	return gapOfLimit
+}
+
+// fillZero makes of a limit of 0 what was answered. A till writes it beside cards, too, whose balance says what is left. asks
+// reports a row that the question is about.
+func (row *csvRow) fillZero() (asks bool, bad *FieldError) {
+	if row.zero == nil {
+		return false, nil
+	}
+	r, kind := &row.out.Redemption, row.kindSoFar()
+	card := kind != VoucherDiscount && (kind != "" || row.discountType == "" && row.discount == nil && (row.gift.Amount.Set || row.gift.Balance.Set || row.card.Balance.Set))
+	switch answer := row.how.ZeroLimit; {
+	case card && (answer != "" || row.zero.meant):
+		return !row.zero.meant, nil
+	case answer == "":
+		return true, under(row.zero.header, fieldErr(KeyInvalidPayload, "", "is 0, which may be no limit or no use that is left: write unlimited, or how often the code can be used"))
+	case answer == MeansUsedUp, row.usedUp != "":
+		r.Quantity = Some(max(1, r.RedeemedQuantity.Or(0)))
+		r.RedeemedQuantity = r.Quantity
+	case !row.single.Value:
+		r.Quantity = Cleared[int64]()
+	}
+	return true, nil
 }

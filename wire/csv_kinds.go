@@ -155,7 +155,7 @@ func csvUnit(row *csvRow, cell string) *FieldError {
 
 // paysByCard reports money in a list whose column of codes is called a card. A discount of it would be gone with the first order.
 func (row *csvRow) paysByCard(f *numeral) bool {
-	return row.how.ofCards && row.how.Discount == "" && !f.percent && row.valued.unit != "%" && (f.currency != "" || row.valued.unit != "" || row.unit != "")
+	return row.how.ofCards && row.negative == "" && row.how.Discount == "" && !f.percent && row.valued.unit != "%" && (f.currency != "" || row.valued.unit != "" || row.unit != "")
 }
 
 // calledCard returns the note that calls the code a gift card. What somebody has declared a note calls it nothing.
@@ -172,7 +172,7 @@ func (row *csvRow) calledCard(columns []csvColumn) (note csvMember, is bool) {
 // condition, which lists give to no cards.
 func (row *csvRow) calledDiscount() bool {
 	limits := &row.out.Redemption
-	return row.valued.isDiscount() || row.valued.plain == MeansAmount || limits.Quantity.Set || limits.PerCustomer.Set || row.most.Set ||
+	return row.negative != "" || row.valued.isDiscount() || row.valued.plain == MeansAmount || limits.Quantity.Set || limits.PerCustomer.Set || row.most.Set ||
 		row.usesLeft.Set || row.single.Set || row.once.Set || !row.out.Conditions.Empty() ||
 		slices.ContainsFunc(words(row.value), func(word string) bool { return hasWord(vocabulary.OffWords, word) }) ||
 		slices.ContainsFunc(row.metadata, func(m csvMember) bool { return kindOfCode(m.value) == VoucherDiscount })

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -85,6 +86,22 @@ func (v *VoucherCSV) noteStrange(s strange) {
 	}
 }
 
+// noteStrangeAsWritten is noteStrange for the cells that a row has before its corrections. Else a correction would take a
+// question away whose answer the request has, and refuse the file.
+func (v *VoucherCSV) noteStrangeAsWritten(cells []string) {
+	row := csvRow{out: new(VoucherImport), zone: v.zone, how: v.how}
+	for i, cell := range cells[:min(len(cells), len(v.columns))] {
+		c := &v.columns[i]
+		if row.column = c; !hasWord(" value voucher_type type discount_type unit ", c.name) || strings.TrimSpace(cell) == "" || row.takesKind(c, cell) {
+			continue
+		}
+		if cell = FromSheet(cell); c.set(&row, cell) != nil {
+			row.misses(c, cell)
+		}
+	}
+	v.noteStrange(row.strange)
+}
+
 // kindDoubts are the questions about them. A column that may be of anything has them where it calls other rows cards, or has
 // the short forms of a till.
 func (v *VoucherCSV) kindDoubts() (all []Doubt) {
@@ -124,7 +141,7 @@ func (v *VoucherCSV) shareWorth() {
 
 // asAnswered makes a row what was said of its kind and its columns. Its amounts are not settled yet.
 func (v *VoucherCSV) asAnswered(row *csvRow) {
-	if v.how == nil || row.kind == "" && len(v.how.Meanings) == 0 {
+	if v.how == nil || row.kind == "" && row.given == nil && len(v.how.Meanings) == 0 {
 		return
 	}
 	switch row.kind {
@@ -137,8 +154,11 @@ func (v *VoucherCSV) asAnswered(row *csvRow) {
 	case MeansAmount:
 		row.out.Type, row.discountType = VoucherDiscount, DiscountAmount
 	case MeansShipping:
+		row.given = cmp.Or(row.given, freeUnit(shippingUnit))
+	}
+	if row.given != nil {
 		row.out.Type, row.discountType, row.value, row.money = VoucherDiscount, "", "", slices.DeleteFunc(row.money, isOfCard)
-		row.discount = &Discount{Type: DiscountUnit, UnitOff: Some[int64](1), UnitType: shippingUnit, Effect: EffectAddMissingItems}
+		row.discount = row.given
 	}
 	row.inWords = row.inWords || row.kind != ""
 	if row.out.Type == VoucherDiscount || row.out.Type == "" && row.value != "" && (row.valued.isDiscount() || row.valued.unit == "%") {

@@ -46,6 +46,12 @@ func meantColumn(header string, m *ColumnMeaning) csvColumn {
 	case "voucher_type":
 		c.set = csvKindOrNote
 		return c
+	case "holder_source_id", "holder_email":
+		c.set = csvAnyHolder
+		return c
+	case "validity_day_of_week", "validity_hours":
+		c.set = offerSetterOf(m.Means)
+		return c
 	case MeansPercent:
 		c.name, c.unit = "value", "%"
 	case MeansAmount:
@@ -54,20 +60,16 @@ func meantColumn(header string, m *ColumnMeaning) csvColumn {
 		c.plain = plain // which may say that these are gift cards
 	}
 	c.cents = slices.ContainsFunc(words(header), func(word string) bool { return hasWord(vocabulary.CentWords, word) })
-	if c.set = setterOf(c.name); c.name == "redemption_quantity" || c.name == "gift_balance" {
+	if c.set = setterOf(c.name); c.name == "gift_balance" {
 		c.set = csvAsPeopleDo(c.set)
 	}
 	return c
 }
 
-// csvAsPeopleDo reads what a limit or a balance has in place of a number. A till writes 0 for a limit that it does not have: that
-// is asked about as an empty cell is. A card that is called used has nothing left.
+// csvAsPeopleDo reads what a balance has in place of a number: a card that is called used has nothing left.
 func csvAsPeopleDo(set func(*csvRow, string) *FieldError) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
-		switch name := row.column.name; {
-		case name == "redemption_quantity" && strings.TrimSpace(cell) == "0":
-			return nil
-		case name == "gift_balance" && hasWord(vocabulary.UsedStates, foldName(cell)):
+		if hasWord(vocabulary.UsedStates, foldName(cell)) {
 			cell = "0"
 		}
 		return set(row, cell)

@@ -140,12 +140,39 @@ type rowsAbove struct {
 	parts  int64 // rows there
 	limits int64 // of all rows together; it may wrap
 	uses   int64 // and how often their codes were used
+	off    int64 // the money that their discounts take off; it may wrap
 	blanks bool  // a code had a blank
 	bare   bool  // a row had nothing but its code
 }
 
 // notedRowsMin is how many rows without a blank in their code make one with blanks a note.
 const notedRowsMin = 3
+
+const (
+	sumOfRows   = "is the sum of the rows above, and no code"
+	countOfRows = "is the number and the sum of the rows above, and no code"
+)
+
+// isSum reports a row that has words for a sum, numbers and nothing else, and is no code by its cells: it is refused, or takes
+// off what all rows above are worth. Of one that could be a card besideTable decides.
+func (v *VoucherCSV) isSum(cells []string, row *VoucherImport, refused bool) (sum bool) {
+	above := &v.above
+	adds := row.Discount != nil && above.rows > 1 && row.Discount.AmountOff.Set && row.Discount.AmountOff.Value == above.off+above.total
+	if v.how == nil || above.read < 2 || !refused && !adds || v.Corrected() {
+		return false
+	}
+	for i, cell := range cells {
+		if cell = strings.TrimSpace(cell); isPlaceholder(cell) || cell == "" {
+			continue
+		}
+		if said, only := saysSum(cell, false); said && (only || i == v.code && strings.Contains(cell, " ") && isCaption(cell, row)) {
+			sum = true
+		} else if form := FormOf(cell); i == v.code || !form.Number || form.Percent {
+			return false
+		}
+	}
+	return sum
+}
 
 // besideTable says why a row is no code but stands below the table: its sum, the number of its
 // rows, or a note. Otherwise it adds the row.
@@ -169,9 +196,9 @@ func (v *VoucherCSV) besideTable(row *VoucherImport, bare bool) string {
 	switch {
 	case sum && above.read > 1 && (same || only && (has || blank || above.countedBy(row)) || blank && has && isCaption(code, row)):
 		above.part, above.parts = 0, 0
-		return "is the sum of the rows above, and no code"
+		return sumOfRows
 	case same && above.summed > 1 && (blank && only || code == strconv.FormatInt(above.rows, 10)):
-		return "is the number and the sum of the rows above, and no code"
+		return countOfRows
 	case blank && !above.blanks && above.rows > 0 && dated.MatchString(code), blank && !has && above.summed > 0 && above.summed == above.rows:
 		return "is a note below the table, and no code"
 	case below && (sum && only || blank && only), below && blank && !above.blanks && above.rows >= notedRowsMin:
@@ -190,6 +217,9 @@ func (v *VoucherCSV) besideTable(row *VoucherImport, bare bool) string {
 
 func (a *rowsAbove) add(row *VoucherImport, bare bool) {
 	a.rows++
+	if row.Discount != nil {
+		a.off += row.Discount.AmountOff.Or(0)
+	}
 	a.bare = a.bare || bare
 	a.limits, a.uses = a.limits+row.Redemption.Quantity.Or(0), a.uses+row.Redemption.RedeemedQuantity.Or(0)
 }

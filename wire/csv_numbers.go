@@ -68,6 +68,11 @@ func pow10(n int) (p int64) {
 	return p
 }
 
+const (
+	noNumber    = "is no number that can be read: write it like 1250 or 12.50"
+	notNegative = "must not be negative"
+)
+
 // parseFigure reads a number. wrong says why there is none.
 func parseFigure(cell string) (f numeral, wrong string) {
 	text := strings.TrimFunc(cell, unicode.IsSpace)
@@ -91,12 +96,12 @@ func parseFigure(cell string) (f numeral, wrong string) {
 	}
 	text, f.currency, f.percent, f.price = withoutUnit(text)
 	if strings.HasPrefix(text, "-") || strings.HasSuffix(text, "-") || strings.HasPrefix(text, "−") || strings.HasPrefix(text, "(") {
-		return f, "must not be negative"
+		return f, notNegative
 	}
 	text = strings.TrimPrefix(text, "+")
 	f.point, f.comma = decimalOf(text, '.'), decimalOf(text, ',')
 	if !f.point.ok && !f.comma.ok {
-		return f, "is no number that can be read: write it like 1250 or 12.50"
+		return f, noNumber
 	}
 	f.marked = strings.Trim(text, digits) != ""
 	return f, ""
@@ -171,7 +176,7 @@ func withoutUnit(text string) (number, currency string, percent, price bool) {
 // withoutOff cuts the words that say what a number is that a code takes off: 10% off, 5 € Rabatt.
 func withoutOff(after string) string {
 	cells := strings.Fields(after)
-	for len(cells) > 0 && hasWord(vocabulary.OffWords, strings.ToLower(cells[len(cells)-1])) {
+	for len(cells) > 0 && hasWord(vocabulary.OffWords, strings.ToLower(strings.TrimSuffix(cells[len(cells)-1], "."))) {
 		cells = cells[:len(cells)-1]
 	}
 	return strings.Join(cells, "")

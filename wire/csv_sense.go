@@ -85,6 +85,7 @@ type CellForm struct {
 	Fraction bool // it has one, or a currency
 	Percent  bool
 	Kind     string // VoucherGift or VoucherDiscount, where it is a word for one
+	Weekdays bool   // it names days of the week
 	All      bool   // it says that a code is for everybody, or for everything
 }
 
@@ -95,6 +96,9 @@ func FormOf(cell string) (form CellForm) {
 		return CellForm{Number: true, Fraction: true}
 	}
 	form.All, form.Kind = limitsNothing(cell), kindOfCode(cell)
+	if len(cell) > 2 && !form.All && !strings.ContainsAny(cell, digits) {
+		_, form.Weekdays = parseDays(cell)
+	}
 	if w, none, wrong := parseDate(cell); !none && wrong == "" {
 		for _, o := range [...]dateOrder{yearMonthDay, dayMonthYear, monthDayYear} {
 			form.Day = max(form.Day, w.at(o, time.UTC, false))
@@ -106,7 +110,8 @@ func FormOf(cell string) (form CellForm) {
 			form.Day = 0
 		}
 	}
-	if f, wrong := parseFigure(cell); wrong == "" && (f.currency == "" || currenciesOf(f.currency) != "") {
+	cell, minus := withoutMinus(cell)
+	if f, wrong := parseFigure(cell); wrong == "" && (f.currency == "" || currenciesOf(f.currency) != "") && (!minus || f.percent || f.marked || f.currency != "") {
 		form.Number, form.Fraction, form.Percent = true, f.marked || f.currency != "", f.percent
 	}
 	return form
@@ -130,4 +135,12 @@ func (v *VoucherCSV) Doubts() (doubts []Doubt) {
 	all := slices.Clone(v.how.doubts)
 	slices.SortFunc(all, func(a, b Doubt) int { return strings.Compare(a.Kind+a.Column, b.Kind+b.Column) })
 	return slices.Concat(slices.CompactFunc(all, func(a, b Doubt) bool { return a.Kind == b.Kind }), v.kindDoubts(), v.gapDoubts())
+}
+
+// Lost names the columns for which Understood has refused the file, since codes would lose what they say.
+func (v *VoucherCSV) Lost() (headers []string) {
+	for _, l := range v.how.lost {
+		headers = append(headers, l.column)
+	}
+	return headers
 }

@@ -15,19 +15,19 @@ import (
 // understanding is how the cells of a file are read, and what was seen of them.
 type understanding struct {
 	ImportReading
-	zone                       *time.Location
-	studying                   bool
-	ofCards                    bool           // the column of codes is called a card, and none says that they take something off
-	theirs                     map[string]int // VoucherCSV.Digits
-	forms                      map[dateKey]dateOrder
-	dates                      map[dateKey]*datesSeen
-	read                       map[string]*readDate // cells that were read before
-	amounts                    amountsSeen
-	lost                       []loss // in the order in which they were seen
-	doubts                     []Doubt
-	noLimit, noBalance, noKind gapSeen
-	morning                    place // the first end that is the beginning of a day
-	asked                      struct {
+	zone                                  *time.Location
+	studying                              bool
+	ofCards                               bool           // the column of codes is called a card, and none says that they take something off
+	theirs                                map[string]int // VoucherCSV.Digits
+	forms                                 map[dateKey]dateOrder
+	dates                                 map[dateKey]*datesSeen
+	read                                  map[string]*readDate // cells that were read before
+	amounts                               amountsSeen
+	lost                                  []loss // in the order in which they were seen
+	doubts                                []Doubt
+	noLimit, noBalance, noKind, zeroLimit gapSeen
+	morning                               place // the first end that is the beginning of a day
+	asked                                 struct {
 		currency string
 		digits   int
 	} // by digits

@@ -50,6 +50,14 @@ func csvUses(row *csvRow, cell string) *FieldError {
 	return csvCount(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.RedeemedQuantity })(row, cell)
 }
 
+// csvPerCustomer reads the limit for each customer. A till writes 0 where it has none.
+func csvPerCustomer(row *csvRow, cell string) *FieldError {
+	if row.how != nil && strings.TrimSpace(cell) == "0" {
+		return nil
+	}
+	return csvCount(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.PerCustomer })(row, cell)
+}
+
 // saysUsed reads yes and no. A number may count something.
 func (row *csvRow) saysUsed(cell string) bool {
 	yes, ok := spelling.YesNo(cell)

@@ -54,7 +54,7 @@ type VoucherCSV struct {
 	bare                   bool          // it has a code and nothing else
 	fixes                  fixes
 	strange                []strangeSeen
-	freed                  bool // the row that was read last was used, and has no limit by an answer alone
+	freed                  bool // the row that was read last is as Freed says
 }
 
 type csvColumn struct {
@@ -105,6 +105,11 @@ type csvRow struct {
 	inWords      bool   // discountType is told in words that no program writes
 	unit         string // the currency that stands beside them
 	applicableTo []string
+	collections  []string
+	given        *Discount  // a thing that it gives, by an answer or a correction
+	balances     bool       // it has a minus, in a file with a column for what cards have left
+	negative     string     // value with its minus
+	zero         *csvColumn // whose limit is 0
 	amountLimit  Opt[int64]
 	unitType     string
 	effect       string
@@ -191,19 +196,30 @@ func (v *VoucherCSV) Read() (*VoucherImport, error) {
 	if !known {
 		says, no = v.understand(out, cells)
 	}
+	if v.isSum(cells, out, no != "" || says.no != "") {
+		return nil, v.onPurpose(sumOfRows)
+	}
 	v.noteGap(says.gap)
-	v.noteStrange(says.strange)
+	if says.zero {
+		v.how.zeroLimit.add(v)
+	}
+	if !v.Corrected() {
+		v.noteStrange(says.strange)
+	}
 	if says.leftOut {
 		return nil, v.onPurpose(no)
 	}
-	v.freed = says.gap == gapOfLimit && out.Redemption.Quantity.Null && out.Redemption.RedeemedQuantity.Or(0) > 0
+	v.freed = says.supposed || (says.gap == gapOfLimit || says.zero) && out.Redemption.Quantity.Null && out.Redemption.RedeemedQuantity.Or(0) > 0
 	if no == "" {
 		no = cmp.Or(v.besideTable(out, says.bare), says.no)
 	}
-	if no != "" {
-		return nil, v.bad(no)
+	switch no {
+	case "":
+		return out, nil
+	case sumOfRows, countOfRows:
+		return nil, v.onPurpose(no)
 	}
-	return out, nil
+	return nil, v.bad(no)
 }
 
 // understand finds out what the cells of a row say.
@@ -217,6 +233,7 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	}
 	row.off = row.off || v.switchedOff(cells)
 	failed, says.strange = cmp.Or(v.applyFixes(row), failed), row.strange
+	row.balances = row.negative != "" && v.has(" gift_balance ")
 	v.asAnswered(row)
 	if says.gap = v.lacksMoney(row); says.gap == noGap {
 		says.gap = v.fillKind(row)
@@ -224,6 +241,11 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	if bad := row.settleWithGap(says.gap); bad != nil && failed == "" { // in any case: what stands in a bad row tells the unit, too
 		failed = bad.Error()
 	}
+	var zero *FieldError
+	if says.zero, zero = row.fillZero(); zero != nil && failed == "" {
+		failed = zero.Error()
+	}
+	says.supposed = row.negative != "" && row.supposed && !row.valued.isDiscount() && !row.valued.meant
 	if bad := row.losePersons(); bad != nil && failed == "" {
 		failed = bad.Error()
 	}
@@ -268,7 +290,8 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 // of codes may have millions of such rows, and all of them mean the same.
 func (v *VoucherCSV) Bare() bool { return v.bare }
 
-// Freed reports that the row which was read last was used before, and has no limit since its cells tell none. A note may.
+// Freed reports that the row which was read last is worth a look: it was used before and has no limit since its cells tell none,
+// or it is money off for its minus alone.
 func (v *VoucherCSV) Freed() bool { return v.freed }
 
 // fill reads the cells of a row. failed is the first that cannot be read; refused are the columns

@@ -11,6 +11,7 @@ const (
 	QuestionDay     = "day"     // days that may be its end
 	QuestionNumber  = "number"  // numbers that may be a limit or money
 	QuestionLimit   = "limit"   // whether an empty cell is one use, or no limit
+	QuestionZero    = "zero"    // whether a limit of 0 is none, or no use is left
 	QuestionBalance = "balance" // what cards have left whose cell is empty
 	QuestionGives   = "gives"   // whether a value is on a card, money off or per cent
 	QuestionTwice   = "twice"   // which row holds of a code that has several
@@ -36,6 +37,7 @@ const (
 	MeansUnlimited = "unlimited"     // of the limit of uses: an empty cell is none
 	MeansOnce      = "once"          // or one use
 	MeansOnceEach  = "once_each"     // or one for each customer
+	MeansUsedUp    = "used_up"       // or, of a 0, that no use is left
 	MeansFull      = "full"          // of a balance: an empty cell is what the card had at first, less what was spent
 	MeansSpent     = "spent"         // or nothing
 	MeansCard      = "card"          // of a value: it is on a gift card
@@ -50,7 +52,7 @@ const (
 type ImportQuestion struct {
 	// ID has four digits. They follow from the column and the answers, and stay when the counts change.
 	ID     string `json:"id"`
-	Kind   string `json:"kind" enum:"column,worth,secret,state,filled,person,day,number,limit,type,remarks,common,amounts,dates,balance,twice,gives,kind"`
+	Kind   string `json:"kind" enum:"column,worth,secret,state,filled,person,day,number,limit,type,remarks,common,amounts,dates,balance,twice,gives,kind,zero"`
 	Column string `json:"column,omitempty"`
 	Text   string `json:"text"`
 	// Values are all that the column has, or some samples. Those of a secret are never told.

@@ -24,7 +24,7 @@ type ImportHints struct {
 	// question and the letters of its answers.
 	Answers string `json:"answers,omitempty"`
 	// Fix corrects single rows of a table of codes: FIVER:minimum_order_amount=20, line 7:skip. Before the colon stands the code or
-	// the line, and behind it FixOn, FixOff, FixSkip, or a column of the file or of the docs with its cell.
+	// the line, and behind it FixOn, FixOff, FixSkip, FixShipping, FixUndo, or a column of the file or of the docs with its cell.
 	Fix []string `json:"fix,omitempty"`
 }
 
@@ -56,11 +56,12 @@ type ImportReading struct {
 	Type     string     `json:"type,omitempty"`
 	Discount string     `json:"discount,omitempty"`
 	Quantity Opt[int64] `json:"quantity,omitzero"`
-	// NoLimit, NoBalance and NoKind are what was answered about rows that leave these open. Outdated are the lines that are left out, since
-	// another row has their code.
+	// NoLimit, NoBalance and NoKind are what was answered about rows that leave these open, ZeroLimit about a limit of 0. Outdated are
+	// the lines that are left out, since another row has their code.
 	NoLimit   string `json:"no_limit,omitempty"`
 	NoBalance string `json:"no_balance,omitempty"`
 	NoKind    string `json:"no_kind,omitempty"`
+	ZeroLimit string `json:"zero_limit,omitempty"`
 	Outdated  []int  `json:"outdated,omitempty"`
 	// Kinds are what was answered about words for kinds of codes, each of which stands in Works.
 	Kinds []ColumnMeaning `json:"kinds,omitempty"`
@@ -68,7 +69,7 @@ type ImportReading struct {
 
 // Answered reports that somebody has said more of the file than the first releases could be told.
 func (r *ImportReading) Answered() bool {
-	return len(r.Meanings)+len(r.Kinds)+len(r.Fix)+len(r.Outdated) > 0 || r.NoLimit+r.NoBalance+r.NoKind != ""
+	return len(r.Meanings)+len(r.Kinds)+len(r.Fix)+len(r.Outdated) > 0 || r.NoLimit+r.NoBalance+r.NoKind+r.ZeroLimit != ""
 }
 
 // DateForm is the order of dates in one column, where their numbers have this sign between them.
@@ -167,7 +168,7 @@ type ImportMoney struct {
 	Inactive string `json:"inactive,omitempty"`
 }
 
-// ReasonLeftOut stands in place of an error key for a row that is left out by an answer or a correction.
+// ReasonLeftOut stands in place of an error key for a row that is left out by an answer or a correction, or is a sum.
 const ReasonLeftOut = "left_out"
 
 // ImportReject is one kind of row that is not created, with an example.

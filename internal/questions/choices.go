@@ -93,6 +93,8 @@ func whichWorth(among []*column, cards bool) *question {
 	for _, c := range among[:min(len(among), choicesMax/4)] {
 		ways := []string{"gift_balance", wire.MeansAmount, wire.MeansPercent, "loyalty_balance"}
 		switch {
+		case c.isOffers():
+			ways = []string{"value"}
 		case c.any(isPercent):
 			ways = []string{wire.MeansPercent}
 		case cards:
@@ -145,13 +147,15 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		q.add(wire.MeansNote)
 		l.addFields(q, "expiration_date", "start_date")
 		q.addFilled()
+	case c.says(vocabulary.Limit) && c.all(isDigits) && !c.says(vocabulary.State) && !c.isMark() && c.isYesAndNo() && l.sense.Mixed:
+		l.aboutNumbers(q, kind) // a till has 1 and 0 under a limit for each customer
 	case c.isMark() || c.isYesAndNo() || c.few() && before != nil && before.Kind == wire.QuestionState:
 		l.aboutState(q, kind)
 	case c.hasLimitsInWords():
 		l.aboutNumbers(q, gives{})
 	case c.most(isEmail) || c.most(isPhone) || l.sense.NamesPeople(c.at) || !c.most(isNumber) && slices.Contains(vocabulary.Words(c.header), "by") && !l.hasCodes(c):
 		l.aboutPeople(q)
-	case c.most(isNumber) && !l.hasCodes(c):
+	case (c.most(isNumber) || c.isOffers()) && !l.hasCodes(c):
 		l.aboutNumbers(q, kind)
 	case c.few() && !l.hasCodes(c) && (len(c.values) > 1 && !c.differs() || !c.says(vocabulary.Target) && !c.says(vocabulary.Limit)):
 		l.aboutState(q, kind)
@@ -167,6 +171,9 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		}
 	}
 	if !named {
+		if c.most(isWeekdays) {
+			q.add("validity_day_of_week")
+		}
 		q.addMore()
 	}
 	return q
@@ -175,7 +182,7 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 // meanings are all that a column can be given, whatever the rule takes it for. The last ones may find no letter.
 var meanings = []string{"redemption_quantity", "redeemed_quantity", wire.MeansPercent, wire.MeansAmount, "gift_balance", "gift_amount", "minimum_order_amount",
 	"once_per_customer", "start_date", "expiration_date", "voucher_type", "status", "uses_left", "redemption_per_customer", "single_use", "redeemed_amount",
-	"discount_amount_limit", "first_order", "loyalty_balance", "applicable_to", "maximum_order_amount"}
+	"discount_amount_limit", "first_order", "validity_day_of_week", "loyalty_balance", "applicable_to", "validity_hours", "maximum_order_amount"}
 
 func (q *question) addMore() {
 	for _, means := range meanings {
@@ -224,7 +231,9 @@ func (l *Codes) aboutNumbers(q *question, kind gives) {
 	c := q.of
 	q.kind = wire.QuestionNumber
 	q.add(wire.MeansNote)
-	if c.any(isPercent) || strings.Contains(c.header, "%") {
+	if c.isOffers() {
+		q.add("value")
+	} else if c.any(isPercent) || strings.Contains(c.header, "%") {
 		q.add(wire.MeansPercent)
 	}
 	whole := c.most(func(v *value) bool { return !isFraction(v) }) // 1.000 may be a thousand

@@ -10,14 +10,14 @@ import (
 )
 
 // doubtKinds are the questions that a reading brings up. Their ids follow from the header.
-var doubtKinds = [...]string{wire.QuestionAmounts, wire.QuestionDates, wire.QuestionBalance, wire.QuestionLimit, wire.QuestionTwice, wire.QuestionGives}
+var doubtKinds = [...]string{wire.QuestionAmounts, wire.QuestionDates, wire.QuestionBalance, wire.QuestionLimit, wire.QuestionTwice, wire.QuestionGives, wire.QuestionZero}
 
 // doubtLetters are the same whichever cell is asked about (Q2).
 var doubtLetters = map[string]string{
 	wire.AmountsMajor: "a", wire.AmountsMinor: "b", wire.DatesDMY: "a", wire.DatesMDY: "b", wire.DatesYMD: "c",
 	wire.MeansFull: "a", wire.MeansSpent: "b", wire.MeansSkip: "c", wire.MeansAmount: "d",
 	wire.MeansOnce: "a", wire.MeansUnlimited: "b", wire.MeansOnceEach: "c", wire.MeansFirst: "a", wire.MeansLast: "b",
-	wire.MeansCard: "a", wire.MeansDiscount: "b", wire.MeansPercent: "c",
+	wire.MeansCard: "a", wire.MeansDiscount: "b", wire.MeansPercent: "c", wire.MeansUsedUp: "a",
 }
 
 // Doubts puts what a reading has left open about all money, all days or some rows. It reports that answers have changed how, by which
@@ -58,6 +58,8 @@ func (t *Talk) Doubts(doubts []wire.Doubt, how *wire.ImportReading) (again bool)
 			how.NoBalance = means
 		case wire.QuestionLimit:
 			how.NoLimit = means
+		case wire.QuestionZero:
+			how.ZeroLimit = means
 		case wire.QuestionGives:
 			how.NoKind = means
 		case wire.QuestionTwice:
@@ -75,9 +77,11 @@ func (t *Talk) waitsFor(kind string) bool {
 		case q.chosen != nil || q.doubt != nil:
 			return q.chosen == nil && q.kind == wire.QuestionKind
 		case q.kind == wire.QuestionCommon:
-			return kind == wire.QuestionLimit && slices.ContainsFunc(q.choices[1:], func(one *choice) bool { return !one.hidden && one.of.most(isNumber) })
+			return (kind == wire.QuestionLimit || kind == wire.QuestionGives) && slices.ContainsFunc(q.choices[1:], func(one *choice) bool { return !one.hidden && one.of.most(isNumber) })
+		case kind == wire.QuestionZero:
+			return false
 		case kind == wire.QuestionGives:
-			return q.kind == wire.QuestionType || q.offers("gift_balance")
+			return q.kind == wire.QuestionType || q.offers("gift_balance") || q.offers("redemption_quantity")
 		case kind == wire.QuestionLimit:
 			return q.kind == wire.QuestionType || q.offers("redemption_quantity") || q.offers("single_use") || q.offers("gift_balance")
 		}
@@ -94,6 +98,8 @@ func gapText(d *wire.Doubt) string {
 		return fmt.Sprintf("%s: empty in %s. What do these cards have left?", d.Column, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionGives:
 		return fmt.Sprintf("%s: nothing says what it is in %s. What do these codes give?", d.Column, counted(d.Rows, "row"))
+	case d.Kind == wire.QuestionZero:
+		return fmt.Sprintf("%s: 0 in %s. How often can these codes be used?", d.Column, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionTwice:
 		return fmt.Sprintf("Codes that stand in several rows which differ: %d. Which row holds?", d.Rows)
 	case d.Column != "":
@@ -111,6 +117,7 @@ var gapMeans = map[string]string{
 	wire.MeansOnce:      "once: the first order uses a code up",
 	wire.MeansUnlimited: "without a limit, by anybody, until they end, however often they were used. Those whose status says used stay so",
 	wire.MeansOnceEach:  "once by each customer. Uses before the import count for nobody",
+	wire.MeansUsedUp:    "no more: a discount is used up. A card keeps its balance",
 	wire.MeansCard:      "money on a gift card: what an order leaves stays on it",
 	wire.MeansDiscount:  "money off an order: what an order leaves is gone",
 	wire.MeansPercent:   "per cent off an order, unless a currency stands there",
@@ -130,8 +137,21 @@ func (t *Talk) Remark(cells []string) string {
 	return strings.Clone(cut(strings.Join(said, "; "), bytesMax))
 }
 
-// hasRemarks reports a column of sentences that may say something of single codes.
-func (c *column) hasRemarks() bool {
-	return c.field == "" && !c.says(vocabulary.Secret) && (c.isRemarks() ||
-		(c.says(vocabulary.Remarks) || c.says(vocabulary.Limit)) && len(c.values) > 1 && c.most(func(v *value) bool { return strings.Contains(v.key, " ") && !isNumber(v) && !isDay(v) }))
+// hasRemarks reports a column of text that may say something of single codes. Greetings and people do not.
+func (l *Codes) hasRemarks(c *column) bool {
+	if c.field != "" || c.says(vocabulary.Secret) || l.sense.NamesPeople(c.at) || slices.Contains(vocabulary.Words(c.header), "gift") {
+		return false
+	}
+	wordsMin := 3
+	switch {
+	case c.isRemarks():
+		return true
+	case c.says(vocabulary.Remarks), c.says(vocabulary.Details), c.says(vocabulary.Limit):
+		wordsMin = 2
+	case c.isHarmless():
+		return false
+	}
+	return len(c.values) > 1 && c.any(func(v *value) bool {
+		return len(strings.Fields(v.key)) >= wordsMin && !isName(v) && !isNumber(v) && !isDay(v)
+	})
 }

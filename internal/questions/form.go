@@ -38,6 +38,7 @@ func isDay(v *value) bool      { return wire.FormOf(v.text).Day != 0 }
 func isNumber(v *value) bool   { return wire.FormOf(v.text).Number }
 func isFraction(v *value) bool { return wire.FormOf(v.text).Fraction }
 func isPercent(v *value) bool  { return wire.FormOf(v.text).Percent }
+func isWeekdays(v *value) bool { return wire.FormOf(v.text).Weekdays }
 func isDigits(v *value) bool   { return strings.Trim(v.key, spelling.Digits) == "" }
 
 func isYesOrNo(v *value) bool {
@@ -159,4 +160,9 @@ func (c *column) isForeign() bool {
 // hasLimitsInWords reports cells like once and unlimited among numbers.
 func (c *column) hasLimitsInWords() bool {
 	return c.most(func(v *value) bool { return wire.IsLimit(v.text) }) && c.any(func(v *value) bool { return !isNumber(v) && wire.IsLimit(v.text) })
+}
+
+// isOffers reports per cent beside money or words, as in 10%, €5 and free coffee.
+func (c *column) isOffers() bool {
+	return c.any(isPercent) && 2*c.count(isNumber) >= len(c.values) && c.any(func(v *value) bool { return !isPercent(v) && (isFraction(v) || !isNumber(v)) })
 }

@@ -88,7 +88,7 @@ func (l *Codes) Ask(t *Talk) {
 		if c.field == "" && c.says(vocabulary.Secret) {
 			t.secrets = append(t.secrets, c.header)
 		}
-		if c.hasRemarks() {
+		if l.hasRemarks(c) {
 			t.remarks = append(t.remarks, c)
 		}
 	}
@@ -183,7 +183,7 @@ func (l *Codes) askWorth(t *Talk, all []*column, kind *gives) (rest []*column, o
 		return all, false
 	}
 	among := slices.DeleteFunc(slices.Clone(all), func(c *column) bool {
-		return !c.most(isNumber) || c.most(isDay) || c.says(vocabulary.Secret) || c.isHarmless() && !c.any(isFraction) || c.isYesAndNo()
+		return !c.most(isNumber) && !c.isOffers() || c.most(isDay) || c.says(vocabulary.Secret) || c.isHarmless() && !c.any(isFraction) || c.isYesAndNo()
 	})
 	if len(among) == 0 {
 		return all, false
@@ -211,6 +211,8 @@ func (l *Codes) weigh(c *column, asks string, kind gives) weight {
 		return note
 	case asks == wire.QuestionNumber && l.sense.Mixed && !kind.balance && c.says(vocabulary.LeftNames) && c.any(isFraction):
 		return besides // as a note it makes cards full again
+	case c.most(isWeekdays):
+		return besides
 	case l.sense.Reads(c.at), c.isMark():
 		return own
 	case asks == wire.QuestionDay:
@@ -284,8 +286,8 @@ func (l *Codes) weighNumbers(c *column, kind gives) weight {
 	switch {
 	case c.says(vocabulary.Limit), c.any(isPercent), strings.Contains(c.header, "%"), c.hasLimitsInWords(), money && !kind.cards, kind.cards && !kind.balance && (money || !c.differs()):
 		return own
-	case money && l.sense.Mixed && c.partly():
-		return common // it may be a condition of the discounts
+	case money && l.sense.Mixed && (c.partly() || !l.has(" value ")):
+		return common // it may be a condition of the discounts, or what they take off
 	case money:
 		return note // what a card had at first, or what was spent
 	case !c.differs(), c.partly():

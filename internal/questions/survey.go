@@ -2,8 +2,11 @@ package questions
 
 import (
 	"hash/maphash"
+	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/internal/spelling"
+	"github.com/scrip-engine/scrip/internal/vocabulary"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -63,6 +66,9 @@ func (s *Survey) watch(at int, header, field string) {
 
 // Add notes a row.
 func (s *Survey) Add(cells []string, line int) {
+	if s.isSum(cells) {
+		return
+	}
 	s.rows++
 	for _, c := range s.columns {
 		key := c.keyOf(cells)
@@ -92,6 +98,15 @@ func (s *Survey) Add(cells []string, line int) {
 		}
 		v.add(line)
 	}
+}
+
+// isSum reports a row with a word for one and numbers alone. With its empty cells each column would be one that only some rows fill.
+func (s *Survey) isSum(cells []string) bool {
+	return s.rows > 1 && s.code >= 0 && s.code < len(cells) && !strings.ContainsAny(cells[s.code], spelling.Digits) &&
+		vocabulary.Has(vocabulary.SumWords, spelling.Fold(cells[s.code])) && !slices.ContainsFunc(s.columns, func(c *column) bool {
+		key := c.keyOf(cells)
+		return c.at != s.code && key != "" && !wire.FormOf(key).Number
+	})
 }
 
 func (c *column) keyOf(cells []string) string {

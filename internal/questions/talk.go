@@ -22,7 +22,8 @@ type Talk struct {
 	ids      map[string]bool
 	doubts   map[string]string // the ids of the questions of doubtKinds, which other answers may settle
 	put      []*question
-	secrets  []string // columns that are called so
+	spared   []*question // about columns that the rule takes for notes
+	secrets  []string    // columns that are called so
 	remarks  []*column
 	meanings []wire.ColumnMeaning
 	learned  map[string]wire.ImportAnswer
@@ -141,12 +142,24 @@ func (t *Talk) putColumns(all []*question) {
 			rest = append(rest, q)
 		}
 		asks, has := t.settle(q)
-		if settled[q] = has || asks; asks || q.weight >= own || q.chosen != nil && (q.weight > note || q.chosen[0].Means != wire.MeansNote) {
+		if settled[q] = has || asks; asks || q.weight >= own || q.chosen != nil && (q.weight > note || !q.remembered || q.chosen[0].Means != wire.MeansNote) {
 			t.put = append(t.put, q)
+		} else if q.weight == note && !has {
+			t.spared = append(t.spared, q)
 		}
 	}
 	for some := range slices.Chunk(rest, choicesMax-1) {
 		t.putCommon(some, settled)
+	}
+}
+
+// Insist asks about the columns for which a reading has refused the list, where the rule has taken them for notes (Q1). A name
+// beside a discount is one, in a list that seems to have cards alone.
+func (t *Talk) Insist(headers []string) {
+	for _, q := range t.spared {
+		if slices.Contains(headers, q.of.header) {
+			t.put = append(t.put, q)
+		}
 	}
 }
 

@@ -32,7 +32,8 @@ var fields = map[string]string{
 	"created_at": "the date of an order", "total_amount": "what was paid", "customer.source_id": "what your shop knows the customer by", "customer.email": "the customer's e-mail address",
 	"expiration_date": "the last day on which a code works", "start_date": "the first day on which a code works",
 	"gift_balance": "the money that a card has left", "gift_amount": "the money that a card had at first", "redeemed_amount": "the money that was spent of a card",
-	"loyalty_balance": "the points that a card has left", wire.MeansPercent: "per cent off", wire.MeansAmount: "money off", "value": "what a code takes off",
+	"loyalty_balance": "the points that a card has left", wire.MeansPercent: "per cent off", wire.MeansAmount: "money off", "value": "what a code gives, in per cent or in money",
+	"validity_day_of_week": "the days of the week on which a code works", "validity_hours": "the hours at which a code works",
 	"redemption_quantity": "how often a code can be used", "redemption_per_customer": "how often each customer can use it",
 	"redeemed_quantity": "how often it was used", "uses_left": "how often it still can be used",
 	"single_use": "yes means that a code can be used once", "once_per_customer": "yes means once for each customer", "first_order": "yes means for a customer's first order",
@@ -45,7 +46,7 @@ var fields = map[string]string{
 	"holder_email": holder, "holder_phone": holder, "holder_source_id": holder,
 }
 
-const holder = "all, and a code with a name only by who is named"
+const holder = "all, and a code with a name only by who is named. An order must name the customer just so"
 
 // Questions returns those that are open, and those that have an answer.
 func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
@@ -57,7 +58,7 @@ func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 			out.Column = q.of.header
 		case q.doubt != nil:
 			out.Column, out.Rows = q.doubt.Column, q.doubt.Rows
-			out.Stops = q.kind != wire.QuestionLimit && q.kind != wire.QuestionGives && q.kind != wire.QuestionKind // one use, and a discount, give nothing away
+			out.Stops = q.kind != wire.QuestionLimit && q.kind != wire.QuestionGives && q.kind != wire.QuestionKind && q.kind != wire.QuestionZero // one use, and a discount, give nothing away
 		}
 		for _, one := range q.choices {
 			switch {

@@ -170,6 +170,9 @@ const Harmless = " shop store branch outlet till register terminal cashier emplo
 // Remarks: Free text about some codes, which may say that they are worth something else: refunded in cash.
 const Remarks = " note remark comment memo annotation observation notiz notizen bemerkung bemerkungen anmerkung anmerkungen kommentar kommentare hinweis hinweise vermerk remarque commentaire nota observaciones comentario annotazioni osservazioni commento commenti opmerking opmerkingen notitie uwagi komentarz notatka observação observações obs notlar poznámka poznámky anteckning anmärkning bemærkning merknad megjegyzés "
 
+// Details: Text that says what a code is for. A dry run shows it beside what the code would become.
+const Details = " description detail info terms condition restriction offer beschreibung bedingungen descripción condiciones detalle descrizione condizioni omschrijving voorwaarden opis warunki "
+
 // Filling: They say nothing by themselves.
 const Filling = " no nr num number id code by at on of the date time last first full internal external gift card voucher coupon promo promotion text personal utc gmt am von "
 
@@ -316,7 +319,13 @@ const BesideKindWords = " discount discounts off of the from in on by value cart
 const PercentUnits = " percent pct prozent pourcent porciento percento procent porcento yüzde procento százalék "
 
 // OffWords: They stand behind what a code takes off: 10% off.
-const OffWords = " off discount rabatt nachlass de réduction remise descuento di sconto korting rabatu zniżki desconto indirim sleva slevy kedvezmény "
+const OffWords = " off discount rabatt nachlass de réduction remise descuento dto di sconto korting rabatu zniżki desconto indirim sleva slevy kedvezmény "
+
+// MinusWords: They stand before what a code takes off: minus 5, save 10%.
+const MinusWords = " minus less save discount rabatt moins remise réduction menos descuento meno sconto korting rabat zniżka "
+
+// FreeWords: A value with one of them gives a thing: 1 free coffee.
+const FreeWords = " free gratis kostenlos gratuit gratuite offert offerte omaggio darmowa darmowy "
 
 // MostWords: They stand between per cent and the most that it takes off: 20% (max £15).
 const MostWords = " max maximum up to capped at höchstens maximal bis zu máx máximo hasta massimo "
@@ -347,6 +356,21 @@ const DateWords = " at um à de del kl "
 
 // Weekdays: They may stand before a date.
 const Weekdays = " mon tue wed thu fri sat sun monday tuesday wednesday thursday friday saturday sunday "
+
+// EveryDayWords: This section and the next four read on which days of the week a code works. These are all days.
+const EveryDayWords = " all any daily always everyday täglich alle tous todos tutti "
+
+// WeekendWords: Saturday and Sunday.
+const WeekendWords = " weekend weekends wochenende wochenenden finde weekenden "
+
+// WorkdayWords: Monday to Friday.
+const WorkdayWords = " weekday weekdays wochentags laborables feriali doordeweeks "
+
+// ThroughWords: They stand between the first and the last day, or hour.
+const ThroughWords = " through thru till à a tm " + UntilWords
+
+// BesideDayWords: They change nothing.
+const BesideDayWords = " only on and or day days valid nur am und oder le les du et ou seulement uniquement jours solo los el de y o días il dal e alleen op en van tylko w i od "
 
 // UntilWords: They stand between a first and a last day.
 const UntilWords = " to until bis au al tot do "
@@ -470,4 +494,15 @@ var Months = []Column{
 	{"october", " oct okt ott paź paz out eki "},
 	{"november", " nov lis kas "},
 	{"december", " dec dez déc dic gru ara "},
+}
+
+// Days are the sections whose names begin with "days".
+var Days = []Column{
+	{"sunday", " sunday sonntag dimanche domingo domenica zondag niedziela "},
+	{"monday", " monday montag lundi lunes lunedì maandag poniedziałek "},
+	{"tuesday", " tuesday dienstag mardi martes martedì dinsdag wtorek "},
+	{"wednesday", " wednesday mittwoch mercredi miércoles mercoledì woensdag środa "},
+	{"thursday", " thursday donnerstag jeudi jueves giovedì donderdag czwartek "},
+	{"friday", " friday freitag vendredi viernes venerdì vrijdag piątek "},
+	{"saturday", " saturday samstag samedi sábado sabato zaterdag sobota "},
 }

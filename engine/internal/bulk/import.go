@@ -272,6 +272,10 @@ func (e *Bulk) asked(c *core.Call, req *ImportRequest, campaign *catalog.Campaig
 		}
 	}
 	q := &jobs.Asked{Format: req.Format, Reading: how, Named: campaign == nil, Now: wire.Time(e.core.Clock.UnixMilli()), Memory: e.memory(c), Cased: p.CaseSensitive}
+	q.Exists = func(code string) bool {
+		_, err := offers.RulesOf(p).ParseNew(code)
+		return err == nil && e.exists(p, code)
+	}
 	check := func() jobs.RowCheck { return e.rowCheck(c, p, campaign) }
 	if req.DryRun {
 		q.Check = check
@@ -305,7 +309,7 @@ func (e *Bulk) rowCheck(c *core.Call, p *catalog.Project, campaign *catalog.Camp
 		var l shard.Look
 		r.Look(&l)
 		if l.View.Found && !l.View.Deleted {
-			return core.Fail(c, wire.KeyDuplicateFound, thereAlready), says.differences(standingOfCode(&l.View))
+			return core.Fail(c, wire.KeyDuplicateFound, jobs.ThereAlready), says.differences(standingOfCode(&l.View))
 		}
 		if err := e.thereAsWritten(c, p, row); err != nil {
 			return core.AsWire(c, err), ""
@@ -327,7 +331,13 @@ func (e *Bulk) rowCheck(c *core.Call, p *catalog.Project, campaign *catalog.Camp
 	}
 }
 
-const thereAlready = "The code is there already"
+// exists reports a code that the project has.
+func (e *Bulk) exists(p *catalog.Project, code string) bool {
+	r := e.offers.ResolveText(p, strings.TrimSpace(wire.FromSheet(code)), nil)
+	var l shard.Look
+	r.Look(&l)
+	return l.View.Found && !l.View.Deleted
+}
 
 // thereAsWritten refuses a code that is there with the very signs of the file, as an earlier version took it: a card
 // would have its money twice.
@@ -338,7 +348,7 @@ func (e *Bulk) thereAsWritten(c *core.Call, p *catalog.Project, row *wire.Vouche
 	r, typed := e.offers.ResolveText(p, row.Written, nil), e.offers.ResolveText(p, row.Code, nil)
 	var l shard.Look
 	if r.Look(&l); l.View.Found && !l.View.Deleted && r.Query.Hash != typed.Query.Hash {
-		return core.Fail(c, wire.KeyDuplicateFound, thereAlready)
+		return core.Fail(c, wire.KeyDuplicateFound, jobs.ThereAlready)
 	}
 	return nil
 }

@@ -101,7 +101,7 @@ func (e *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
 // withQuestions gives the job what is open, once all nodes can read that. What was answered cannot be left out.
 func (e *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportParams, open []wire.ImportQuestion) error {
 	answered := p.Reading != nil && p.Reading.Answered()
-	if len(open) == 0 && !answered {
+	if len(open)+len(p.There) == 0 && !answered {
 		return nil
 	}
 	switch err := e.core.VersionFor(ctx, answersSince); {
@@ -109,6 +109,8 @@ func (e *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportPa
 		p.Ask(questions.ForJob(open))
 	case answered || !errors.Is(err, core.ErrOlderNodes):
 		return core.Replication(c, err)
+	default:
+		p.There = nil
 	}
 	return nil
 }

@@ -21,8 +21,8 @@ func (e *Bulk) checkRow(c *core.Call, p *catalog.Project, campaign *catalog.Camp
 	if _, err := offers.EarlierUses(c, campaign, row, &spec); err != nil {
 		return standing{}, err
 	}
-	if row.HolderID != "" && row.Holder == nil {
-		if _, err := e.offers.FindHolder(c, p, row.HolderID); err != nil {
+	if row.HasHolder() {
+		if _, err := e.offers.FindNamed(c, p, row.HolderID, row.Holder); err != nil {
 			return standing{}, err
 		}
 	}

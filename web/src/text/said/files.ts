@@ -6,6 +6,12 @@ export const files: Record<string, string> = {
   'the correction {} names no column of the file, and none that Scrip knows, such as minimum_order_amount': 'Die Korrektur {1} nennt keine Spalte der Datei und keine, die Scrip kennt, etwa minimum_order_amount',
   'the correction {} names no row of the file: begin it with the code as it stands there, or with line and its number': 'Die Korrektur {1} nennt keine Zeile der Datei: Beginnen Sie mit dem Code, wie er dort steht, oder mit line und der Nummer',
   'corrections are for tables: make them in the list': 'Korrekturen gibt es für Tabellen: Machen Sie sie in der Liste',
+  'is no number. Correct the row to a free item, to one free of several (2 for 1), or to the money that it takes off. Stamps over several visits are a loyalty program': 'ist keine Zahl. Korrigieren Sie die Zeile zu einem Gratisartikel, zu einem von mehreren gratis (2 für 1) oder zu dem Geld, das sie abzieht. Stempel über mehrere Besuche sind ein Treueprogramm',
+  'must name one product: for the cheapest of several say one_free_of=1, and name them in applicable_to': 'muss ein Produkt nennen: Für das günstigste von mehreren sagen Sie one_free_of=1 und nennen sie in applicable_to',
+  'must count the items of an order with the free one: 2 for two for one, 6 for buy five and get the sixth': 'muss die Artikel einer Bestellung samt dem kostenlosen zählen: 2 für „2 für 1“, 6 für „fünf kaufen, der sechste ist gratis“',
+  'names no days of the week: write them like Tuesday, Mon-Fri, weekends or not Saturday': 'nennt keine Wochentage: Schreiben Sie sie wie Dienstag, Mo-Fr, Wochenende oder ohne Samstag',
+  'names no hours of one day: write them like 15:00-17:30, and past midnight like 22:00-24:00, 00:00-02:00': 'nennt keine Uhrzeiten eines Tages: Schreiben Sie sie wie 15:00-17:30, und über Mitternacht wie 22:00-24:00, 00:00-02:00',
+  'more rows to look at than are listed: {}. Read their remarks in the file': 'Weitere Zeilen zum Ansehen, die hier nicht stehen: {1}. Lesen Sie ihre Bemerkungen in der Datei',
   'is left out by your correction': 'wird nach Ihrer Korrektur weggelassen',
   'has a code that stands in another row, too, and by your answer this row is left out': 'hat einen Code, der auch in einer anderen Zeile steht, und wird nach Ihrer Antwort weggelassen',
 

@@ -1,0 +1,125 @@
+package wire
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/scrip-engine/scrip/internal/vocabulary"
+)
+
+// What people give that is no plain number: -10%, a free coffee, two for one.
+
+// offerSetterOf is setterOf for what a correction or an answer can say, and no header does; nil for any other name.
+func offerSetterOf(name string) func(*csvRow, string) *FieldError {
+	switch name {
+	case "validity_day_of_week":
+		return csvDays
+	case "validity_hours":
+		return csvHours
+	case "holder":
+		return csvAnyHolder
+	case "collections":
+		return csvList(func(r *csvRow) *[]string { return &r.collections })
+	case "free_item":
+		return csvFreeItem
+	case "one_free_of":
+		return csvOneFreeOf
+	}
+	return nil
+}
+
+// freeUnit is one unit of a product, which an order gets that lacks it.
+func freeUnit(product string) *Discount {
+	return &Discount{Type: DiscountUnit, UnitOff: Some[int64](1), UnitType: product, Effect: EffectAddMissingItems}
+}
+
+func csvFreeItem(row *csvRow, cell string) *FieldError {
+	if len(cell) > IDBytesMax || strings.Contains(cell, "|") {
+		return says(cell, "must name one product: for the cheapest of several say one_free_of=1, and name them in applicable_to")
+	}
+	row.given = freeUnit(cell)
+	return nil
+}
+
+// csvOneFreeOf makes the cheapest item free in an order that has so many: 2 is two for one.
+func csvOneFreeOf(row *csvRow, cell string) *FieldError {
+	items, ok := plainDigits([]byte(cell))
+	if !ok || items < 1 {
+		return says(cell, "must count the items of an order with the free one: 2 for two for one, 6 for buy five and get the sixth")
+	}
+	row.given = &Discount{Type: DiscountPercent, PercentOff: Some(Percent(100_00)), Effect: "APPLY_TO_CHEAPEST", AggregatedQuantityLimit: Some[int64](1)}
+	if items > 1 {
+		row.given.Buy = &DiscountBuy{Quantity: Some(items)}
+	}
+	return nil
+}
+
+// csvAnyHolder reads who alone can use a code, by the form of the cell.
+func csvAnyHolder(row *csvRow, cell string) *FieldError {
+	name := "holder_source_id"
+	switch cell = strings.TrimSpace(cell); {
+	case strings.Contains(cell, "@"):
+		name = "holder_email"
+	case strings.HasPrefix(cell, "+") && strings.Trim(cell, "+ -()/."+digits) == "":
+		name = "holder_phone"
+	}
+	row.out.Holder, row.out.HolderID = nil, ""
+	return setterOf(name)(row, cell)
+}
+
+// withoutMinus cuts what says of a number that it is taken off: -10%, € -8, 8,00-, minus 5, 10% off everything. minus reports a
+// sign, or a word for one.
+func withoutMinus(cell string) (rest string, minus bool) {
+	const signs = "-−–"
+	first := strings.IndexAny(cell, digits)
+	if first < 0 || first == 0 && !strings.ContainsAny(cell, " -") { // nearly all
+		return cell, false
+	}
+	before, after := strings.TrimSpace(cell[:first]), strings.TrimSpace(cell[first:])
+	if word, unit, _ := strings.Cut(before, " "); isName(vocabulary.MinusWords, strings.ToLower(word)) {
+		before, minus = unit, true
+	} else if unit := strings.Trim(before, signs+" "); unit != before {
+		before, minus = unit, true
+	} else if number, cut := strings.CutSuffix(after, "-"); cut && unicode.IsDigit(rune(number[len(number)-1])) { // 8,- has no cents
+		after, minus = number, true
+	}
+	if number, what, found := strings.Cut(after, " off "); found && limitsNothing(what) {
+		after = number + " off"
+	} else if !minus {
+		return cell, false
+	}
+	return before + after, minus
+}
+
+// isOverdrawn reports a minus in a row that may be a card, which then owes money.
+func (row *csvRow) isOverdrawn(f *numeral) bool {
+	switch kind := row.kindSoFar(); {
+	case row.negative == "":
+		return false
+	case kind != "":
+		return kind != VoucherDiscount
+	case row.valued.name == "gift_amount":
+		return row.discountType == ""
+	case f.percent, row.discountType != "", row.valued.isDiscount(), row.valued.meant:
+		return false
+	}
+	return row.how.ofCards && !row.balances || slices.ContainsFunc(row.money, isOfCard) ||
+		slices.ContainsFunc(row.metadata, func(m csvMember) bool { return kindOfCode(m.value) == VoucherGift })
+}
+
+// kindSoFar is the type that the row or its campaign says.
+func (row *csvRow) kindSoFar() string {
+	if row.out.Type != "" {
+		return row.out.Type
+	}
+	return row.how.Type
+}
+
+// isInWords reports a value that no number can say: free coffee, 2x1.
+func isInWords(cell string, f *numeral, wrong string) bool {
+	return strings.ContainsFunc(cell, unicode.IsLetter) && wrong == noNumber ||
+		wrong == "" && slices.ContainsFunc(words(cell), func(word string) bool { return isName(vocabulary.FreeWords, word) }) && currenciesOf(f.currency) == ""
+}
+
+const noAmount = "is no number. Correct the row to a free item, to one free of several (2 for 1), or to the money that it takes off. Stamps over several visits are a loyalty program"
