@@ -27,7 +27,7 @@ type importCmd struct {
 	Drop     []string `help:"Import the codes without what this column says. May be repeated." placeholder:"COLUMN" sep:"none"`
 	Skip     []string `help:"Leave out the codes that would lose what this column says. May be repeated." placeholder:"COLUMN" sep:"none"`
 	Answers  string   `help:"Answers to the questions about the file, such as 4821b-0937a. A terminal asks for those that are missing."`
-	Fix      []string `help:"Correct one row without changing the file: CODE:column=value, CODE:off, CODE:on, CODE:skip or CODE:free_shipping. 'line 7' may stand for the code. May be repeated." placeholder:"CODE:WHAT" sep:"none"`
+	Fix      []string `help:"Correct one row without changing the file: CODE:column=value, CODE:off, CODE:on, CODE:skip, CODE:free_shipping or CODE:undo. 'line 7' may stand for the code. May be repeated." placeholder:"CODE:WHAT" sep:"none"`
 	Create   string   `help:"If there is no such campaign, create it from this JSON file." placeholder:"FILE"`
 	Again    bool     `help:"Import the file once more, though it was imported before: codes were deleted since, or the import was undone."`
 	Rejects  string   `help:"Write the rows that were not imported to this file; without it, FILE.rejects.csv." placeholder:"FILE"`
@@ -58,7 +58,7 @@ func (c *importCmd) Run(a *app) (err error) {
 	if c.DryRun {
 		return c.try(a, try)
 	}
-	if c.Answers, err = a.interview(try, c.Answers, &c.Fix); err != nil {
+	if c.Answers, err = a.interview(try, c.Answers, c); err != nil {
 		a.sayResuming(err, c.command(), c.Answers)
 		return err
 	}
@@ -290,8 +290,10 @@ type importReport struct {
 	Requested int64  `json:"requested"`
 	Created   int64  `json:"created"`
 	Rejected  int64  `json:"rejected"`
-	// LeftOut are those of the rejected rows that an answer or a correction has left out.
+	// LeftOut are those of the rejected rows that an answer or a correction has left out, and sums. There are those whose
+	// codes were there already, where that is no failure.
 	LeftOut int64  `json:"left_out,omitempty"`
+	There   int64  `json:"there_already,omitempty"`
 	Rejects string `json:"rejects,omitempty"`
 	// Metadata are the columns that were kept as metadata.
 	Metadata []string `json:"metadata_columns,omitempty"`
@@ -311,20 +313,31 @@ func (c *importCmd) report(a *app, cl *client.Client, job *wire.AsyncAction, met
 		if r.Rejects == "" {
 			r.Rejects = c.File + ".rejects.csv"
 		}
-		if r.LeftOut, unwritten = saveRejects(a, cl, job.ID, r.Rejects); unwritten != nil {
+		calm := a.asks() || c.Answers != "" || c.Fix != nil // a program of the first releases learns of them by the exit code
+		var by map[string]int64
+		if by, unwritten = saveRejects(a, cl, job.ID, r.Rejects, calm); unwritten != nil {
 			r.Rejects, unwritten = "", fmt.Errorf("%w; the same command with --rejects FILE writes them there, and imports nothing twice", unwritten)
+		}
+		if r.LeftOut = by[wire.ReasonLeftOut]; calm {
+			r.There = by[wire.KeyDuplicateFound]
+		}
+		if calm && r.Rejected > r.LeftOut+r.There && !a.json {
+			a.say("To bring the rejected rows in, run the command again with --fix; --dry-run says how. The other codes stay as they are.")
 		}
 	}
 	err := a.show(r, func(t *table) {
 		t.field("Created", r.Created)
-		t.field("Rejected", r.Rejected-r.LeftOut)
+		t.field("Rejected", r.Rejected-r.LeftOut-r.There)
+		if r.There > 0 {
+			t.field("There already", r.There)
+		}
 		if r.LeftOut > 0 {
 			t.field("Left out", r.LeftOut)
 		}
 		t.field("Rejects in", r.Rejects)
 		t.field("Job", r.Job)
 	})
-	if err = errors.Join(err, unwritten); err == nil && r.Rejected > r.LeftOut {
+	if err = errors.Join(err, unwritten); err == nil && r.Rejected > r.LeftOut+r.There {
 		return errPartly
 	}
 	return err

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
@@ -32,11 +33,18 @@ var corrections = []correction{
 	{"only some products", "applicable_to", "The ids that they have in your orders, with | between them"},
 	{"another cell", "", "A column of the file and what belongs there, as Status=active; nothing behind = empties it"},
 	{text: "free shipping", says: wire.FixShipping},
+	{"a free item", "free_item", "The product, by the id that it has in your orders"},
+	{"one free of several", "one_free_of", "Of how many items in one order the cheapest is free: 2 for 2x1, 6 for buy 5 get the 6th"},
+	{"days of the week", "validity_day_of_week", "On which days, as Tuesday, Mon-Fri or weekends"},
+	{"hours", "validity_hours", "At which hours, as 15:00-17:30"},
+	{"only one customer", "holder", "The e-mail address, the phone with +, or the id that the customer has in your orders"},
+	{"only some collections", "collections", "Their names in Scrip, with | between them. The code takes nothing off until they are there"},
+	{text: "take corrections back", says: wire.FixUndo},
 }
 
 // correct goes through rows, and returns the corrections that somebody has typed.
 func (a *app) correct(rows []wire.ImportRow) (fixes []string, err error) {
-	a.say("\nFor each row type one letter or several. a keeps it as it is, and z all that follow.")
+	a.say("\nFor each row type one letter or several. a keeps it as it is, and z all that follow. A later correction replaces an earlier one.")
 	rows = rejectedFirst(rows)
 	for i := 0; i < len(rows); i++ {
 		if i%10 == 0 {
@@ -116,7 +124,7 @@ func reasonOf(row *wire.ImportRow) string {
 }
 
 func (a *app) sayCorrections() {
-	const perLine = 5
+	const perLine = 4
 	for i := 0; i < len(corrections); i += perLine {
 		text := ""
 		for n, one := range corrections[i:min(i+perLine, len(corrections))] {
@@ -133,7 +141,7 @@ func rowWords(row *wire.ImportRow) string {
 		text += fmt.Sprintf("  %q", row.Remark)
 	}
 	if row.As == nil {
-		return text + "  → rejected: " + reasonOf(row)
+		return text + "  → no code: " + reasonOf(row)
 	}
 	return text + "  → " + worthWords(row)
 }
@@ -151,9 +159,28 @@ func worthWords(row *wire.ImportRow) string {
 	add(v.Gift != nil, "a card with %s", row.Money)
 	if d := v.Discount; d != nil {
 		add(d.AmountOff.Set, "%s off", row.Money)
-		add(d.PercentOff.Set, "%g %% off", float64(d.PercentOff.Value)/100)
+		oneFree := d.PercentOff.Value == 100_00 && d.AggregatedQuantityLimit.Or(0) == 1
+		add(d.PercentOff.Set && !oneFree, "%g %% off", float64(d.PercentOff.Value)/100)
+		add(oneFree, "the cheapest item is free")
+		if d.Buy != nil {
+			add(true, "in an order of %d or more", d.Buy.Quantity.Value)
+		}
 		add(d.UnitType == promo.ShippingUnit, "free shipping")
-		add(len(d.ApplicableTo) > 0, "for some products")
+		add(d.UnitType != promo.ShippingUnit && d.UnitOff.Set, "%d free of the product %q", d.UnitOff.Value, d.UnitType)
+		for _, target := range d.ApplicableTo {
+			add(true, "for %s", target.SourceID+target.ID)
+		}
+	}
+	if who := v.Holder; who != nil {
+		add(true, "only by %s", cmp.Or(who.Email, who.Phone, who.SourceID))
+	}
+	for _, day := range v.ValidityDayOfWeek {
+		add(true, "on %ss", time.Weekday(day))
+	}
+	if v.ValidityHours != nil {
+		for _, hours := range v.ValidityHours.Daily {
+			add(true, "from %s to %s", hours.StartTime, hours.ExpirationTime)
+		}
 	}
 	r := &v.Redemption
 	uses, limited := r.Quantity.Get()

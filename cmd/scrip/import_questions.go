@@ -28,48 +28,49 @@ func (try trial) from(file io.Seeker) trial {
 
 var errUnanswered = errors.New("a question has no answer; nothing was imported")
 
+// asks reports that somebody sits at the terminal.
+func (a *app) asks() bool { return a.answers != nil && !a.json }
+
 // interview asks whoever sits at the terminal until nothing is open. It returns all answers, also those that the project
-// remembers: so the same file is the same import when the command is run again. fixes are the corrections that try sends; nil for a
-// list that takes none.
-func (a *app) interview(try trial, answers string, fixes *[]string) (string, error) {
-	if a.answers == nil || a.json {
+// remembers: so the same file is the same import when the command is run again. codes is the command whose flags try sends, and gets
+// what is typed besides answers; nil for another list.
+func (a *app) interview(try trial, answers string, codes *importCmd) (string, error) {
+	if !a.asks() {
 		return answers, nil
 	}
 	sound := -1 // how many of the corrections a dry run has taken, once more were typed
-	for typed, asked := partsOf(answers), false; ; typed, asked = nil, true {
+	for typed, asked := partsOf(answers), answers != "" || codes != nil && len(codes.Fix)+len(codes.Drop)+len(codes.Skip) > 0; ; typed, asked = nil, true {
 		r, err := try(answers)
 		if err != nil {
 			return "", err
 		}
-		if sound >= 0 && len(r.Refused) > 0 && len(r.Questions) == 0 && len(*fixes) > sound {
+		if sound >= 0 && len(r.Refused) > 0 && len(r.Questions) == 0 && len(codes.Fix) > sound {
 			a.say("\n%s. The last corrections are forgotten.", oneLine(strings.Join(r.Refused, ". ")))
-			*fixes = (*fixes)[:sound]
+			codes.Fix = codes.Fix[:sound]
 			continue
 		}
 		var known []string
 		for _, q := range r.Answered {
 			known = append(known, q.Answer)
 		}
-		if slices.ContainsFunc(typed, func(given string) bool {
+		if len(r.Refused) > 0 && slices.ContainsFunc(typed, func(given string) bool {
 			return !slices.ContainsFunc(known, func(one string) bool { return len(given) > 4 && one[:4] == given[:4] })
 		}) {
 			return answers, nil // the import says what is wrong with them
 		}
 		if len(r.Questions) == 0 {
-			unread := answers == "" && fixes != nil && len(*fixes) == 0 && slices.ContainsFunc(r.Review, func(row wire.ImportRow) bool { return row.Remark != "" })
-			if !asked && !unread {
+			if !asked && !isWorthALook(r) {
 				return settledAnswers(r), nil
 			}
-			more, again, err := a.agreesTo(r, fixes != nil)
-			if fixes != nil {
-				sound, *fixes = len(*fixes), append(*fixes, more...)
+			if codes != nil {
+				sound = len(codes.Fix)
 			}
-			if !again || err != nil {
+			if again, err := a.agreesTo(r, codes); !again || err != nil {
 				return settledAnswers(r), err
 			}
 			continue
 		}
-		a.say("%d rows. Before they are imported:", r.Rows)
+		a.say("Before anything is imported:")
 		for i := range r.Questions {
 			letters, err := a.ask(&r.Questions[i])
 			if err != nil {
@@ -83,21 +84,41 @@ func (a *app) interview(try trial, answers string, fixes *[]string) (string, err
 
 var errNotAgreed = errors.New("nothing was imported")
 
+// isWorthALook reports rows that somebody may want to correct in a list that has brought no question: new ones with a remark, or
+// rejected ones where the project remembers its answers.
+func isWorthALook(r *wire.ImportReport) bool {
+	return slices.ContainsFunc(r.Review, func(row wire.ImportRow) bool { return row.Remark != "" && row.As != nil }) ||
+		len(r.Answered) > 0 && slices.ContainsFunc(r.Rejects, func(no wire.ImportReject) bool {
+			return no.Reason != wire.ReasonLeftOut && no.Reason != wire.KeyDuplicateFound
+		})
+}
+
 // agreesTo shows what the answers make of a list, and asks a last time where there is something to read. again says that
-// somebody has gone through its rows instead.
-func (a *app) agreesTo(r *wire.ImportReport, fixable bool) (fixes []string, again bool, err error) {
-	if len(r.Refused) > 0 || len(r.Notes)+len(r.Rejects)+len(r.Review) == 0 { // the import says why it refuses
-		return nil, false, nil
+// somebody has changed the command instead.
+func (a *app) agreesTo(r *wire.ImportReport, codes *importCmd) (again bool, err error) {
+	reasons := slices.Clone(r.Refused)
+	for _, no := range r.Rejects {
+		reasons = append(reasons, no.Details)
+	}
+	if again, err = a.askLosses(reasons, codes); again || err != nil || len(r.Refused) > 0 {
+		return again, err
+	}
+	if len(r.Notes)+len(r.Rejects)+len(r.Review) == 0 && codes == nil {
+		return false, nil
 	}
 	a.say("")
 	for _, note := range r.Notes {
 		a.say("%s", oneLine(note))
 	}
 	for _, no := range r.Rejects {
-		a.say("%d %s, as %s", no.Count, fateOf(no.Reason), oneLine(exampleOf(&no)))
+		if no.Reason == wire.KeyDuplicateFound {
+			a.say("%d there already, as %s", no.Count, oneLine(no.Code))
+		} else {
+			a.say("%d %s, as %s", no.Count, fateOf(no.Reason), oneLine(exampleOf(&no)))
+		}
 	}
 	ways := "yes or no"
-	if fixable {
+	if codes != nil {
 		ways = "yes, no, or fix CODE or fix line 7 to correct a row"
 	}
 	if len(r.Review) > 0 {
@@ -108,19 +129,45 @@ func (a *app) agreesTo(r *wire.ImportReport, fixable bool) (fixes []string, agai
 		a.say("  %s", oneLine(rowWords(&r.Review[i])))
 	}
 	for {
+		var fixes []string
 		switch line, ok := a.prompt(fmt.Sprintf("Import %d of %d rows? (%s): ", r.Rows-r.Rejected, r.Rows, ways)); {
 		case !ok, line == "no", line == "n":
-			return nil, false, errNotAgreed
+			return false, errNotAgreed
 		case line == "yes", line == "y":
-			return nil, false, nil
-		case len(r.Review) > 0 && (line == "fix" || line == "f"):
+			return false, nil
+		case codes != nil && len(r.Review) > 0 && (line == "fix" || line == "f"):
 			fixes, err = a.correct(r.Review)
-			return fixes, true, err
-		case fixable && strings.HasPrefix(line, "fix "):
+		case codes != nil && strings.HasPrefix(line, "fix "):
 			fixes, err = a.correctOne(strings.Join(strings.Fields(line)[1:], " "))
-			return fixes, true, err
+		default:
+			continue
 		}
+		codes.Fix = append(codes.Fix, fixes...)
+		return true, err
 	}
+}
+
+// askLosses asks about each column that refuses a file, or some rows, until somebody accepts its loss. Of other refusals the import tells.
+func (a *app) askLosses(refused []string, codes *importCmd) (again bool, err error) {
+	for _, why := range refused {
+		found := losses.FindStringSubmatch(why)
+		if found == nil || codes == nil || slices.Contains(slices.Concat(codes.Drop, codes.Skip), unquoted(found[1])) {
+			continue
+		}
+		a.say("\n%s\n      a  leave the codes out that would lose it\n      b  import them without it", oneLine(why))
+		for line, ok := "", true; line != "a" && line != "b"; {
+			switch line, ok = a.prompt("Answer (a or b): "); {
+			case !ok:
+				return false, errUnanswered
+			case line == "a":
+				codes.Skip = append(codes.Skip, unquoted(found[1]))
+			case line == "b":
+				codes.Drop = append(codes.Drop, unquoted(found[1]))
+			}
+		}
+		again = true
+	}
+	return again, nil
 }
 
 // sayResuming prints the command that goes on with what was typed, where somebody has not agreed to an import.
@@ -181,6 +228,7 @@ func (a *app) ask(q *wire.ImportQuestion) (string, error) {
 		if len(letters) == len(typed) && (len(letters) == 1 || len(letters) > 1 && !alone) {
 			return letters, nil
 		}
+		a.say("That is none of these answers.")
 	}
 }
 

@@ -120,3 +120,27 @@ func TestWhatWasTypedIsNotLost(t *testing.T) {
 		t.Error(pasted)
 	}
 }
+
+// Without this a pasted command imports before anybody has seen the warnings, a column that codes would lose ends the talk, or
+// next month's list fails for the codes of this month.
+func TestAPastedCommandShowsWhatItWouldImport(t *testing.T) {
+	const path = "POST /v1/vouchers/importCSV?"
+	server := newFake(t, map[string]reply{
+		path + "answers=0042b&dry=true":           {200, `{"answered":[{"id":"0042","answer":"0042b"}],"refused":["To import the codes without it, say --drop 'Plan'"]}`},
+		path + "answers=0042b&drop=Plan&dry=true": {200, `{"rows_count":2,"notes":["codes that have ended already: 1"],"answered":[{"id":"0042","answer":"0042b"}]}`},
+		path + "answers=0042b&drop=Plan":          {202, `{"async_action_id":"aa_1"}`},
+		"GET /v1/async-actions/aa_1":              done(`{"id":"aa_1","status":"DONE","result":{"done_count":1,"failed_count":1}}`),
+		"GET /v1/async-actions/aa_1/rejects.csv":  {200, "row,code,reason,details\n2,OLD,duplicate_found,\n"},
+	})
+	f := func(typed string, code int, want string, flags ...string) {
+		t.Helper()
+		var out, said bytes.Buffer
+		args := append([]string{"import", write(t, "codes.csv", "Code\nNEW\nOLD\n"), "--answers", "0042b"}, flags...)
+		got := run(&app{ctx: t.Context(), out: &out, err: &said, answers: strings.NewReader(typed)}, server.connected(t, args...))
+		if text := said.String() + out.String(); got != code || !strings.Contains(text, want) || strings.Contains(text, "duplicate_found") {
+			t.Errorf("%q: exit %d\n%s", typed, got, text)
+		}
+	}
+	f("no\n", 1, "ended already", "--drop", "Plan")
+	f("b\nyes\n", 0, "already")
+}

@@ -19,31 +19,36 @@ import (
 // the code, the reason, which is an error key, and a sentence. The file is replaced
 // whole. It says each kind of reason once.
 func writeRejects(a *app, cl *client.Client, job, path string) error {
-	_, err := saveRejects(a, cl, job, path)
+	_, err := saveRejects(a, cl, job, path, false)
 	return err
 }
 
-// saveRejects is writeRejects that counts the rows which were left out on purpose.
-func saveRejects(a *app, cl *client.Client, job, path string) (leftOut int64, _ error) {
-	var text bytes.Buffer
+// saveRejects is writeRejects that counts the rows by their reason. With calm it says nothing of codes that were there already.
+func saveRejects(a *app, cl *client.Client, job, path string, calm bool) (by map[string]int64, _ error) {
+	var text, told bytes.Buffer
 	if err := cl.RejectsCSV(a.ctx, job, wire.NewCellWriter(&text)); err != nil {
-		return 0, fmt.Errorf("read the rejects: %w", err)
+		return nil, fmt.Errorf("read the rejects: %w", err)
 	}
 	if err := placeFile(path, text.Bytes(), os.Rename); err != nil {
-		return 0, fmt.Errorf("write the rejects: %w", err)
+		return nil, fmt.Errorf("write the rejects: %w", err)
 	}
-	rows := csv.NewReader(bytes.NewReader(text.Bytes()))
-	for row, err := rows.Read(); err == nil; row, err = rows.Read() { // a row that cannot be read counts as rejected
-		if len(row) > 2 && row[2] == wire.ReasonLeftOut {
-			leftOut++
+	by = map[string]int64{}
+	rows, all := csv.NewReader(bytes.NewReader(text.Bytes())), text.Bytes()
+	for from := int64(0); ; from = rows.InputOffset() {
+		row, err := rows.Read()
+		if err != nil || len(row) < 3 { // a row that cannot be read counts as rejected
+			break
+		}
+		if by[row[2]]++; !calm || row[2] != wire.KeyDuplicateFound {
+			told.Write(all[from:rows.InputOffset()])
 		}
 	}
 	if !a.json {
-		for _, line := range kindsOfRejects(&text) {
+		for _, line := range kindsOfRejects(&told) {
 			a.say("%s", line)
 		}
 	}
-	return leftOut, nil
+	return by, nil
 }
 
 func fateOf(reason string) string {
