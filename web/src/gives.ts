@@ -5,6 +5,9 @@ import { unhandled } from './unhandled'
 
 type Terms = Pick<Voucher, 'discount' | 'gift' | 'loyalty_card'>
 
+/** The product that every project knows as shipping. */
+export const shippingUnit = 'prod_5h1pp1ng'
+
 /** What a code or a campaign gives, in a few words. */
 export function useGives() {
   const { t } = useText()
@@ -16,6 +19,7 @@ export function useGives() {
     if (!d) return ''
     switch (d.type) {
       case 'PERCENT': {
+        if (d.percent_off === 100 && d.effect === 'APPLY_TO_CHEAPEST' && d.aggregated_quantity_limit === 1 && !d.amount_limit) return d.buy?.quantity ? t.oneFreeOf(d.buy.quantity) : t.oneFree
         const most = d.amount_limit ? `, ${t.atMost(money(d.amount_limit, d.currency))}` : ''
         return t.off(percent(d.percent_off ?? 0)) + most
       }
@@ -24,7 +28,7 @@ export function useGives() {
       case 'FIXED':
         return t.price(money(d.fixed_amount ?? 0, d.currency))
       case 'UNIT':
-        return t.freeUnits
+        return d.unit_type === shippingUnit ? t.freeShipping : t.freeUnits
       default:
         return unhandled(d.type, '')
     }

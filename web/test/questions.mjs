@@ -55,6 +55,18 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Correct HAND-2' }).last().click()
   await olga.getByRole('button', { name: 'Apply' }).click()
   await olga.getByRole('button', { name: 'Take back: Switched off' }).waitFor()
+  // A later correction replaces an earlier one, and the row says what it has become.
+  const correct = async (code, how, cell) => {
+    await olga.getByRole('button', { name: `Correct ${code}` }).last().click()
+    await olga.getByLabel('What should hold?').selectOption(how)
+    if (cell) await olga.getByLabel('What it should be').fill(cell)
+    await olga.getByRole('button', { name: 'Apply' }).click()
+    await olga.locator('.tried[aria-busy="false"]').getByRole('button', { name: `Take back: ${how}` }).waitFor()
+  }
+  await correct('HAND-2', 'Switched on')
+  expect('a card is switched off and on', (await olga.getByRole('button', { name: 'Take back: Switched off' }).count()) === 0)
+  await correct('FIVER', 'Days of the week', 'weekends')
+  await olga.getByText(/^Only: Sunday, Saturday/).waitFor()
   await olga.getByRole('button', { name: 'Create 3 codes' }).click()
   await olga.getByRole('cell', { name: /Value is "free coffee", which is no number/ }).waitFor()
   const left = async (code) => (await asks(olga, 'GET', `/v1/vouchers/${code}`)).gift.balance
@@ -74,6 +86,7 @@ await test(async () => {
   await column.getByRole('button', { name: 'The first day on which a code works' }).click()
   await olga.getByRole('button', { name: /^Once The first order/ }).click()
   await olga.getByRole('button', { name: /^Once The first order/, pressed: true }).waitFor()
+  await olga.getByRole('cell', { name: 'Free shipping', exact: true }).waitFor()
   await olga.getByLabel('Another row: its code').fill('TILL-3')
   await examine(olga, 'kinds of codes')
   await olga.getByRole('button', { name: 'Apply' }).click()

@@ -145,6 +145,9 @@ export const de: Text = {
   giftCard: (what) => `Geschenkkarte, ${what}`,
   loyaltyCard: 'Treuekarte',
   freeUnits: 'Gratisartikel',
+  freeShipping: 'Kostenloser Versand',
+  oneFree: 'Der günstigste Artikel ist gratis',
+  oneFreeOf: (items) => `Der günstigste von ${items} Artikeln ist gratis`,
   price: (what) => `Für ${what}`,
 
   balance: 'Guthaben',

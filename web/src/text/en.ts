@@ -144,6 +144,9 @@ export const en = {
   giftCard: (what: string) => `Gift card, ${what}`,
   loyaltyCard: 'Loyalty card',
   freeUnits: 'Free items',
+  freeShipping: 'Free shipping',
+  oneFree: 'The cheapest item is free',
+  oneFreeOf: (items: number) => `The cheapest of ${items} items is free`,
   price: (what: string) => `For ${what}`,
 
   balance: 'Balance',

@@ -39,7 +39,7 @@ function useWorded() {
     return {
       column: which === 'code' ? w.code : `${field(which)}?`, worth: w.worth, common: w.common, amounts: t.j.howMoney, dates: t.j.howDates, secret: w.secret(column),
       state: w.redeemed(column), filled: w.redeemed(column), person: w.redeemed(column), day: w.what(column), number: w.what(column), limit: q.rows ? t.j.l.limit : w.limit(column),
-      type: w.what(column), remarks: w.remarks(column), balance: t.j.l.balance(column), twice: t.j.l.twice, gives: t.j.l.gives(column), kind: t.j.l.kind(column, q.answers[0]?.value ?? ''),
+      type: w.what(column), remarks: w.remarks(column), balance: t.j.l.balance(column), twice: t.j.l.twice, zero: t.j.l.zero(column), gives: t.j.l.gives(column), kind: t.j.l.kind(column, q.answers[0]?.value ?? ''),
     }[q.kind]
   }
   const note = (q: Question) => {
@@ -161,7 +161,7 @@ export function Remembered() {
       <ul className="asked">
         {all.data.map((a) => (
           <li key={a.id}>
-            <div>{a.column || (a.kind === 'twice' ? t.j.l.twice : a.kind === 'limit' ? t.j.l.limit : '')}<span className="sub">{a.kind === 'kind' ? `${a.works?.join(', ')}: ${t.j.l.kinds[a.means]}` : ['balance', 'twice', 'limit', 'gives'].includes(a.kind) ? t.j.l.gaps[a.means]?.[0] : a.means !== 'values' ? field(a.means) : a.works ? t.j.q.works(a.works.map((v) => v || t.j.q.empty).join(', ')) : field('none')}</span></div>
+            <div>{a.column || (a.kind === 'twice' ? t.j.l.twice : a.kind === 'limit' ? t.j.l.limit : '')}<span className="sub">{a.kind === 'kind' ? `${a.works?.join(', ')}: ${t.j.l.kinds[a.means]}` : ['balance', 'twice', 'limit', 'gives', 'zero'].includes(a.kind) ? t.j.l.gaps[a.means]?.[0] : a.means !== 'values' ? field(a.means) : a.works ? t.j.q.works(a.works.map((v) => v || t.j.q.empty).join(', ')) : field('none')}</span></div>
             <Button variant="subtle" aria-label={t.j.q.forgetOf(a.column)} onClick={() => forget.mutate(a.id ?? '')}>{t.j.q.forget}</Button>
           </li>
         ))}

@@ -48,6 +48,19 @@ export function answersWith(report: Report, q: components['schemas']['ImportQues
   return [...given.filter((other) => other.id !== q.id && !follows(other) && (!first || other.kind === 'column')).map((other) => other.answer ?? ''), q.id + letters]
 }
 
+/** What a correction is about, as the server has it: of two about the same the later one holds. */
+function topicOf(what: string) {
+  const [name = ''] = what.split('=')
+  if (['on', 'off'].includes(name)) return 'on'
+  return ['free_shipping', 'free_item', 'one_free_of'].includes(name) ? 'value' : name
+}
+
+/** The corrections with one more for some rows, each of which ends with its colon, and without those that it replaces. */
+export function fixesWith(fixes: string[], rows: string[], what: string) {
+  const replaced = (fix: string) => rows.some((row) => fix.startsWith(row) && ['skip', topicOf(what)].includes(topicOf(fix.slice(row.length))))
+  return [...fixes.filter((fix) => !replaced(fix)), ...rows.map((row) => row + what)]
+}
+
 /** A word that a shell leaves as it is. */
 const word = (text: string) => (/^[\w./:,@%+=-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`)
 

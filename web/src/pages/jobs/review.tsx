@@ -3,11 +3,12 @@ import { IconX } from '@tabler/icons-react'
 import { useState } from 'react'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
-import { useGives } from '../../gives'
+import { shippingUnit, useGives } from '../../gives'
 import { Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
 import { useWritten } from './asked'
+import { fixesWith } from './questions'
 
 type Report = components['schemas']['ImportReport']
 type Row = components['schemas']['ImportRow']
@@ -33,10 +34,9 @@ export function Review({ report, fixes, say }: { report: Report; fixes: string[]
     <Button key={fix} size="compact-sm" variant="light" rightSection={<IconX size={14} aria-hidden="true" />} aria-label={w.takeBack(text)} onClick={() => say(fixes.filter((other) => other !== fix))}>{text}</Button>
   )
   const take = (what: string, rows: string[]) => {
-    const taken = rows.map((row) => row + what)
     setAnother('')
     setOpen(undefined)
-    say([...fixes.filter((fix) => !taken.some((one) => one.split('=')[0] === fix.split('=')[0])), ...taken])
+    say(fixesWith(fixes, rows, what))
   }
   return (
     <Section title={w.review} aside={t.j.rows(report.review?.length ?? 0)}>
@@ -64,8 +64,11 @@ export function Review({ report, fixes, say }: { report: Report; fixes: string[]
   )
 }
 
+/** The name of a day of the week, from 0 for Sunday. 1 January 2023 was one. */
+const weekday = (language: string, day: number) => new Date(Date.UTC(2023, 0, 1 + day)).toLocaleDateString(language, { weekday: 'long', timeZone: 'UTC' })
+
 function Becomes({ row }: { row: Row }) {
-  const { t } = useText()
+  const { t, language } = useText()
   const f = useFormat()
   const gives = useGives()
   const written = useWritten()
@@ -74,7 +77,12 @@ function Becomes({ row }: { row: Row }) {
   const v = row.as
   if (!v) return <div><span className="state bad">{t.j.leftOut}</span><span className="sub">{said(reasonOf(row))}</span></div>
   const { quantity = 1, redeemed_quantity: used = 0, per_customer: each } = v.redemption ?? {}
+  const only = [
+    v.discount?.applicable_to?.map((target) => target.source_id ?? target.id), v.validity_day_of_week?.map((day) => weekday(language, day)),
+    v.validity_hours?.daily?.map((hours) => `${hours.start_time}–${hours.expiration_time}`), v.holder && [v.holder.email ?? v.holder.phone ?? v.holder.source_id],
+  ]
   const terms = [
+    v.discount?.unit_type !== shippingUnit && v.discount?.unit_type, ...only.map((some) => some && w.only(some.join(', '))),
     v.discount && (quantity === null ? w.noLimit : w.usesLeft(quantity - used)), each && w.each(each), row.least && w.least(written(row.least)), row.first_order && w.fixes['first_order=yes'],
     v.start_date && w.from(f.day(v.start_date)), v.expiration_date && w.until(f.lastDay(v.expiration_date)),
   ]
@@ -93,7 +101,7 @@ function Correct({ report, others, take }: { report: Report; others: number; tak
     <form className="correct" onSubmit={(e) => { e.preventDefault(); take(isWhole(what) ? what : `${what === 'other' ? column.replace(/[:=]/g, ' ') : what}=${cell}`, all) }}>
       <NativeSelect label={w.how} value={what} onChange={(e) => { setWhat(e.currentTarget.value); setCell('') }} data={Object.entries(w.fixes).map(([value, label]) => ({ value, label }))} />
       {what === 'other' && <NativeSelect label={w.column} value={column} onChange={(e) => setColumn(e.currentTarget.value)} data={[...new Set(report.columns.map((c) => c.name))]} />}
-      {!isWhole(what) && <TextInput label={w.cell} type={isDay ? 'date' : 'text'} placeholder={isDay ? '' : (w.forms[what] ?? w.forms['money'])} value={cell} onChange={(e) => setCell(e.currentTarget.value)} />}
+      {!isWhole(what) && <TextInput label={w.cell} type={isDay ? 'date' : 'text'} description={isDay ? undefined : (w.forms[what] ?? w.forms['money'])} value={cell} onChange={(e) => setCell(e.currentTarget.value)} />}
       {others > 0 && <Checkbox mb={8} label={w.alike(others)} checked={all} onChange={(e) => setAll(e.currentTarget.checked)} />}
       <Button type="submit" variant="default">{w.apply}</Button>
     </form>
