@@ -180,7 +180,7 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 }
 
 // meanings are all that a column can be given, whatever the rule takes it for. The last ones may find no letter.
-var meanings = []string{"redemption_quantity", "redeemed_quantity", wire.MeansPercent, wire.MeansAmount, "gift_balance", "gift_amount", "minimum_order_amount",
+var meanings = []string{"redemption_quantity", "redeemed_quantity", wire.MeansPercent, wire.MeansAmount, "value", "gift_balance", "gift_amount", "minimum_order_amount",
 	"once_per_customer", "start_date", "expiration_date", "voucher_type", "status", "uses_left", "redemption_per_customer", "single_use", "redeemed_amount",
 	"discount_amount_limit", "first_order", "validity_day_of_week", "loyalty_balance", "applicable_to", "validity_hours", "maximum_order_amount"}
 

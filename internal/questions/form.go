@@ -164,5 +164,5 @@ func (c *column) hasLimitsInWords() bool {
 
 // isOffers reports per cent beside money or words, as in 10%, €5 and free coffee.
 func (c *column) isOffers() bool {
-	return c.any(isPercent) && 2*c.count(isNumber) >= len(c.values) && c.any(func(v *value) bool { return !isPercent(v) && (isFraction(v) || !isNumber(v)) })
+	return c.any(isPercent) && 3*c.count(isNumber) >= len(c.values) && c.any(func(v *value) bool { return !isPercent(v) && (isFraction(v) || !isNumber(v)) })
 }

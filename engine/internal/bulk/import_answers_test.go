@@ -121,7 +121,7 @@ func TestAnAnswerSaysWhatItConcerns(t *testing.T) {
 	q := w.dry("", file, "").Questions[0]
 	w.hasAll(q, `"Sold: yes 2, no 1. Which of these can be redeemed?"`, `{"value":"no","rows":1,"line":3}`, `"yes: 2 codes, 32.50 `, `The other 1 will be switched off`)
 	w.hasAll(w.dry("", file, q.ID+"b"), `"inactive_count":1`, `"inactive":"50.00 `, `!"questions"`)
-	for _, wrong := range []string{"0000a", q.ID + "z", q.ID + "ab", q.ID + "b-" + q.ID + "c", "yes"} {
+	for _, wrong := range []string{"0000a", q.ID + "ab", q.ID + "b-" + q.ID + "c", "yes"} {
 		w.hasAll(w.dry("", file, wrong).Refused, "these answers are for other questions")
 	}
 	_, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: q.ID + "b"}}, strings.NewReader("Code,Discount\nB-1,5%\n"))
@@ -268,4 +268,11 @@ func TestQuestionsShowWhatMatters(t *testing.T) {
 	w.hasAll(w.dry("", "Card number,Balance,Comment\nREM-5,30.50,fair\nREM-6,20.50,fair\n", ""), `!"questions"`)
 	w.hasAll(w.dry("", "Code,Discount,Occasion\nA-1,5%,Wedding\nA-2,5%,Wedding\nA-3,5%,Easter\nA-4,5%,Birth\nA-5,5%,Stolen\n", ""),
 		`"samples":["Wedding","Easter","Birth","Stolen"]`)
+}
+
+// Without this a slip of the fingers passes for an answer. A question about a column may have all letters.
+func TestALetterThatTheQuestionLacksIsRefused(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "Code,Discount\nB-1,5%\n"
+	w.hasAll(w.dry("", file, w.dry("", file, "").Questions[0].ID+"z").Refused, "these answers are for other questions")
 }
