@@ -28,7 +28,7 @@ func (e *Offers) HolderOf(ctx context.Context, c *core.Call, p *catalog.Project,
 func (e *Offers) FindNamed(c *core.Call, p *catalog.Project, id string, person *wire.Person) (CustomerRef, error) {
 	_, ours := e.core.Secret.ParseID(coupon.PrefixCustomer, id)
 	if foreign := !ours && strings.HasPrefix(id, coupon.PrefixCustomer); id != "" && !foreign || person == nil {
-		who, err := e.FindHolder(c, p, id)
+		who, err := e.findHolder(c, p, id)
 		if person == nil || !core.IsKey(err, wire.KeyResourceNotFound) {
 			return who, err
 		}

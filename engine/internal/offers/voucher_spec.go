@@ -189,8 +189,8 @@ func limitOf(r *wire.RedemptionLimit) (limit int64, set bool) {
 	return 0, false
 }
 
-// FindHolder finds the customer whom an id or a source id names, without creating anybody.
-func (e *Offers) FindHolder(c *core.Call, p *catalog.Project, ref string) (CustomerRef, error) {
+// findHolder finds the customer whom an id or a source id names, without creating anybody.
+func (e *Offers) findHolder(c *core.Call, p *catalog.Project, ref string) (CustomerRef, error) {
 	said := &wire.Customer{SourceID: ref}
 	if _, ok := e.core.Secret.ParseID(coupon.PrefixCustomer, ref); ok {
 		said = &wire.Customer{ID: ref}
