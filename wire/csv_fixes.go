@@ -117,6 +117,8 @@ func (v *VoucherCSV) corrected(cells []string) []string {
 		for i := range v.columns {
 			if f.at == i {
 				own[i] = f.cell
+			} else if v.columns[i].header == "" { // a remark beside the table, which whoever corrects the row has seen
+				own[i] = ""
 			} else if kind := v.how.kindOf(&v.columns[i], own[i]); kind != MeansCard && kind != MeansDiscount && f.replaces(&v.columns[i], own[i]) {
 				own[i] = ""
 			}

@@ -128,7 +128,10 @@ func newColumn(header string, early bool) (c csvColumn, bad string) {
 		return c, ""
 	}
 	if header == "" {
-		c.set = func(*csvRow, string) *FieldError {
+		c.set = func(row *csvRow, cell string) *FieldError {
+			if row != nil && row.how != nil {
+				return fieldErr(KeyInvalidPayload, "", "a cell stands in a column without a name: %q. If it is a remark, any correction of the row leaves it out", shown(cell))
+			}
 			return fieldErr(KeyInvalidPayload, "", "a cell stands in a column without a name")
 		}
 		return c, ""

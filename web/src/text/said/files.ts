@@ -178,6 +178,7 @@ export const files: Record<string, string> = {
   // A cell.
   'the cell {} {}': 'Die Zelle {1} {2}',
   '{} ends after row {}': '{1} endet nach Zeile {2}',
+  'a cell stands in a column without a name: {}. If it is a remark, any correction of the row leaves it out': 'Eine Zelle steht in einer Spalte ohne Namen: {1}. Ist es eine Bemerkung, lässt jede Korrektur der Zeile sie weg',
   'a cell stands in a column without a name': 'Eine Zelle steht in einer Spalte ohne Namen',
   'has more cells than the header row': 'Die Zeile hat mehr Zellen als die Kopfzeile',
   'has no code': 'Die Zeile hat keinen Code',
