@@ -77,6 +77,8 @@ export interface Item {
 /** The product that every project knows as shipping. */
 export const shippingProduct = 'prod_5h1pp1ng'
 
+const fullWidth = '！'.charCodeAt(0) - '!'.charCodeAt(0)
+
 /** The line's own id stays here: as a `source_id` Scrip would take it for a product's. */
 export function itemOf(line: Line): Item {
   return {
@@ -126,8 +128,15 @@ export function withCode<T extends { code: string }>(list: readonly T[] | undefi
   return list?.find((entry) => sameCode(entry.code, code))
 }
 
+/** Reads a code as the server does (coupon/typed.go): people paste it in full-width letters, with other blanks and dashes, and in groups. */
 export function folded(code: string): string {
-  return code.trim().toLowerCase().toUpperCase().normalize('NFC')
+  const typed = code
+    .replace(/[！-～]/g, (wide) => String.fromCharCode(wide.charCodeAt(0) - fullWidth))
+    .replace(/[\p{White_Space}\u115f\u1160\u2800\u3164\uffa0]/gu, ' ')
+    .replace(/[\p{Pd}\u02d7\u2043\u2212\u2500\u2501\u2796]|(?<![\p{sc=Hiragana}\p{sc=Katakana}ーｰ])[ーｰ]/gu, '-')
+    .replace(/[\p{Cc}\p{Cf}\p{Variation_Selector}]|\u034f/gu, '')
+    .trim()
+  return (/^[\d ]+$/.test(typed) ? typed.replace(/ /g, '') : typed).toLowerCase().toUpperCase().normalize('NFC')
 }
 
 export function digest(text: string): string {

@@ -10,6 +10,11 @@ final class Wire
     /** The product that every project knows as shipping. */
     public const SHIPPING = 'prod_5h1pp1ng';
     public const NO_SHIPPING = ['product_id' => self::SHIPPING, 'quantity' => 1, 'amount' => 0];
+    private const AS_TYPED = [
+        '/[\t-\r\x{85}\p{Z}\x{115f}\x{1160}\x{2800}\x{3164}\x{ffa0}]/u' => ' ',
+        '/[\p{Pd}\x{2d7}\x{2043}\x{2212}\x{2500}\x{2501}\x{2796}]|(?<![\p{Hiragana}\p{Katakana}ーｰ])[ーｰ]/u' => '-',
+        '/[\p{Cc}\p{Cf}\x{34f}\x{180b}-\x{180f}\x{fe00}-\x{fe0f}\x{e0100}-\x{e01ef}]/u' => '',
+    ];
 
     /** The line's own id stays here: as a source_id Scrip would take it for a product's. */
     public static function item(array $line): array
@@ -74,9 +79,13 @@ final class Wire
         return self::folded($one) === self::folded($other);
     }
 
+    /** Reads a code as the server does (coupon/typed.go): people paste it in full-width letters, with other blanks and dashes, and in groups. */
     public static function folded(string $code): string
     {
-        return mb_strtoupper(mb_strtolower(preg_replace('/^[\s\p{Z}]+|[\s\p{Z}]+$/uD', '', $code) ?? $code, 'UTF-8'), 'UTF-8');
+        $narrow = static fn (array $wide): string => chr(mb_ord($wide[0], 'UTF-8') - mb_ord('！', 'UTF-8') + ord('!'));
+        $typed = preg_replace_callback('/[！-～]/u', $narrow, $code) ?? $code;
+        $typed = trim(preg_replace(array_keys(self::AS_TYPED), self::AS_TYPED, $typed) ?? $typed);
+        return mb_strtoupper(mb_strtolower(preg_match('/^[0-9 ]+$/D', $typed) ? str_replace(' ', '', $typed) : $typed, 'UTF-8'), 'UTF-8');
     }
 
     /** The entry of a list that has this code. */
