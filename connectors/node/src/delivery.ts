@@ -55,7 +55,7 @@ export class Delivery {
     const order = await readOrder(this.row.ref)
     if (order) this.note = { ...this.note, orderId: order.id, placed: this.note.placed || order.status !== 'open' }
     for (let steps = 0; steps < stepsMax; steps++) {
-      const { step, problems } = nextStep(order, this.note, this.settings)
+      const { step, problems } = this.next(order)
       if (!step) {
         const problem = [...problems, ...this.note.beyond].join('\n') || null
         await this.save({ done: this.row.marks, attempts: 0, notBefore: 0, problem })
@@ -65,6 +65,17 @@ export class Delivery {
       if (stopped) return stopped
     }
     throw new Error(`it is not settled after ${stepsMax} requests`)
+  }
+
+  /** Waiting would not mend an order whose figures cannot be true. The next mark has it read again. */
+  private next(order: Order | undefined): ReturnType<typeof nextStep> {
+    try {
+      return nextStep(order, this.note, this.settings)
+    } catch (error) {
+      const problem = `The shop's order is wrong: ${messageOf(error)}.`
+      this.scrip.log('error', `Scrip: order ${this.row.ref}: ${problem}`)
+      return { problems: [problem] }
+    }
   }
 
   private async begin(step: Step): Promise<Outcome | undefined> {

@@ -51,7 +51,7 @@ export function keptOf(line: OrderLine): number {
   return line.quantity - (line.returned ?? 0)
 }
 
-function checkFigures(order: Order): void {
+export function checkFigures(order: Order): void {
   const within = (value: number, most: number, what: string) => {
     if (whole(value, what) < 0 || value > most) throw new RangeError(`${what} is ${value}, and must be from 0 to ${most}`)
   }

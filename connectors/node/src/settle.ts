@@ -2,7 +2,7 @@
 
 import { sum } from './money'
 import type { Basket, Note, Said, Step, Taken } from './note'
-import { keptOf, type Sale, saleOf, soldOf } from './sale'
+import { checkFigures, keptOf, type Sale, saleOf, soldOf } from './sale'
 import type { Minor, Order } from './shapes'
 import { customerOf, digest, endSession, type Request, sameCode, session, voucher, withCode } from './wire'
 
@@ -21,7 +21,7 @@ const statuses = { open: undefined, placed: 'CREATED', paid: 'PAID', fulfilled: 
 
 /**
  * The first step that Scrip has not refused before. Without a step the order is settled, as far as `problems` let it.
- * `order` is undefined if the shop has deleted it.
+ * `order` is undefined if the shop has deleted it. Throws if a figure of the order cannot be true.
  */
 export function nextStep(order: Order | undefined, note: Note, policy: Policy = {}): { step?: Step; problems: string[] } {
   const problems: string[] = []
@@ -59,6 +59,7 @@ function* stepsOf(order: Order | undefined, note: Note, policy: Policy): Generat
     yield* cancellation(order, note, policy)
     return
   }
+  checkFigures(order)
   const cards = cardsOf(order)
   const placed = order.status !== 'open' || note.placed === true
   // Money goes back first: what a card no longer pays must not be in the way of what takes its place.

@@ -199,7 +199,7 @@ test('a wrong order is shown and holds up no other, and staff send a refused one
   s.orders.set('odd', { ...sold('odd', 'SHOWN'), metadata: { colour: 'red' } })
   s.orders.set('right', sold('right', 'SHOWN'))
   await s.outbox.reconcile()
-  assert.deepEqual(await s.outbox.drain(), { settled: 1, waiting: 1, refused: 1 })
+  assert.deepEqual(await s.outbox.drain(), { settled: 1, waiting: 0, refused: 2 })
   assert.match((await s.row('wrong')).problem ?? '', /the discount on line 1 is 600, and must be from 0 to 599/)
   assert.match((await s.row('odd')).problem ?? '', /Scrip refused to redeem: .*colour/)
 
