@@ -77,11 +77,23 @@ function* cancellation(order: Order, note: Note, policy: Policy): Generator<Step
   // First, so that Scrip refuses a redemption that is still on its way.
   if (!note.cancelled) {
     const past = isPast(order, note, policy) ? { past: true, created_at: order.placedAt } : {}
-    yield { request: post('/v1/orders', { source_id: order.id, status: 'CANCELED', ...past }), effect: { kind: 'cancel' } }
+    const unknown = note.written === undefined && !note.basket ? unknownOrder(order) : {}
+    yield { request: post('/v1/orders', { source_id: order.id, status: 'CANCELED', ...unknown, ...past }), effect: { kind: 'cancel' } }
   }
   // Whether or not the project rolls cancelled orders back by itself: Scrip gives nothing back twice.
   yield* live([...note.cards, ...policy.keepCodesOfCancelled ? [] : note.codes]).map((taken) => rollBack(taken, note))
   yield* releases([order.discounts.length > 0 ? order.cartId : undefined, ...(order.cards ?? []).map((card) => card.session)], note)
+}
+
+/** What was ordered, and by whom, for an order that is cancelled before Scrip has heard of it. */
+function unknownOrder(order: Order): object {
+  try {
+    return { ...orderBody(order, saleOf(order)), customer: customerOf(order.customer) }
+  } catch (error) {
+    // A cancellation holds, whatever the figures are.
+    if (error instanceof RangeError) return {}
+    throw error
+  }
 }
 
 function* refunds(cards: readonly CardDue[], note: Note): Generator<Step> {

@@ -44,7 +44,13 @@ final class Input
     public static function order(array $order): array
     {
         $order = self::fields($order, self::ANY_ORDER, 'order') + ['discounts' => []];
-        return $order['status'] === 'cancelled' ? $order : self::withOwnLineIds(self::fields($order, self::BASKET + self::ORDER, 'order'), 'order');
+        return $order['status'] === 'cancelled' ? $order : self::sale($order);
+    }
+
+    /** An order with all its figures. */
+    public static function sale(array $order): array
+    {
+        return self::withOwnLineIds(self::fields($order, self::BASKET + self::ORDER, 'order'), 'order');
     }
 
     /** @param 'customer'|'product' $kind */

@@ -94,12 +94,25 @@ final class Settle
         $steps = new Steps($note);
         // First, so that Scrip refuses a redemption that is still on its way.
         if (!$note->cancelled) {
-            $body = ['source_id' => $note->orderId, 'status' => 'CANCELED'] + $this->past($order, $note);
+            $body = ['source_id' => $note->orderId, 'status' => 'CANCELED'] + $this->past($order, $note)
+                + ($note->written === null && $note->basket === null ? self::unknownOrder($order, $note) : []);
             yield ['request' => Wire::post('/v1/orders', $body), 'effect' => ['kind' => 'cancel']];
         }
         // Whether or not the project rolls cancelled orders back by itself: Scrip gives nothing back twice.
         yield from $steps->rollBacks([...$note->cards, ...($this->keepCodesOfCancelled ? [] : $note->codes)]);
         yield from $steps->releases([$order['discounts'] === [] ? null : $order['cartId'] ?? null, ...array_column($order['cards'] ?? [], 'session')]);
+    }
+
+    /** What was ordered, and by whom, for an order that is cancelled before Scrip has heard of it. */
+    private static function unknownOrder(array $order, Note $note): array
+    {
+        try {
+            $order = Input::sale($order);
+            return (new Redemptions($order, $note))->orderBody() + ['customer' => Wire::customer($order)];
+        } catch (RangeException) {
+            // A cancellation holds, whatever the figures are.
+            return [];
+        }
     }
 
     private function write(array $order, Redemptions $redemptions, Note $note): iterable
