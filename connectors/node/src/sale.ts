@@ -51,6 +51,13 @@ export function keptOf(line: OrderLine): number {
   return line.quantity - (line.returned ?? 0)
 }
 
+/** Whether the worth of what came back of a line is a matter of rounding: its units differ by a cent, or the order costs less than its lines. */
+export function needsRounding(order: Order, line: OrderLine): boolean {
+  const { amount, items } = soldOf(order)
+  const figures = [line.amount + (line.tax ?? 0), ...order.discounts.map((d) => d.lines[line.id] ?? 0)]
+  return amount < sum(items.map((item) => item.amount ?? 0)) || (keptOf(line) > 0 && figures.some((figure) => figure % line.quantity !== 0))
+}
+
 export function checkFigures(order: Order): void {
   const within = (value: number, most: number, what: string) => {
     if (whole(value, what) < 0 || value > most) throw new RangeError(`${what} is ${value}, and must be from 0 to ${most}`)

@@ -2,7 +2,7 @@
 
 import { sum } from './money'
 import type { Basket, Note, Said, Step, Taken } from './note'
-import { checkFigures, keptOf, type Sale, saleOf, soldOf } from './sale'
+import { checkFigures, keptOf, needsRounding, type Sale, saleOf, soldOf } from './sale'
 import type { Minor, Order } from './shapes'
 import { customerOf, digest, endSession, type Request, sameCode, session, voucher, withCode } from './wire'
 
@@ -131,7 +131,7 @@ function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], 
 
   const topUp = more.find((card) => withCode(note.cards, card.code)?.redemption)
   const hasCodes = live(note.codes).length > 0
-  if (hasRedemptions(note) && (needsChange(basket, note, cards.length > 0) || topUp || (hasCodes && given !== note.given))) {
+  if (hasRedemptions(note) && (needsChange(order, note, cards.length > 0) || topUp || (hasCodes && given !== note.given))) {
     const paying = live(note.cards).map((card) => (topUp && sameCode(topUp.code, card.code) ? topUp : card))
     // Returns would stay with an order whose last code is rolled back. So they leave it first, by a change in which that code takes nothing.
     const idle = leaving(order, note).map(({ code }) => ({ code, amount: 0, items: sale.items.map(() => 0) }))
@@ -148,12 +148,13 @@ function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], 
 
 /**
  * A return would credit a gift card by Scrip's own split, and the shop has its own. So where a card has paid, goods that came back
- * leave the order by a change.
+ * leave the order by a change. So do goods whose worth Scrip would round by itself.
  */
-function needsChange(basket: Basket, note: Note, withCards: boolean): boolean {
-  const known = note.basket
+function needsChange(order: Order, note: Note, withCards: boolean): boolean {
+  const [basket, known] = [basketOf(order), note.basket]
   // After a return Scrip has the order with all that was sold, and a card is to pay for what she has kept.
   if (known?.digest !== basket.digest || (withCards && known.hasReturns)) return true
+  if (order.lines.some((line) => (line.returned ?? 0) > (known.returned[line.id] ?? 0) && needsRounding(order, line))) return true
   const ids = [...Object.keys(basket.returned), ...Object.keys(known.returned)]
   const grown = ids.map((id) => (basket.returned[id] ?? 0) - (known.returned[id] ?? 0)).concat(Number(basket.restReturned) - Number(known.restReturned))
   return grown.some((by) => by < 0 || (by > 0 && withCards))
@@ -163,7 +164,7 @@ function* returns(order: Order, note: Note): Generator<Step> {
   const basket = basketOf(order)
   const [code] = live(note.codes)
   const known = note.basket
-  if (!code || !known || needsChange(basket, note, cardsOf(order).length + live(note.cards).length > 0)) return
+  if (!code || !known || needsChange(order, note, cardsOf(order).length + live(note.cards).length > 0)) return
   const items = known.lineIds
     .map((id, line) => ({ line, quantity: (basket.returned[id] ?? 0) - (known.returned[id] ?? 0) }))
     .filter(({ quantity }) => quantity > 0)

@@ -35,7 +35,7 @@ test('after any life of an order, and kills anywhere, both sides have the same c
     }
     const row = describe(await shop.drain(Infinity, 0))
     assert.deepEqual([row.state, row.problem], ['settled', null])
-    await compare(server, order, events)
+    await compare(server, order)
   }), { numRuns: runs, seed })
 })
 
@@ -115,7 +115,7 @@ function mortalShop(server: Server, order: Order) {
   }
 }
 
-async function compare(server: Server, order: Order, events: readonly Event[]): Promise<void> {
+async function compare(server: Server, order: Order): Promise<void> {
   const sold = order.status !== 'open' && order.status !== 'cancelled'
   for (const code of [`${order.id}-C0`, `${order.id}-C1`]) {
     assert.equal(cardAmount - await server.balance(code), order.status === 'cancelled' ? 0 : paidByCards(order, code), code)
@@ -129,9 +129,13 @@ async function compare(server: Server, order: Order, events: readonly Event[]): 
   if (!sold) return
   const off = totals(order.discounts)
   const kept = sum(order.lines.map((l) => portion(l.amount + (l.tax ?? 0) - (off.lines[l.id] ?? 0), l.quantity - (l.returned ?? 0), l.quantity)))
-  const inMoney = Math.max(0, kept + (order.restReturned ? 0 : 490 + 104 - off.shipping) - paidByCards(order))
-  // Scrip rounds what a part of a line is worth by itself: a cent for the line and for each code.
-  const slack = order.lines.some((l) => l.returned) ? 3 * events.filter((e) => e.kind === 'return').length : 0
-  const toPay = Number(there.total_amount) - Number(there.returned_amount ?? 0)
-  assert.ok(Math.abs(toPay - inMoney) <= slack, `Scrip has ${toPay} to pay in money, and the shop ${inMoney}: ${JSON.stringify(there)}`)
+  const total = kept + (order.restReturned ? 0 : 490 + 104 - off.shipping)
+  const codes = sum(order.discounts.flatMap((d) => [
+    ...order.lines.map((l) => portion(d.lines[l.id] ?? 0, l.quantity - (l.returned ?? 0), l.quantity)), order.restReturned ? 0 : d.shipping,
+  ]))
+  assert.deepEqual(
+    { toPay: Number(there.total_amount) - Number(there.returned_amount ?? 0), off: there.total_discount_amount ?? 0 },
+    { toPay: Math.max(0, total - paidByCards(order)), off: codes + paidByCards(order) },
+    JSON.stringify(there),
+  )
 }

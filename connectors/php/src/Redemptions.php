@@ -139,12 +139,15 @@ final class Redemptions
 
     /**
      * A return would credit a gift card by Scrip's own split, and the shop has its own. So where a card has paid, goods that
-     * came back leave the order by a change.
+     * came back leave the order by a change. So do goods whose worth Scrip would round by itself.
      */
     private function needsChange(bool $withCards): bool
     {
         $known = $this->note->basket;
         if ($known['digest'] !== $this->basket['digest'] || ($withCards && $known['hasReturns'])) {
+            return true;
+        }
+        if (array_filter($this->order['lines'], fn (array $line): bool => $this->newlyReturned($line['id']) > 0 && Sale::needsRounding($this->order, $line))) {
             return true;
         }
         $grown = array_map($this->newlyReturned(...), array_keys($this->basket['returned'] + $known['returned']));

@@ -63,6 +63,16 @@ final class Sale
         return new self($lineIds, [...$items, ...$shipping], max($total, 0) + array_sum(array_column($given, 'amount')), $given);
     }
 
+    /** Whether the worth of what came back of a line is a matter of rounding: its units differ by a cent, or the order costs less than its lines. */
+    public static function needsRounding(array $order, array $line): bool
+    {
+        $sold = self::sold($order);
+        $shares = array_map(static fn (array $discount): int => $discount['lines'][$line['id']] ?? 0, $order['discounts']);
+        $figures = [$line['amount'] + ($line['tax'] ?? 0), ...$shares];
+        $uneven = array_filter($figures, static fn (int $figure): bool => $figure % $line['quantity'] !== 0);
+        return $sold->amount < array_sum(array_column($sold->items, 'amount')) || ($line['returned'] < $line['quantity'] && $uneven !== []);
+    }
+
     public function discount(): int
     {
         return array_sum(array_column($this->given, 'amount'));
