@@ -177,9 +177,12 @@ function* returns(order: Order, note: Note): Generator<Step> {
 
 function* write(order: Order, note: Note, policy: Policy): Generator<Step> {
   const { customer, ...all } = plainOrder(order, isPast(order, note, policy))
-  // Lines and amounts of an order with redemptions are those that the redemptions have said.
-  const body = hasRedemptions(note) ? { source_id: order.id, status: all.status } : all
-  const written = digest(JSON.stringify(body))
+  // Lines and amounts of an order with redemptions are those that the redemptions have said, unless these had to say too much.
+  const sale = saleOf(order)
+  const corrects = hasRedemptions(note) && overpaid(order, sale) > 0
+  const body = hasRedemptions(note) ? { source_id: order.id, status: all.status, ...corrects ? orderBody(order, sale) : {} } : all
+  // Each change says too much again, and gives the redemptions new ids.
+  const written = digest(JSON.stringify(body) + (corrects ? live([...note.codes, ...note.cards]).map((taken) => taken.redemption).join() : ''))
   if (written === note.written) return
   const request = post('/v1/orders', { ...body, customer: note.named ? undefined : customer })
   yield { request, effect: { kind: 'write', digest: written, named: customer !== undefined } }
@@ -208,7 +211,7 @@ function cardsOf(order: Order): CardDue[] {
   return cards
 }
 
-/** Goods may come back before the card has its refund. Until then the order is worth what cards have paid. */
+/** Goods may come back before the card has its refund. No card pays more than an order costs, so a redemption adds this, and `write` takes it off. */
 function overpaid(order: Order, sale: Sale): Minor {
   return Math.max(0, sum([...sale.given, ...cardsOf(order)].map((taken) => taken.amount)) - sale.amount)
 }

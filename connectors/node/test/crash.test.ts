@@ -135,7 +135,7 @@ async function compare(server: Server, order: Order): Promise<void> {
   ]))
   assert.deepEqual(
     { toPay: Number(there.total_amount) - Number(there.returned_amount ?? 0), off: there.total_discount_amount ?? 0 },
-    { toPay: Math.max(0, total - paidByCards(order)), off: codes + paidByCards(order) },
+    { toPay: Math.max(0, total - paidByCards(order)), off: codes + Math.min(total, paidByCards(order)) },
     JSON.stringify(there),
   )
 }

@@ -21,7 +21,7 @@ final class Redemptions
         $this->steps = new Steps($note);
         $this->sale = Sale::kept($order);
         $this->cards = self::cardsOf($order);
-        // Goods may come back before the card has its refund. Until then the order is worth what cards have paid.
+        // Goods may come back before the card has its refund. No card pays more than an order costs, so a redemption says too much.
         $this->amount = max($this->sale->amount, $this->sale->discount() + array_sum(array_column($this->cards, 'amount')));
         $sold = Sale::sold($order);
         $lines = array_map(static fn (array $item): array => array_diff_key($item, ['product' => 0, 'metadata' => 0]), $sold->items);
@@ -92,6 +92,11 @@ final class Redemptions
     public function leaving(): array
     {
         return Note::live(array_filter($this->note->codes, fn (array $taken): bool => !Wire::withCode($this->sale->given, $taken['code'])));
+    }
+
+    public function saysTooMuch(): bool
+    {
+        return $this->note->hasRedemptions() && $this->amount > $this->sale->amount;
     }
 
     public function orderBody(): array

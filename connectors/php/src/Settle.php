@@ -117,10 +117,15 @@ final class Settle
 
     private function write(array $order, Redemptions $redemptions, Note $note): iterable
     {
-        // Lines and amounts of an order with redemptions are those that the redemptions have said.
+        // Lines and amounts of an order with redemptions are those that the redemptions have said, unless these had to say too much.
         $body = ['source_id' => $note->orderId, 'status' => self::STATUSES[$order['status']]]
             + ($note->hasRedemptions() ? [] : $redemptions->orderBody() + ['discount_amount' => $redemptions->sale->discount()] + $this->past($order, $note));
         $digest = Wire::digest($body);
+        if ($redemptions->saysTooMuch()) {
+            $body += $redemptions->orderBody();
+            // Each change says too much again, and gives the redemptions new ids.
+            $digest = Wire::digest([$body, array_column([...$note->codes, ...$note->cards], 'redemption')]);
+        }
         $customer = Wire::customer($order);
         if ($digest !== $note->written) {
             $request = Wire::post('/v1/orders', $body + ['customer' => $note->named ? null : $customer]);
