@@ -254,6 +254,7 @@ func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool)
 	if err != nil {
 		return err
 	}
+	beyond := max(off-beside-out.Amount, 0) // cards pay last, so it is theirs
 	off = min(off-beside, out.Amount)
 	out.DiscountAmount, out.AppliedDiscountAmount = wire.Some(off), wire.Some(off)
 	out.ItemsDiscountAmount, out.ItemsAppliedDiscountAmount = wire.Opt[int64]{}, wire.Opt[int64]{}
@@ -262,7 +263,7 @@ func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool)
 	for i := range o.Redemptions {
 		paid += o.Redemptions[i].paid
 	}
-	out.AppliedPaymentAmount = shownPayment(min(paid, off))
+	out.AppliedPaymentAmount = shownPayment(min(max(paid-beyond, 0), off))
 	return nil
 }
 

@@ -122,4 +122,10 @@ func TestEachLineHasItsDiscountApartFromPayments(t *testing.T) {
 	if o := w.order("2"); o.TotalAppliedDiscountAmount != 2500 || o.AppliedPaymentAmount.Value != 2000 {
 		t.Errorf("%s", jsonOf(t, o))
 	}
+
+	// The shop writes down less than the card has paid: the discount is still 5.00.
+	w.PutOrder(strings.TrimPrefix(cartOf("2", 1200), `"order":`))
+	if o := w.order("2"); o.TotalAppliedDiscountAmount != 1200 || o.AppliedPaymentAmount.Value != 700 {
+		t.Errorf("%s", jsonOf(t, o))
+	}
 }
