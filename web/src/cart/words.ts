@@ -14,7 +14,8 @@ type Numbers = { money: (minor: number | undefined, currency?: string) => string
 const goodsShown = 3
 const shipping = ['prod_5h1pp1ng', '5h1pp1ng']
 
-export const isFreeShipping = (d: Discount | null | undefined) => d?.type === 'UNIT' && shipping.includes(d.unit_type ?? '')
+export const isShipping = (product: string | undefined) => shipping.includes(product ?? '')
+export const isFreeShipping = (d: Discount | null | undefined) => d?.type === 'UNIT' && isShipping(d.unit_type)
 export const capital = (text: string) => text.charAt(0).toLocaleUpperCase() + text.slice(1)
 
 /** Words in the language of t. Amounts of needs are in the currency, or else in the project's. */

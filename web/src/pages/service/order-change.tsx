@@ -7,7 +7,7 @@ import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
-import { edited, nameOf, stillThere, wholeNumber } from './order-lines'
+import { edited, nameOf, priceOf, stillThere, wholeNumber } from './order-lines'
 
 type Schemas = components['schemas']
 type Added = { what: string; quantity: string; price: string }
@@ -89,10 +89,10 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
           <tbody>
             {lines.map((line, n) => stillThere(line) > 0 && (
               <tr key={n}>
-                <td>{nameOf(line)}</td>
-                <td className="num">{f.money(line.price, o.currency)}</td>
+                <td>{nameOf(line, t.desk.shipping)}</td>
+                <td className="num">{priceOf(line) !== undefined && f.money(priceOf(line), o.currency)}</td>
                 <td className="num few">
-                  <TextInput aria-label={t.desk.keepsOf(nameOf(line) ?? '')} value={keeps[n] ?? ''} error={wholeNumber(keeps[n] ?? '') === undefined && t.desk.wholeNumber} disabled={done} inputMode="numeric" autoComplete="off"
+                  <TextInput aria-label={t.desk.keepsOf(nameOf(line, t.desk.shipping) ?? '')} value={keeps[n] ?? ''} error={wholeNumber(keeps[n] ?? '') === undefined && t.desk.wholeNumber} disabled={done} inputMode="numeric" autoComplete="off"
                     onChange={(e) => { edit(); setKeeps(keeps.with(n, e.currentTarget.value)) }} />
                 </td>
               </tr>

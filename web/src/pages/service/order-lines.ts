@@ -1,8 +1,18 @@
 import type { components } from '../../api/schema'
+import { isShipping } from '../../cart/words'
 
 type Line = components['schemas']['OrderItemCalculated']
 
-export const nameOf = (line: Line) => line.product?.name || line.sku?.name || line.product_id || line.sku_id || line.source_id
+/** shipping is the word for the product that every project knows as that. */
+export function nameOf(line: Line, shipping: string) {
+  const id = line.product_id || line.sku_id || line.source_id
+  return line.product?.name || line.sku?.name || (isShipping(id) ? shipping : id)
+}
+
+/** What one piece costs. A shop may say only what the line costs, and that need not be the same for each piece. */
+export function priceOf({ price, amount, quantity = 1 }: Line) {
+  return price ?? (amount !== undefined && amount % quantity === 0 ? amount / quantity : undefined)
+}
 
 /** How many of a line the customer has: the others came back. */
 export const stillThere = (line: Line) => (line.quantity ?? 1) - (line.returned_quantity ?? 0)

@@ -8,7 +8,7 @@ import { useMay } from '../../session'
 import { useText } from '../../text'
 import { SoldCards } from './order-cards'
 import { ChangeOrder } from './order-change'
-import { nameOf } from './order-lines'
+import { nameOf, priceOf } from './order-lines'
 import { useNames } from './orders'
 import { CustomerLink } from './parts'
 import { RedemptionRows } from './rows'
@@ -44,9 +44,9 @@ export function Order() {
                 <tbody>
                   {o.items.map((i, n) => (
                     <tr key={n}>
-                      <td className="a1">{nameOf(i)}<span className="sub">{i.product?.source_id}</span></td>
+                      <td className="a1">{nameOf(i, t.desk.shipping)}<span className="sub">{i.product?.source_id}</span></td>
                       <td className="num a3">{f.count(i.quantity)}</td>
-                      <td className="num hide-s">{f.money(i.price, o.currency)}</td>
+                      <td className="num hide-s">{priceOf(i) !== undefined && f.money(priceOf(i), o.currency)}</td>
                       <td className="num a2">{f.money(i.amount, o.currency)}</td>
                     </tr>
                   ))}

@@ -1,0 +1,22 @@
+// Without this the page of an order shows a price of 0.00 for a line that a shop has sent with its amount alone.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { runnerImport } from 'vite'
+
+const { nameOf, priceOf } = (await runnerImport('./src/pages/service/order-lines.ts', { logLevel: 'error' })).module
+
+test('a line shows the price that each piece has, or none', () => {
+  assert.equal(priceOf({ price: 1999, amount: 3000, quantity: 2 }), 1999)
+  assert.equal(priceOf({ price: 0, quantity: 2 }), 0)
+  assert.equal(priceOf({ amount: 5997, quantity: 3 }), 1999)
+  assert.equal(priceOf({ amount: 490 }), 490)
+  assert.equal(priceOf({ amount: 7136, quantity: 3 }), undefined)
+  assert.equal(priceOf({ amount: 0, quantity: 0 }), undefined)
+  assert.equal(priceOf({ quantity: 3 }), undefined)
+})
+
+test('a line has its name, and shipping has one without the shop saying it', () => {
+  assert.equal(nameOf({ product_id: '1', product: { name: 'Pot' } }, 'Versand'), 'Pot')
+  assert.equal(nameOf({ product_id: '1' }, 'Versand'), '1')
+  assert.equal(nameOf({ product_id: 'prod_5h1pp1ng' }, 'Versand'), 'Versand')
+})
