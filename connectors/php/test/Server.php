@@ -65,7 +65,12 @@ final class Server
 
     public function signal(int $signal): void
     {
+        $id = proc_get_status($this->process)['pid'];
         proc_terminate($this->process, $signal);
+        if ($signal === SIGSTOP) {
+            // Until its last thread stands still, it may answer one more request.
+            pcntl_waitpid($id, $status, WUNTRACED);
+        }
     }
 
     public function kill(): void
