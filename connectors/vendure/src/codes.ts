@@ -3,6 +3,7 @@ import { Injectable } from '@nestjs/common'
 import { CouponCodeInvalidError, type ID, isGraphQlErrorResult, Order, OrderService, Promotion, PromotionService, type RequestContext } from '@vendure/core'
 import { around, step, within } from './around'
 import { codesOf, hasCode, sameCode } from './basket'
+import { sameCode as sameInScrip } from './connector'
 import { emptyCart } from './entities'
 import { Pricing, RefusedInEdit } from './pricing'
 import { ScripStore } from './store'
@@ -52,7 +53,8 @@ export class Codes {
     // Vendure stores an order's codes with commas between them.
     const order = isUnknown(own) && code && !code.includes(',') && (await this.pricing.load(ctx, id))
     if (!order) return own
-    if (hasCode(order.couponCodes, code)) return original(ctx, id, code)
+    const had = order.couponCodes.find((one) => sameInScrip(one, code))
+    if (had) return original(ctx, id, had)
     const state = (await this.store.cart(ctx, order)) ?? emptyCart(ctx)
     const cart = this.pricing.cart(order, state)
     const quote = await this.pricing.quote(ctx, { ...cart, codes: [...cart.codes, code] }, state)
