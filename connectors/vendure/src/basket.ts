@@ -108,9 +108,14 @@ export class Baskets {
     return lines.map((line) => {
       const units = unitsOf(line, open)
       const amounts = split(this.toScrip(linePrice(withoutScrip(line)), order.currencyCode), units.map((unit) => unit.quantity))
-      const names = { productId: String(line.productVariant.productId), skuId: skuOf(line.productVariant) }
+      const names = { productId: String(line.productVariant.productId), skuId: skuOf(line.productVariant), name: this.nameOf(line.productVariant) }
       return { line, parts: units.map((unit, i) => ({ ...unit, ...names, amount: amounts[i] })) }
     })
+  }
+
+  /** In one language whoever asks: it is for the staff. */
+  private nameOf({ translations = [] }: ProductVariant): string | undefined {
+    return (translations.find(({ languageCode }) => languageCode === this.config.defaultLanguageCode) ?? translations[0])?.name
   }
 }
 
