@@ -2,6 +2,7 @@ import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common'
 import { Logger, PluginCommonModule, type Type, VENDURE_VERSION, VendurePlugin } from '@vendure/core'
 import { AdminResolver, adminSchema, manageScrip, NoticeResolver, shopSchema } from './api'
 import { Baskets } from './basket'
+import { Cancellations } from './cancellations'
 import { Checkout } from './checkout'
 import { Codes } from './codes'
 import { ScripCart, ScripOutboxRow, ScripValue } from './entities'
@@ -28,7 +29,7 @@ import { ScripStore } from './store'
   entities: [ScripCart, ScripOutboxRow, ScripValue],
   providers: [
     { provide: OPTIONS, useFactory: () => ScripPlugin.options },
-    Link, ScripStore, Baskets, Pricing, Codes, Gifts, GiftCards, Checkout, ShopReader, Follower, History,
+    Link, ScripStore, Baskets, Pricing, Codes, Gifts, GiftCards, Checkout, Cancellations, ShopReader, Follower, History,
   ],
   adminApiExtensions: { schema: adminSchema, resolvers: [AdminResolver, NoticeResolver] },
   shopApiExtensions: { schema: shopSchema, resolvers: [NoticeResolver] },
@@ -60,6 +61,7 @@ export class ScripPlugin implements OnApplicationBootstrap, OnModuleDestroy {
     private readonly codes: Codes,
     private readonly gifts: Gifts,
     private readonly checkout: Checkout,
+    private readonly cancellations: Cancellations,
     private readonly follower: Follower,
     private readonly history: History,
   ) {}
@@ -71,7 +73,7 @@ export class ScripPlugin implements OnApplicationBootstrap, OnModuleDestroy {
       Logger.error(`Scrip is switched off, and the shop sells without its codes and cards. ${this.link.off}`, LOG)
       return
     }
-    for (const part of [this.pricing, this.codes, this.gifts, this.checkout, this.follower]) part.install()
+    for (const part of [this.pricing, this.codes, this.gifts, this.checkout, this.cancellations, this.follower]) part.install()
     await this.history.install()
   }
 
