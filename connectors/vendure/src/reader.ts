@@ -1,7 +1,8 @@
 // The shop as the library reads it: an order as it is now, what has changed, and the history to bring along.
+// As in Vendure, goods leave an order when they are cancelled. A refund moves money, whatever items it names.
 import { Injectable } from '@nestjs/common'
 import { HistoryEntryType, OrderType } from '@vendure/common/lib/generated-types'
-import { Customer, type ID, Order, type OrderHistoryEntry, Product, type Refund, TransactionalConnection } from '@vendure/core'
+import { Customer, type ID, Order, OrderCalculator, type OrderHistoryEntry, Product, TransactionalConnection } from '@vendure/core'
 import { And, type FindOptionsWhere, In, IsNull, LessThan, MoreThan, MoreThanOrEqual, Not } from 'typeorm'
 import { Baskets, customerOf, skuOf, sum } from './basket'
 import type * as library from './connector'
@@ -30,24 +31,11 @@ function statusOf(order: Order): library.Order['status'] {
   return order.state !== 'PaymentAuthorized' && states.includes('Settled') && !states.includes('Authorized') ? 'paid' : 'placed'
 }
 
-/** The dashboard names the same lines in the refund of each payment. So equal refunds of different payments are one return. */
-function returnsOf(order: Order): Refund['lines'][] {
-  const returns = new Map<string, Refund['lines']>()
-  for (const payment of order.payments) {
-    const seen = new Map<string, number>()
-    for (const { lines } of payment.refunds.filter((refund) => refund.state === 'Settled')) {
-      const goods = lines.map((line) => `${line.quantity} of ${line.orderLineId}`).sort().join()
-      seen.set(goods, (seen.get(goods) ?? 0) + 1)
-      returns.set(`${goods}/${seen.get(goods)}`, lines)
-    }
-  }
-  return [...returns.values()]
-}
-
 @Injectable()
 export class ShopReader implements library.Shop, library.History {
   constructor(
     private readonly connection: TransactionalConnection,
+    private readonly calculator: OrderCalculator,
     private readonly baskets: Baskets,
     private readonly store: ScripStore,
   ) {}
@@ -56,20 +44,16 @@ export class ShopReader implements library.Shop, library.History {
     const [order] = await this.find({ code, orderPlacedAt: Not(IsNull()) })
     if (!order) return undefined
     const state = await this.store.cart(undefined, order)
+    const status = statusOf(order)
+    if (status === 'cancelled') await this.uncancel(order)
     const basket = this.baskets.read(order, state)
-    const returned = await this.returned(order)
     const cards = cardsOf(order.payments, state).map(({ payment, card }) => {
       // A refund with a destination, such as store credit, is drawn on the payment and goes elsewhere.
       const refunds = payment.refunds.filter((refund) => refund.state === 'Settled' && !refund.destination)
       return { ...card, refunded: this.baskets.toScrip(sum(refunds.map((refund) => refund.total)), order.currencyCode) }
     })
-    const lines = basket.lines.map((line) => {
-      const [id] = line.id.split('/')
-      const back = Math.min(line.quantity, returned.get(id) ?? 0)
-      returned.set(id, (returned.get(id) ?? 0) - back)
-      return { ...line, returned: back, tax: this.taxOf(order, line) }
-    })
-    return { ...this.sold(order), ...basket, lines, cards, cartId: order.code, discounts: this.baskets.discounts(order, state) }
+    const lines = basket.lines.map((line) => ({ ...line, tax: this.taxOf(order, line) }))
+    return { ...this.sold(order), ...basket, status, lines, cards, cartId: order.code, discounts: this.baskets.discounts(order, state) }
   }
 
   async changedSince(since: Date, cursor?: string): Promise<library.Page<string>> {
@@ -105,30 +89,28 @@ export class ShopReader implements library.Shop, library.History {
   }
 
   private sold(order: Order): Pick<library.Order, 'id' | 'status' | 'placedAt' | 'total'> {
-    const total = this.baskets.toScrip(order.totalWithTax, order.currencyCode)
+    // A surcharge below zero stays when the items are cancelled.
+    const total = this.baskets.toScrip(Math.max(order.totalWithTax, 0), order.currencyCode)
     return { id: order.code, status: statusOf(order), placedAt: order.orderPlacedAt?.toISOString(), total }
   }
 
-  /** What is added to a net price. A return gives it back with the goods. */
+  /** What is added to a net price. */
   private taxOf(order: Order, { id }: library.Line): number {
     const line = order.lines.find((one) => String(one.id) === id)
     return line && !line.listPriceIncludesTax ? this.baskets.toScrip(line.proratedLineTax, order.currencyCode) : 0
   }
 
-  /** By line, the units that were refunded and are still in the order. Those that were cancelled, too, have left it. */
-  private async returned(order: Order): Promise<Map<string, number>> {
-    const counts = new Map<string, number>()
-    const add = (id: ID, quantity: number) => counts.set(String(id), Math.max(0, (counts.get(String(id)) ?? 0) + quantity))
-    for (const line of returnsOf(order).flat()) add(line.orderLineId, line.quantity)
-    if (counts.size === 0) return counts
+  /** Vendure empties a cancelled order. This puts back, in memory, what its last cancellation took out. */
+  private async uncancel(order: Order): Promise<void> {
     // By its name: Vendure 3.7 does not export the class.
-    const cancellations = await this.connection.rawConnection.getRepository<OrderHistoryEntry>('OrderHistoryEntry').find({
-      where: { order: { id: order.id }, type: HistoryEntryType.ORDER_CANCELLATION },
+    const last = await this.connection.rawConnection.getRepository<OrderHistoryEntry>('OrderHistoryEntry').findOne({
+      where: { order: { id: order.id }, type: HistoryEntryType.ORDER_CANCELLATION }, order: { createdAt: 'DESC' },
     })
-    for (const { data } of cancellations) {
-      for (const line of data.lines as { orderLineId: ID; quantity: number }[]) add(line.orderLineId, -line.quantity)
-    }
-    return counts
+    if (!last) return
+    const { lines, shippingCancelled } = last.data as { lines: { orderLineId: ID; quantity: number }[]; shippingCancelled: boolean }
+    for (const line of order.lines) line.quantity += sum(lines.filter(({ orderLineId }) => String(orderLineId) === String(line.id)).map(({ quantity }) => quantity))
+    if (shippingCancelled) for (const { adjustments } of order.shippingLines) adjustments.pop()
+    this.calculator.calculateOrderTotals(order)
   }
 
   private page(where: FindOptionsWhere<Order>): Promise<Order[]> {
@@ -141,7 +123,9 @@ export class ShopReader implements library.Shop, library.History {
   private find(where: FindOptionsWhere<Order>): Promise<Order[]> {
     return this.connection.rawConnection.getRepository(Order).find({
       where: { ...WHOLE, ...where },
-      relations: { lines: { productVariant: true }, shippingLines: true, surcharges: true, customer: true, fulfillments: true, payments: { refunds: { lines: true } } },
+      relations: {
+        lines: { productVariant: { translations: true } }, shippingLines: true, surcharges: true, customer: true, fulfillments: true, payments: { refunds: true },
+      },
       relationLoadStrategy: 'join',
       loadEagerRelations: false,
     })

@@ -2,15 +2,9 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { history } from './installation.mjs'
-import { cartWith, merchant, offOf, ONCE, orderWith, Shopper, staff, TEN_EUROS, TEN_PERCENT, unitsOf, VARIANTS } from './rig/people.mjs'
+import { askedAgain, cartWith, merchant, offOf, ONCE, orderWith, Shopper, staff, TEN_EUROS, TEN_PERCENT, unitsOf, VARIANTS } from './rig/people.mjs'
 import { until } from './rig/processes.mjs'
 import { killShop, scrip, settled, startShop, webhook, world } from './rig/world.mjs'
-
-/** After failures the shop does not ask for a while. */
-async function askedAgain() {
-  const shopper = await cartWith({ TEA: 1 })
-  await until('the end of the pause', async () => (await shopper.type('HELLO')).state)
-}
 
 /** Does it once, between Scrip's answer to such a request and the shop's hearing of it. */
 function inTheMiddleOf(request, fault) {

@@ -1,7 +1,7 @@
 // What happens to an order after the sale.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { cartWith, merchant, offOf, ONCE, orderWith, staff, TEN_EUROS, TEN_PERCENT, unitsOf, VARIANTS } from './rig/people.mjs'
+import { askedAgain, cartWith, merchant, offOf, ONCE, orderWith, staff, TEN_EUROS, TEN_PERCENT, unitsOf, VARIANTS } from './rig/people.mjs'
 import { scrip, webhook } from './rig/world.mjs'
 
 export function orders() {
@@ -45,18 +45,62 @@ export function orders() {
     assert.deepEqual([await merchant.uses('BEFORE'), await merchant.uses('AFTER')], [0, 1])
   })
 
-  it('15: items come back, with and without being cancelled: each is worth what she paid for it', async () => {
+  it('15: items leave the order when they are cancelled, each with what she paid for it, and not when they are refunded', async () => {
     await merchant.code('RETURNED', TEN_EUROS, ONCE)
     const order = await orderWith({ POT: 2, BOOK: 1 }, 'RETURNED')
     assert.equal(await merchant.uses('RETURNED'), 1)
     // Of 10.00 the pots have 8.01 and the book 1.99.
     await staff.refund(order.payments[0], 796, unitsOf(order, 'BOOK', 1))
-    const known = await merchant.order(order)
-    assert.equal(known.total_amount - known.returned_amount, order.totalWithTax - 796)
+    assert.equal((await merchant.order(order)).total_amount, order.totalWithTax)
     await staff.cancel(order, unitsOf(order, 'BOOK', 1))
+    assert.equal((await merchant.order(order)).total_amount, order.totalWithTax - 796)
     const less = await staff.cancel(order, unitsOf(order, 'POT', 1))
     assert.equal(less.subTotalWithTax, 1599)
     assert.equal((await staff.edit(less, { updateShippingAddress: { city: 'Kiel' } })).totalWithTax, less.totalWithTax)
     assert.equal(await merchant.uses('RETURNED'), 1)
+  })
+
+  it('a card has all its money back, and equal refunds go to the other payment: each pot that is cancelled leaves once', async () => {
+    await merchant.card('CARD-EQUAL', 1799)
+    const order = await (await cartWith({ POT: 4 }, 'HELLO')).checkOut('CARD-EQUAL')
+    for (const [at, method] of ['gift-card', 'provider', 'provider'].entries()) {
+      await staff.refund(order.payments.find((payment) => payment.method === method), 1799, unitsOf(order, 'POT', 1))
+      const left = await staff.cancel(order, unitsOf(order, 'POT', 1))
+      const { items: [pots], total_amount: total, total_discount_amount: off, returned_amount: returned } = await merchant.order(order)
+      assert.deepEqual([pots.quantity, total, off, returned], [3 - at, left.totalWithTax, offOf(left).HELLO, undefined])
+    }
+    assert.equal(await merchant.balance('CARD-EQUAL'), 1799)
+  })
+
+  it('items are cancelled before the card has its refund: the order costs the same on both sides', async () => {
+    await merchant.card('CARD-OVER', 10_000)
+    const order = await (await cartWith({ POT: 3 }, 'HELLO')).checkOut('CARD-OVER')
+    const left = await staff.cancel(order, unitsOf(order, 'POT', 2))
+    for (const [refund, balance] of [[1000, 4113], [2598, 5113], [0, 7711]]) {
+      const known = await merchant.order(order)
+      assert.deepEqual([known.amount, known.applied_payment_amount, known.total_amount], [1999 + 490, left.totalWithTax, 0])
+      assert.equal(await merchant.balance('CARD-OVER'), balance)
+      if (refund) await staff.refund(order.payments[0], refund)
+    }
+  })
+
+  it('an order is placed and cancelled while Scrip is away: it arrives with its lines, and their names', async () => {
+    const shopper = await (await cartWith({ POT: 2, TEA: 1 }, 'HELLO')).toPayment()
+    scrip.away = true
+    const order = await shopper.pay()
+    await staff.cancel(order).finally(() => (scrip.away = false))
+    const { status, amount, items } = await merchant.order(order)
+    assert.deepEqual([status, amount], ['CANCELED', 3998 + 453 + 490])
+    assert.deepEqual(items.map((item) => [item.product?.name ?? item.product_id, item.quantity]).sort(), [['Green tea', 1], ['Pot', 2], ['prod_5h1pp1ng', 1]])
+    await askedAgain()
+  })
+
+  it('a code in full-width letters is the same code, in the cart and when staff edit the order', async () => {
+    await merchant.code('WIDE', TEN_PERCENT)
+    const shopper = await cartWith({ POT: 1 }, 'WIDE')
+    assert.deepEqual(offOf(await shopper.type('ＷＩＤＥ')), { WIDE: 200 })
+    const order = await orderWith({ POT: 1 }, 'ＷＩＤＥ')
+    assert.equal(await merchant.uses('WIDE'), 1)
+    assert.deepEqual(offOf(await staff.edit(order, { adjustOrderLines: unitsOf(order, 'POT', 2) })), { ＷＩＤＥ: 400 })
   })
 }

@@ -1,10 +1,11 @@
 // A shopper, the staff and the merchant, each through the API that they have in life.
 import assert from 'node:assert/strict'
+import { until } from './processes.mjs'
 import { scrip, settled, world } from './world.mjs'
 
 export const ORDER = `id code state couponCodes currencyCode totalWithTax shippingWithTax subTotalWithTax
   discounts { adjustmentSource description amount amountWithTax }
-  lines { id quantity proratedLinePriceWithTax proratedUnitPriceWithTax productVariant { sku } }
+  lines { id quantity proratedLinePriceWithTax proratedUnitPriceWithTax productVariant { sku } discounts { adjustmentSource amount amountWithTax } }
   payments { id method state amount metadata refunds { total } }`
 const RESULT = `... on Order { ${ORDER} } ... on ErrorResult { errorCode message }`
 export const VARIANTS = { POT: 1, TEA: 2, BOOK: 3, LAMP: 4, MUG: 5 }
@@ -122,6 +123,12 @@ export async function cartWith(items, ...codes) {
 }
 
 export const orderWith = async (items, ...codes) => (await cartWith(items, ...codes)).checkOut()
+
+/** After failures the shop does not ask for a while. */
+export async function askedAgain() {
+  const shopper = await cartWith({ TEA: 1 })
+  await until('the end of the pause', async () => (await shopper.type('HELLO')).state)
+}
 
 class Staff extends Client {
   signIn() {

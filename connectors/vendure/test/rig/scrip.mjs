@@ -15,6 +15,8 @@ export class RealScrip {
   asked = []
   /** Called when Scrip has answered and the shop has not heard it. If it says true, the answer is lost. */
   meanwhile = undefined
+  /** No request of the shop arrives. */
+  away = false
 
   async open(folder) {
     Object.assign(this, { folder, address: `127.0.0.1:${await freePort()}`, ops: `127.0.0.1:${await freePort()}` })
@@ -45,6 +47,7 @@ export class RealScrip {
   }
 
   async #pass(incoming, outgoing) {
+    if (this.away) return outgoing.destroy()
     const line = `${incoming.method} ${incoming.url}`
     this.asked.push(line)
     const onward = request(`http://${this.address}${incoming.url}`, { method: incoming.method, headers: incoming.headers, agent: false })
