@@ -8,7 +8,10 @@ import { scrip, settled } from './rig/world.mjs'
 const ORDERS = 6
 const STEPS = 6
 const CARD_AMOUNTS = [700, 4000, 100_000]
-const CODES = { 'JAN-PERCENT': TEN_PERCENT, 'JAN-ODD': { type: 'PERCENT', percent_off: 33 }, 'JAN-EUROS': TEN_EUROS, 'JAN-SHIPPING': FREE_SHIPPING }
+const A_MUG = { type: 'UNIT', unit_off: 1, unit_type: 'MUG', effect: 'ADD_NEW_ITEMS' }
+const CODES = {
+  'JAN-PERCENT': TEN_PERCENT, 'JAN-ODD': { type: 'PERCENT', percent_off: 33 }, 'JAN-EUROS': TEN_EUROS, 'JAN-SHIPPING': FREE_SHIPPING, 'JAN-GIFT': A_MUG,
+}
 
 export function january() {
   it('random orders are returned, refunded, edited and cancelled, while Scrip comes and goes: both sides are equal after each step', async () => {
@@ -121,11 +124,12 @@ async function edit(unsettled, dice) {
   await refund(unsettled, dice, owed)
   const order = await staff.order(unsettled)
   const line = dice.one(linesOf(order))
-  const addItems = [{ productVariantId: dice.one(Object.values(VARIANTS)), quantity: 1 + dice.below(3) }]
+  const variant = dice.one(Object.values(VARIANTS))
+  const addItems = [{ productVariantId: variant, quantity: 1 + dice.below(3) }]
   const input = dice.one([
     { addItems },
     { adjustOrderLines: [{ orderLineId: line.id, quantity: 1 + dice.below(4) }] },
-    { addItems: addItems.filter(({ productVariantId }) => productVariantId !== VARIANTS[line.productVariant.sku]), adjustOrderLines: [{ orderLineId: line.id, quantity: 1 }] },
+    { addItems, adjustOrderLines: variant === VARIANTS[line.productVariant.sku] ? [] : [{ orderLineId: line.id, quantity: dice.below(2) }] },
     { couponCodes: dice.some(Object.keys(CODES)) },
     { surcharges: [{ description: 'By hand', price: dice.one([350, -150]), priceIncludesTax: true, taxRate: 19 }] },
     { updateShippingAddress: { city: 'Kiel' } },
