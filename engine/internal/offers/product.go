@@ -282,7 +282,7 @@ func (e *Offers) RenderSKU(v catalog.View, d *catalog.Document) *wire.SKU {
 	}
 	out := &wire.SKU{ID: d.ID, SourceID: wire.Nullable(d.Key), SKU: wire.Nullable(g.SKU), Price: optPrice(g), Currency: wire.Nullable(g.Currency),
 		Attributes: MetadataOr(g.Attributes), ImageURL: wire.Nullable(g.ImageURL), Metadata: MetadataOr(g.Metadata),
-		CreatedAt: wire.Time(d.Created), UpdatedAt: wire.Time(d.Updated), Object: wire.ObjectSKU}
+		CreatedAt: wire.Time(d.Created), UpdatedAt: ChangedAt(d), Object: wire.ObjectSKU}
 	if parent := v.Document(d.Parent); parent != nil {
 		out.ProductID = parent.ID
 	}
