@@ -212,6 +212,10 @@ type VoucherSpec struct {
 	CodeConfig  json.RawMessage `json:"code_config,omitempty"`
 	// PointsEnd says when the points of loyalty cards end. The catalog never looks into it.
 	PointsEnd json.RawMessage `json:"points_end,omitempty"`
+	// SharesSchema: the metadata of the campaign meet the schema of vouchers.
+	SharesSchema bool `json:"shares_schema,omitempty" since:"3"`
+	// EffectUnsaid: Discount has its effect by default, and answers leave that out.
+	EffectUnsaid bool `json:"effect_unsaid,omitempty" since:"3"`
 }
 
 // FenceScope says whose evaluations a fence makes stale.

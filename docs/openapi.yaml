@@ -11,6 +11,9 @@ info:
     a request are ignored; null means absent, except where a field lists null as a type. A field of Voucherify's that would
     restrict, lock or discount and that this version does not carry out is refused with not_supported. Every failure says in
     outcome whether nothing was done or the outcome is unknown. docs/errors has a page for every key.
+
+    An answer with the header X-Defaults: voucherify may lack the members that its operation names in x-voucherify-omits, while
+    they are empty. Only keys of a project with the defaults of Voucherify get such answers.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - {url: 'http://127.0.0.1:8080'}
@@ -1043,6 +1046,7 @@ paths:
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createCampaign
+      x-voucherify-omits: [metadata, vouchers_count]
       tags: [campaigns]
       summary: Create a campaign
       description: 'With more than one voucher the answer says vouchers_generation_status: IN_PROGRESS and the codes come from a job.'
@@ -1642,6 +1646,7 @@ paths:
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createCustomer
+      x-voucherify-omits: [assets, metadata]
       tags: [customers]
       summary: Create a customer, or update the one with the id, source_id, e-mail address or phone
       parameters:
@@ -1732,6 +1737,7 @@ paths:
   /v1/customers/{customerId}/permanent-deletion:
     post:
       operationId: deleteCustomerPermanently
+      x-voucherify-omits: [customer_events, order_events]
       tags: [customers]
       summary: Delete a customer, with an answer
       description: 'The same as DELETE of the customer.'
@@ -1881,6 +1887,7 @@ paths:
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createPublication
+      x-voucherify-omits: [metadata]
       tags: [publications]
       summary: Give a customer a code, or several of a campaign
       description: 'A code of a campaign becomes the customer''s, and is nobody else''s. The same source_id is answered with the same publication.'
@@ -3246,6 +3253,7 @@ paths:
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createOrder
+      x-voucherify-omits: [metadata, total_discount_amount, total_applied_discount_amount]
       tags: [orders]
       summary: Create an order, or update the one with the id or source_id
       parameters:
@@ -3319,6 +3327,7 @@ paths:
   /v1/orders/{orderId}:
     get:
       operationId: getOrder
+      x-voucherify-omits: [metadata, total_discount_amount, total_applied_discount_amount]
       tags: [orders]
       summary: Read an order by id or source_id
       parameters:
@@ -3332,6 +3341,7 @@ paths:
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateOrder
+      x-voucherify-omits: [metadata, total_discount_amount, total_applied_discount_amount]
       tags: [orders]
       summary: Change the fields of an order that the request has, and of metadata the keys
       parameters:
@@ -4205,6 +4215,7 @@ paths:
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createValidationRule
+      x-voucherify-omits: [applicable_to, assignments_count, excluded]
       tags: [validation rules]
       summary: Create a validation rule
       description: 'Campaigns follow it once they name it at their creation, or once it is assigned to them.'
@@ -8683,6 +8694,7 @@ components:
         validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
         join_once: {type: boolean, description: 'A customer gets one code of the campaign, and always the same.'}
+        use_voucher_metadata_schema: {type: boolean, description: 'The metadata of the campaign meet the schema of vouchers. Read with the defaults of Voucherify alone, where it is true unless it is said.'}
         auto_join: {type: boolean, description: 'Of a loyalty program: a customer who earns points and has no card gets one.'}
         referral_program: {$ref: '#/components/schemas/ReferralProgram'}
         activity_duration_after_publishing: {type: string, maxLength: 64, description: 'An ISO 8601 duration, as P7D: how long a code lasts after its publication.'}
@@ -9941,6 +9953,7 @@ components:
         loyalty: {$ref: '#/components/schemas/CustomerLoyalty'}
         referrals: {$ref: '#/components/schemas/CustomerReferrals'}
         assets: {$ref: '#/components/schemas/CustomerAssets'}
+        system_metadata: {type: object, description: 'Always empty.'}
         deleted: {type: boolean, description: 'An addition to the Voucherify API. A retry is answered with the first outcome, and the customer was deleted since.'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}

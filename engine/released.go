@@ -196,6 +196,9 @@ func (e *Engine) ClusterStatus(ctx context.Context) (ClusterStatus, error) {
 // Zone is the time zone of the caller's project: days that a question names are its days.
 func (e *Engine) Zone(c Call) *time.Location { return e.offers.Zone(c) }
 
+// Defaults says whose defaults hold in the caller's project: wire.DefaultsScrip or wire.DefaultsVoucherify.
+func (e *Engine) Defaults(c Call) string { return e.offers.WhoseDefaults(c) }
+
 // DataAge is how old what this node holds may be: a Call that is Stale reads that. It is false
 // while nobody knows, since the node has not caught up with a leader since its start.
 func (e *Engine) DataAge() (oldest time.Duration, known bool) { return e.core.DataAge() }

@@ -39,6 +39,7 @@
 //	exchange.go          the steps of every request, in their order
 //	auth.go              checks key or token, and which role a route needs
 //	rights.go            what limited keys and roles may do: how long a till takes back its own sale
+//	their_shapes.go      what is empty, and left out of some answers with the defaults of Voucherify
 //	hidden.go            who does not see codes, e-mail addresses and names in answers
 //	hidden_said.go       what a checkout's key is told of a customer whom it names
 //	body.go              content types, and reading the body

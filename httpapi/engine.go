@@ -260,6 +260,8 @@ type observer interface {
 	DataAge() (time.Duration, bool)
 	// Zone is the time zone of the caller's project.
 	Zone(c engine.Call) *time.Location
+	// Defaults says whose defaults hold in the caller's project.
+	Defaults(c engine.Call) string
 	AsyncAction(ctx context.Context, c engine.Call, id string) (*wire.AsyncAction, error)
 	UndoJob(ctx context.Context, c engine.Call, id string) (*wire.Accepted, error)
 	CancelJob(ctx context.Context, c engine.Call, id string) (*wire.AsyncAction, error)

@@ -215,6 +215,7 @@ func (x *exchange) finish() time.Time {
 	if x.hidden != (hides{}) {
 		x.hide()
 	}
+	x.shapeAsTheirs()
 	x.server.bodyBytes.Add(-x.reserved)
 	x.server.memory.release(x.memory)
 	x.leave()

@@ -31,6 +31,8 @@ func (f *fake) DataAge() (time.Duration, bool) {
 // Zone satisfies Engine: the days of its project begin an hour before those of UTC.
 func (f *fake) Zone(engine.Call) *time.Location { return time.FixedZone("fake", 3600) }
 
+func (f *fake) Defaults(engine.Call) string { return wire.DefaultsScrip }
+
 type fake struct {
 	mu    sync.Mutex
 	calls []string // guarded by mu; "Method arguments…"

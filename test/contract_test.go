@@ -3,6 +3,7 @@ package test
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"math"
@@ -19,6 +20,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/santhosh-tekuri/jsonschema/v6"
+	"github.com/santhosh-tekuri/jsonschema/v6/kind"
 
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -267,7 +269,20 @@ func (c *contract) checkAnswer(r *route, x *exchange) error {
 	if media != "application/json" {
 		return nil
 	}
-	return c.checkJSON(c.responsePointer(r, status, media), x.resBody, false)
+	err = c.checkJSON(c.responsePointer(r, status, media), x.resBody, false)
+	omits, _ := r.op.Extensions["x-voucherify-omits"].([]any)
+	if wrong := (*jsonschema.ValidationError)(nil); x.resHeader.Get("X-Defaults") == wire.DefaultsVoucherify && errors.As(err, &wrong) && lacksOnly(wrong, omits) {
+		return nil
+	}
+	return err
+}
+
+// lacksOnly reports an answer of which nothing is wrong but that it lacks some of the members.
+func lacksOnly(wrong *jsonschema.ValidationError, members []any) bool {
+	if lacks, ok := wrong.ErrorKind.(*kind.Required); ok {
+		return !slices.ContainsFunc(lacks.Missing, func(name string) bool { return !slices.Contains(members, any(name)) })
+	}
+	return len(wrong.Causes) > 0 && !slices.ContainsFunc(wrong.Causes, func(cause *jsonschema.ValidationError) bool { return !lacksOnly(cause, members) })
 }
 
 func (c *contract) responsePointer(r *route, status, media string) string {

@@ -106,6 +106,9 @@ type CampaignCreate struct {
 	Schedule
 	// JoinOnce: a customer gets one code of the campaign, and always the same.
 	JoinOnce bool `json:"join_once,omitempty"`
+	// UseVoucherMetadataSchema has Metadata meet the schema of vouchers, not that of campaigns. It is read with
+	// DefaultsVoucherify alone, where it is true unless it is said.
+	UseVoucherMetadataSchema Opt[bool] `json:"use_voucher_metadata_schema,omitzero"`
 	// AutoJoin gives a card of a loyalty program to a customer who earns points in it and has none.
 	AutoJoin        bool             `json:"auto_join,omitempty"`
 	TiersExpiration *TiersExpiration `json:"loyalty_tiers_expiration,omitempty"`

@@ -175,9 +175,10 @@ type CustomerAnswer struct {
 	// Summary is left out of the answer to a change while it is not known, right after a start.
 	Summary CustomerSummary `json:"summary,omitzero"`
 	Loyalty CustomerLoyalty `json:"loyalty"`
-	// Referrals and Assets are required by clients, and empty.
-	Referrals CustomerReferrals `json:"referrals"`
-	Assets    CustomerAssets    `json:"assets"`
+	// Referrals, Assets and SystemMetadata are required by clients, and empty.
+	Referrals      CustomerReferrals `json:"referrals"`
+	Assets         CustomerAssets    `json:"assets"`
+	SystemMetadata struct{}          `json:"system_metadata"`
 	// Deleted is ours: a retry is answered with the first outcome, and the customer was
 	// deleted since.
 	Deleted   bool   `json:"deleted,omitempty"`

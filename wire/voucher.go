@@ -42,7 +42,7 @@ type Voucher struct {
 	// was asked for: after wrong PINs it takes none until then.
 	PIN          *string `json:"pin,omitempty"`
 	PINWaitUntil Time    `json:"pin_wait_until,omitzero"`
-	// Assets are there where a voucher is what was asked for.
+	// Assets are there where a voucher is what was asked for, or what was published.
 	Assets               *VoucherAssets     `json:"assets,omitempty"`
 	Publish              *PublishSummary    `json:"publish,omitempty"`
 	Redemption           *RedemptionSummary `json:"redemption,omitempty"`

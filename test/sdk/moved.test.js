@@ -101,3 +101,16 @@ test('a token is asked for by the headers of a key, and opens until it is ended'
   assert.equal((await form('/v1/oauth/token/revoke', { access_token })).status, 204)
   assert.equal(await opens(), 401)
 })
+
+test('what is new has nothing that says nothing, and its codes have eight characters', async () => {
+  const rule = await voucherify.validationRules.create({ name: 'plain', rules: { 1: { name: 'order.amount', conditions: { $more_than: [1] } } } })
+  const made = await campaign('plain', { validation_rules: [rule.id] })
+  const customer = await voucherify.customers.create({ source_id: 'plain' })
+  const sold = await voucherify.orders.create({ amount: 10000, customer: { id: customer.id } })
+  const nothing = [rule.applicable_to, made.metadata, made.voucher.discount.effect, customer.assets, sold.total_discount_amount, (await voucherify.orders.get(sold.id)).metadata]
+  assert.deepEqual(nothing, nothing.map(() => undefined))
+
+  const { voucher } = await voucherify.distributions.publications.create({ campaign: { name: 'plain' }, customer: { id: customer.id } })
+  assert.deepEqual([voucher.code.length, typeof voucher.assets.qr.url], [8, 'string'])
+  assert.deepEqual((await voucherify.vouchers.get(voucher.code)).validation_rules_assignments.data.map((one) => one.rule_id), [rule.id])
+})

@@ -40,6 +40,9 @@ func (a *campaignCopy) discountIsIn(currency string) {
 func (e *Bulk) copyCampaign(v catalog.View, campaign *catalog.Campaign) (*campaignCopy, error) {
 	shown := e.offers.RenderCampaign(v, campaign)
 	shown.ValidationAssignment, shown.AsyncActionID, shown.CategoryID, shown.Categories, shown.CodesWarning = nil, "", "", nil, ""
+	if shown.Voucher != nil { // with its effect, whether that was said or not
+		shown.Voucher.Discount = e.offers.RenderCampaignVoucher(campaign).Discount
+	}
 	text, err := json.Marshal(shown)
 	if err != nil {
 		return nil, err
@@ -49,7 +52,7 @@ func (e *Bulk) copyCampaign(v catalog.View, campaign *catalog.Campaign) (*campai
 		return nil, err
 	}
 	said := &out.Campaign
-	said.VouchersCount, said.CategoryID = wire.Opt[int64]{}, ""
+	said.VouchersCount, said.CategoryID, said.UseVoucherMetadataSchema = wire.Opt[int64]{}, "", wire.Opt[bool]{}
 	if said.Active.Or(true) {
 		said.Active = wire.Opt[bool]{}
 	}

@@ -36,6 +36,7 @@ func (e *Handout) publicationOf(g *core.ShardGroup, rec *shard.Record) *wire.Pub
 		case !l.View.Found:
 		case len(codes) == 1:
 			out.Voucher = e.offers.RenderVoucher(v, &l.View)
+			e.offers.ShowAsMade(v, &l.View, out.Voucher)
 			out.Voucher.Categories = offers.CategoriesOf(v, rec.Project, out.Voucher.Category)
 			if e.offers.CountPublications(&l.View, out.Voucher); out.Voucher.Publish != nil {
 				out.Voucher.Publish.Count = max(out.Voucher.Publish.Count, 1) // the views may not have this one yet

@@ -167,7 +167,7 @@ func (e *Offers) patchCampaignMetadata(c *core.Call, campaign *catalog.Campaign,
 	if err := core.CheckBytes(c, wire.KeyInvalidCampaignParams, "metadata", len(merged), coupon.MetadataBytesMax); err != nil {
 		return err
 	}
-	return e.CheckMetadata(c, schemaCampaign, "metadata", merged)
+	return e.CheckMetadata(c, schemaOfCampaign(campaign.Voucher.SharesSchema), "metadata", merged)
 }
 
 func checkDates(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate) error {

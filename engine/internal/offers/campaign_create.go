@@ -27,12 +27,16 @@ func (e *Offers) CreateCampaign(ctx context.Context, c core.Call, req *wire.Camp
 	if err := core.StillAllowed(&c, v); err != nil {
 		return nil, err
 	}
-	body, err := e.CompileCampaign(&c, ProjectOf(&c, v), req)
+	defaults := DefaultsOf(ProjectOf(&c, v))
+	body, err := e.CompileCampaign(&c, ProjectOf(&c, v), defaults.withCodes(req))
 	if err != nil {
 		return nil, err
 	}
-	if req.Voucher != nil && req.CampaignType != wire.CampaignPromotion && DefaultsOf(ProjectOf(&c, v)).liftsLimit(&req.Voucher.Redemption) {
-		body.Voucher.Quantity = catalog.Unlimited
+	if w := req.Voucher; w != nil && req.CampaignType != wire.CampaignPromotion {
+		if defaults.liftsLimit(&w.Redemption) {
+			body.Voucher.Quantity = catalog.Unlimited
+		}
+		body.Voucher.EffectUnsaid = defaults.TheirShapes && w.Discount != nil && w.Discount.Effect == ""
 	}
 	if err = e.RuleOfNew(ctx, &c, req, body); err == nil {
 		err = e.checkFirstTiers(ctx, &c, req)
@@ -124,7 +128,8 @@ func (e *Offers) CompileCampaign(c *core.Call, p *catalog.Project, req *wire.Cam
 	if err := checkVoucherDates(c, req.Voucher, req.StartDate, req.ExpirationDate); err != nil {
 		return nil, err
 	}
-	if err := e.CheckMetadata(c, schemaCampaign, "metadata", req.Metadata); err != nil {
+	sharesSchema := DefaultsOf(p).usesVoucherSchema(req)
+	if err := e.CheckMetadata(c, schemaOfCampaign(sharesSchema), "metadata", req.Metadata); err != nil {
 		return nil, err
 	}
 	category, err := e.categoryNamed(c, req.Category, req.CategoryID)
@@ -135,6 +140,7 @@ func (e *Offers) CompileCampaign(c *core.Call, p *catalog.Project, req *wire.Cam
 	if err != nil {
 		return nil, err
 	}
+	voucher.SharesSchema = sharesSchema
 	body := &catalog.CreateCampaign{
 		Project: p.Ordinal, Name: req.Name, Description: req.Description, CampaignType: req.CampaignType, Type: cmp.Or(req.Type, wire.CampaignStatic),
 		Category: category, Start: int64(req.StartDate), End: int64(req.ExpirationDate),

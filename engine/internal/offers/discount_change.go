@@ -1,6 +1,7 @@
 package offers
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 
@@ -19,6 +20,7 @@ func (e *Offers) patchDiscount(c *core.Call, now, said *wire.Discount, field, ke
 		return e.compileDiscount(c, said, field, key)
 	}
 	one, other := *now, *said
+	one.Effect = cmp.Or(now.Effect, wire.EffectApplyToOrder)            // see withoutUnsaid
 	one.Evaluation = wire.Some(now.Evaluation.Or(wire.EvaluationOfAll)) // not the project's, which may be newer
 	if now = &one; said.Type != "" && said.Type != now.Type {
 		if !said.Evaluation.Set {

@@ -34,12 +34,26 @@ func (e *Offers) showVoucher(v catalog.View, code *shard.CodeView) *wire.Voucher
 	if e.pinWaits(code) {
 		out.PINWaitUntil = wire.Time(code.PINWait)
 	}
+	e.ShowAsMade(v, code, out)
+	if c := v.Campaign(code.Campaign); c != nil && DefaultsOf(v.Project(c.Project)).TheirShapes {
+		out.ValidationAssignment = withOwn(out.ValidationAssignment, renderAssignments(v, c))
+	}
+	return out
+}
+
+// ShowAsMade adds the pictures of a code, which a mail needs, and shows its discount as its campaign does.
+func (e *Offers) ShowAsMade(v catalog.View, code *shard.CodeView, out *wire.Voucher) {
+	if out.ID == "" || out.Deleted {
+		return
+	}
+	if code.Mask&shard.SpecDiscount == 0 {
+		withoutUnsaid(v.Campaign(code.Campaign), out.Discount)
+	}
 	name := strings.TrimPrefix(out.ID, coupon.PrefixVoucher) + "_" + e.pictureSignature(out.ID)
 	out.Assets = &wire.VoucherAssets{QR: e.asset(pictureQR + name)}
 	if codeimage.HasBarcode(out.Code) {
 		out.Assets.Barcode = e.asset(pictureBarcode + name)
 	}
-	return out
 }
 
 func (e *Offers) asset(id string) *wire.Asset {

@@ -14,7 +14,7 @@ func (e *Offers) RenderCampaign(v catalog.View, c *catalog.Campaign) *wire.Campa
 	out := &wire.Campaign{
 		ID: c.ID, Name: c.Name, Description: c.Description, CampaignType: c.CampaignType, Type: c.Type,
 		Category: c.Category, CategoryID: wire.Nullable(categoryID(v, c.Project, c.Category)), StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End), Active: c.Active,
-		Metadata: MetadataOr(c.Metadata), Voucher: e.RenderCampaignVoucher(c), Protected: c.Protected,
+		Metadata: MetadataOr(c.Metadata), Voucher: e.RenderCampaignVoucher(c), Protected: c.Protected, UseVoucherMetadataSchema: c.Voucher.SharesSchema,
 		CreationStatus: wire.GenerationDone, VouchersGenerationStatus: wire.GenerationDone,
 		ValidationAssignment: renderAssignments(v, c), CampaignTerms: renderTerms(c), Schedule: ScheduleShown(c.Schedule),
 		AutoJoin: c.AutoJoin, TiersExpiration: readTiersExpiration(c), JoinOnce: c.JoinOnce, ActivityDurationAfterPublishing: c.PublishedFor, ReferralProgram: ReferralShown(c),
@@ -30,6 +30,7 @@ func (e *Offers) RenderCampaign(v catalog.View, c *catalog.Campaign) *wire.Campa
 		out.Voucher, out.Promotion = nil, e.renderTiers(v, c)
 		return out
 	}
+	withoutUnsaid(c, out.Voucher.Discount)
 	out.Voucher.IsReferralCode = wire.Some(len(c.Referral) > 0)
 	for _, g := range e.core.Shards {
 		info, _ := g.State.Campaign(c.Ordinal)

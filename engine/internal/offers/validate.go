@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -158,8 +159,9 @@ func (r *Redemption) fillValidation(out *wire.ValidationResponse) error {
 			if err != nil {
 				return core.AsWire(r.C, err)
 			}
+			r.nameKnown(order)
 			verdict := wire.RedeemableResult{Status: wire.Applicable, ID: p.asked.ID,
-				Object: p.object(), Order: order, Result: r.offer(p)}
+				Object: p.object(), Order: order, Result: r.offer(p), Metadata: r.metadataShown(p)}
 			if r.lacksShipping(p, &s.Steps[applied-1]) {
 				verdict.Notice = noShippingLine
 			}
@@ -179,10 +181,25 @@ func (r *Redemption) fillValidation(out *wire.ValidationResponse) error {
 	if out.Order, err = s.Whole(); err != nil {
 		return core.AsWire(r.C, err)
 	}
-	if out.Order != nil && DefaultsOf(r.project).TheirShapes && r.customer.ID != (coupon.ID{}) && r.customer.Create == nil && core.AsShopper(r.C) == nil {
-		r.E.nameCustomer(out.Order, r.customer.ID)
-	}
+	r.nameKnown(out.Order)
 	return nil
+}
+
+// metadataShown are those of an applicable code, with the shapes of Voucherify and for who may read codes. They may
+// say who has it.
+func (r *Redemption) metadataShown(p *part) wire.Raw {
+	c := &r.C.Caller
+	if !DefaultsOf(r.project).TheirShapes || p.object() != wire.ObjectVoucher || core.AsShopper(r.C) != nil || !c.May(staff.Codes, staff.Read) || !c.May(staff.Customers, staff.Read) {
+		return nil
+	}
+	return MetadataOr(p.Look.View.Metadata)
+}
+
+// nameKnown names the customer in an order of a validation, with the shapes of Voucherify.
+func (r *Redemption) nameKnown(order *wire.OrderCalculated) {
+	if order != nil && DefaultsOf(r.project).TheirShapes && r.customer.ID != (coupon.ID{}) && r.customer.Create == nil && core.AsShopper(r.C) == nil {
+		r.E.nameCustomer(order, r.customer.ID)
+	}
 }
 
 // ListLeftOut lists once more what is not applicable. Clients of Scrip take the list of what is

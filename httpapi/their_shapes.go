@@ -1,0 +1,148 @@
+package httpapi
+
+import (
+	"bytes"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/valyala/fasthttp"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Releases of Scrip have promised that some members are always there, also as 0 or {}. Voucherify leaves them out of a few
+// answers while they say nothing, and its SDKs tell null from empty. So a key of a project with its defaults gets these answers
+// as they are there. People get the usual ones: the pages rely on them.
+
+// headerDefaults marks such an answer.
+const headerDefaults = "X-Defaults"
+
+// object is a decoded answer, or a part of one.
+type object = map[string]any
+
+// theirShape is what changes in the answer of a route; nil for nothing. docs/openapi.yaml has it as x-voucherify-omits.
+func theirShape(route string) func(object) {
+	switch route {
+	case "campaigns.create":
+		return theirCampaign
+	case "customers.put":
+		return theirCustomer
+	case "customers.delete_permanently":
+		return func(deletion object) { omitEmpty(member(deletion, "data_json"), "customer_events", "order_events") }
+	case "publications.create":
+		return func(publication object) { omitEmpty(member(publication, "customer"), "metadata") }
+	case "validation_rules.create":
+		return theirRule
+	case "orders.put", "orders.get", "orders.update":
+		return theirOrder
+	case "qualifications.create":
+		return func(all object) { omitUndiscounted(member(all, "order")) }
+	}
+	return nil
+}
+
+// shapeAsTheirs changes the answer where that is wanted.
+func (x *exchange) shapeAsTheirs() {
+	res := &x.http.Response
+	if x.route == nil || res.StatusCode() != fasthttp.StatusOK {
+		return
+	}
+	change := theirShape(x.route.name)
+	if change == nil || x.call.Caller.Staff != 0 || x.server.engine.Defaults(x.call) != wire.DefaultsVoucherify {
+		return
+	}
+	body, err := reshaped(res.Body(), change)
+	if err != nil { // the usual form says the same
+		x.server.log.Error("an answer could not be reshaped", "route", x.route.name, "error", err)
+		return
+	}
+	res.Header.Set(headerDefaults, wire.DefaultsVoucherify)
+	res.SetBodyRaw(body)
+}
+
+func reshaped(body []byte, change func(object)) ([]byte, error) {
+	d := json.NewDecoder(bytes.NewReader(body))
+	d.UseNumber()
+	var all object
+	if err := d.Decode(&all); err != nil {
+		return nil, err
+	}
+	change(all)
+	return encodeJSON(all)
+}
+
+func theirCampaign(campaign object) {
+	if omitEmpty(campaign, "metadata"); campaign["campaign_type"] == wire.CampaignPromotion {
+		omitEmpty(campaign, "vouchers_count")
+	}
+}
+
+func theirCustomer(customer object) {
+	if omitEmpty(customer, "metadata"); member(customer, "assets")["cockpit_url"] == "" {
+		delete(customer, "assets")
+	}
+}
+
+// theirRule has no items that it does not name, and says how its rules are joined.
+func theirRule(rule object) {
+	omitEmpty(rule, "assignments_count")
+	targets := member(rule, "applicable_to")
+	if omitEmpty(targets, "excluded"); targets["excluded"] == nil && isEmpty(targets["included"]) {
+		delete(rule, "applicable_to")
+	}
+	if rules := member(rule, "rules"); len(rules) > 0 && rules["logic"] == nil {
+		delete(rules, "logic")
+		rules["logic"] = strings.Join(slices.Sorted(maps.Keys(rules)), " and ")
+	}
+}
+
+// theirOrder has no figures of discounts before something is redeemed on it.
+func theirOrder(order object) {
+	if omitEmpty(order, "metadata"); order["redemptions"] != nil {
+		return
+	}
+	omitUndiscounted(order)
+	omitEmpty(order, "total_discount_amount", "applied_discount_amount", "total_applied_discount_amount")
+	lines, _ := order["items"].([]any)
+	for _, one := range lines {
+		line, _ := one.(object)
+		if omitEmpty(line, "applied_discount_amount"); line["price"] == nil { // else 0 is what it costs
+			omitEmpty(line, "amount", "subtotal_amount")
+		}
+	}
+}
+
+func omitUndiscounted(order object) {
+	if omitEmpty(order, "discount_amount"); order["initial_amount"] == order["amount"] {
+		delete(order, "initial_amount")
+	}
+}
+
+// member is nil where there is no such object.
+func member(of object, name string) object {
+	found, _ := of[name].(object)
+	return found
+}
+
+func omitEmpty(of object, names ...string) {
+	for _, name := range names {
+		if isEmpty(of[name]) {
+			delete(of, name)
+		}
+	}
+}
+
+// isEmpty reports nothing, 0, [] and {}.
+func isEmpty(v any) bool {
+	switch v := v.(type) {
+	case json.Number:
+		return v == "0"
+	case []any:
+		return len(v) == 0
+	case object:
+		return len(v) == 0
+	}
+	return v == nil
+}
