@@ -28,7 +28,7 @@ func decodePast(b []byte, r *Order, customer *Customer) error {
 	if err := decodeOrder(b, r, customer); err != nil {
 		return err
 	}
-	ok := len(r.Parts) == 1 && r.Name == 0 && r.Session.IsZero() && HasField(r.Parts[0].Details, TagPast)
+	ok := len(r.Parts) == 1 && r.Name == 0 && r.Session.IsZero() && r.Parts[0].isPast()
 	for i := range r.Parts[0].Takes {
 		t := &r.Parts[0].Takes[i]
 		ok = ok && t.Measure == MeasureUses && !t.Meter.IsZero()
@@ -38,6 +38,12 @@ func decodePast(b []byte, r *Order, customer *Customer) error {
 	}
 	return nil
 }
+
+// isPast reports a part that says that it has happened before the shop moved here.
+func (p *Part) isPast() bool { return HasField(p.Details, TagPast) }
+
+// tellsPast reports a part that takes no use and no money. Only two kinds of commands are believed that.
+func (o *redemption) tellsPast(p *Part) bool { return o.past || o.replaces != nil && p.isPast() }
 
 // examinePast refuses what cannot have happened: a redemption of somebody else's code, and a payment by no card.
 func (s *Shard) examinePast(o *redemption) coupon.Outcome {

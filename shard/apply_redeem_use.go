@@ -83,7 +83,7 @@ func (s *Shard) useAll(h *Header, o *redemption, r *Reply) {
 	s.meta.Lock()
 	defer s.meta.Unlock()
 	for i := range o.Parts {
-		if c := s.campaignOf(o.codes[i].view.Campaign); c != nil && !o.past {
+		if c := s.campaignOf(o.codes[i].view.Campaign); c != nil && !o.tellsPast(&o.Parts[i]) {
 			s.touchCampaign(c)
 			c.use(o.Parts[i].counted(), o.Parts[i].Gift)
 		}
@@ -189,7 +189,8 @@ func (s *Shard) useOne(h *Header, o *redemption, i int, parent coupon.ID, r *Rep
 		o.details = s.appendGoesOn(o.details, p)
 	}
 	var left lots
-	if o.past {
+	past := o.tellsPast(p)
+	if past {
 		s.ownExtra(p.Slot, p.Ordinal, c.row) // by which it is found again, though the code has no use
 	} else if c.view.lots != nil {
 		var spent lots
@@ -198,7 +199,7 @@ func (s *Shard) useOne(h *Header, o *redemption, i int, parent coupon.ID, r *Rep
 	}
 	rec.Details = o.details
 	s.countUse(p.Slot, c.row, &c.view, rec)
-	if c.view.lots != nil && !o.past {
+	if c.view.lots != nil && !past {
 		s.setLots(p.Slot, p.Ordinal, c.row, left)
 	}
 	s.chargeAll(o, i, parent)
@@ -247,7 +248,7 @@ func (rec *Record) redemption(o *redemption, p *Part, v *CodeView) {
 		rec.Flags |= RecordIsGift
 		rec.Currency = v.Currency
 	}
-	if o.past {
+	if o.tellsPast(p) {
 		rec.Gift, rec.Uses, rec.Balance = p.Gift, v.Used, v.Balance
 		return
 	}

@@ -2,6 +2,7 @@ package shard
 
 import (
 	"encoding/binary"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/invariant"
@@ -10,6 +11,10 @@ import (
 // How the shard has an order redeem anew. The way is that of a redemption (apply_redeem.go); what the order has taken is
 // out of its way at each check, and is given back in the same step. What is left behind are records as rollbacks and
 // redemptions leave them, so whoever reads them needs to know nothing of this.
+//
+// A redemption of the past (apply_past.go) has taken no use and no budget, so it frees none. Where its code stays and takes
+// no more, what has its place is of the past, too, and a card gets back the difference alone. Where it takes more, it is
+// redeemed now, like a code that comes to the order.
 
 // replacing is what a Replace adds to a redemption.
 type replacing struct {
@@ -58,9 +63,13 @@ func (s *Shard) findReplaced(h *Header, o *redemption) coupon.Outcome {
 			return coupon.LookAgain
 		case !known:
 			return coupon.NotFound
-		case b.red.Currency == coupon.Points.Numeric(), b.red.IsPast(): // points pay for no order
+		case b.red.Currency == coupon.Points.Numeric(): // points pay for no order
 			return coupon.InvalidRollback
-		case s.refundable(h, q, b) != coupon.OK: // it was given back
+		}
+		switch refusal := s.refundable(h, q, b); {
+		case refusal == coupon.InvalidRollback && s.tooMuchBack(b):
+			return refusal
+		case refusal != coupon.OK: // it was given back
 			return coupon.LookAgain
 		}
 	}
@@ -88,7 +97,7 @@ func (s *Shard) noteFreed(o *redemption) {
 	}
 	for i := range s.refunds {
 		b := &s.refunds[i]
-		for m := MeasureUses; m <= MeasureCredits; m++ {
+		for m := MeasureUses; m <= MeasureCredits && !b.red.IsPast(); m++ {
 			free(campaignMeter(b.red.Campaign, m), b.of(m))
 		}
 		eachTaken(&b.red, func(t taken) {
@@ -115,6 +124,11 @@ func (b *refund) isOf(slot uint16, ordinal uint32) bool {
 	return b.red.ID.Slot == slot && b.red.Ordinal == ordinal
 }
 
+// goesOnAs reports a refund whose use the part has from now on.
+func (b *refund) goesOnAs(p *Part) bool {
+	return b.isOf(p.Slot, p.Ordinal) && b.red.IsPast() == p.isPast()
+}
+
 // leaveFreed takes out of the view of a code what the order itself has taken of it.
 func (s *Shard) leaveFreed(v *CodeView, customer coupon.ID) {
 	for i := range s.refunds {
@@ -122,7 +136,9 @@ func (s *Shard) leaveFreed(v *CodeView, customer coupon.ID) {
 		if !b.isOf(v.Slot, v.Ordinal) {
 			continue
 		}
-		v.Used--
+		if !b.red.IsPast() {
+			v.Used--
+		}
 		v.Balance += b.credits()
 		if b.red.Customer != (coupon.ID{}) && s.lead(b.red.Customer) == customer && v.countedThen(&b.red) {
 			v.CustomerUses--
@@ -130,18 +146,18 @@ func (s *Shard) leaveFreed(v *CodeView, customer coupon.ID) {
 	}
 }
 
-// takesNoMore reports whether a code that stays takes no more money than it has taken.
+// takesNoMore reports whether a code that stays takes no more money than it has taken, and a use only if it has one.
 func (s *Shard) takesNoMore(p *Part) bool {
 	var discount, credits int64
-	stays := false
+	stays, used := false, false
 	for i := range s.refunds {
 		if b := &s.refunds[i]; b.isOf(p.Slot, p.Ordinal) {
-			stays = true
+			stays, used = true, used || !b.red.IsPast()
 			discount += b.discount()
 			credits += b.credits()
 		}
 	}
-	return stays && p.Applied <= discount && p.Gift <= credits
+	return stays && used != p.isPast() && p.Applied <= discount && p.Gift <= credits
 }
 
 // carry notes what the codes that stay go on taking, before it is given back with the rest.
@@ -151,7 +167,7 @@ func (s *Shard) carry(o *redemption) {
 		p := &o.Parts[i]
 		for k := range s.refunds {
 			b := &s.refunds[k]
-			if !b.isOf(p.Slot, p.Ordinal) {
+			if !b.goesOnAs(p) {
 				continue
 			}
 			carries := p.Keeps && len(p.Takes) == 0 && !b.red.CountsOrder()
@@ -188,9 +204,24 @@ func (s *Shard) chargeCarried(o *redemption, part int) {
 	}
 }
 
+// leavePaid notes what cards go on having paid in the past. No record takes that from them again, so it is not given back.
+func (s *Shard) leavePaid(o *redemption) {
+	for i := range o.Parts {
+		p := &o.Parts[i]
+		paid := p.Gift
+		for k := range s.refunds {
+			if b := &s.refunds[k]; p.isPast() && b.goesOnAs(p) {
+				b.stays = min(paid, b.credits())
+				paid -= b.stays
+			}
+		}
+	}
+}
+
 // giveAllBack writes a rollback of each redemption that is replaced, and reads the codes again. The stripes are held.
 func (s *Shard) giveAllBack(h *Header, o *redemption) {
 	s.carry(o)
+	s.leavePaid(o)
 	ids := make([]coupon.ID, 0, len(s.refunds)+1+len(o.Parts))
 	for i := range s.refunds {
 		ids = append(ids, coupon.ID{Slot: s.refunds[i].red.ID.Slot})
@@ -226,12 +257,14 @@ func (s *Shard) giveAllBack(h *Header, o *redemption) {
 
 // appendGoesOn says in the details of a redemption whose place it takes.
 func (s *Shard) appendGoesOn(details []byte, p *Part) []byte {
-	for i := range s.refunds {
-		if b := &s.refunds[i]; b.isOf(p.Slot, p.Ordinal) {
-			return AppendDetail(details, TagGoesOn, binary.LittleEndian.AppendUint64(nil, packID(b.red.ID)))
-		}
+	i := slices.IndexFunc(s.refunds, func(b refund) bool { return b.goesOnAs(p) })
+	if i < 0 { // it was of the past, if it was there
+		i = slices.IndexFunc(s.refunds, func(b refund) bool { return b.isOf(p.Slot, p.Ordinal) })
 	}
-	return details
+	if i < 0 {
+		return details
+	}
+	return AppendDetail(details, TagGoesOn, binary.LittleEndian.AppendUint64(nil, packID(s.refunds[i].red.ID)))
 }
 
 // writeSale writes the order as the shop has it from now on. The stripes are held.

@@ -68,6 +68,7 @@ type refund struct {
 	red    Record
 	amount int64
 	done   int64 // given back before
+	stays  int64 // of the credits: what the card goes on having paid in the past, see leavePaid
 	goods  bool  // only goods came back: the code stays used
 	over   bool  // nothing was left to give back
 }
@@ -90,7 +91,7 @@ func (b *refund) nothing() bool { return b.over || b.goods && b.amount == 0 }
 
 func (b *refund) credits() int64 {
 	if b.isGift() {
-		return b.amount
+		return b.amount - b.stays
 	}
 	return 0
 }
@@ -116,7 +117,7 @@ func (b *refund) stripesOf(stripes *stripeSet) {
 
 // refundable finds out what is left of a redemption and whether that may be given back.
 func (s *Shard) refundable(h *Header, q *Rollback, b *refund) coupon.Outcome {
-	b.done, b.over = 0, false
+	b.done, b.stays, b.over = 0, 0, false
 	f := s.newestReversal(KindRollback, q.Redemption)
 	if f == nil && len(q.Back) > 0 {
 		f = front(q.Back)

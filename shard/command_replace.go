@@ -16,6 +16,9 @@ import (
 // could be redeemed today. If a budget counts what its order costs, it has the takes of its budgets, and these alone are
 // asked. Parts of codes that stay have no Take of MeasureUses.
 //
+// A code of which all in Was is of the past Keeps only as a part of the past (TagPast), which takes nothing. Else it is asked
+// and counted like a new one.
+//
 // Order has a Name, which is that of the order of the shop, and reserves nothing. It may have no parts: then nothing is
 // redeemed any more.
 type Replace struct {
@@ -73,7 +76,10 @@ func decodeReplace(b []byte, r *Replace, order *Order, customer *Customer) error
 		return err
 	}
 	for i := range order.Parts {
-		order.Parts[i].Keeps = keeps>>i&1 != 0
+		p := &order.Parts[i]
+		if p.Keeps = keeps>>i&1 != 0; p.isPast() && (!p.Keeps || len(p.Takes) > 0) {
+			return fmt.Errorf("a redemption of the past takes something anew: %w", ErrFormat)
+		}
 	}
 	if len(sale) > 0 {
 		r.Sale = new(Sale)

@@ -11,7 +11,7 @@ import (
 //	replace o-1 a,applied=5 b,applied=3 was=r1+r2 keeps=a
 //
 // seen= is the record up to which the order was looked at; without it all was seen. sale= writes the order down, with
-// that amount.
+// that amount. past= names the codes that stay of the past.
 func (sc *script) replaceLine(a args) string {
 	number := a.names[0]
 	slot := sc.hash(number).Slot()
@@ -19,8 +19,13 @@ func (sc *script) replaceLine(a args) string {
 		Name: NameOf(sc.hash(number)), Customer: sc.customers[a.opts["customer"]], Details: AppendDetail(nil, TagOrderSource, []byte(number))}}
 	for _, word := range a.names[1:] {
 		p := sc.part(word)
-		p.Keeps = strings.Contains("+"+a.opts["keeps"]+"+", "+"+strings.Split(word, ",")[0]+"+")
-		p.Details = AppendDetail(nil, TagOrderSource, []byte(number))
+		among := func(list string) bool {
+			return strings.Contains("+"+a.opts[list]+"+", "+"+strings.Split(word, ",")[0]+"+")
+		}
+		p.Keeps, p.Details = among("keeps") || among("past"), AppendDetail(nil, TagOrderSource, []byte(number))
+		if among("past") {
+			p.Details = AppendPast(p.Details, 0)
+		}
 		q.Order.Parts = append(q.Order.Parts, p)
 	}
 	for name := range strings.SplitSeq(a.opts["was"], "+") {

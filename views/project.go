@@ -91,8 +91,8 @@ func spendClass(rec *shard.Record) class {
 	return classSpend
 }
 
-func backClass(red *shard.Record) class {
-	if red.Flags&shard.RecordIsGift != 0 {
+func backClass(back, red *shard.Record) class {
+	if red.Flags&shard.RecordIsGift != 0 && (!red.IsPast() || back.Gift != 0) { // else no card has got anything by it
 		return classGiftBack
 	}
 	return classBack
@@ -127,13 +127,16 @@ func (p *projector) redeem(rec *shard.Record) error {
 		}
 	}
 	p.scopes = countScopes(p.scopes[:0], rec)
-	again := int64(0)
-	if rec.GoesOnFrom() != (coupon.ID{}) { // its order was changed: it was counted then
-		again = 1
+	forCustomer, forAll, err := p.countedBefore(rec)
+	if err != nil {
+		return err
 	}
 	past := rec.IsPast()
 	for i, s := range p.scopes {
-		of := rec
+		of, again := rec, forAll
+		if i == 2 {
+			again = forCustomer
+		}
 		if past && i < 2 {
 			continue // it counts for its customer alone
 		} else if past {
@@ -156,7 +159,7 @@ func (p *projector) redeem(rec *shard.Record) error {
 		}
 	}
 	if !past {
-		if err := p.took(rec, again); err != nil {
+		if err := p.took(rec, forAll); err != nil {
 			return err
 		}
 	}
@@ -164,6 +167,21 @@ func (p *projector) redeem(rec *shard.Record) error {
 		return err
 	}
 	return p.cardMoved(rec)
+}
+
+// countedBefore is 1 where a redemption has the place of one that was counted before its order changed. One of the past was
+// for its customer alone.
+func (p *projector) countedBefore(rec *shard.Record) (forCustomer, forAll int64, err error) {
+	var before shard.Record
+	switch from := rec.GoesOnFrom(); {
+	case from == (coupon.ID{}):
+		return 0, 0, nil
+	case !p.src.Event(from, &before):
+		return 0, 0, fmt.Errorf("views: redemption %d has the place of one that the journal does not have", rec.Seq)
+	case before.IsPast():
+		return 1, 0, nil
+	}
+	return 1, 1, nil
 }
 
 // rollback appears wherever its redemption does, and marks that when nothing of
@@ -176,7 +194,7 @@ func (p *projector) rollback(rec *shard.Record) error {
 	end := rec.Flags&shard.RecordEnd != 0
 	p.scopes = scopesOf(p.scopes[:0], &red)
 	for _, s := range p.scopes {
-		if _, err := p.append(s, backClass(&red), entryOf(rec)); err != nil {
+		if _, err := p.append(s, backClass(rec, &red), entryOf(rec)); err != nil {
 			return err
 		}
 		if end {

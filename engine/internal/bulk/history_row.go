@@ -32,8 +32,8 @@ func (e *Bulk) historyRow(c *core.Call, row []byte) (r readRow, err error) {
 		}
 	}
 	r.do = func(ctx context.Context, c core.Call) error {
-		cancelled, err := e.writePastOrder(ctx, c, o)
-		if cancelled || err != nil {
+		over, err := e.writePastOrder(ctx, c, o)
+		if over || err != nil {
 			return err
 		}
 		return e.writePastCodes(ctx, c, o)
@@ -49,8 +49,8 @@ func customerOf(o *pastorders.Order) *wire.Customer {
 }
 
 // writePastOrder writes an order that is not there yet. One that is there may have been changed here: the file only says that
-// it was paid or cancelled since.
-func (e *Bulk) writePastOrder(ctx context.Context, c core.Call, o *pastorders.Order) (cancelled bool, err error) {
+// it was paid or cancelled since. over: the order is cancelled or was exchanged, so the codes of the file do not fit it.
+func (e *Bulk) writePastOrder(ctx context.Context, c core.Call, o *pastorders.Order) (over bool, err error) {
 	was, err := e.offers.FindOrder(ctx, &c, offers.ProjectOf(&c, e.core.Catalog.View()), o.Number)
 	if err != nil {
 		return false, err
@@ -63,12 +63,12 @@ func (e *Bulk) writePastOrder(ctx context.Context, c core.Call, o *pastorders.Or
 	case sale.IsCancelled():
 		return true, nil
 	case o.Status == wire.OrderCreated, o.Status != wire.OrderCanceled && sale.Counted().Orders > 0:
-		return false, nil
+		return was.WasChanged(), nil
 	}
 	if _, err = e.offers.PutOrder(ctx, c, req); errors.Is(err, core.ErrTried) {
 		err = nil
 	}
-	return o.Status == wire.OrderCanceled, err
+	return o.Status == wire.OrderCanceled || was.WasChanged(), err
 }
 
 // writePastCodes writes a redemption for each code that is known here, and names the others.

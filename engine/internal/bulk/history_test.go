@@ -133,6 +133,7 @@ func TestAnImportedOrderRefundsWhatWasPaid(t *testing.T) {
 		"one" + day + "10.00,94.90,a@x.example,code:ten|amount:10.00,," + wooGoods + "\n" +
 		"two" + day + "15.00,89.90,b@x.example,code:ten|amount:10.00;code:five|amount:5.00,," + wooGoods + "\n" +
 		"gone" + day + "15.00,89.90,c@x.example,code:ten|amount:10.00;code:gone|amount:5.00,," + wooGoods + "\n" +
+		"idle" + day + "0,104.90,h@x.example,code:ten|amount:0,," + wooGoods + "\n" +
 		"shipped" + day + "104.90,0.00,g@x.example,code:ten|amount:104.90,," + wooGoods + "\n" +
 		"card" + day + "10.00,74.90,d@x.example,code:ten|amount:10.00,," + wooGoods + card + "\n" +
 		"back" + day + "10.00,74.90,e@x.example,code:ten|amount:10.00,amount:18.00|reason:," + wooGoods + card + "\n")
@@ -149,6 +150,7 @@ func TestAnImportedOrderRefundsWhatWasPaid(t *testing.T) {
 	f("two", jacket, 5100)
 	f("two", others, 3890)
 	f("shipped", jacket, 0)
+	f("idle", `{"policy":"RECOMPUTE",`+jacket[1:], 6000)
 	for number, paid := range map[string]int64{"gone": 8990, "card": 7490} {
 		first, err := w.refund(number, jacket)
 		w.OK(err)
@@ -164,6 +166,53 @@ func TestAnImportedOrderRefundsWhatWasPaid(t *testing.T) {
 	}
 	w.Ledger("CARD", 2100)
 	w.Refused("TEN", `,"customer":{"source_id":"fay"}`+order50, wire.KeyQuantityExceeded)
+}
+
+// Without it an exchange of an old order refunds money that nobody has paid, or the file that is sent again undoes it.
+func TestAnImportedOrderIsExchanged(t *testing.T) {
+	w := newWorld(t, 1)
+	w.Create("TEN", oncePerOne)
+	w.Create("CARD", `{"gift":{"amount":100}}`)
+	const day, card = ",2025-03-01 09:00:00,completed,", "giftcard-name:CARD|used_balance:20"
+	const file = wooHeader +
+		"one" + day + "10.00,94.90,a@x.example,code:ten|amount:10.00,," + wooGoods + "\n" +
+		"gone" + day + "50.00,54.90,b@x.example,code:ten|amount:10.00;code:gone|amount:40.00,," + wooGoods + "\n" +
+		"card" + day + "10.00,74.90,c@x.example,code:ten|amount:10.00,," + wooGoods + card + "\n" +
+		"back" + day + "10.00,94.90,d@x.example,code:ten|amount:10.00,amount:36.00|reason:," + wooGoods + "\n"
+	w.history(file)
+	w.history("id,object,date,voucher_code,customer_source_id,order_amount,result\nr_1,redemption,2025-03-01T09:00:00.000Z,TEN,fay,1000,SUCCESS\n")
+	change := func(number, order string) (*wire.RedeemResponse, error) {
+		out := new(wire.RedeemResponse)
+		return out, w.Offers.ChangeOrder(t.Context(), w.Call, number, basetest.Decode[wire.OrderChange](w, `{"order":`+order+`}`), out)
+	}
+	f := func(number, order string, money, credits int64) {
+		t.Helper()
+		if out, err := change(number, order); err != nil || out.DifferenceDue.Value != money || out.CreditsDue.Value != credits {
+			t.Errorf("%s: %d and %d are due, want %d and %d: %v", number, out.DifferenceDue.Value, out.CreditsDue.Value, money, credits, err)
+		}
+	}
+	const coat, shirts, sock = `{"source_id":"coat","quantity":1,"price":6000}`, `{"source_id":"shirt","quantity":2,"price":2000}`, `{"source_id":"sock","quantity":1,"price":1000}`
+	for _, number := range []string{"one", "gone", "card"} {
+		f(number, `{"items":[`+coat+`,`+shirts+`]}`, 0, 0)
+	}
+	f("one", `{"items":[`+shirts+`]}`, -5400, 0) // as a return of the jacket
+	f("gone", `{"items":[`+sock+`]}`, -4941, 0)  // nine tenths of what she paid
+	f("card", `{"items":[`+sock+`]}`, -7490, -610)
+	f("back", `{"items":[`+coat+`],"amount":6890}`, 0, 0) // she has paid 58.90 by now
+	_, err := change("r_1", `{"amount":1200}`)
+	w.Wants(err, wire.KeyOrderRulesViolated)
+	w.PutOrder(`{"source_id":"r_1","amount":900}`)
+	f("r_1", `{"amount":1200}`, 300, 0)
+
+	w.Create("GONE", oncePerOne)
+	if rejects := w.history(file); rejects != nil || len(w.pastOrder("gone").Redemptions) != 1 || w.pastOrder("one").TotalAmount != 4090 {
+		t.Errorf("%v: %s", rejects, jsonOf(t, w.pastOrder("gone")))
+	}
+	w.Ledger("CARD", 710)
+	if got, err := w.refund("one", `{"items":[{"source_id":"shirt","quantity":2}],"rest":true}`); got != 4090 || err != nil {
+		t.Errorf("the rest refunds %d: %v", got, err)
+	}
+	w.Refused("TEN", byMail("a"), wire.KeyQuantityExceeded)
 }
 
 // Without it a cancelled old order keeps its code and the money of its card, or gives them back twice.

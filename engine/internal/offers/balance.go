@@ -198,6 +198,8 @@ func (e *Offers) TransactionOf(g *core.ShardGroup, rec *shard.Record) (wire.Tran
 		out.Type, operation = wire.PointsExpired, "AUTOMATIC"
 	case rec.Kind == shard.KindRedeem && rec.IsPast():
 		return out, false // the card came here with what was left
+	case rec.Kind == shard.KindRollback && rec.IsPast() && rec.Gift == 0:
+		return out, false // its order was changed, and the card has paid the same
 	case rec.Kind == shard.KindRedeem:
 		out.Type, operation = wire.CreditsRedemption, "AUTOMATIC"
 		out.Details.Redemption = &wire.IDRef{ID: e.knownID(rec)}

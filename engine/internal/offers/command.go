@@ -122,7 +122,7 @@ func (r *Redemption) recordSteps(q *shard.Order) error {
 		if r.req.Order != nil { // by which lists find it
 			p.use.Details = r.withOrderName(shard.AppendDetail(nil, shard.TagOrderSource, []byte(r.req.Order.SourceID)))
 		}
-		p.use.Details = p.withReward(r.withTier(shard.AppendLong(p.use.Details, shard.TagStep, promo.AppendStep(nil, &steps[i])), p))
+		p.use.Details = p.keepPast(p.withReward(r.withTier(shard.AppendLong(p.use.Details, shard.TagStep, promo.AppendStep(nil, &steps[i])), p)))
 	}
 	return nil
 }

@@ -217,6 +217,7 @@
 //	order_change_evaluate.go  which discounts stay after the change, and how much they are then
 //	order_change_lines.go     which lines of the changed order have these discounts
 //	order_change_next.go      what the customer and her gift cards pay or get back for the change
+//	order_change_past.go      what stays of redemptions from before the shop moved here
 //	cart.go                   the order of a request, as discounts read it
 //	gift_line.go              free items that a shop sends back as lines of the order
 //	in_currency.go            amounts in another currency than they would be taken in

@@ -21,7 +21,8 @@ import (
 //
 // The steps are those of a redemption (redeem.go), of a request that this file makes. Where a code stays with the order
 // order_change_evaluate.go says what it gives; order_change_base.go reads what the order is, and order_change_next.go
-// leads from the redemptions of then to those of now.
+// leads from the redemptions of then to those of now. order_change_past.go has what is different for a redemption from before
+// the shop moved here.
 
 // opChangeOrder is the operation of core/key.go.
 const opChangeOrder core.Operation = 26
@@ -49,7 +50,8 @@ type replacement struct {
 	writes *OrderChange // that
 
 	returned []returnedUnits
-	proposed bool // the log has the last word
+	before   priced // the order as it was
+	proposed bool   // the log has the last word
 }
 
 // ChangeOrder changes an order that codes were redeemed on: other lines, another amount, other codes. What the order has
@@ -246,12 +248,6 @@ func (x *replacement) mayChange(e *Offers, c *core.Call) error {
 	}
 	if len(x.was) == 0 {
 		return core.Refused(c, coupon.OrderRules, nothingStands)
-	}
-	for i := range x.order.Redemptions {
-		if r := &x.order.Redemptions[i]; r.Rec.IsPast() && r.Over == (Moment{}) {
-			return core.Fail(c, wire.KeyNotSupported, "What was redeemed on this order before you moved here took nothing here that another redemption could have in its place. "+
-				"Take goods back with a return, or roll it back and redeem again")
-		}
 	}
 	x.until = shard.AlwaysUntil
 	for i := range x.was {

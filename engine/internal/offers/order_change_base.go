@@ -27,6 +27,7 @@ type usedCode struct {
 	lines    []lineOff       // what it took off each line
 	ofOrder  bool            // a limit counts what the order costs: its budgets are asked anew
 	bound    bool            // the terms of then are not known: it takes no more than it did
+	past     bool            // it is from before the shop moved here, as is all that the order has of the code
 }
 
 // lineOff is what a code took off a line.
@@ -74,7 +75,7 @@ func (x *replacement) readUsed(e *Offers, c *core.Call) error {
 			if x.g != on.G {
 				return core.Fail(c, wire.KeyNotSupported, "The order has redeemed on several shards, which this version cannot change together")
 			}
-			one.ofOrder = one.rec.CountsOrder()
+			one.ofOrder, one.past = one.rec.CountsOrder(), one.rec.IsPast()
 			one.left = sold.left[k]
 			if one.first, one.since, err = FirstOf(on.G, &one.rec); err != nil {
 				return HistoryError(c, err)
@@ -150,11 +151,16 @@ func (x *replacement) compose(e *Offers, c *core.Call) error {
 	if x.returned, _, err = returnedLines(x.order); err != nil {
 		return HistoryError(c, err)
 	}
-	x.paid = max(shown.TotalAmount-shown.ReturnedAmount.Or(0)-rolledBack, 0)
-	was, err := x.base(shown.ReturnedAmount.Or(0) + saidAmount(&wire.Order{Items: gifts}))
+	told, untold, err := x.toldOfThePast(e, c)
+	if err != nil {
+		return err
+	}
+	x.paid = max(shown.TotalAmount-untold-shown.ReturnedAmount.Or(0)-rolledBack, 0)
+	was, err := x.base(told, shown.ReturnedAmount.Or(0)+saidAmount(&wire.Order{Items: gifts}))
 	if err != nil {
 		return HistoryError(c, err)
 	}
+	x.before = priced{was.Amount.Value, saidAmount(&wire.Order{Items: was.Items})}
 	if !x.order.IsNumbered() { // answers go on to say which order it is
 		was.ID = e.core.Secret.FormatID(coupon.PrefixOrder, x.order.ID)
 	}
@@ -220,8 +226,9 @@ func (x *replacement) rolledBack(e *Offers, lines []wire.OrderItemCalculated) (s
 	return sum, err
 }
 
-// base is the order as a request would say it, without the goods that came back.
-func (x *replacement) base(returned int64) (*wire.Order, error) {
+// base is the order as a request would say it, without the goods that came back. told has its lines and its amount, unless
+// it is nil.
+func (x *replacement) base(told *storedOrder, returned int64) (*wire.Order, error) {
 	var newest *storedOrder
 	for i := range x.order.Redemptions {
 		on := &x.order.Redemptions[i]
@@ -251,6 +258,9 @@ func (x *replacement) base(returned int64) (*wire.Order, error) {
 			return nil, err
 		}
 		out.Status, out.Currency, out.Metadata, out.Items, out.Amount = head.Status, head.Currency, head.Metadata, items, wire.Some(amount)
+	}
+	if told != nil {
+		out.Items, out.Amount = told.bought(), wire.Some(told.Order.Amount)
 	}
 	return out, x.order.leaveReturned(out, returned)
 }

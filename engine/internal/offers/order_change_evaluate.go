@@ -33,7 +33,9 @@ func (r *Redemption) leaveReplaced() {
 			})
 			r.leaveMeters(p, &w.rec, back, counted)
 			if v := &p.Look.View; v.Found && w.isOf(v.Slot, v.Ordinal) {
-				r.leaveCode(v, &w.rec, back)
+				if r.leaveCode(v, &w.rec, back); w.past && w.isCard() {
+					v.Balance += w.left // which only a change gives back
+				}
 				p.stay(w)
 			}
 		}
@@ -45,7 +47,7 @@ func (p *part) stay(w *usedCode) {
 	if p.was != nil {
 		p.was.left += w.left
 		p.was.addLines(w.lines)
-		p.was.ofOrder = p.was.ofOrder || w.ofOrder
+		p.was.ofOrder, p.was.past = p.was.ofOrder || w.ofOrder, p.was.past && w.past
 		return
 	}
 	was := *w
@@ -95,6 +97,20 @@ func (r *Redemption) applyAgain(p *part) {
 
 // discountAgain takes off what the code gives the order as it is now.
 func (r *Redemption) discountAgain(p *part) {
+	if p.was.past {
+		r.discountAsInThePast(p)
+	} else {
+		r.discountByTerms(p)
+	}
+	if r.isSold {
+		if p.facts.Evaluated = r.asGiven(p); p.facts.Evaluated != coupon.OK {
+			return
+		}
+	}
+	p.fillStep(r.lastStep())
+}
+
+func (r *Redemption) discountByTerms(p *part) {
 	r.followExchanges(p)
 	r.spareAdded(p)
 	d, ok := r.discountOf(p)
@@ -108,12 +124,6 @@ func (r *Redemption) discountAgain(p *part) {
 	if !ok || !r.meetsAgain(p) || r.stack.DiscountAtMost(d, most, r.offBefore(p)) != coupon.OK {
 		r.stack.Nothing(p.discount)
 	}
-	if r.isSold {
-		if p.facts.Evaluated = r.asGiven(p); p.facts.Evaluated != coupon.OK {
-			return
-		}
-	}
-	p.fillStep(r.lastStep())
 }
 
 func (p *part) fillStep(step *promo.Step) { p.use.Discount, p.use.Applied = step.Order, step.Taken() }
@@ -151,9 +161,10 @@ func (r *Redemption) meetsAgain(p *part) bool {
 }
 
 // keepOrTakeMore decides whether the code stays as it was counted, or takes more and is asked what every code is asked.
-// Its use is counted where it was in both cases. steps are those before its own, which a card that is refused does not have.
+// Its use is counted where it was in both cases, but one of the past was not counted: it needs a use to take more. steps are
+// those before its own, which a card that is refused does not have.
 func (r *Redemption) keepOrTakeMore(p *part, steps int) {
-	ofOrder := p.countsOrder(false) || p.was.ofOrder
+	ofOrder := !p.was.past && (p.countsOrder(false) || p.was.ofOrder)
 	hasStep := len(r.stack.Steps()) > steps
 	if took := p.use.Applied + p.use.Gift; hasStep && took <= p.was.left && !ofOrder && p.facts.Evaluated == coupon.OK {
 		p.keep()
@@ -162,7 +173,7 @@ func (r *Redemption) keepOrTakeMore(p *part, steps int) {
 	var takes []shard.Take
 	var found []shard.MeterView
 	for i := range p.takes {
-		if p.takes[i].Measure == shard.MeasureUses {
+		if p.takes[i].Measure == shard.MeasureUses && !p.was.past {
 			continue
 		}
 		one := p.meters[i]

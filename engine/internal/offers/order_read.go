@@ -296,7 +296,7 @@ func (e *Offers) nameOrder(o *ShopOrder, out *wire.OrderCalculated) error {
 	if ok, err := Event(e.core.ShardOf(o.ID.Slot), o.ID, &begun); !ok {
 		return errors.Join(node.ErrHistory, err)
 	}
-	out.CreatedAt = wire.Time(HappenedAt(&begun))
+	out.CreatedAt, out.Past = wire.Time(HappenedAt(&begun)), o.IsPast() // which the record of a change does not say
 	customer := coupon.ID{}
 	for i := range o.Redemptions {
 		if customer == (coupon.ID{}) {

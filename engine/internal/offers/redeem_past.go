@@ -79,10 +79,7 @@ func (r *Redemption) discountPast(p *part) error {
 	if off > r.stack.Result().Amount {
 		return core.Field(r.C, wire.KeyInvalidPayload, "order.discount_amount", "is more than the order cost")
 	}
-	var goods promo.Goods
-	r.stack.Goods(&goods, nil)
-	ofGoods := EvaluationOf(r.project) == wire.EvaluationOfGoods && off <= goods.Left // else it was off the shipping, too
-	p.own = promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: off, OfGoods: ofGoods}
+	p.own = r.pastDiscount(off)
 	if off == 0 {
 		r.stack.Nothing(&p.own)
 		return nil
@@ -92,6 +89,15 @@ func (r *Redemption) discountPast(p *part) error {
 	}
 	p.use.Discount, p.use.Applied = r.lastStep().Order, r.lastStep().Taken()
 	return nil
+}
+
+// pastDiscount stands for terms of which nothing is known but what they took off. One that took nothing still needs
+// an amount: a discount without one cannot be read again.
+func (r *Redemption) pastDiscount(off int64) promo.Discount {
+	var goods promo.Goods
+	r.stack.Goods(&goods, nil)
+	ofGoods := EvaluationOf(r.project) == wire.EvaluationOfGoods && off <= goods.Left // else it was off the shipping, too
+	return promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(off, 1), OfGoods: ofGoods}
 }
 
 // paidPast notes what the card has paid, by the word of who may give money.

@@ -308,5 +308,8 @@ func TestAChangedOrderStaysOfThePast(t *testing.T) {
 		t.Errorf("%s", jsonOf(t, o))
 	}
 	w.Redeem("TEN", oldOrder("older", 2000, 200)+inThePast)
-	w.Wants(change("older"), wire.KeyNotSupported)
+	w.OK(change("older"))
+	if o, err = w.Offers.Order(t.Context(), w.Call, "older"); err != nil || !o.Past || o.TotalAmount != 2800 {
+		t.Errorf("%v: %s", err, jsonOf(t, o))
+	}
 }

@@ -52,7 +52,7 @@ export const counter: Record<string, string> = {
   'The order has redeemed on several shards, which this version cannot change together': 'Die Bestellung hat auf mehreren Shards eingelöst, die sich nicht zusammen ändern lassen',
   'The order is on another shard than what it has redeemed, and this version changes only what is on one shard together': 'Die Bestellung liegt auf einem anderen Shard als ihre Codes und lässt sich nicht mit ihnen zusammen ändern',
   'lives on another shard than what the order has redeemed, and this version uses only what is on one shard together': 'liegt auf einem anderen Shard als die Codes der Bestellung und geht nicht mit ihnen zusammen',
-  'What was redeemed on this order before you moved here took nothing here that another redemption could have in its place. Take goods back with a return, or roll it back and redeem again': 'Diese Bestellung ist von vor Ihrem Umzug, und ihre Codes lassen sich nicht tauschen. Nehmen Sie Ware zurück, oder nehmen Sie die Einlösung zurück, und lösen Sie neu ein',
+  'The history does not say what was paid for the order. Write that down as its amount with PUT /v1/orders/{id}, then change it': 'Die Daten von vor Ihrem Umzug sagen nicht, was für diese Bestellung bezahlt wurde. Tragen Sie das als ihren Betrag ein (PUT /v1/orders/{id}), und ändern Sie sie dann',
   'is {} by now: nothing was changed': 'ist inzwischen {1}: Nichts wurde geändert',
   'must be from 0 to {}, the quantity of the line': 'muss von 0 bis {1} sein, so viele hat die Bestellung',
   'It is done, and its gift cards may not have ended yet; ask again with the same key: {}': 'Es ist getan, aber die Geschenkkarten der Bestellung gelten vielleicht noch; versuchen Sie es noch einmal: {1}',
