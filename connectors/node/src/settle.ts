@@ -213,7 +213,10 @@ function cardsOf(order: Order): CardDue[] {
 
 /** Goods may come back before the card has its refund. No card pays more than an order costs, so a redemption adds this, and `write` takes it off. */
 function overpaid(order: Order, sale: Sale): Minor {
-  return Math.max(0, sum([...sale.given, ...cardsOf(order)].map((taken) => taken.amount)) - sale.amount)
+  const codes = sum(sale.given.map((given) => given.amount))
+  const over = Math.max(0, codes + sum(cardsOf(order).map((card) => card.amount)) - sale.amount)
+  // Scrip ignores an amount that is written down if it is exactly what the codes have left to pay.
+  return over > 0 && over === codes ? over + 1 : over
 }
 
 function basketOf(order: Order): Basket {

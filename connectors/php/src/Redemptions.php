@@ -22,7 +22,9 @@ final class Redemptions
         $this->sale = Sale::kept($order);
         $this->cards = self::cardsOf($order);
         // Goods may come back before the card has its refund. No card pays more than an order costs, so a redemption says too much.
-        $this->amount = max($this->sale->amount, $this->sale->discount() + array_sum(array_column($this->cards, 'amount')));
+        $over = max(0, $this->sale->discount() + array_sum(array_column($this->cards, 'amount')) - $this->sale->amount);
+        // Scrip ignores an amount that is written down if it is exactly what the codes have left to pay.
+        $this->amount = $this->sale->amount + ($over > 0 && $over === $this->sale->discount() ? $over + 1 : $over);
         $sold = Sale::sold($order);
         $lines = array_map(static fn (array $item): array => array_diff_key($item, ['product' => 0, 'metadata' => 0]), $sold->items);
         $this->basket = [
