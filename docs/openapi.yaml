@@ -12579,7 +12579,7 @@ components:
         rollbacks: {type: integer, format: int64}
         discount_back_amount: {type: integer, format: int64}
         gift_back_amount: {type: integer, format: int64}
-        cards_canceled: {type: integer, format: int64}
+        cards_canceled: {type: integer, format: int64, description: 'Sold cards that came back with a return, or whose order was cancelled or written without them.'}
         canceled_amount: {type: integer, format: int64}
     BranchList:
       type: object

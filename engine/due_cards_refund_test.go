@@ -274,3 +274,29 @@ func TestACardThatCameBackStaysAway(t *testing.T) {
 	w.ok(err)
 	same(t, "the notice", o.Notice, "")
 }
+
+// Without it a branch seems to hold money that it has paid back, or pays it back twice when the order is cancelled, too.
+func TestACardThatComesBackIsUndoneOnceInTheSumsOfADay(t *testing.T) {
+	w, _ := cardShop(t, 1)
+	f := func(want string) {
+		t.Helper()
+		sums, err := w.DaySums(t.Context(), w.c, "")
+		w.ok(err)
+		all := sums.Total[0]
+		same(t, "cards sold and undone", fmt.Sprint(all.CardsSold, all.SoldAmount, all.CardsCanceled, all.CanceledAmount), want)
+	}
+	red := w.paidWithCode("17", someTea, present(3, 5000, ""), present(1, 3000, ""))
+	w.comesBack(w.c, red, `{"items":[{"line":0}]}`)
+	f("4 18000 0 0")
+	w.comesBack(w.c, red, `{"items":[{"line":1}]}`)
+	f("4 18000 1 5000")
+	w.writeOrder(bobs("17", "PAID", present(2, 5000, ""), present(1, 3000, "")))
+	f("4 18000 1 5000")
+	w.writeOrder(bobs("17", "PAID", present(2, 5000, ""))) // written down before it comes back
+	w.comesBack(w.c, red, `{"items":[{"line":2}]}`)
+	f("4 18000 2 8000")
+	w.comesBack(w.c, red, `{"items":[{"line":1}]}`)
+	f("4 18000 3 13000")
+	w.writeOrder(bobs("17", "CANCELED", present(2, 5000, "")))
+	f("4 18000 4 18000")
+}

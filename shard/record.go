@@ -297,6 +297,8 @@ const (
 	TagCards         Tag = 55 // of a sale: the gift cards that the order has sold, see SoldCard
 	TagAdded         Tag = 63 // of a redemption of one code alone: what the free units cost that it has put into the order, a uvarint
 	TagDeed          Tag = 56 // of a message that the server gave itself: what it has done, see Deed
+	TagCardsBack     Tag = 64 // of a return: the sold gift cards that end by it, see CardsBack
+	TagCameBack      Tag = 65 // of a sale: the numbers of its cards that returns have ended, a byte each
 	TagSpot          Tag = 70 // of what was redeemed, given back or sold in a branch: see Spot
 )
 

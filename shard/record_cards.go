@@ -63,3 +63,31 @@ func (r *Record) Cards() (cards []SoldCard, err error) {
 	err = cardFields(reading(DetailOf(r.Details, TagCards)), &cards).end()
 	return cards, err
 }
+
+// CardsBack are the sold gift cards that end by a return: how many, and for how much they were sold.
+type CardsBack struct {
+	Count, Amount int64
+	Currency      uint32
+}
+
+func (b *CardsBack) fields(c *coder) *coder {
+	c.varint(&b.Count, &b.Amount)
+	c.u32(&b.Currency)
+	return c
+}
+
+// AppendCardsBack appends the field to the details of a return; nothing for no card.
+func AppendCardsBack(details []byte, back CardsBack) []byte {
+	if back.Count == 0 {
+		return details
+	}
+	return AppendDetail(details, TagCardsBack, back.fields(writing(nil)).out)
+}
+
+// CardsBack reads the field of a return.
+func (r *Record) CardsBack() (back CardsBack, err error) {
+	if r.Kind == KindReturn && HasField(r.Details, TagCardsBack) {
+		err = back.fields(reading(DetailOf(r.Details, TagCardsBack))).end()
+	}
+	return back, err
+}

@@ -31,6 +31,8 @@ func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
 		return p.campaign(rec)
 	case shard.KindSale:
 		return true, p.sale(rec)
+	case shard.KindReturn:
+		return true, p.returnedCards(rec)
 	case shard.KindHappening:
 		return true, p.happening(rec)
 	}

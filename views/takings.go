@@ -3,6 +3,7 @@ package views
 import (
 	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/binread"
@@ -117,13 +118,28 @@ func (p *projector) soldCards(rec *shard.Record, order scope, known int64) error
 		return err
 	}
 	t, err := p.takingsAt(rec, rec.Currency)
+	cameBack := shard.DetailOf(rec.Details, shard.TagCameBack)
 	for n := 0; err == nil && n < len(now); n++ {
 		switch stood := n < len(was) && !was[n].Ended; {
+		case slices.Contains(cameBack, byte(n)): // returnedCards has counted it
 		case !stood && !now[n].Ended:
 			t.CardsSold, t.Sold = t.CardsSold+1, t.Sold+now[n].Amount
 		case stood && now[n].Ended:
 			t.CardsEnded, t.Unsold = t.CardsEnded+1, t.Unsold+now[n].Amount
 		}
+	}
+	return err
+}
+
+// returnedCards counts the sold gift cards that end by a return.
+func (p *projector) returnedCards(rec *shard.Record) error {
+	back, err := rec.CardsBack()
+	if err != nil || back.Count == 0 {
+		return err
+	}
+	t, err := p.takingsAt(rec, uint16(back.Currency))
+	if err == nil {
+		t.CardsEnded, t.Unsold = t.CardsEnded+back.Count, t.Unsold+back.Amount
 	}
 	return err
 }

@@ -285,8 +285,8 @@ func (e *Offers) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderChange, 
 	if was.Sale != nil {
 		sale.Details = shard.AppendBefore(sale.Details, was.Sale.Counted())
 	}
-	sale.Details = shard.AppendCards(sale.Details, cards)
-	return sale, nil
+	sale.Details, err = e.appendCameBack(shard.AppendCards(sale.Details, cards), was)
+	return sale, OrNil(c, err)
 }
 
 // newMetadata are the lines of a request, without metadata that a line of the order had before: a

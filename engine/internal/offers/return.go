@@ -221,7 +221,11 @@ func (r *GoodsReturn) Command() (*shard.Reversal, error) {
 	if HasText(r.Req.Metadata) {
 		q.Details = r.E.EncryptTexts(shard.KindReturn, q.Project, s.parent.Customer, q.Details, coupon.TailBytesMax)
 	}
-	q.Details = s.appendWhole((&returned{policy, before, sum}).append(q.Details))
+	cards, err := r.cardsBack(units)
+	if err != nil {
+		return nil, HistoryError(c, err)
+	}
+	q.Details = shard.AppendCardsBack(s.appendWhole((&returned{policy, before, sum}).append(q.Details)), cards)
 	return q, r.lookBack(q, back.Steps)
 }
 

@@ -38,6 +38,15 @@ func (e *Offers) beginEnding(o *ShopOrder) (*ending, error) {
 
 // CardsOf lists the gift cards that an order has sold, as it is now.
 func (e *Offers) CardsOf(o *ShopOrder) ([]shard.SoldCard, error) {
+	n, err := e.afterReturns(o)
+	if n == nil {
+		return nil, err
+	}
+	return n.cards, nil
+}
+
+// afterReturns is nil for an order without cards.
+func (e *Offers) afterReturns(o *ShopOrder) (*ending, error) {
 	n, err := e.beginEnding(o)
 	if n == nil {
 		return nil, err
@@ -49,7 +58,46 @@ func (e *Offers) CardsOf(o *ShopOrder) ([]shard.SoldCard, error) {
 	for i := range returned {
 		n.endReturned(&returned[i])
 	}
-	return n.cards, nil
+	return n, nil
+}
+
+// appendCameBack has the next record of an order say which of its cards came back: the sums of a day have undone them.
+// Who has sold a card has the version that knows the field.
+func (e *Offers) appendCameBack(details []byte, was *ShopOrder) ([]byte, error) {
+	n, err := e.afterReturns(was)
+	if n == nil {
+		return details, err
+	}
+	var numbers []byte
+	for k := range n.cards {
+		if n.counted[k] {
+			numbers = append(numbers, byte(k)) // coupon.SoldCardsMax fits
+		}
+	}
+	return shard.AppendDetail(details, shard.TagCameBack, numbers), nil
+}
+
+// cardsBack are the gift cards that end if units come back now.
+func (r *GoodsReturn) cardsBack(units []int64) (back shard.CardsBack, err error) {
+	if r.order == nil {
+		return back, nil
+	}
+	n, err := r.E.afterReturns(r.order)
+	if n == nil {
+		return back, err
+	}
+	was := slices.Clone(n.cards)
+	for i := range min(len(units), len(r.Sold.items)) {
+		if units[i] == 0 {
+			continue
+		}
+		for _, k := range n.endReturned(&returnedUnits{&r.Sold.Order.Items[i], units[i], i, r.Sold}) {
+			if !was[k].Ended {
+				back.Count, back.Amount, back.Currency = back.Count+1, back.Amount+was[k].Amount, uint32(r.order.Sale.Currency)
+			}
+		}
+	}
+	return back, nil
 }
 
 // endReturned ends a card for each unit that came back, and says which. Where the shop has written the order down without
