@@ -188,6 +188,12 @@ func TestWhatNeverWaits(t *testing.T) {
 	f(post, "/v1/campaigns/{DRAFT}/vouchers?vouchers_count=9", `{}`)
 	f(post, "/v1/campaigns/{RUNS}/vouchers?vouchers_count=3", `{}`)
 	f(post, "/v1/vouchers/bulk/matching", `{"campaign_id":"{RUNS}","change":{"active":false}}`)
+	f(post, "/v1/branches", `{"name":"Harbour","source_id":"harbour"}`)
+	f(post, "/v1/branches", `{"name":"City","source_id":"city"}`)
+	f(put, "/v1/campaigns/{RUNS}", `{"branch_ids":["harbour","city"]}`)
+	f(put, "/v1/campaigns/{RUNS}", `{"branch_ids":["city"]}`)
+	n.want(403, "first", put, "/v1/campaigns/{RUNS}", `{"branch_ids":["harbour"]}`)
+	n.want(403, "first", put, "/v1/campaigns/{RUNS}", `{"branch_ids":null}`)
 	f(post, "/v1/campaigns/{RUNS}/disable", ``)
 	f(put, "/v1/project", `{"releases":{"card_above":0}}`)
 	n.has(n.want(200, "olga", get, "/v1/requests", ""), `"data":[]`)
@@ -243,12 +249,44 @@ func TestWhatIsReleasedIsWhatWasShown(t *testing.T) {
 	n.want(409, "olga", post, withdrawn+"/release", "")
 }
 
+// Without it who releases reads "893 codes", and not what becomes of which.
+func TestARequestSaysWhatItDoes(t *testing.T) {
+	const matching = "/v1/vouchers/bulk/matching"
+	n := startTeam(t, allReleases)
+	f := func(path, body string, parts ...string) (request string) {
+		t.Helper()
+		request = n.asks("ravi", post, path, body)
+		n.has(n.want(200, "olga", get, request, ""), parts...)
+		return request
+	}
+	f(matching, `{"search":"RUNS-000","change":{"redemption":{"quantity":2}}}`, `"name":"Runs"`, `{"field":"search","after":"RUNS…"}`, `"after":{"quantity":2}`)
+	n.ids["OFF"] = n.field(n.want(200, "ravi", post, matching, `{"all":true,"change":{"active":false}}`), "async_action_id")
+	await.Until(t, "the codes are off", func() bool {
+		return n.field(n.want(200, "ravi", get, "/v1/async-actions/{OFF}", ""), "status") == "DONE"
+	})
+	undo := f("/v1/async-actions/{OFF}/undo", ``, `{"field":"active","after":true}`, `{"field":"undoes","after":true}`,
+		`{"field":"campaigns","after":["Runs"]}`, `{"field":"without_campaign","after":true}`, `{"field":"gift_cards","after":1}`)
+	n.has(n.want(200, "olga", post, undo+"/release", ""), `"status":"done"`)
+
+	f("/v1/campaigns/{DRAFT}/enable", ``, `{"field":"active","after":true}`)
+	n.want(200, "ravi", post, "/v1/campaigns/{RUNS}/disable", ``)
+	n.want(200, "olga", post, f("/v1/campaigns/{RUNS}/enable", ``, `{"field":"active","before":false,"after":true}`)+"/release", "")
+	n.has(n.want(200, "olga", get, "/staff/v1/audit?event=campaign.enabled&limit=1", ""), `{"field":"released_by","after":"olga@shop.example"}`)
+	log := n.want(200, "olga", get, "/staff/v1/audit?event=request&limit=2", "")
+	if n.has(log, `"resource_name":"Runs"`); strings.Contains(log, "decided_at") || strings.Contains(log, "subject") {
+		t.Errorf("the audit log has %s", log)
+	}
+}
+
 // Without it a shop of one person locks itself out, or one whose second person has left.
 func TestReleasesTakeTwo(t *testing.T) {
 	n := startTeam(t, allReleases)
 	n.want(400, "olga", put, "/v1/project", `{"releases":{"card_above":-1}}`)
 	n.want(403, "olga", put, "/v1/project", `{"releases":null}`)
+	his := n.asks("ravi", post, "/v1/campaigns/{DRAFT}/enable", ``)
 	n.want(200, "olga", put, "/staff/v1/members/{ravi}", `{"disabled":true}`)
+	n.has(n.want(200, "olga", get, his, ""), `"status":"failed"`, `"may_decide":false`, "no access any more")
+	n.has(n.want(409, "olga", post, his+"/release", ""), "no access any more")
 	n.has(n.want(403, "olga", post, "/v1/campaigns/{DRAFT}/enable", ``, wire.HeaderAsk, "x"), "Nobody else")
 	n.has(n.want(200, "olga", put, "/v1/project", `{"releases":null}`), `"campaigns":false`, `"card_above":null`)
 	n.has(n.want(400, "olga", put, "/v1/project", `{"releases":{"campaigns":true}}`), "two owners or admins")

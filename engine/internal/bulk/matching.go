@@ -72,7 +72,7 @@ func (e *Bulk) ChangeMatching(ctx context.Context, c core.Call, req *wire.Matchi
 	if req.Delete {
 		kind = wire.AsyncVouchersMatchingDelete
 	}
-	accepted, err := e.putRows(ctx, &c, kind, req, func(to io.Writer) (int64, error) {
+	accepted, err := e.putRows(ctx, &c, kind, req, &m.many, func(to io.Writer) (int64, error) {
 		found, err := m.writeTo(ctx, to)
 		switch {
 		case err != nil:
@@ -101,8 +101,8 @@ func (e *Bulk) ChangeMatching(ctx context.Context, c core.Call, req *wire.Matchi
 }
 
 // putRows has a job go through rows that write makes, once it is woken. What write refuses stands, unless the same
-// request was carried out before.
-func (e *Bulk) putRows(ctx context.Context, c *core.Call, kind string, said any, write func(io.Writer) (int64, error)) (*wire.Accepted, error) {
+// request was carried out before. write adds each code to many.
+func (e *Bulk) putRows(ctx context.Context, c *core.Call, kind string, said any, many *offers.ManyCodes, write func(io.Writer) (int64, error)) (*wire.Accepted, error) {
 	list, into := io.Pipe()
 	written := make(chan struct{})
 	var total int64
@@ -130,8 +130,8 @@ func (e *Bulk) putRows(ctx context.Context, c *core.Call, kind string, said any,
 	if put.Params, err = how.Encode(); err != nil {
 		return nil, core.AsWire(c, err)
 	}
-	if change, _ := said.(*wire.MatchingChange); refusal == nil { // nil takes one back
-		refusal = e.offers.MayChangeMany(c, put, change)
+	if refusal == nil {
+		refusal = e.offers.MayChangeMany(c, put, many)
 	}
 	reply, err := e.putJob(ctx, c, refusal, said, nil, put)
 	e.discardUnused(name, &reply, err)
@@ -149,6 +149,7 @@ type matching struct {
 	req   *wire.MatchingChange
 	set   wire.CodeFields
 	query offers.VoucherQuery
+	many  offers.ManyCodes
 	count int64            // of the codes that change
 	owed  map[string]int64 // what is on them, by currency
 }
@@ -199,7 +200,7 @@ func (m *matching) writeTo(ctx context.Context, to io.Writer) (*wire.MatchingPre
 		return nil, core.AsWire(m.c, err)
 	}
 	found, sum, c := &wire.MatchingPreview{Object: "matching_preview"}, sha256.New(), *m.c
-	m.count, m.owed = 0, map[string]int64{}
+	m.count, m.owed, m.many = 0, map[string]int64{}, offers.ManyCodes{Asked: m.req}
 	for q := m.query; ; {
 		list, err := m.e.offers.Vouchers(ctx, c, q)
 		if err != nil {
@@ -250,6 +251,7 @@ func (m *matching) add(v *wire.Voucher, found *wire.MatchingPreview, sum hash.Ha
 	}
 	found.Changed++
 	m.count++
+	m.many.Add(&l.View, row.Set)
 	if l.View.IsGift && l.View.Balance > 0 {
 		found.WithBalance++
 		m.owed[coupon.Currency(l.View.Currency).String()] += l.View.Balance
@@ -350,7 +352,9 @@ func (e *Bulk) undoMatching(ctx context.Context, c *core.Call, job *catalog.Job)
 		}
 	}
 	defer e.Jobs.wake()
-	return e.putRows(ctx, c, wire.AsyncVouchersMatching, struct{ Undo string }{job.ID}, func(to io.Writer) (n int64, err error) {
+	var many offers.ManyCodes
+	p := offers.ProjectOf(c, e.core.Catalog.View())
+	return e.putRows(ctx, c, wire.AsyncVouchersMatching, struct{ Undo string }{job.ID}, &many, func(to io.Writer) (n int64, err error) {
 		out := csv.NewWriter(to)
 		if err := out.Write(matchingHeader); err != nil {
 			return 0, err
@@ -361,6 +365,11 @@ func (e *Bulk) undoMatching(ctx context.Context, c *core.Call, job *catalog.Job)
 			}
 			if err := e.offers.MayRestoreCard(c, row.Cells[0], row.Cells[3]); err != nil {
 				return err
+			}
+			var l shard.Look
+			r := e.offers.Resolve(p, row.Cells[0], nil)
+			if r.Look(&l); l.View.Found {
+				many.Add(&l.View, row.Cells[3])
 			}
 			n++
 			return out.Write([]string{row.Cells[0], row.Cells[1], row.Cells[3], row.Cells[2]})

@@ -120,6 +120,7 @@
 //	giving_cards.go           who may make, change or hand out cards that have money or points
 //	release.go                which changes need a second person
 //	release_campaign.go       which changes of campaigns do
+//	release_many.go           what a change of many codes does, and to which
 //	kept.go                   codes that are kept for a file
 //
 // Campaigns and their promotions:

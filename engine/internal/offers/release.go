@@ -252,24 +252,6 @@ func (e *Offers) MayImport(c *core.Call, kind string, file *Imported) error {
 // namesShownMax keeps a request within what a document holds.
 const namesShownMax = 20
 
-// MayChangeMany is mayWithoutRelease for one change of all codes of a list, which digest tells from others. To switch them off never waits.
-func (e *Offers) MayChangeMany(c *core.Call, b *catalog.PutJob, req *wire.MatchingChange) error {
-	rules, looks := e.releasesFor(c)
-	if !looks || req != nil && req.Change == (wire.CodeFields{Active: wire.Some(false)}) {
-		return nil
-	}
-	v := e.core.Catalog.View()
-	n := jobNeed(v, b.Project, nil, b.Kind, b.Total)
-	if n.Basis = hex.EncodeToString(b.Digest[:]); req != nil {
-		if m, ok := v.CampaignByRef(b.Project, req.CampaignID); ok {
-			n.About = NeedAbout(v, m).About
-		}
-		n.Changes = append(n.Changes, fieldChanges(nil, FieldsOfJSON([]byte(textOf(&req.Change))))...)
-	}
-	withCards(n, rules, nil, 0, 0)
-	return e.mayWithoutRelease(c, n)
-}
-
 // mayMakeCard is mayWithoutRelease for one new code.
 func (e *Offers) mayMakeCard(c *core.Call, p *catalog.Project, m *catalog.Campaign, req *wire.VoucherCreate) error {
 	rules, looks := e.releasesFor(c)

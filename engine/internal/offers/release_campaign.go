@@ -105,6 +105,9 @@ func (e *Offers) needOfCampaign(v catalog.View, rules catalog.Releases, old, now
 	before, limits := e.campaignFields(v, was), was.Limits
 	if starts || old == nil { // all of it is shown
 		before, n.Codes = nil, e.codesToBe(v, now)
+		if !was.Draft { // it goes on after a pause
+			before = map[string]json.RawMessage{"active": json.RawMessage("false")}
+		}
 		if now.Voucher.Type == wire.VoucherGift {
 			n.Money = timesAtMost(now.Voucher.GiftAmount, n.Codes)
 		}
@@ -170,7 +173,7 @@ func raisesBudget(was, now []catalog.Limit, from int64) bool {
 func givesMore(v catalog.View, was, now *catalog.Campaign, butBudgets bool) bool {
 	gives := func(m *catalog.Campaign) *giving {
 		g := &giving{claimable: m.Claimable, from: m.Start, until: m.End, sum: m.Voucher.GiftAmount,
-			terms: textOf([]any{m.Type, m.Voucher.Discount, m.Voucher.Currency, m.Voucher.GiftEffect, m.Schedule, m.TimeZone, m.PublishedFor, m.Branches})}
+			terms: textOf([]any{m.Type, m.Voucher.Discount, m.Voucher.Currency, m.Voucher.GiftEffect, m.Schedule, m.TimeZone, m.PublishedFor})}
 		for i := range m.Rules {
 			g.rules = append(g.rules, v.ValidationRule(m.Rules[i].Rule).ID)
 		}
@@ -180,8 +183,9 @@ func givesMore(v catalog.View, was, now *catalog.Campaign, butBudgets bool) bool
 	own := slices.ContainsFunc(now.Limits, func(l catalog.Limit) bool { // it takes the place of the number for all branches
 		return l.Scope == wire.ScopePerBranch && l.Identifier != "" && sameLimit(was.Limits, l) == nil && !(butBudgets && isBudget(&l))
 	})
+	elsewhere := len(was.Branches) > 0 && (len(now.Branches) == 0 || slices.ContainsFunc(now.Branches, func(id string) bool { return !slices.Contains(was.Branches, id) }))
 	a, b := &was.Voucher, &now.Voucher
-	return own || gives(now).exceeds(gives(was)) || more(a.Quantity, b.Quantity, catalog.Unlimited) || more(a.PerCustomer, b.PerCustomer, 0) ||
+	return own || elsewhere || gives(now).exceeds(gives(was)) || more(a.Quantity, b.Quantity, catalog.Unlimited) || more(a.PerCustomer, b.PerCustomer, 0) ||
 		a.HolderOnly && !b.HolderOnly || was.JoinOnce && !now.JoinOnce || slices.ContainsFunc(was.Limits, func(l catalog.Limit) bool {
 		after := sameLimit(now.Limits, l)
 		return !(butBudgets && isBudget(&l)) && (after == nil || after.Most > l.Most)

@@ -38,14 +38,16 @@ func (e *People) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.Li
 	own := c.Caller.Staff != 0 && !c.Caller.Staff.May(staff.Audit, staff.Read)
 	me, limit := e.core.Actor(&c), offers.SizeOf(offers.Page{Limit: q.Limit})
 	out := offers.EmptyList[wire.AuditEntry](wire.ListData)
-	v := e.core.Catalog.View()
+	v, releasers := e.core.Catalog.View(), e.releasers(&c)
 	v.JournalBefore(before, func(r *catalog.Record) bool {
-		if r.Project != c.Caller.Project && r.Project != 0 || own && r.Actor != me || !q.wants(r) {
+		if r.Project != c.Caller.Project && r.Project != 0 || own && r.Actor != me || !q.wants(r) || countsGoodwill(r) {
 			return true
 		}
 		out.Total++
 		if len(out.Data) < limit {
-			out.Data = append(out.Data, e.renderAudit(v, r))
+			entry := e.renderAudit(v, r)
+			entry.Changes = append(entry.Changes, releasers.of(r)...)
+			out.Data = append(out.Data, entry)
 			out.NextCursor = strconv.FormatUint(r.Seq, 10)
 		}
 		return true
@@ -79,6 +81,9 @@ func (e *People) renderAudit(v catalog.View, r *catalog.Record) wire.AuditEntry 
 	}
 	if out.ResourceName == "" { // a note has it among its fields
 		out.ResourceName = nameIn(r.Changes)
+	}
+	if name, ok := e.nameOfObject(v, r); ok && (out.ResourceName == "" || !strings.HasPrefix(r.Kind, "voucher.")) {
+		out.ResourceName = name
 	}
 	return out
 }

@@ -14,7 +14,6 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/refusals"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,6 +27,9 @@ func (e *People) shownChanges(v catalog.View, r *catalog.Record) []wire.AuditCha
 	before, after := e.auditSide(v, r), e.auditSide(v, r)
 	for i := range r.Changes {
 		c := &r.Changes[i]
+		if !isShown(r, c.Field) {
+			continue
+		}
 		if c.Before == nil && c.After == nil { // of a customer, whose values nobody keeps
 			out = append(out, wire.AuditChange{Field: c.Field})
 			continue
@@ -73,25 +75,23 @@ type auditSide struct {
 	p        *catalog.Project // nil: it is about the whole server
 	currency string           // of money that does not say one
 	isPoints bool             // what a card holds
+	nameOf   func(id string) string
 	values   map[string]auditValue
 }
 
 func (e *People) auditSide(v catalog.View, r *catalog.Record) *auditSide {
 	s := &auditSide{v: v, p: v.Project(r.Project), values: map[string]auditValue{}}
+	s.nameOf = func(id string) string { return e.nameOfID(v, r.Project, id) }
 	if s.p != nil {
 		s.currency = s.p.Currency
 	}
 	if m, ok := v.CampaignByRef(r.Project, r.Object); ok {
 		s.useCurrency(m.Voucher.Currency)
 		s.isPoints = m.Voucher.Type == wire.VoucherLoyalty
-	} else if id, ok := e.core.Secret.ParseID(coupon.PrefixVoucher, r.Object); ok && s.p != nil {
-		var l shard.Look
-		if ref := e.offers.Place(s.p, id); ref.Known {
-			ref.Look(&l)
-		}
-		s.isPoints = l.View.InPoints()
+	} else if code := e.codeOfRecord(v, r); code.Found {
+		s.isPoints = code.InPoints()
 		if !s.isPoints {
-			s.useCurrency(coupon.Currency(l.View.Currency).String())
+			s.useCurrency(coupon.Currency(code.Currency).String())
 		}
 	}
 	return s
@@ -142,9 +142,17 @@ func (s *auditSide) put(path string, value any, currency string) {
 		case path == "code": // some read the log who see no codes
 			s.keep(path, "…"+refusals.TailOf(value), "")
 		default:
-			s.keep(path, value, "")
+			s.keep(path, s.word(name, value), "")
 		}
 	}
+}
+
+// word is a text of a field, or the name of what it is the id of.
+func (s *auditSide) word(field, text string) string {
+	if slices.Contains(namedFields[:], field) {
+		return s.nameOf(text)
+	}
+	return text
 }
 
 // auditHidden are what the catalog notes for itself.
@@ -186,7 +194,7 @@ func (s *auditSide) putList(path, name string, list []any, currency string) {
 		case !ok && currency != "":
 			s.put(numbered(path, i, len(list)), one, currency)
 		case !ok:
-			words = append(words, fmt.Sprint(one))
+			words = append(words, s.word(name, fmt.Sprint(one)))
 		case name == "limits" && members["measure"] != nil:
 			s.putLimit(path, members)
 		case name == "rules" && members["rule"] != nil:
@@ -251,6 +259,11 @@ func (s *auditSide) putNumber(path, name string, number json.Number, currency st
 		if n != 0 {
 			s.keep(above+shown, coupon.FormatInstant(n), "")
 		}
+	case above == "releases.": // the catalog has the first number that needs one
+		if name != "codes_from" {
+			currency = s.currency
+		}
+		s.keep(strings.TrimSuffix(path, "from")+"above", n-1, currency)
 	case name == "rollback_window":
 		s.keep(path+"_seconds", n/1000, "")
 	case name == "quantity" && n == catalog.Unlimited:

@@ -69,5 +69,6 @@
 //
 //	audit.go             who has changed what; exports of the log
 //	audit_shown.go       the changed fields in words for people
+//	audit_names.go       names in place of ids; who has released a change
 //	people.go            the type People; work.go what the leader and each node do
 package people

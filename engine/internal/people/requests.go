@@ -321,7 +321,7 @@ func (e *People) renderRequest(c *core.Call, d *catalog.Document) *wire.Request 
 	}
 	out.Status, out.RequestSubject, out.Reason, out.AskedBy = e.statusOf(d, body), body.Need.RequestSubject, body.Reason, e.named(c, body.Asker)
 	out.Mine, out.MayDecide = e.core.Actor(c) == body.Asker, out.Status == wire.RequestWaiting && e.mayDecide(c, body) == nil
-	out.Answer, out.ResultID, out.SendAgain, out.DecidedAt = body.Answer, body.Result, body.SendAgain, wire.Time(body.DecidedAt)
+	out.Answer, out.ResultID, out.SendAgain, out.DecidedAt = answerOf(body, out.Status), body.Result, body.SendAgain, wire.Time(body.DecidedAt)
 	if out.KeptID = body.Kept; body.Decider != 0 {
 		by := e.named(c, body.Decider)
 		out.DecidedBy = &by
@@ -345,8 +345,20 @@ func (e *People) statusOf(d *catalog.Document, body *requestBody) string {
 		return wire.RequestExpired
 	case body.Status == wire.RequestWaiting && m != nil && (m.Deleted != 0 || body.Need.Kind != wire.RequestFile && offers.VersionOf(v, m) != body.Need.Version):
 		return wire.RequestStale
+	case body.Status == wire.RequestWaiting && body.Asker&catalog.ActorStaff != 0 && e.roleOf(v.Document(body.Person)) == 0:
+		return wire.RequestFailed
 	}
 	return body.Status
+}
+
+const askerIsGone = "Who has asked has no access any more"
+
+// answerOf goes with statusOf.
+func answerOf(body *requestBody, status string) string {
+	if body.Status == wire.RequestWaiting && status == wire.RequestFailed {
+		return askerIsGone
+	}
+	return body.Answer
 }
 
 // RequestedFile returns the id of the export that a request has led to: for who has asked, and nobody else.

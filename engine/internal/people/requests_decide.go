@@ -96,6 +96,8 @@ func (e *People) decide(ctx context.Context, c *core.Call, id, status, answer st
 			return d, nil
 		case now == wire.RequestStale:
 			return nil, core.Fail(c, wire.KeyOutdatedCopy, "What the request is about has changed since it was made")
+		case now == wire.RequestFailed:
+			return nil, core.Fail(c, wire.KeyOutdatedCopy, answerOf(body, now))
 		case now != wire.RequestWaiting:
 			return nil, core.Fail(c, wire.KeyOutdatedCopy, "The request waits no more")
 		}
@@ -189,7 +191,7 @@ func (e *People) doReleased(ctx context.Context, d *catalog.Document, body *requ
 		there = c.Caller.Staff != 0
 	}
 	if !there {
-		return "", core.Fail(&c, wire.KeyForbidden, "Who has asked has no access any more")
+		return "", core.Fail(&c, wire.KeyForbidden, askerIsGone)
 	}
 	core.Proof(&c.Caller).Release = &core.Release{Shown: &body.Need}
 	return (*repeat)(ctx, c, &body.Call.Repeat)
@@ -254,6 +256,7 @@ func (e *People) tidyRequests(ctx context.Context, project uint32, room int) err
 	e.eachRequest(project, func(d *catalog.Document, known *requestBody) {
 		body := *known
 		if body.Status = e.statusOf(d, known); body.Status != known.Status {
+			body.Answer = answerOf(known, body.Status)
 			if _, err := e.putRequest(ctx, &c, d, &body); !core.IsOvertaken(err) {
 				failed = append(failed, err)
 			}

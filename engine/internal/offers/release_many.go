@@ -1,0 +1,101 @@
+package offers
+
+import (
+	"encoding/hex"
+	"encoding/json"
+	"maps"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// ManyCodes is what a change of all codes of a list does, and to which: as much as who releases it has to know.
+type ManyCodes struct {
+	// Asked is nil where an earlier change is undone.
+	Asked     *wire.MatchingChange
+	sets      map[string]json.RawMessage // by field
+	last      string
+	campaigns map[uint32]bool
+	cards     int64
+}
+
+// asBefore is the value of a field that an undo makes different for each code.
+const asBefore = `"as_before"`
+
+// Add notes a code, and the wire.CodeFields that it gets, as JSON.
+func (m *ManyCodes) Add(code *shard.CodeView, set string) {
+	if m.sets == nil {
+		m.sets, m.campaigns = map[string]json.RawMessage{}, map[uint32]bool{}
+	}
+	if m.campaigns[code.Campaign] = true; code.IsGift && !code.InPoints() {
+		m.cards++
+	}
+	if set == m.last {
+		return
+	}
+	m.last = set
+	for field, value := range FieldsOfJSON([]byte(set)) {
+		if others, ok := m.sets[field]; ok && string(others) != string(value) {
+			value = json.RawMessage(asBefore)
+		}
+		m.sets[field] = value
+	}
+}
+
+// MayChangeMany is mayWithoutRelease for one change of all codes of a list, which digest tells from others. To switch them off never waits.
+func (e *Offers) MayChangeMany(c *core.Call, b *catalog.PutJob, many *ManyCodes) error {
+	rules, looks := e.releasesFor(c)
+	if !looks || many.Asked != nil && many.Asked.Change == (wire.CodeFields{Active: wire.Some(false)}) {
+		return nil
+	}
+	v := e.core.Catalog.View()
+	n := jobNeed(v, b.Project, nil, b.Kind, b.Total)
+	n.Basis = hex.EncodeToString(b.Digest[:])
+	for _, field := range slices.Sorted(maps.Keys(many.sets)) {
+		change := wire.RequestChange{Field: field}
+		if value := many.sets[field]; string(value) != "null" { // else the code follows its campaign again
+			change.After = value
+		}
+		n.Changes = append(n.Changes, change)
+	}
+	many.describe(v, n)
+	withCards(n, rules, nil, 0, 0)
+	return e.mayWithoutRelease(c, n)
+}
+
+// describe says which codes they are. What was searched for may be a whole code, and is shown by its beginning.
+func (m *ManyCodes) describe(v catalog.View, n *core.Need) {
+	var names []string
+	for _, ordinal := range slices.Sorted(maps.Keys(m.campaigns)) {
+		switch of := v.Campaign(ordinal); {
+		case of == nil:
+			n.Changes = append(n.Changes, becomes("without_campaign", true))
+		case len(m.campaigns) == 1:
+			n.About = NeedAbout(v, of).About
+		default:
+			names = append(names, of.Name)
+		}
+	}
+	if len(names) > 0 {
+		n.Changes = append(n.Changes, becomes("campaigns", names[:min(len(names), namesShownMax)]))
+	}
+	if len(names) > namesShownMax {
+		n.Changes = append(n.Changes, becomes("more_campaigns", len(names)-namesShownMax))
+	}
+	if m.cards > 0 {
+		n.Changes = append(n.Changes, becomes("gift_cards", m.cards))
+	}
+	switch {
+	case m.Asked == nil:
+		n.Changes = append(n.Changes, becomes("undoes", true))
+	case m.Asked.Search != "":
+		search := []rune(m.Asked.Search)
+		if len(search) > codeEndChars {
+			search = append(search[:codeEndChars], '…')
+		}
+		n.Changes = append(n.Changes, becomes("search", string(search)))
+	}
+}
