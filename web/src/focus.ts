@@ -4,9 +4,9 @@ import { useEffect, useRef } from 'react'
 const inDialog = (e: Element) => e.closest('[role=dialog]') !== null
 const isLost = () => document.activeElement === null || document.activeElement === document.body
 
-/** Gives the focus to what is no control, for as long as it keeps it. */
+/** Gives the focus, also to what is no control, for as long as it keeps it. */
 function rest(on: HTMLElement) {
-  if (!on.hasAttribute('tabindex')) {
+  if (on.tabIndex < 0 && !on.hasAttribute('tabindex')) {
     on.tabIndex = -1
     on.addEventListener('blur', () => on.removeAttribute('tabindex'), { once: true })
   }
@@ -26,10 +26,26 @@ function focusTitle() {
 /** What lies around an element inside the page, the nearest first. */
 const around = (e: HTMLElement): HTMLElement[] => (e.parentElement?.matches('main *') ? [e.parentElement, ...around(e.parentElement)] : [])
 
+let signedIn = false
+
+/** The form has had the focus, and the page that takes its place has the same address. */
+export function focusAfterSignIn() {
+  signedIn = true
+}
+
+/** To the first field of a form that is wrong, unless the page has gone to one. */
+function focusWrong(form: Element) {
+  const wrong = '[aria-invalid=true]'
+  if (form.contains(document.activeElement) && !document.activeElement?.matches(wrong)) form.querySelector<HTMLElement>(`:is(input, textarea, select)${wrong}`)?.focus()
+}
+
 /** Takes the focus along to another page, unless that has put it into a field of its own. */
 export function useFocusFollowsPage() {
   const path = useRouterState({ select: (s) => s.resolvedLocation?.pathname })
   const before = useRef(path)
+  useEffect(() => {
+    if (signedIn && isLost()) focusTitle()
+  }, [])
   useEffect(() => {
     const was = before.current
     before.current = path
@@ -40,8 +56,8 @@ export function useFocusFollowsPage() {
 
 /**
  * A browser drops the focus when its element goes, and when a button is disabled while it waits for the server.
- * This gives it back: to the button when it works again, to what had opened a dialog that is gone, and else to the
- * part of the page in which it was.
+ * This gives it back: to the button when it works again, to the dialog in which it was or to what had opened that, and else
+ * to the part of the page in which it was. A form that is sent with a mistake has it go there.
  */
 export function useFocusIsKept() {
   useEffect(() => {
@@ -64,8 +80,10 @@ export function useFocusIsKept() {
       if (!last || !isLost()) return
       if (last.isConnected) {
         if (waited && !last.matches(':disabled')) last.focus({ preventScroll: true })
-      } else if (lastInDialog && !document.querySelector('[role=dialog]')) {
-        if (opener?.isConnected) opener.focus({ preventScroll: true })
+      } else if (lastInDialog) {
+        const dialog = document.querySelector<HTMLElement>('[role=dialog]')
+        if (dialog) rest(dialog.querySelector('[data-autofocus]') ?? dialog)
+        else if (opener?.isConnected) rest(opener)
         else focusTitle()
       } else if (parts) {
         const part = last.localName !== 'h1' && parts.find((one) => one.isConnected && one.checkVisibility())
@@ -75,10 +93,13 @@ export function useFocusIsKept() {
     }
     const observer = new MutationObserver(changed)
     observer.observe(document.body, { subtree: true, childList: true, attributeFilter: ['disabled'] })
+    const sent = ({ target }: Event) => requestAnimationFrame(() => target instanceof Element && focusWrong(target))
     document.addEventListener('focusin', focused)
+    document.addEventListener('submit', sent)
     return () => {
       observer.disconnect()
       document.removeEventListener('focusin', focused)
+      document.removeEventListener('submit', sent)
     }
   }, [])
 }

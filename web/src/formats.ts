@@ -1,4 +1,5 @@
 import { unusualDigits } from './currency-digits'
+import { wallAt } from './zone'
 
 /** How many digits a currency has behind its point: amounts are in its smallest unit. */
 const digitsOf = (currency: string) => unusualDigits[currency] ?? 2
@@ -36,8 +37,17 @@ export function formats(locale: string, project: { currency?: string | null; tim
     currency,
     count: (n: number | undefined) => count.format(n ?? 0),
     percent: (n: number) => percent.format(n / 100),
-    money: (minor: number | undefined, in_: string = currency) => moneyFormat(locale, in_).format(decimal(minor ?? 0, in_)),
+    money: (minor: number | undefined, in_: string = currency) => moneyFormat(locale, in_).format(decimal(minor ?? 0, in_)).replace('-', '−'),
     time: (at: string | undefined | null) => (at ? time.format(new Date(at)) : ''),
+    /** A time as people say it: "today 09:53", and without the year if it is this one. */
+    near: (at: string | number | undefined, now = Date.now()) => {
+      if (!at) return ''
+      const then = new Date(at)
+      const [date, today] = [wallAt(then.getTime(), zone).date, wallAt(now, zone).date]
+      const days = (Date.parse(date) - Date.parse(today)) / 86_400_000
+      if (Math.abs(days) <= 1) return `${new Intl.RelativeTimeFormat(locale, { numeric: 'auto' }).format(days, 'day')} ${clock.format(then)}`
+      return date.slice(0, 4) === today.slice(0, 4) ? new Intl.DateTimeFormat(locale, { timeZone: zone, day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' }).format(then) : time.format(then)
+    },
     clock: (at: number) => clock.format(at),
     seconds: (at: number | string | undefined) => (at ? seconds.format(new Date(at)) : ''),
     tenths: (n: number) => tenths.format(n),

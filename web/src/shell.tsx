@@ -1,15 +1,16 @@
 import { ActionIcon, Drawer, Menu, useComputedColorScheme, useMantineColorScheme } from '@mantine/core'
-import { useDisclosure } from '@mantine/hooks'
+import { useDisclosure, useInterval } from '@mantine/hooks'
 import { IconHistory, IconMail, IconActivity, IconAlertTriangle, IconArrowsExchange, IconBolt, IconBuildingStore, IconCalendarRepeat, IconChevronDown, IconFileImport, IconFlask, IconListCheck, IconGift, IconHome, IconInbox, IconKey, IconLanguage, IconLogout, IconMapPin, IconMenu2, IconMoon, IconReceipt, IconServer, IconSettings, IconShieldCheck, IconShoppingBag, IconSpeakerphone, IconStack2, IconStackPush, IconSun, IconTicket, IconUser, IconUserHeart, IconUsers, IconWebhook } from '@tabler/icons-react'
 import { useQuery } from '@tanstack/react-query'
 import { Link, Outlet, useMatches, useRouterState } from '@tanstack/react-router'
-import { useEffect, type MouseEvent, type ReactNode } from 'react'
+import { useEffect, useState, type MouseEvent, type ReactNode } from 'react'
 import { chooseProject, chosenProject } from './api/client'
 import * as projects from './api/projects'
 import * as requests from './api/requests'
 import * as session from './api/session'
 import { useFocusFollowsPage, useFocusIsKept } from './focus'
 import { useFormat } from './format'
+import { cityOf } from './pages/offers/sentence'
 import { Find } from './pages/service/find'
 import { Mark, PageHead } from './parts'
 import { useMay, useProject, useSession } from './session'
@@ -83,11 +84,13 @@ function useSees() {
   }
 }
 
-/** How many requests wait for the viewer. */
+/** How many requests wait for the viewer; else how many of her own wait. */
 function Waits() {
   const { t } = useText()
-  const waiting = useQuery(requests.all).data?.data.filter((r) => r.may_decide).length
-  return waiting ? <i><span aria-hidden="true">{waiting}</span><span className="hidden">, {t.rq.inMenu(waiting)}</span></i> : null
+  const all = useQuery(requests.all).data?.data ?? []
+  const forMe = all.filter((r) => r.may_decide).length
+  const waiting = forMe || all.filter((r) => r.mine && r.status === 'waiting').length
+  return waiting ? <i><span aria-hidden="true">{waiting}</span><span className="hidden">, {(forMe ? t.rq.inMenu : t.rq.yoursInMenu)(waiting)}</span></i> : null
 }
 
 /** Pages under a title. What few people need is folded, so that the menu fits on a laptop; it opens for a page of its own. */
@@ -116,6 +119,15 @@ function Nav({ onGo }: { onGo?: () => void }) {
       })}
     </nav>
   )
+}
+
+/** By whose clocks the pages go, and what they show. */
+function Clock() {
+  const { t, locale } = useText()
+  const { zone } = useFormat()
+  const [now, setNow] = useState(Date.now)
+  useInterval(() => setNow(Date.now()), 10_000, { autoInvoke: true })
+  return <p>{t.timesIn(cityOf(zone))}<br />{new Intl.DateTimeFormat(locale, { timeZone: zone, weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' }).format(now)}</p>
 }
 
 function You() {
@@ -165,7 +177,6 @@ function Projects({ name }: { name: string | undefined }) {
 
 export function Shell() {
   const { t } = useText()
-  const { zone } = useFormat()
   const project = useProject()
   const [open, menu] = useDisclosure(false)
   const sees = useSees()
@@ -182,7 +193,7 @@ export function Shell() {
     <>
       <a className="skip" href="#page" onClick={toPage}>{t.toPage}</a>
       <div className="frame">
-        <aside className="side"><div>{title}<Find pages={pages} /><Nav /><footer><You /><p>{t.timesIn(zone)}</p></footer></div></aside>
+        <aside className="side"><div>{title}<Find pages={pages} /><Nav /><footer><You /><Clock /></footer></div></aside>
         <header className="bar">
           <ActionIcon variant="subtle" color="gray" size="lg" aria-label={t.menu} onClick={menu.open}><IconMenu2 size={20} stroke={1.6} /></ActionIcon>
           {title}

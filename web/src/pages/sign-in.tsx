@@ -4,6 +4,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useState, type FormEvent, type ReactNode } from 'react'
 import { Refused } from '../api/client'
 import * as session from '../api/session'
+import { focusAfterSignIn } from '../focus'
 import { Failed, Mark, Note } from '../parts'
 import { useText } from '../text'
 import { Forgotten } from './people/forgotten'
@@ -21,7 +22,7 @@ export function SignIn({ wasIn }: { wasIn: boolean }) {
   const [password, setPassword] = useState('')
   const [code, setCode] = useState('')
   const [forgotten, setForgotten] = useState(false)
-  const enter = useMutation(session.enter)
+  const enter = useMutation({ ...session.enter, onMutate: focusAfterSignIn })
   const wantsCode = code !== '' || (enter.error instanceof Refused && enter.error.answer?.field === 'code')
   const submit = (e: FormEvent) => {
     e.preventDefault()

@@ -13,8 +13,8 @@ test('money has the digits of the server', () => {
   for (const line of readFileSync('../coupon/testdata/money.txt', 'utf8').trim().split('\n')) {
     const [currency, minor, text] = line.split(' ')
     const f = module.formats('en', { currency })
-    assert.equal(f.money(Number(minor)).replace(/[^\d.-]/g, ''), text, line)
-    assert.equal(module.formats('de', { currency }).money(Number(minor)).replace(/[^\d,-]/g, '').replace(',', '.'), text, line)
+    assert.equal(f.money(Number(minor)).replace('−', '-').replace(/[^\d.-]/g, ''), text, line)
+    assert.equal(module.formats('de', { currency }).money(Number(minor)).replace('−', '-').replace(/[^\d,-]/g, '').replace(',', '.'), text, line)
     assert.equal(f.typed(Number(minor)), `${text} ${currency}`)
     assert.equal(f.amount(text.replace('-', '')), Math.abs(Number(minor)), line)
   }
@@ -57,4 +57,14 @@ test('another currency is refused, and told from a typing error', () => {
   for (const typed of ['12,50 €', '1500 EUR']) other('HUF', typed, 'in HUF')
   other('CAD', 'US$12', 'in CAD')
   for (const typed of ['1.500', '', 'abc', '50 %']) other('EUR', typed, 'unclear')
+})
+
+test('times that are near are said by the clocks of the shop, and a minus is one', () => {
+  const { near, money } = module.formats('en-GB', { currency: 'EUR', time_zone: 'Europe/Berlin' })
+  const f = (at, want) => assert.equal(near(at, Date.parse('2026-12-26T23:30:00Z')), want)
+  f('2026-12-26T23:10:00Z', 'today 00:10')
+  f('2026-12-26T22:10:00Z', 'yesterday 23:10')
+  f('2026-12-20T09:00:00Z', '20 Dec, 10:00')
+  f('2027-01-05T09:00:00Z', '5 Jan 2027, 10:00')
+  assert.equal(money(-6090), '−€60.90')
 })
