@@ -37,6 +37,8 @@
 //	segments          groups of customers; filter.ts has what can be asked of them
 //	service           for support: customers, orders, redemptions, gift cards, goodwill, the search
 //	jobs              imports, exports, changes of many codes
+//	requests          what waits for a second person: shown.tsx names a request, facts.tsx says what it does
+//	branches          branches, tills and the sums of a day
 //	people            access keys, projects, the audit log, mails
 //	running           settings, servers, events, webhooks, queues, who guesses codes
 package web

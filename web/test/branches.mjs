@@ -28,6 +28,13 @@ await test(async () => {
       await olga.keyboard.type(name[0])
     })
   }
+  // Two clicks that come before the page has drawn anything make one branch.
+  await olga.getByRole('button', { name: 'New branch', exact: true }).click()
+  const twice = await opened(olga)
+  await olga.keyboard.type('Station')
+  await twice.getByRole('button', { name: 'Save' }).evaluate((save) => [save.click(), save.click()])
+  await twice.waitFor({ state: 'detached' })
+  expect('a double click makes two branches', (await asks(olga, 'GET', '/v1/branches')).data.length === 3)
   await fill('New till in Harbour', async (box) => {
     await olga.keyboard.type('Door')
     await choose(box, 'Cashiers', 'Kim')

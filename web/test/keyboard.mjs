@@ -42,7 +42,7 @@ async function invites(olga) {
   await olga.keyboard.press('Control+A')
   await olga.keyboard.type('nia@shop.example')
   await tabTo(olga, box.getByRole('combobox', { name: 'Role' }))
-  for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await olga.keyboard.press(key)
+  await olga.keyboard.type('Fin')
   await heard(olga, 'what gift cards owe')
   await press('button', 'Invite', box)
   await olga.getByRole('dialog', { name: /nia@shop.example/ }).locator(':focus').waitFor()

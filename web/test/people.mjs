@@ -9,7 +9,7 @@ await test(async () => {
   await box.getByLabel('E-mail address').fill('mia@shop.example')
   await box.getByLabel('Name').fill('Mia <b>M</b>')
   await box.getByRole('button', { name: 'Invite' }).click()
-  await olga.getByText('The link is on its way to mia@shop.example.').waitFor()
+  await olga.getByText('This demo sends no mail').waitFor()
 
   // A demo shows the mail, whose link works; what it says can be changed.
   await olga.goto(`${address}/console/mail`)

@@ -1,12 +1,14 @@
-import { Button, CopyButton, Modal, Select, TextInput } from '@mantine/core'
+import { Button, CopyButton, Modal, NativeSelect, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import type { Member } from '../api/client'
+import * as mails from '../api/mails'
+import * as requests from '../api/requests'
 import * as team from '../api/team'
 import { ActButton } from '../confirm'
 import { useFormat } from '../format'
 import { Failed, Note, PageHead, Waiting } from '../parts'
-import { useMay, useSession } from '../session'
+import { useMay, useProject, useSession } from '../session'
 import { useText } from '../text'
 
 type Role = Member['role']
@@ -19,6 +21,7 @@ export function Team() {
   const [inviting, setInviting] = useState(false)
   const [way, setWay] = useState<Way>()
   const list = useQuery(team.all)
+  const follows = useWhatFollows()
   return (
     <>
       <PageHead title={t.team}>{may('access', 'change') && <Button onClick={() => setInviting(true)}>{t.invite}</Button>}</PageHead>
@@ -34,11 +37,11 @@ export function Team() {
               <td className="a3">{t[m.state]}{m.second_factor && <span className="sub">{t.withApp}</span>}</td>
               <td className="a5">
                 {may('access', 'change') && m.id !== me.id && (me.role === 'owner' || m.role !== 'owner') && (
-                  <div className="acts end">
+                  <div className="acts end of-member">
                     <RoleButton member={m} />
                     <ActButton label={t.newLink} change={team.newLink(m.id)} then={setWay} />
-                    <ActButton label={m.state === 'disabled' ? t.enable : t.disable} question={m.state === 'disabled' ? undefined : t.disableSure(m.name || m.email)} change={team.disable(m.id, m.state !== 'disabled')} />
-                    <ActButton danger label={t.remove} question={t.removeSure(m.name || m.email)} change={team.remove(m.id)} />
+                    <ActButton label={m.state === 'disabled' ? t.enable : t.disable} question={m.state === 'disabled' ? undefined : [t.disableSure(m.name || m.email), ...follows(m)].join(' ')} change={team.disable(m.id, m.state !== 'disabled')} />
+                    <ActButton danger label={t.remove} question={[t.removeSure(m.name || m.email), ...follows(m)].join(' ')} change={team.remove(m.id)} />
                   </div>
                 )}
               </td>
@@ -52,18 +55,37 @@ export function Team() {
   )
 }
 
+/** Whether releases are on, and somebody is the only one who can release what the viewer asks for. */
+function useIsLastDecider() {
+  const on = Object.values(useProject()?.releases ?? {}).some((bound) => bound !== null && bound !== false)
+  const others = useQuery(requests.all).data?.deciders
+  return (m: Member) => on && others?.length === 1 && others[0]?.id === m.id
+}
+
+/** What becomes of releases and requests when somebody can sign in no more. */
+function useWhatFollows() {
+  const { t } = useText()
+  const isLast = useIsLastDecider()
+  const asked = useQuery(requests.all).data?.data ?? []
+  return (m: Member) => {
+    const theirs = asked.filter((r) => r.status === 'waiting' && r.asked_by.id === m.id).length
+    return [theirs > 0 && t.rq.theirsEnd(theirs), isLast(m) && t.rq.lastDecider].filter(Boolean)
+  }
+}
+
 /** The roles that somebody may give, with what the chosen one may do. */
 function RolePick({ role, onPick }: { role: Role | undefined; onPick: (role: Role) => void }) {
   const { t } = useText()
   const me = useSession().member
   const roles = (Object.keys(t.roles) as Role[]).filter((r) => r !== 'owner' || me.role === 'owner').map((r) => ({ value: r, label: t.roles[r] }))
-  return <Select label={t.role} data={roles} value={role ?? null} onChange={(r) => r && onPick(r as Role)} allowDeselect={false}
+  return <NativeSelect label={t.role} data={roles} value={role} onChange={(e) => onPick(e.currentTarget.value as Role)}
     description={role && t.roleMay[role]} descriptionProps={{ 'aria-live': 'polite' }} inputWrapperOrder={['label', 'input', 'description']} />
 }
 
 function RoleButton({ member }: { member: Member }) {
   const { t } = useText()
   const [role, setRole] = useState<Role>()
+  const isLast = useIsLastDecider()
   const change = useMutation({ ...team.giveRole(member.id), onSuccess: () => setRole(undefined) })
   const submit = (e: FormEvent) => {
     e.preventDefault()
@@ -76,6 +98,7 @@ function RoleButton({ member }: { member: Member }) {
         <form className="form" onSubmit={submit}>
           <RolePick role={role} onPick={setRole} />
           <p className="dim small">{t.signOutsThem(member.name || member.email)}</p>
+          {isLast(member) && role !== 'owner' && role !== 'admin' && <Note tone="warn">{t.rq.lastDecider}</Note>}
           {change.error && <Failed error={change.error} />}
           <Button type="submit" loading={change.isPending}>{t.save}</Button>
         </form>
@@ -86,32 +109,37 @@ function RoleButton({ member }: { member: Member }) {
 
 function Invite({ open, close, made }: { open: boolean; close: () => void; made: (link: Way) => void }) {
   const { t } = useText()
+  return <Modal opened={open} onClose={close} title={t.inviteSomebody} centered closeButtonProps={{ 'aria-label': t.close }}><Invitation made={made} /></Modal>
+}
+
+/** It begins anew with each dialog, so that nobody gets the role of who was invited before. */
+function Invitation({ made }: { made: (link: Way) => void }) {
+  const { t } = useText()
   const [email, setEmail] = useState('')
   const [name, setName] = useState('')
   const [role, setRole] = useState<Role>('support')
-  const invite = useMutation({
-    ...team.invite,
-    onSuccess: (link) => {
-      setEmail('')
-      setName('')
-      made(link)
-    },
-  })
+  const invite = useMutation({ ...team.invite, onSuccess: made })
   const submit = (e: FormEvent) => {
     e.preventDefault()
     invite.mutate({ email, name, role })
   }
   return (
-    <Modal opened={open} onClose={close} title={t.inviteSomebody} centered closeButtonProps={{ 'aria-label': t.close }}>
-      <form className="form" onSubmit={submit}>
-        <TextInput type="email" label={t.email} value={email} onChange={(e) => setEmail(e.currentTarget.value)} autoComplete="off" required data-autofocus />
-        <TextInput label={t.name} value={name} onChange={(e) => setName(e.currentTarget.value)} autoComplete="off" />
-        <RolePick role={role} onPick={setRole} />
-        {invite.error && <Failed error={invite.error} />}
-        <Button type="submit" loading={invite.isPending}>{t.invite}</Button>
-      </form>
-    </Modal>
+    <form className="form" onSubmit={submit}>
+      <TextInput type="email" label={t.email} value={email} onChange={(e) => setEmail(e.currentTarget.value)} autoComplete="off" required data-autofocus />
+      <TextInput label={t.name} value={name} onChange={(e) => setName(e.currentTarget.value)} autoComplete="off" />
+      <RolePick role={role} onPick={setRole} />
+      {invite.error && <Failed error={invite.error} />}
+      <Button type="submit" loading={invite.isPending}>{t.invite}</Button>
+    </form>
   )
+}
+
+/** A demo keeps its mails for the page Mail. */
+function Mailed({ to }: { to: string }) {
+  const { t } = useText()
+  const queue = useQuery({ ...mails.queue, refetchInterval: false })
+  if (!queue.isFetchedAfterMount) return null
+  return queue.data?.data.some((m) => m.state === 'shown') ? <Note>{t.onlyShown}</Note> : <Note tone="ok">{t.wasMailed(to)}</Note>
 }
 
 /** The link that opens once, to be handed on. */
@@ -122,7 +150,8 @@ function WayIn({ way, close }: { way: Way | undefined; close: () => void }) {
   return (
     <Modal opened={!!way} onClose={close} title={t.linkFor(way?.member.email ?? '')} centered closeButtonProps={{ 'aria-label': t.close }}>
       <div className="form">
-        {way?.mailed && <Note tone="ok">{t.wasMailed(way.member.email)}</Note>}
+        {way && <p><b>{t.role}: {t.roles[way.member.role]}.</b> {t.roleMay[way.member.role]}</p>}
+        {way?.mailed && <Mailed to={way.member.email} />}
         <p>{t.linkHelp} {t.opensUntil(f.time(way?.expires_at))}.</p>
         <TextInput aria-label={t.linkFor(way?.member.email ?? '')} value={address ?? ''} readOnly onFocus={(e) => e.currentTarget.select()} classNames={{ input: 'mono' }} />
         <CopyButton value={address ?? ''}>{({ copied, copy }) => <Button onClick={copy}>{copied ? t.copied : t.copy}</Button>}</CopyButton>

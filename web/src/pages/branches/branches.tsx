@@ -62,11 +62,11 @@ function Sums({ day, total }: { day: Schemas['DaySums']; total: Schemas['DayRow'
   return (
     <Section title={t.br.sums(total.currency)} aside={final ? t.desk.finalSince : t.asOf(f.time(day.as_of))}>
       <table className="stack day-sums" aria-label={t.br.sums(total.currency)}>
-        <thead><tr><th>{t.br.where}</th>{[t.br.redemptions, t.br.discounts, t.br.paid, t.br.sold, t.br.undone].map((name) => <th key={name} className="num">{name}</th>)}</tr></thead>
+        <thead><tr><th>{t.br.where}</th>{[t.br.redemptions, t.br.discounts, t.br.paid, t.br.sold, t.br.undone, t.br.soldBack].map((name) => <th key={name} className="num">{name}</th>)}</tr></thead>
         <tbody>{rows}</tbody>
         <tfoot><Row name={t.br.all} row={total} /></tfoot>
       </table>
-      {total.rollbacks + total.cards_canceled > 0 && <p className="sub">{t.br.undoneThere}</p>}
+      <p className="sub">{total.rollbacks + total.cards_canceled > 0 && t.br.undoneThere} {total.gift_amount !== 0 && t.br.changedOrders}</p>
     </Section>
   )
 }
@@ -75,7 +75,7 @@ function Row({ name, row: r, inBranch }: { name: string; row: Schemas['DayRow'];
   const { t } = useText()
   const f = useFormat()
   const money = (minor: number) => f.money(minor, r.currency)
-  const undone = [[t.br.discountsBack, r.discount_back_amount], [t.br.paidBack, r.gift_back_amount], [t.br.canceled, r.canceled_amount]] as const
+  const undone = [[t.br.discountsBack, r.discount_back_amount], [t.br.paidBack, r.gift_back_amount]] as const
   return (
     <tr className={inBranch && 'of-till'}>
       <th scope="row">{inBranch && <span className="hidden">{inBranch}, </span>}{name}</th>
@@ -83,7 +83,8 @@ function Row({ name, row: r, inBranch }: { name: string; row: Schemas['DayRow'];
       <td className="num" data-l={t.br.discounts}>{money(r.discount_amount)}</td>
       <td className="num" data-l={t.br.paid}>{money(r.gift_amount)}</td>
       <td className="num" data-l={t.br.sold}>{money(r.sold_amount)}{r.cards_sold > 0 && <span className="sub">{t.br.cards(r.cards_sold)}</span>}</td>
-      <td className="num" data-l={t.br.undone}>{f.count(r.rollbacks + r.cards_canceled)}{undone.map(([what, sum]) => sum !== 0 && <span key={what} className="sub">{what} {money(sum)}</span>)}</td>
+      <td className="num" data-l={t.br.undone}>{f.count(r.rollbacks)}{undone.map(([what, sum]) => sum !== 0 && <span key={what} className="sub">{what} {money(sum)}</span>)}</td>
+      <td className="num" data-l={t.br.soldBack}>{money(r.canceled_amount)}{r.cards_canceled > 0 && <span className="sub">{t.br.cards(r.cards_canceled)}</span>}</td>
     </tr>
   )
 }

@@ -51,6 +51,7 @@ export function Places() {
         ])}
       </ul>
       {changes && <div className="more"><Button variant="default" onClick={() => edit({ branch: undefined })}>{t.br.addBranch}</Button></div>}
+      {Boolean(list.data?.length) && <p className="sub">{t.br.atCampaigns}</p>}
       {edited && 'branch' in edited && <EditBranch branch={edited.branch} others={list.data ?? []} close={close} />}
       {edited && 'till' in edited && <EditTill {...edited} others={tills.data ?? []} all={list.data ?? []} cashiers={cashiers} keys={ofKeys} close={close} />}
     </Section>
@@ -60,7 +61,7 @@ export function Places() {
 function EditBranch({ branch, others, close }: { branch: Branch | undefined; others: Branch[]; close: () => void }) {
   const { t } = useText()
   const save = useMutation({ ...branches.save(branch?.id), onSuccess: close })
-  return <Edit title={t.br.addBranch} was={branch} others={others} close={close} saving={save} onSave={save.mutate} />
+  return <Edit title={t.br.addBranch} was={branch} others={others} beside={others} close={close} saving={save} onSave={save.mutate} />
 }
 
 type OfTill = { till: Till | undefined; inBranch: string; others: Till[]; all: Branch[]; cashiers: Choice[]; keys: Choice[]; close: () => void }
@@ -71,7 +72,7 @@ function EditTill({ till, inBranch, others, all, cashiers, keys: programs, close
   const [more, setMore] = useState({ branch_id: inBranch, member_ids: still(till?.member_ids, cashiers), key_ids: still(till?.key_ids, programs) })
   const save = useMutation({ ...branches.saveTill(till?.id), onSuccess: close })
   return (
-    <Edit title={t.br.addTill} was={till} others={others} close={close} saving={save} onSave={(said) => save.mutate({ ...said, ...more })}>
+    <Edit title={t.br.addTill} was={till} others={others} beside={others.filter((other) => other.branch_id === more.branch_id)} close={close} saving={save} onSave={(said) => save.mutate({ ...said, ...more })}>
       <NativeSelect label={t.br.branch} data={all.map((b) => ({ value: b.id, label: b.name }))} value={more.branch_id} onChange={(e) => setMore({ ...more, branch_id: e.currentTarget.value })} />
       <MultiSelect label={t.br.cashiers} description={t.br.cashiersHelp} searchable data={cashiers} value={more.member_ids} onChange={(ids) => setMore({ ...more, member_ids: ids })} nothingFoundMessage={t.nothingFound} />
       <MultiSelect label={t.br.keys} description={t.br.keysHelp} searchable data={programs} value={more.key_ids} onChange={(ids) => setMore({ ...more, key_ids: ids })} nothingFoundMessage={t.nothingFound} />
@@ -80,26 +81,27 @@ function EditTill({ till, inBranch, others, all, cashiers, keys: programs, close
 }
 
 type Common = {
-  title: string; was: Branch | Till | undefined; others: (Branch | Till)[]; close: () => void; children?: ReactNode
+  title: string; was: Branch | Till | undefined; others: (Branch | Till)[]; /** Those that it has to be told from by its name. */ beside: (Branch | Till)[]; close: () => void; children?: ReactNode
   saving: { error: unknown; isPending: boolean }; onSave: (said: { name: string; source_id?: string; active: boolean }) => void
 }
 
 /** What branches and tills have in common. */
-function Edit({ title, was, others, close, saving, onSave, children }: Common) {
+function Edit({ title, was, others, beside, close, saving, onSave, children }: Common) {
   const { t } = useText()
   const [name, setName] = useState(was?.name ?? '')
   const [number, setNumber] = useState(was?.source_id ?? '')
   const [active, setActive] = useState(was?.active ?? true)
   // The server would take a new one with that number for a change of the other.
   const taken = saving.isPending ? false : others.some((other) => other.id !== was?.id && other.source_id === number.trim())
+  const named = !saving.isPending && name !== was?.name && beside.some((other) => other.id !== was?.id && other.name.toLowerCase() === name.trim().toLowerCase())
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    if (!taken) onSave({ name: name.trim(), active, ...(number.trim() && { source_id: number.trim() }) })
+    if (!taken && !named) onSave({ name: name.trim(), active, ...(number.trim() && { source_id: number.trim() }) })
   }
   return (
     <Modal opened onClose={close} centered title={was ? t.br.changeIt(was.name) : title} closeButtonProps={{ 'aria-label': t.close }}>
       <form className="form" onSubmit={submit}>
-        <TextInput label={t.name} value={name} onChange={(e) => setName(e.currentTarget.value)} maxLength={100} required data-autofocus autoComplete="off" />
+        <TextInput label={t.name} value={name} onChange={(e) => setName(e.currentTarget.value)} maxLength={100} error={named && t.br.nameTaken} required data-autofocus autoComplete="off" />
         <TextInput label={t.br.number} description={t.br.numberHelp} value={number} onChange={(e) => setNumber(e.currentTarget.value)} maxLength={100} required={Boolean(was?.source_id)} error={taken && t.br.numberTaken} autoComplete="off" />
         {children}
         {was && <Checkbox label={t.br.open} description={t.br.openHelp} checked={active} onChange={(e) => setActive(e.currentTarget.checked)} />}

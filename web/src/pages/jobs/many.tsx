@@ -7,6 +7,7 @@ import type { components } from '../../api/schema'
 import { DayInput } from '../../day-input'
 import { useFormat } from '../../format'
 import { Failed, Note } from '../../parts'
+import { useProject } from '../../session'
 import { useText } from '../../text'
 import { readCount } from '../offers/form'
 
@@ -33,6 +34,7 @@ export default function Many({ which, onClose }: { which: Change; onClose: () =>
     onSuccess: (job) => navigate({ to: '/jobs/$id', params: { id: job.async_action_id } }),
   })
   const found = preview.data
+  const releasedAbove = useProject()?.releases.codes_above ?? Infinity
   const dated = act === 'start' || act === 'end'
   const anew = () => {
     setWrong('')
@@ -69,6 +71,8 @@ export default function Many({ which, onClose }: { which: Change; onClose: () =>
           {found.changed > 0 && (dated || act === 'limit') && <p>{none ? t.j.many.none[act] : dated ? `${t.j.many.day[act]}: ${dayName.format(new Date(`${day}T12:00:00Z`))}` : `${t.j.many.times}: ${f.count(readCount(times))}`}</p>}
           {found.changed > 0 && found.matched > found.changed && <p className="dim">{t.j.many.already(found.matched - found.changed)}</p>}
           {act === 'delete' && found.with_balance > 0 && <Note tone="bad">{t.j.many.balances(found.with_balance)}</Note>}
+          {act === 'disable' && found.with_balance > 0 && <Note tone="warn">{t.rq.cardsStop(found.with_balance)}</Note>}
+          {act === 'disable' && found.changed > releasedAbove && <Note tone="warn">{t.rq.undoWaits}</Note>}
           {found.changed > 0 && <p className="dim">{act === 'delete' ? t.j.many.noWayBack : t.j.many.wayBack}</p>}
           {act === 'delete' && found.changed > 0 && <TextInput label={t.j.many.typeCount(String(found.changed))} value={typed} onChange={(e) => setTyped(e.currentTarget.value)} inputMode="numeric" autoComplete="off" data-autofocus />}
           {begin.error && <Failed error={begin.error} />}

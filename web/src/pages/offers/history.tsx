@@ -7,7 +7,7 @@ import { useFormat } from '../../format'
 import { Blank, Failed, Section, Waiting } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
-import { Changes, Happened } from '../people/audit'
+import { Changes, Happened, useWho } from '../people/changes'
 import { useNear } from '../live/going'
 
 /** Who has changed a campaign, with what stood before and after. */
@@ -15,6 +15,7 @@ export function History({ campaign }: { campaign: string }) {
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
+  const who = useWho()
   const [cursor, setCursor] = useState('')
   const list = useQuery({ ...audit.page({ resource: campaign, cursor }), placeholderData: keepPreviousData })
   const next = list.data?.next_cursor
@@ -28,7 +29,7 @@ export function History({ campaign }: { campaign: string }) {
           <tbody aria-busy={!list.data}>
             {!list.data && <Waiting columns={3} />}
             {list.data?.data.map((a) => (
-              <tr key={a.id}><td className="a5"><Happened event={a.event} /><Changes entry={a} /></td><td className="a1">{a.by || t.auditServer}<span className="sub">{a.by_type === 'key' && t.auditKey}</span></td><td className="nowrap a2">{f.time(a.created_at)}</td></tr>
+              <tr key={a.id}><td className="a5"><Happened event={a.event} /><Changes entry={a} /></td><td className="a1">{who(a)}<span className="sub">{a.by_type === 'key' && t.auditKey}</span></td><td className="nowrap a2">{f.time(a.created_at)}</td></tr>
             ))}
           </tbody>
         </table>
@@ -51,6 +52,7 @@ export function LastChanges({ campaign }: { campaign: string }) {
   const { t } = useText()
   const place = useSearch({ from: '/in/campaigns/$id' })
   const near = useNear()
+  const who = useWho()
   const list = useQuery(audit.page({ resource: campaign, cursor: '' }))
   if (list.error) return <Failed error={list.error} again={() => void list.refetch()} />
   if (!list.data?.data.length) return null
@@ -60,7 +62,7 @@ export function LastChanges({ campaign }: { campaign: string }) {
         {list.data.data.slice(0, lastMax).map((a) => (
           <li key={a.id}>
             <time dateTime={a.created_at}>{near.date(Date.parse(a.created_at))}</time>
-            <div className="grow">{a.by || t.auditServer} {t.going.changed[a.event.replace(/^campaign\./, '')] ?? t.going.changedElse}{a.event === 'campaign.updated' && <Changes entry={a} />}</div>
+            <div className="grow">{who(a)} {t.going.changed[a.event.replace(/^campaign\./, '')] ?? t.going.changedElse}<Changes entry={a.event === 'campaign.updated' ? a : { ...a, changes: a.changes.filter((c) => c.field === 'released_by') }} /></div>
           </li>
         ))}
       </ul>

@@ -4,10 +4,13 @@ import { getRouteApi } from '@tanstack/react-router'
 import { useState, type FormEvent } from 'react'
 import * as audit from '../../api/audit'
 import type { AuditEntry } from '../../api/client'
+import * as requests from '../../api/requests'
 import { useFormat } from '../../format'
 import { Blank, Failed, PageHead, Waiting } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useSubjects } from '../requests/shown'
+import { Changes, Happened, nameIn, useWho } from './changes'
 
 const route = getRouteApi('/in/audit')
 
@@ -20,6 +23,13 @@ export function Audit() {
   const navigate = route.useNavigate()
   const [by, setBy] = useState(search.by)
   const list = useQuery(audit.page(search))
+  const who = useWho()
+  const subjects = useSubjects()
+  const asked = useQuery(requests.all).data?.data
+  const nameOf = (a: AuditEntry) => {
+    const request = asked?.find((r) => r.id === a.resource_id)
+    return request ? subjects(request) : nameIn(a) || t.auditUnnamed
+  }
   const show = (next: Partial<typeof search>) => void navigate({ search: { ...search, cursor: '', ...next } })
   const submit = (e: FormEvent) => {
     e.preventDefault()
@@ -29,8 +39,8 @@ export function Audit() {
     <>
       <PageHead title={t.audit} lead={may('audit') ? t.auditLead : t.auditOwn} />
       <form className="filters" onSubmit={submit}>
-        {may('audit') && <TextInput label={t.auditBy} value={by} onChange={(e) => setBy(e.currentTarget.value)} onBlur={() => by !== search.by && show({ by })} />}
-        <Select label={t.auditEvent} data={Object.entries(t.auditAreas).map(([value, label]) => ({ value, label }))} value={search.event || null} onChange={(event) => show({ event: event ?? '' })} placeholder={t.auditAll} clearable />
+        {may('audit') && <TextInput label={t.auditBy} placeholder={t.auditByHelp} value={by} onChange={(e) => setBy(e.currentTarget.value)} onBlur={() => by !== search.by && show({ by })} />}
+        <Select searchable label={t.auditEvent} data={Object.entries(t.auditAreas).map(([value, label]) => ({ value, label }))} value={search.event || null} onChange={(event) => show({ event: event ?? '' })} placeholder={t.auditAll} clearable />
         {search.resource && <Button variant="default" onClick={() => show({ resource: '' })}>{t.auditAllObjects}</Button>}
       </form>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
@@ -42,11 +52,11 @@ export function Audit() {
             {list.data?.data.map((a) => (
               <tr key={a.id}>
                 <td className="a1">
-                  <Happened event={a.event} /> <button type="button" className="link" onClick={() => show({ resource: a.resource_id })}>{a.resource_name || a.resource_id}</button>
+                  <Happened event={a.event} /> <button type="button" className="link" onClick={() => show({ resource: a.resource_id })}>{nameOf(a)}</button>
                   <Changes entry={a} />
                 </td>
-                <td className="a3">{a.by || t.auditServer}<span className="sub">{a.by_type === 'key' && t.auditKey}</span></td>
-                <td className="a5">{f.time(a.created_at)}</td>
+                <td className="a3">{who(a)}<span className="sub">{a.by_type === 'key' ? t.auditKey : who(a) !== a.by && a.by}</span></td>
+                <td className="a5 nowrap">{f.time(a.created_at)}</td>
               </tr>
             ))}
           </tbody>
@@ -58,33 +68,4 @@ export function Audit() {
       </div>
     </>
   )
-}
-
-/** Fields whose values are words of the API, and nobody's own. */
-const isWord = (field: string) => /(type|effect|quantity)$/.test(field)
-
-/** What stood in each field before, and what stands there after. */
-export function Changes({ entry }: { entry: AuditEntry }) {
-  const { t } = useText()
-  const f = useFormat()
-  const said = (value: unknown, { field, currency }: AuditEntry['changes'][number]) => {
-    if (field === 'role' && typeof value === 'string') return (t.roles as Record<string, string>)[value] ?? t.keyRoles[value] ?? value
-    if (typeof value === 'number') return currency ? f.money(value, currency) : f.count(value)
-    if (typeof value === 'boolean') return value ? t.auditYes : t.auditNo
-    return typeof value === 'string' && /^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(value) ? f.time(value) : isWord(field) ? (t.auditValues[String(value)] ?? String(value)) : String(value)
-  }
-  return (
-    <ul className="changes">
-      {entry.changes.map((c) => (
-        <li key={c.field + (c.currency ?? '')}>{t.auditFields[c.field.split('.').pop() ?? ''] ?? c.field}{c.before !== undefined && <> <del>{said(c.before, c)}</del></>}{c.after !== undefined && <> <ins>{said(c.after, c)}</ins></>}</li>
-      ))}
-    </ul>
-  )
-}
-
-/** An event of the audit log in words. One of a later version is spelled out. */
-export function Happened({ event }: { event: string }) {
-  const { t } = useText()
-  const [area = '', deed = ''] = event.split('.')
-  return t.auditHappened(t.auditAreas[area] ?? t.auditOthers[area] ?? area.replaceAll('_', ' '), t.auditDeeds[deed] ?? deed.replaceAll('_', ' '))
 }

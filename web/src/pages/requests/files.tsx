@@ -56,7 +56,8 @@ function AskForFile({ campaign, kept, deciders, waiting }: { campaign: string; k
     <div ref={box} tabIndex={-1}>
       {waiting ? (
         <div className="handover" role="status">
-          <h2><IconCheck size={18} stroke={2} aria-hidden="true" />{t.rq.wereAsked(people.all(deciders), f.time(waiting.created_at))}</h2>
+          <h2><IconCheck size={18} stroke={2} aria-hidden="true" />{t.rq.wereAsked(people.all(deciders), f.near(waiting.created_at))}</h2>
+          <p>{[t.rq.freeCodes(waiting.codes_count ?? 0), waiting.reason].filter(Boolean).join(': ')}</p>
           <p className="dim">{t.rq.wereAskedWhy}</p>
           <ActButton label={t.rq.takeBack} change={requests.withdraw(waiting.id)} then={stay} />
         </div>
@@ -97,7 +98,7 @@ function FileList({ campaign, kept, ready }: { campaign: string; kept: exports.K
               <tr key={r.id}>
                 <td className="a1">{r.reason || t.rq.unnamed}{!changeOf(r, 'keep_codes')?.after && <span className="sub">{t.rq.notKept}</span>}</td>
                 <td className="num a2">{f.count(kept.files.find((one) => one.id === r.kept_id)?.codes_count ?? r.codes_count)}</td>
-                <td className="wide">{t.rq.by(nameOf(r.decided_by), f.time(r.decided_at))}<span className="sub">{t.rq.readyUntil(f.time(r.expires_at))}</span></td>
+                <td className="wide">{t.rq.by(nameOf(r.decided_by), f.near(r.decided_at))}<span className="sub">{t.rq.readyUntil(f.near(r.expires_at))}</span></td>
                 <td className="wide"><div className="acts"><LoadFile request={r} /></div></td>
               </tr>
             ))}
@@ -105,7 +106,7 @@ function FileList({ campaign, kept, ready }: { campaign: string; kept: exports.K
               <tr key={one.id}>
                 <td className="a1">{one.purpose || t.rq.unnamed}</td>
                 <td className="num a2">{f.count(one.codes_count)}</td>
-                <td className="wide">{one.by?.name ? t.rq.by(one.by.name, f.time(one.created_at)) : f.time(one.created_at)}</td>
+                <td className="wide">{one.by?.name ? t.rq.by(one.by.name, f.near(one.created_at)) : f.near(one.created_at)}</td>
                 <td className="wide">
                   {may('exports', 'change') && (
                     <div className="acts">

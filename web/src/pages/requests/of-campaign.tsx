@@ -6,7 +6,7 @@ import { Note } from '../../parts'
 import { useSaid } from '../../said'
 import { useProject } from '../../session'
 import { useText } from '../../text'
-import { nameOf, useSubject } from './shown'
+import { nameOf, outdatedBy, useSubjects } from './shown'
 
 /** For so long a campaign's page says that a request has come to nothing. */
 const toldFor = 3 * 24 * 3600 * 1000
@@ -32,14 +32,14 @@ export function useGoingOnWaits(): string {
 export function RequestsOf({ campaign }: { campaign: string }) {
   const { t } = useText()
   const said = useSaid()
-  const subject = useSubject()
+  const subjects = useSubjects()
   const { waiting, lost } = useRequestsOf()(campaign)
   const more = <Link className="nowrap" to="/requests">{t.rq.toRequests}</Link>
   const why = (r: Request) => (r.status === 'stale' ? t.rq.staleWhy : r.status !== 'declined' ? said(r.answer) : r.answer ? t.rq.says(nameOf(r.decided_by), r.answer) : '')
   return (
     <>
-      {waiting.length > 0 && <Note action={more}><b>{t.rq.waitsForRelease(waiting.map((r) => subject(r).join(' ')).join('; '))}</b> {t.rq.changeOutdates}</Note>}
-      {lost && <Note tone="warn" action={waiting.length === 0 && more}><b>{t.rq.cameTo(t.rq.states[lost.status], subject(lost).join(' '))}</b> {why(lost)}</Note>}
+      {waiting.length > 0 && <Note action={more}><b>{t.rq.waitsForRelease(subjects(...waiting))}</b> {outdatedBy(campaign, waiting).length > 0 && t.rq.changeOutdates}</Note>}
+      {lost && <Note tone="warn" action={waiting.length === 0 && more}><b>{t.rq.cameTo(t.rq.states[lost.status], subjects(lost))}</b> {why(lost)}</Note>}
     </>
   )
 }

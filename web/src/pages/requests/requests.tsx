@@ -3,6 +3,7 @@ import { useDisclosure } from '@mantine/hooks'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useEffect, useRef, useState } from 'react'
+import { Refused } from '../../api/client'
 import * as requests from '../../api/requests'
 import type { Request } from '../../api/requests'
 import { ActButton } from '../../confirm'
@@ -11,12 +12,13 @@ import { Blank, Failed, Note, PageHead, Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { Facts } from './facts'
 import { isReady, LoadFile } from './files'
 import './requests.css'
-import { changeOf, Facts, nameOf, Subject, usePeople, useSubject } from './shown'
+import { changeOf, goesOn, nameOf, outdatedBy, raiseOf, Subject, usePeople, useSubjects } from './shown'
 
 /** What came of the last decision. Its request leaves the list, so the page says it. */
-type Outcome = { text: string } | { error: unknown }
+type Outcome = { text: string; error?: unknown }
 
 /** What waits for a second person: what changes, what follows from it, and one button. */
 export function Requests() {
@@ -29,35 +31,50 @@ export function Requests() {
   const people = usePeople()
   const others = list.data?.deciders ?? []
   const waiting = all.filter((r) => r.status === 'waiting')
-  const forMe = waiting.filter((r) => r.may_decide).reverse()
+  // Of two for one campaign the second is outdated by the first. To go on is asked for again with one press, so it comes last.
+  const forMe = waiting.filter((r) => r.may_decide).reverse().sort((a, b) => Number(goesOn(a) && rivalsOf(a, all).length > 0) - Number(goesOn(b) && rivalsOf(b, all).length > 0))
+  const tell = (came: Outcome) => {
+    setOutcome(came)
+    if (came.error) void list.refetch() // it may have ended by that
+  }
   const also = others.filter((d) => forMe.some((r) => r.asked_by.id !== d.id))
   const groups = [[others.length > 0 ? t.rq.yours(people.oneOf(others)) : t.rq.yoursAlone, waiting.filter((r) => r.mine)], [t.rq.ofOthers, waiting.filter((r) => !r.mine && !r.may_decide)], [t.rq.earlier, all.filter((r) => r.status !== 'waiting')]] as const
   return (
     <>
       <PageHead title={forMe.length > 0 ? t.rq.title(forMe.length) : t.requests} lead={also.length > 0 ? t.rq.others(people.oneOf(also)) : t.rq.lead} />
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {outcome && <div ref={told} tabIndex={-1}>{'error' in outcome ? <Failed error={outcome.error} /> : <Note tone="ok">{outcome.text}</Note>}</div>}
+      {outcome && <div ref={told} tabIndex={-1}><Came {...outcome} /></div>}
       {list.data && all.length === 0 && <Blank title={t.rq.none}><p>{t.rq.noneWhy}</p></Blank>}
-      {forMe.length > 0 && <ul className="requests">{forMe.map((r, i) => <ToDecide key={r.id} request={r} first={i === 0} tell={setOutcome} />)}</ul>}
+      {forMe.length > 0 && <ul className="requests">{forMe.map((r, i) => <ToDecide key={r.id} request={r} rivals={rivalsOf(r, all)} first={i === 0} tell={tell} />)}</ul>}
       {groups.map(([title, some]) => some.length > 0 && <Section key={title} title={title}><ul className="asked">{some.map((r) => <Row key={r.id} request={r} />)}</ul></Section>)}
     </>
   )
 }
 
-function ToDecide({ request: r, first, tell }: { request: Request; first: boolean; tell: (o: Outcome) => void }) {
+/** The requests that are outdated when this one is released. */
+const rivalsOf = (r: Request, all: Request[]) => (r.kind === 'file' || changeOf(r, 'job') ? [] : outdatedBy(r.about.type === 'campaign' ? r.about.id : undefined, all).filter((other) => other !== r))
+
+function Came({ text, error }: Outcome) {
+  const said = useSaid()
+  if (!error) return <Note tone="ok">{text}</Note>
+  return error instanceof Refused && error.answer?.key === 'outdated_copy' ? <Note tone="bad"><b>{text}</b> {said(error.answer.details)}.</Note> : <Failed error={error} />
+}
+
+function ToDecide({ request: r, rivals, first, tell }: { request: Request; rivals: Request[]; first: boolean; tell: (o: Outcome) => void }) {
   const { t } = useText()
   const f = useFormat()
   const people = usePeople()
-  const what = useSubject()(r).join(' ')
-  const release = useMutation({ ...requests.release(r.id), onSuccess: () => tell({ text: t.rq.released(what) }), onError: (error) => tell({ error }) })
-  const { before, after } = changeOf(r, 'budget') ?? {}
-  const more = r.changes.length === 1 && typeof before === 'number' && typeof after === 'number' && after > before
-  const label = r.kind === 'file' ? t.rq.give(nameOf(r.asked_by)) : more ? t.rq.releaseMore(f.money(after - before, r.currency)) : t.rq.release
+  const subjects = useSubjects()
+  const what = subjects(r)
+  const release = useMutation({ ...requests.release(r.id), onSuccess: () => tell({ text: t.rq.released(what) }), onError: (error) => tell({ text: t.rq.notDone(what), error }) })
+  const more = raiseOf(r)
+  const label = r.kind === 'file' ? t.rq.give(nameOf(r.asked_by)) : more ? t.rq.releaseMore(f.money(more, r.currency)) : t.rq.release
   return (
     <li>
-      <header><h2 id={r.id}><Subject request={r} /></h2><span className="state">{t.rq.since(f.time(r.created_at))}</span></header>
+      <header><h2 id={r.id}><Subject request={r} /></h2><span className="state">{t.rq.since(f.near(r.created_at))}</span></header>
       <p className="dim">{people.asked(r)}</p>
       <Facts request={r} />
+      {rivals.length > 0 && <p className="outdates">{t.rq.outdates(subjects(...rivals))}</p>}
       <footer>
         <Button variant={first ? 'filled' : 'default'} aria-describedby={r.id} loading={release.isPending} onClick={() => release.mutate()}>{label}</Button>
         <Refuse request={r} then={() => tell({ text: t.rq.refused(what) })} />
@@ -97,16 +114,16 @@ function Row({ request: r }: { request: Request }) {
   const people = usePeople()
   const may = useMay()
   const waits = r.status === 'waiting'
-  const why = waits ? [r.mine && may('project', 'change') && t.rq.notYou, t.rq.until(f.time(r.expires_at))]
+  const why = waits ? [r.mine && may('project', 'change') && t.rq.notYou, t.rq.until(f.near(r.expires_at))]
     : r.status === 'stale' ? [t.rq.staleWhy]
-    : r.status === 'released' && r.send_again ? [t.rq.sendAgain(f.time(r.expires_at))]
+    : r.status === 'released' && r.send_again ? [t.rq.sendAgain(f.near(r.expires_at))]
     : r.status === 'declined' && r.answer ? [t.rq.says(nameOf(r.decided_by), r.answer)] : [said(r.answer)]
   return (
     <li>
       <div>
         <b><Subject request={r} /></b>
         {[people.asked(r), ...why].filter(Boolean).join(' ')}
-        {r.decided_by && <span className="sub">{t.rq.by(nameOf(r.decided_by), f.time(r.decided_at))}</span>}
+        {r.decided_by && <span className="sub">{t.rq.by(nameOf(r.decided_by), f.near(r.decided_at))}</span>}
       </div>
       <div className="acts">
         {!waits && <span className={`state ${tones[r.status] ?? ''}`}>{t.rq.states[r.status]}</span>}

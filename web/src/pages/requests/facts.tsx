@@ -1,0 +1,165 @@
+import { IconArrowNarrowRight } from '@tabler/icons-react'
+import { useQuery } from '@tanstack/react-query'
+import type { ReactNode } from 'react'
+import * as branches from '../../api/branches'
+import * as campaigns from '../../api/campaigns'
+import type { Campaign } from '../../api/client'
+import * as overview from '../../api/overview'
+import type { Request } from '../../api/requests'
+import type { components } from '../../api/schema'
+import { useFormat } from '../../format'
+import { useGives } from '../../gives'
+import { useText } from '../../text'
+import { endOf, wallAt } from '../../zone'
+import { useWhen } from '../offers/sentence'
+import { useConditions, useOffer } from '../offers/terms'
+import { useRuleSentence } from '../rules/sentence'
+import { changeOf, goesOn, isOfList, nameOf, starts } from './shown'
+
+type Limit = components['schemas']['CampaignLimit']
+
+const amounts = /^(budget|balance|largest_card|gift_amount|goodwill_a_day|card_sales_a_day|releases\.(budget|card)_above)/
+
+/** A value of a field in words. What has none stands as it is: nothing that is released is left out. */
+function useValue(r: Request) {
+  const { t } = useText()
+  const f = useFormat()
+  const gives = useGives()
+  const offer = useOffer()
+  const when = useWhen()
+  const rule = useRuleSentence()
+  const places = useQuery({ ...branches.all, enabled: Boolean(changeOf(r, 'limits')) }).data
+  const limit = (l: Limit) => {
+    const money = f.money(l.discount_amount ?? l.gift_amount ?? l.order_amount, r.currency)
+    const whose = l.branch_id ? t.rq.inBranch(places?.find((b) => b.id === l.branch_id)?.name ?? '…') : t.rq.scopes[l.scope]
+    return [l.redemptions ? t.rq.uses(l.redemptions) : l.order_amount ? t.rq.ordersOf(money) : money, whose, l.period && t.o.periods[l.period]].filter(Boolean).join(' ')
+  }
+  const missing: Record<string, string> = { quantity: t.rq.unlimited, per_customer: t.rq.unlimited, budget: t.rq.unlimited, branches: t.rq.everywhere }
+  return (field: string, value: unknown): string => {
+    if (value === undefined) return isOfList(r) ? t.rq.asItsCampaign : (missing[field] ?? t.rq.nothing)
+    if (value === 'as_before' && isOfList(r)) return t.rq.asBefore
+    if (field === 'type') return value === 'AUTO_UPDATE' ? t.rq.yes : t.rq.no
+    if (typeof value === 'boolean') return value ? t.rq.yes : t.rq.no
+    if (typeof value === 'number') return amounts.test(field) ? f.money(value, r.currency) : f.count(value)
+    if (typeof value === 'string') return field === 'expiration_date' ? when(endOf(value, f.zone)) : field === 'start_date' ? when(wallAt(Date.parse(value), f.zone)) : field === 'job' ? (t.j.types[value] ?? value) : value
+    if (field === 'discount') return offer({ voucher: { discount: value } } as Campaign)
+    if (field === 'gift') return gives({ gift: value as never })
+    if (field === 'limits') return (value as Limit[]).map(limit).join('; ')
+    if (field === 'conditions') return rule(value as object)
+    if (field === 'redemption') return Object.entries(value as Record<string, number | null>).map(([name, n]) => `${t.rq.fields[name] ?? name}: ${n === null ? t.rq.unlimited : f.count(n)}`).join('; ')
+    return Array.isArray(value) ? value.join(', ') : JSON.stringify(value)
+  }
+}
+
+const Line = ({ name, children }: { name: string; children: ReactNode }) => <div><dt>{name}</dt><dd>{children}</dd></div>
+
+function Becomes({ from, to }: { from: string; to: string }) {
+  const { t } = useText()
+  return <><span className="was">{from}</span> <IconArrowNarrowRight size={16} stroke={1.6} role="img" aria-label={t.rq.becomes} /> <b>{to}</b></>
+}
+
+const order = ['job', 'undoes', 'discount', 'gift_amount', 'budget', 'start_date', 'expiration_date']
+const place = (field: string) => (order.includes(field) ? order.indexOf(field) : order.length)
+
+/** Before and after, and what follows from it. */
+export function Facts({ request: r }: { request: Request }) {
+  const { t } = useText()
+  const f = useFormat()
+  const value = useValue(r)
+  const campaign = r.about.type === 'campaign' && r.about.id ? r.about.id : ''
+  const now = useQuery({ ...campaigns.one(campaign), enabled: campaign !== '' && starts(r) }).data
+  if (r.kind === 'file') return <FileFacts request={r} />
+  const whole = starts(r) || !r.about.id || Boolean(changeOf(r, 'job')) // there is no before
+  const inTitle = (field: string) => (isOfList(r) ? ['job', 'active'].includes(field) : field === 'active' && starts(r))
+  const plain = (c: Request['changes'][number]) => whole && (['name', 'currency', 'time_zone'].includes(c.field) || inTitle(c.field) || (c.field === 'type' && c.after !== 'AUTO_UPDATE'))
+  return (
+    <dl className="sums">
+      {r.changes.filter((c) => !plain(c)).sort((a, b) => place(a.field) - place(b.field)).map((c) => (
+        <Line key={c.field} name={t.rq.fields[c.field] ?? c.field}>
+          {whole || c.field === 'rule' ? <b>{value(c.field, c.after)}</b> : <Becomes from={value(c.field, c.before)} to={value(c.field, c.after)} />}
+        </Line>
+      ))}
+      {now && starts(r) && <Terms campaign={now} />}
+      {r.about.type !== 'voucher' && Boolean(r.codes_count) && <Line name={t.rq.codes}><b>{f.count(r.codes_count)}</b></Line>}
+      {r.about.type !== 'voucher' && Boolean(r.money) && <Line name={t.rq.money}><b>{f.money(r.money, r.currency)}</b></Line>}
+      {campaign && (starts(r) ? <Most name={t.rq.most} campaign={campaign} codes={r.codes_count} spent={goesOn(r)} /> : changeOf(r, 'budget') && <Left request={r} campaign={campaign} />)}
+    </dl>
+  )
+}
+
+/** What the tiers and rules of a campaign say. If they had changed since it was asked for, the request would wait no more. */
+function Terms({ campaign: c }: { campaign: Campaign }) {
+  const { t } = useText()
+  const offer = useOffer()
+  const conditions = useConditions(c)
+  const tiers = c.promotion?.tiers?.map((tier) => offer({ voucher: { discount: tier.action?.discount } } as Campaign)).join('; ')
+  return (
+    <>
+      {tiers && <Line name={t.rq.gives}><b>{tiers}</b></Line>}
+      {conditions && <Line name={t.rq.holds}><b>{conditions}</b></Line>}
+    </>
+  )
+}
+
+function FileFacts({ request: r }: { request: Request }) {
+  const { t } = useText()
+  return (
+    <dl className="sums">
+      <Line name={t.rq.inFile}><b>{t.rq.freeCodes(r.codes_count ?? 0)}</b></Line>
+      <Most name={t.rq.mostOfFile} campaign={r.about.id ?? ''} codes={r.codes_count} />
+      <Line name={t.rq.kept}>{changeOf(r, 'keep_codes')?.after ? t.rq.keptYes : t.rq.keptNo}</Line>
+      <Line name={t.rq.canLoad(nameOf(r.asked_by))}>{t.rq.forADay}</Line>
+    </dl>
+  )
+}
+
+/** How much of the budget of a whole campaign is spent or reserved. */
+function useTaken(campaign: string, enabled: boolean) {
+  const limits = useQuery({ ...campaigns.summary(campaign), enabled }).data?.limits
+  const budget = limits?.find((l) => l.scope === 'per_campaign' && !l.period && (l.discount_amount ?? l.gift_amount) !== undefined)
+  return enabled && budget ? { taken: budget.used + budget.locked, of: budget.discount_amount ?? budget.gift_amount ?? 0 } : undefined
+}
+
+/** spent: the campaign has run before, and a part of its budget is gone. */
+function Most({ name, campaign, codes, spent = false }: { name: string; campaign: string; codes: number | undefined; spent?: boolean }) {
+  const { t } = useText()
+  const f = useFormat()
+  const cost = useQuery(campaigns.preflight(campaign, codes ? { codes } : {})).data?.cost
+  const budget = useTaken(campaign, spent)
+  if (!cost || cost.most_amount === undefined) return <Line name={name}><b>{cost ? t.rq.noBound : '…'}</b></Line>
+  if (!budget) return <Line name={spent ? t.rq.mostInAll : name}><b>{f.money(cost.most_amount, cost.currency)}</b></Line>
+  return (
+    <>
+      <Line name={t.rq.spent}>{f.money(budget.taken, cost.currency)}</Line>
+      <Line name={t.rq.mostStill}><b>{f.money(Math.max(0, Math.min(cost.most_amount, budget.of - budget.taken)), cost.currency)}</b></Line>
+    </>
+  )
+}
+
+/** What is free of a budget that changes, and how long that lasts at the pace of the last days. */
+function Left({ request: r, campaign }: { request: Request; campaign: string }) {
+  const { t } = useText()
+  const f = useFormat()
+  const { before, after } = changeOf(r, 'budget') ?? {}
+  const budget = useTaken(campaign, typeof before === 'number')
+  const found = useQuery(overview.campaigns({ search: campaign, state: 'running' }))
+  if (!budget) return null
+  const free = (of: unknown) => (typeof of === 'number' ? Math.max(0, of - budget.taken) : Infinity)
+  const money = (of: unknown) => (typeof of === 'number' ? f.money(free(of), r.currency) : t.rq.noBound)
+  const going = found.data?.data.find((p) => p.campaign.id === campaign && p.budget?.limit === before)
+  const empty = going?.budget?.empty_at
+  const lasts = (of: unknown) => {
+    const at = found.dataUpdatedAt + ((Date.parse(empty ?? '') - found.dataUpdatedAt) * free(of)) / free(before)
+    const end = going?.campaign.expiration_date
+    return end && at >= Date.parse(end) ? t.rq.itsEnd(f.lastDay(end)) : at - found.dataUpdatedAt < foreseen ? f.near(at) : t.rq.overAYear
+  }
+  return (
+    <>
+      <Line name={t.rq.free}><Becomes from={money(before)} to={money(after)} /></Line>
+      {empty && free(before) > 0 && <Line name={t.rq.lasts}><Becomes from={lasts(before)} to={lasts(after)} /></Line>}
+    </>
+  )
+}
+
+/** Beyond a year a forecast says nothing. */
+const foreseen = 365 * 24 * 3600 * 1000
