@@ -1,18 +1,19 @@
 import { IconArrowNarrowRight } from '@tabler/icons-react'
-import { useQuery } from '@tanstack/react-query'
+import { useQueries, useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import * as branches from '../../api/branches'
 import * as campaigns from '../../api/campaigns'
 import type { Campaign } from '../../api/client'
 import * as overview from '../../api/overview'
 import type { Request } from '../../api/requests'
+import * as rules from '../../api/rules'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { useGives } from '../../gives'
 import { useText } from '../../text'
 import { endOf, wallAt } from '../../zone'
 import { useWhen } from '../offers/sentence'
-import { useConditions, useOffer } from '../offers/terms'
+import { useOffer } from '../offers/terms'
 import { useRuleSentence } from '../rules/sentence'
 import { changeOf, goesOn, isOfList, nameOf, starts } from './shown'
 
@@ -91,7 +92,9 @@ export function Facts({ request: r }: { request: Request }) {
 function Terms({ campaign: c }: { campaign: Campaign }) {
   const { t } = useText()
   const offer = useOffer()
-  const conditions = useConditions(c)
+  const sentence = useRuleSentence()
+  const assigned = (c.validation_rules_assignments?.data ?? []) as unknown as components['schemas']['RuleAssignment'][] // the description leaves them open
+  const conditions = useQueries({ queries: assigned.map((a) => rules.one(a.rule_id)) }).map((q) => (q.data ? sentence(q.data.rules) : '…')).join('; ')
   const tiers = c.promotion?.tiers?.map((tier) => offer({ voucher: { discount: tier.action?.discount } } as Campaign)).join('; ')
   return (
     <>
