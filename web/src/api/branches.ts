@@ -1,5 +1,5 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
-import { change, question, type Key } from './change'
+import { change, type Key } from './change'
 import { api, ask } from './client'
 import type { components } from './schema'
 
@@ -27,7 +27,6 @@ export const day = (date: string) => queryOptions({ queryKey: keys.of('day', dat
 /** What each branch has taken of the limits of a campaign. */
 export const budgets = (campaignId: string) => queryOptions({ queryKey: keys.budgets(campaignId), queryFn: ({ signal }) => ask(api.GET('/v1/campaigns/{campaignId}/branches', { signal, params: { path: { campaignId } } })) })
 
-export const dayFile = (date: string) => question(() => ask(api.GET('/v1/day-sums.csv', { params: { query: { date, for: 'spreadsheet' } }, parseAs: 'blob' })))
 /** Without an id it makes one. */
 export const save = (branchId: string | undefined) => change((body: Schemas['BranchPut']) => ask(branchId ? api.PUT('/v1/branches/{branchId}', { params: { path: { branchId } }, body }) : api.POST('/v1/branches', { body })), 'branches', 'campaigns')
 export const saveTill = (tillId: string | undefined) => change((body: Schemas['TillPut']) => ask(tillId ? api.PUT('/v1/tills/{tillId}', { params: { path: { tillId } }, body }) : api.POST('/v1/tills', { body })), 'branches')

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core'
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import * as branches from '../../api/branches'
 import type { components } from '../../api/schema'
@@ -10,13 +10,14 @@ import { Failed, PageHead, Section } from '../../parts'
 import { saveFile } from '../../save'
 import { useText } from '../../text'
 import './branches.css'
+import { dayFile } from './day-file'
 import { Places } from './places'
 
 type Schemas = components['schemas']
 
 /** The sums of a day by branch and by till, and the branches and tills themselves. */
 export function Branches() {
-  const { t } = useText()
+  const { t, locale } = useText()
   const f = useFormat()
   const asked = useSearch({ from: '/in/branches' })
   const navigate = useNavigate({ from: '/branches' })
@@ -24,11 +25,11 @@ export function Branches() {
   const day = isDay(asked.day) ? asked.day : today
   const show = (other: string) => void navigate({ search: { day: other } })
   const sums = useQuery(branches.day(day))
-  const file = useMutation({ ...branches.dayFile(day), onSuccess: (content) => saveFile(`day-sums-${day}.csv`, content as unknown as Blob) })
   const data = sums.data
+  const save = () => data && saveFile(`day-sums-${data.date}.csv`, new Blob(['\uFEFF', dayFile(data, t.br, locale)], { type: 'text/csv' })) // by the mark a spreadsheet knows UTF-8
   return (
     <>
-      <PageHead title={t.branches} lead={t.br.lead}><Button loading={file.isPending} onClick={() => file.mutate()}>{t.br.file}</Button></PageHead>
+      <PageHead title={t.branches} lead={t.br.lead}><Button disabled={!data || sums.isPlaceholderData} onClick={save}>{t.br.file}</Button></PageHead>
       <div className="filters">
         <DayInput label={t.br.day} value={day} max={today} onDay={show} />
         <div className="acts">
@@ -36,7 +37,6 @@ export function Branches() {
           <Button variant="default" onClick={() => show(dayOf(Date.parse(beginOf(today, f.zone) ?? '') - 1, f.zone))}>{t.br.dayBefore}</Button>
         </div>
       </div>
-      {file.error && <Failed error={file.error} />}
       {sums.error && <Failed error={sums.error} again={() => void sums.refetch()} />}
       <div aria-busy={sums.isPlaceholderData}>
         {data?.total.length === 0 && <p className="dim pad">{t.br.nothing}</p>}
