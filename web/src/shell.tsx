@@ -123,11 +123,11 @@ function Nav({ onGo }: { onGo?: () => void }) {
 
 /** By whose clocks the pages go, and what they show. */
 function Clock() {
-  const { t, locale } = useText()
-  const { zone } = useFormat()
+  const { t } = useText()
+  const { zone, clock } = useFormat()
   const [now, setNow] = useState(Date.now)
   useInterval(() => setNow(Date.now()), 10_000, { autoInvoke: true })
-  return <p>{t.timesIn(cityOf(zone))}<br />{new Intl.DateTimeFormat(locale, { timeZone: zone, weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' }).format(now)}</p>
+  return <p>{t.timesIn(cityOf(zone))} · {clock(now)}</p>
 }
 
 function You() {

@@ -99,6 +99,7 @@ await test(async () => {
   await ivo.getByText('Waits for a second person: Budget for Spring draft.').waitFor()
   await ivo.getByRole('button', { name: 'Go on', exact: true }).press('Enter')
   await ivo.getByText('Something else waits for this campaign: Budget for Spring draft.').waitFor()
+  expect('the question leaves the title no room', (await ivo.getByRole('heading', { level: 1 }).boundingBox()).width > 100)
   await shot(ivo, 'second')
   await ivo.getByRole('button', { name: 'Ask for release' }).press('Enter')
   await ivo.getByRole('link', { name: 'See your requests' }).waitFor()
