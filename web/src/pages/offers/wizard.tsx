@@ -17,6 +17,7 @@ import { problemsOf, type Problems } from './problems'
 import { useAnswers, useSentence, useWhen } from './sentence'
 import { CodesStep, GivesStep, KindStep, LimitsStep, WhoStep } from './steps'
 import { Templates } from './templates'
+import { RequestsOf } from '../requests/of-campaign'
 import './offers.css'
 
 const last = 6
@@ -123,6 +124,7 @@ function Wizard({ first, stored, offered }: Props) {
         {isDone(1) && isDone(2) && <Button variant="default" leftSection={<IconCode size={16} stroke={1.6} />} onClick={box.open}>{t.o.asCall}</Button>}
       </PageHead>
       {again && !saved && <Note action={<Button variant="default" onClick={() => { unsaved.forget(); setForm(blank); setAgain(false) }}>{t.o.beginAnew}</Button>}>{t.o.offeredAgain}</Note>}
+      {saved && <RequestsOf campaign={saved.id} />}
       <div className="wizard">
         <nav aria-label={t.o.steps}>
           <ol className="steps">
