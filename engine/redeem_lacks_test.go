@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -88,6 +89,16 @@ func TestARefusalSaysWhatIsLacking(t *testing.T) {
 	w.ok(err)
 	if terms := out.Terms; terms.For[0].Name != "Shoes" || terms.Needs[0].Kind != wire.NeedFirstOrder || terms.ExpirationDate != 0 {
 		t.Errorf("%+v", terms)
+	}
+	// A till is told what the code is for, and nothing of somebody whom it names.
+	till := w.c
+	till.Caller.Staff = staff.Till
+	for who, want := range map[string]string{"": wire.NeedFirstOrder, `,"customer":{"email":"ann@shop.example"}`: wire.NeedOther} {
+		out, err := w.offers.Explain(t.Context(), till, stack(t, "FIRST", boots+who))
+		w.ok(err)
+		if got := out.Terms.Needs[0].Kind; got != want {
+			t.Errorf("a till with %q is told %s, want %s", who, got, want)
+		}
 	}
 }
 

@@ -85,7 +85,9 @@ func (c *condition) need(q *RuleRequest, should verdict) wire.Need {
 	n, shaped := wire.Need{}, false
 	switch {
 	case c.subject == customerPast && c.property == pastFirst:
-		n.Kind, shaped = wire.NeedFirstOrder, !q.hides(c.subject) && c.wantsFirst() == (should == isMet)
+		// While nobody is named it says something of the code alone.
+		told := !q.hides(c.subject) || c.unknown(q) == coupon.MissingCustomer
+		n.Kind, shaped = wire.NeedFirstOrder, told && c.wantsFirst() == (should == isMet)
 	case c.subject <= orderTotalAmount:
 		n.Kind = wire.NeedAmount
 		shaped = should == isMet && bound(&n, c.tests, c.amount(q), c.unknown(q) == coupon.OK)
