@@ -13,7 +13,7 @@ import (
 )
 
 // A customer on the phone reads out letters and digits, and nobody hears a dash or a capital. Who may
-// list codes finds hers all the same, by a bounded number of looks: for each place that dashes may
+// list codes, and shop staff, find hers all the same, by a bounded number of looks: for each place that dashes may
 // have, and among the codes that end so. It takes every character of the code, so nothing is
 // learned of one that is not known. Redemptions never come here.
 

@@ -68,7 +68,7 @@ func (f *finder) may(area staff.Area) bool {
 	return f.c.Caller.May(area, staff.Read)
 }
 
-func (f *finder) code(context.Context) error {
+func (f *finder) code(ctx context.Context) error {
 	by := wire.FoundByCode
 	if strings.HasPrefix(f.text, coupon.PrefixVoucher) {
 		by = wire.FoundByID
@@ -76,6 +76,9 @@ func (f *finder) code(context.Context) error {
 	found := f.e.oneVoucher(f.v, f.p, f.text)
 	for i := range found.Data {
 		f.addCode(&found.Data[i], by)
+	}
+	if len(found.Data) == 0 && f.c.Caller.Staff == staff.Till { // shop staff list no codes, and type what is read out to them
+		return f.readOut(ctx)
 	}
 	return nil
 }

@@ -70,6 +70,12 @@ func TestOneBoxFindsAll(t *testing.T) {
 				t.Errorf("a %s finds %q, want %q", role, got, want)
 			}
 		}
+		person.Caller.Staff = staff.Till // needs the whole code, and not its dashes
+		for text, want := range map[string]string{"letter 2k7q": "voucher code", "2K7Q": "", "LETTER": "", "ann@home.example": ""} {
+			if got := w.found(person, text); got != want {
+				t.Errorf("%q leads a till to %q, want %q", text, got, want)
+			}
+		}
 	})
 }
 
