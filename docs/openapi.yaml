@@ -10086,6 +10086,8 @@ components:
         redemption: {$ref: '#/components/schemas/IDRef'}
         rollback: {$ref: '#/components/schemas/IDRef'}
         earning_rule: {$ref: '#/components/schemas/IDRef', description: 'The rule by which an order earned points.'}
+        branch: {type: string, description: 'An addition to the Voucherify API, on the page of a customer. The name of the branch in which the card has paid.'}
+        reward: {type: string, description: 'An addition to the Voucherify API, on the page of a customer. The name of what points have bought.'}
     TransactionBalance:
       description: 'TransactionBalance is the change and what stood after it, in minor units or points.'
       type: object
@@ -11173,7 +11175,7 @@ components:
         customer_id: {type: string}
         name: {type: string}
         email: {type: string}
-        shop: {type: string, description: 'The name of the project.'}
+        shop: {type: string, description: 'The name of the project. For the project default it is that of the sender of mails, or empty.'}
         project_id: {type: string}
         currency: {type: string}
         time_zone: {type: string}
@@ -11215,9 +11217,15 @@ components:
         barcode: {type: string, description: 'As qr. Absent where scanners do not read the text in one line.'}
         display_name: {type: string, description: 'Of the campaign, in a language of Accept-Language.'}
         terms: {$ref: '#/components/schemas/Terms', description: 'What it is for, and what it asks of an order.'}
-        next_reward: {$ref: '#/components/schemas/WalletReward'}
+        program: {$ref: '#/components/schemas/WalletProgram'}
+    WalletProgram:
+      description: 'WalletProgram is what the points of a member buy.'
+      type: object
+      required: [rewards]
+      properties:
+        rewards: {type: array, items: {$ref: '#/components/schemas/WalletReward'}, description: 'The cheapest first.'}
     WalletReward:
-      description: 'WalletReward is the cheapest reward for which a member has too few points; if she has enough for all, the dearest.'
+      description: 'WalletReward is a reward at the price for one member. missing is 0 where she has enough.'
       type: object
       required: [name, points, missing]
       properties:
@@ -11537,6 +11545,16 @@ components:
         not_for: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'What it leaves out.'}
         needs: {type: array, items: {$ref: '#/components/schemas/Need'}}
         expiration_date: {type: string, format: date-time}
+        branches: {type: array, items: {type: string}, description: 'The names of those in which it holds. Absent: everywhere.'}
+        collections: {type: array, items: {$ref: '#/components/schemas/CollectionNames'}, description: 'On the page of a customer: what is in those that for and needs name.'}
+    CollectionNames:
+      description: 'The first goods of a collection that lists them, by their names, and how many more it has.'
+      type: object
+      required: [goods, name]
+      properties:
+        name: {type: string}
+        goods: {type: array, items: {type: string}}
+        more: {type: integer, format: int64}
     BatchRequest:
       description: Redeem bodies that stand alone, each with its own key.
       type: object

@@ -139,7 +139,7 @@ func (e *Engine) connect() {
 		Deciders: e.people.Deciders, SentAgain: e.people.SentAgain, JobBegun: e.people.JobBegun,
 		SellsCards: e.due.SellsCards, EndCards: e.due.EndCards, SpentOfCards: e.due.SpentOfCards}
 	e.due.Post = due.Post{Room: e.people.RoomForLetters, Envelope: e.people.Envelope, Wording: e.people.Wording, Address: e.people.PublicAddress, Admins: e.people.Admins}
-	e.people.Track, e.people.Export, e.people.NextReward = e.events.TrackEvent, e.bulk.CreateExport, e.loyalty.NextReward
+	e.people.Track, e.people.Export, e.people.Program = e.events.TrackEvent, e.bulk.CreateExport, e.loyalty.WalletProgram
 	e.events.Tells, e.events.Referral, e.events.EventCard = e.people.TellAdmins, e.loyalty.ReferredBy, e.loyalty.CardNamed
 	e.events.ActsAs = e.people.ActsAs
 	e.bulk.Earns = e.loyalty.CreateEarningRules

@@ -52,6 +52,17 @@ type Terms struct {
 	NotFor         []NamedGoods `json:"not_for,omitempty"`
 	Needs          []Need       `json:"needs,omitempty"`
 	ExpirationDate Time         `json:"expiration_date,omitzero"`
+	// Branches are the names of those in which it holds; absent means everywhere.
+	Branches []string `json:"branches,omitempty"`
+	// Collections say, on a customer's page, what is in those that For and Needs name.
+	Collections []CollectionNames `json:"collections,omitempty"`
+}
+
+// CollectionNames are the first goods of a collection that lists them, by their names, and how many More it has.
+type CollectionNames struct {
+	Name  string   `json:"name"`
+	Goods []string `json:"goods"`
+	More  int64    `json:"more,omitempty"`
 }
 
 // Source ids of lines for which no product is named.

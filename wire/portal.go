@@ -45,7 +45,7 @@ type PortalSession struct {
 	CustomerID string `json:"customer_id"`
 	Name       string `json:"name"`
 	Email      string `json:"email"`
-	Shop       string `json:"shop"` // the project's name
+	Shop       string `json:"shop"` // the name of the project, or of the sender of mails; empty where neither has one
 	ProjectID  string `json:"project_id"`
 	Currency   string `json:"currency,omitempty"`
 	TimeZone   string `json:"time_zone"`
@@ -92,11 +92,16 @@ type WalletCode struct {
 	// DisplayName and Terms are as those of an offer.
 	DisplayName string `json:"display_name,omitempty"`
 	Terms       *Terms `json:"terms,omitempty"`
-	// NextReward is that of a loyalty card.
-	NextReward *WalletReward `json:"next_reward,omitempty"`
+	// Program is that of a loyalty card.
+	Program *WalletProgram `json:"program,omitempty"`
 }
 
-// WalletReward is the cheapest reward for which a member has too few points; if she has enough for all, the dearest.
+// WalletProgram is what the points of a member buy.
+type WalletProgram struct {
+	Rewards []WalletReward `json:"rewards"` // the cheapest first
+}
+
+// WalletReward is a reward at the price for one member. Missing is 0 where she has enough.
 type WalletReward struct {
 	Name    string `json:"name"`
 	Points  int64  `json:"points"`

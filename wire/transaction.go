@@ -46,6 +46,9 @@ type TransactionDetails struct {
 	Rollback   *IDRef             `json:"rollback,omitempty"`
 	// EarningRule is the rule by which an order earned points.
 	EarningRule *IDRef `json:"earning_rule,omitempty"`
+	// Branch and Reward are ours, on a customer's page: the names of where a card has paid, and of what points have bought.
+	Branch string `json:"branch,omitempty"`
+	Reward string `json:"reward,omitempty"`
 }
 
 // TransactionBalance is the change and what stood after it, in minor units or points.

@@ -11,7 +11,7 @@ await test(async () => {
   expect('the page says its language', (await olga.locator('html').getAttribute('lang')) === 'fr')
 
   const customer = await asks(olga, 'POST', '/v1/customers', { source_id: 'anne', name: 'Anne' })
-  await asks(olga, 'POST', '/v1/vouchers/BIENTOT', { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 10 }, expiration_date: new Date(Date.now() + 47 * 3_600_000).toISOString() })
+  await asks(olga, 'POST', '/v1/vouchers/BIENTOT', { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 10 }, expiration_date: new Date(Date.now() + 48 * 3_600_000).toISOString() })
   await asks(olga, 'POST', '/v1/publications', { voucher: 'BIENTOT', customer: { id: customer.id } })
   const anne = await person({ locale: 'fr-CA' })
   await anne.goto(address + (await asks(olga, 'POST', `/v1/customers/${customer.id}/portal-link`)).path)

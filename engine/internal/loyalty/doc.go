@@ -31,7 +31,7 @@
 //	reward_coin.go          rewards that let points pay, and what a point is worth
 //	tier.go                 the tiers of a program; tier_benefits.go what their members earn and pay
 //	reward_give.go          gives a reward for points, or the points back
-//	reward_next.go  which one a member saves for
+//	reward_wallet.go        which ones a member sees on her page
 //	referrals.go            finds referrals that succeeded
 //	referral_reward.go      what referrer and referee get, and when it is taken back
 //	referral_holders.go     who has brought whom

@@ -97,15 +97,22 @@ func (r *Redemption) isElsewhere(p *part) bool {
 	return !slices.Contains(p.campaign.Branches, r.branch)
 }
 
-// whereItHolds names the open branches of a campaign.
-func (r *Redemption) whereItHolds(m *catalog.Campaign) string {
-	var names []string
+// branchNames are those of the open branches of a campaign, and of the closed ones.
+func (r *Redemption) branchNames(m *catalog.Campaign) (open, closed []string) {
 	for _, id := range m.Branches {
 		d, _ := r.View.DocumentByRef(m.Project, catalog.DocumentBranch, id)
-		if branch := r.E.core.SpotContent(d); !branch.Closed {
-			names = append(names, branch.Name)
+		if branch := r.E.core.SpotContent(d); branch.Closed {
+			closed = append(closed, branch.Name)
+		} else {
+			open = append(open, branch.Name)
 		}
 	}
+	return open, closed
+}
+
+// whereItHolds names the open branches of a campaign.
+func (r *Redemption) whereItHolds(m *catalog.Campaign) string {
+	names, _ := r.branchNames(m)
 	if len(names) == 0 {
 		return "The code holds only in branches that are closed"
 	}

@@ -70,7 +70,10 @@ func (r *Redemption) termsOf(p *part) *wire.Terms {
 	}
 	out := new(wire.Terms)
 	if p.campaign != nil {
-		out.Campaign = p.campaign.Name
+		open, closed := r.branchNames(p.campaign)
+		if out.Campaign, out.Branches = p.campaign.Name, open; len(open) == 0 {
+			out.Branches = closed // no name would mean everywhere
+		}
 	}
 	if until := min(p.Look.View.Until, p.facts.CampaignUntil); until != shard.AlwaysUntil {
 		out.ExpirationDate = wire.Time(until)
@@ -100,10 +103,39 @@ func (r *Redemption) TermsForShopper() *wire.Terms {
 	needs := slices.DeleteFunc(all.Needs, func(n wire.Need) bool {
 		return n.Kind == wire.NeedCustomer || n.Kind == wire.NeedOrder || n.Kind == wire.NeedOther && n.Message == ""
 	})
-	if len(needs)+len(all.For)+len(all.NotFor) == 0 {
+	if len(needs)+len(all.For)+len(all.NotFor)+len(all.Branches) == 0 {
 		return nil
 	}
-	return &wire.Terms{For: all.For, NotFor: all.NotFor, Needs: needs}
+	out := &wire.Terms{For: all.For, NotFor: all.NotFor, Needs: needs, Branches: all.Branches}
+	named := slices.Clone(all.For)
+	for _, n := range needs {
+		named = append(named, n.Of...)
+	}
+	for _, g := range r.namedGoods(named) {
+		if in := r.namesIn(g); len(in.Goods) > 0 {
+			out.Collections = append(out.Collections, in)
+		}
+	}
+	return out
+}
+
+// namesIn says what a collection lists. One with a filter has no names: to find them, each product would be looked at.
+func (r *Redemption) namesIn(g wire.NamedGoods) (out wire.CollectionNames) {
+	d, ok := r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentCollection, g.ID)
+	if !ok || g.Object != objectCollection {
+		return out
+	}
+	all := r.E.renderCollection(r.View, d).Products
+	shown := all[:min(len(all), goodsNamedMax)]
+	out.Name, out.More = g.Name, int64(len(all)-len(shown))
+	for _, it := range shown {
+		name := r.nameOf(wire.NamedGoods{Object: it.Object, ID: it.ID}).Name
+		if it.ProductID != "" { // a variant is called "size 31"
+			name = r.nameOf(wire.NamedGoods{ID: it.ProductID}).Name + " " + name
+		}
+		out.Goods = append(out.Goods, name)
+	}
+	return out
 }
 
 // namedNeeds gives the goods of needs their names, and says each thing once: who needs 60.00 of shoes needs a shoe.

@@ -22,6 +22,9 @@ func (e *Offers) Transactions(ctx context.Context, c core.Call, code string, p P
 			return &t, err
 		}
 		t, err := e.showTransaction(g, rec)
+		if t != nil && core.AsShopper(&c) != nil { // who of the team did it is not her business
+			return t, e.tellHolder(&c, g, rec, &t.Details)
+		}
 		if by := actorOf(rec); t != nil && rec.Kind == shard.KindBalance && by&catalog.ActorStaff != 0 {
 			t.By = e.whoDid(&c, e.core.Catalog.View(), by)
 		}
@@ -32,6 +35,32 @@ func (e *Offers) Transactions(ctx context.Context, c core.Call, code string, p P
 	}
 	out.MoreStartingAfter = out.NextCursor
 	return out, nil
+}
+
+// tellHolder says what a card has paid for, and where. What is given back is told by what it was taken for.
+func (e *Offers) tellHolder(c *core.Call, g *core.ShardGroup, rec *shard.Record, out *wire.TransactionDetails) error {
+	if out.Redemption == nil {
+		return nil
+	}
+	v, paid := e.core.Catalog.View(), rec
+	if at := rec.Spot(); at.Branch != 0 {
+		out.Branch = e.core.SpotContent(v.Document(at.Branch)).Name
+	}
+	if rec.Kind == shard.KindRollback {
+		paid = new(shard.Record)
+		if ok, err := Event(g, rec.Ref, paid); err != nil {
+			return HistoryError(c, err)
+		} else if !ok {
+			return nil
+		}
+	}
+	if order, ok := orderHead(paid); ok {
+		out.Order = &wire.OrderRef{ID: order.ID, SourceID: wire.Nullable(order.SourceID)}
+	}
+	if _, reward := rewardFor(v, paid); reward != nil {
+		out.Reward = e.RenderReward(v, reward).Name
+	}
+	return nil
 }
 
 // showTransaction is TransactionOf for a list; nil is left out.

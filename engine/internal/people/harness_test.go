@@ -71,7 +71,7 @@ func (w *world) begin() {
 	w.people = New(w.Core, w.Node, w.Offers, handout.New(w.Core, w.Node, w.Offers), w.cfg.Mail, w.cfg.ShowMails)
 	above := &w.Offers.Above
 	above.UnknownCode, above.WrongGuess, above.Goodwill, above.DropMailsTo = w.people.UnknownCode, w.people.WrongGuess, w.people.GiveGoodwill, w.people.DropMailsTo
-	w.people.NextReward = func(context.Context, *core.Call, *shard.CodeView) (*wire.WalletReward, error) { return nil, nil }
+	w.people.Program = func(context.Context, *core.Call, *shard.CodeView) (*wire.WalletProgram, error) { return nil, nil }
 	w.people.Track = func(ctx context.Context, c core.Call, req *wire.CustomEvent) (*wire.CustomEventAnswer, error) {
 		who, err := w.Offers.Customer(ctx, w.Call, req.Customer.ID)
 		if err != nil {

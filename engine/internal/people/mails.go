@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"strconv"
@@ -178,13 +179,18 @@ func (e *People) writeMail(v catalog.View, d *catalog.Document, body *mailBody) 
 }
 
 func (e *People) shopName(p *catalog.Project) string {
+	return cmp.Or(e.givenName(p), authenticatorIssuer)
+}
+
+// givenName is empty where nobody has named the shop.
+func (e *People) givenName(p *catalog.Project) string {
 	if p.Name != offers.DefaultProject {
 		return p.Name
 	}
-	if m := e.mailQueue.mailer(); m != nil && m.Name() != "" {
+	if m := e.mailQueue.mailer(); m != nil {
 		return m.Name()
 	}
-	return authenticatorIssuer
+	return ""
 }
 
 // Mails lists what waits to be sent and what was given up, the newest first. Only who may change

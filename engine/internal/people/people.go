@@ -23,8 +23,8 @@ type People struct {
 	Track func(ctx context.Context, c core.Call, req *wire.CustomEvent) (*wire.CustomEventAnswer, error)
 	// Export begins a file.
 	Export func(ctx context.Context, c core.Call, req *wire.ExportCreate) (*wire.Export, error)
-	// NextReward is what the member with a card saves for.
-	NextReward func(ctx context.Context, c *core.Call, card *shard.CodeView) (*wire.WalletReward, error)
+	// Program is what the member with a card gets for her points.
+	Program func(ctx context.Context, c *core.Call, card *shard.CodeView) (*wire.WalletProgram, error)
 
 	guesses    *guesses  // of codes, with public keys
 	publicActs actCounts // of public keys

@@ -188,7 +188,7 @@ func (e *People) PortalSession(ctx context.Context, c core.Call, s Shopper) (*wi
 		return nil, core.AsWire(&c, err)
 	}
 	p := offers.ProjectOf(&c, e.core.Catalog.View())
-	return &wire.PortalSession{CustomerID: customer.ID, Name: customer.Name, Email: customer.Email, Shop: p.Name, ProjectID: p.ID, Currency: p.Currency,
+	return &wire.PortalSession{CustomerID: customer.ID, Name: customer.Name, Email: customer.Email, Shop: e.givenName(p), ProjectID: p.ID, Currency: p.Currency,
 		TimeZone: e.offers.ZoneOf(p, new(catalog.Campaign)).String(), ExpiresAt: wire.Time(core.Proof(&c.Caller).Entry.Ends), CustomerQR: string(drawn.SVG()), Object: "portal_session"}, nil
 }
 

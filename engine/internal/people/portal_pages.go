@@ -81,7 +81,7 @@ func (e *People) walletCode(ctx context.Context, q *offers.Qualification, o *off
 		out.Refusal = nil // the code is fine: a checkout says what points are spent on, or names her device
 	}
 	if l.View.InPoints() {
-		if out.NextReward, err = e.NextReward(ctx, q.C, &l.View); err != nil {
+		if out.Program, err = e.Program(ctx, q.C, &l.View); err != nil {
 			return out, err
 		}
 	}

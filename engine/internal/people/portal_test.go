@@ -2,6 +2,7 @@ package people
 
 import (
 	"context"
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -266,4 +267,44 @@ func TestACustomerEntersByMail(t *testing.T) {
 	}
 	_, err = w.people.SendPortalCode(ctx, core.Call{}, Shopper{}, &wire.PortalCodeSend{Email: "cleo@customer.example", Project: "nowhere"})
 	w.Wants(err, wire.KeyNotFound)
+}
+
+// Without it she takes a code to a branch that refuses it, does not know what "Shoes" are, or where her money went.
+func TestHerPageSaysWhereAndForWhat(t *testing.T) {
+	w := newPortal(t)
+	harbour, err := w.Offers.PutBranch(w.Context(), w.Call, "", &wire.BranchPut{Name: "Harbour"})
+	w.OK(err)
+	w.Product(`{"source_id":"boots","name":"Boots"}`)
+	shoes, err := w.Collection(`{"name":"Shoes","products":[{"id":"boots"}]}`)
+	w.OK(err)
+	w.Campaign(`{"name":"Opening","branch_ids":["` + harbour.ID + `"],"voucher":{"type":"DISCOUNT_VOUCHER",
+		"discount":{"type":"PERCENT","percent_off":10,"applicable_to":[{"object":"products_collection","id":"` + shoes.ID + `"}]}}}`)
+	w.Add("Opening", "OPENING", `{"holder_id":"ann"}`)
+	ann := w.enters("ann")
+	terms := ann.wallet().Codes[0].Terms
+	if got := fmt.Sprint(terms.Branches, terms.Collections); got != "[Harbour] [{Shoes [Boots] 0}]" {
+		t.Errorf("the terms say %s", got)
+	}
+
+	card := w.Create("HERS", `{"type":"GIFT_VOUCHER","gift":{"amount":1000},"holder_id":"ann"}`)
+	there := w.Call
+	there.Branch = harbour.ID
+	paid, err := w.TryAs(there, "HERS", `,"customer":{"source_id":"ann"},"order":{"source_id":"B-17","amount":300}`)
+	w.OK(err)
+	_, err = w.Offers.Rollback(w.Context(), w.Call, paid.ID, new(wire.RollbackRequest))
+	w.OK(err)
+	list, err := w.people.PortalHistory(ann.ctx, ann.call(), Shopper{}, card.ID, offers.Page{})
+	w.OK(err)
+	got := ""
+	for _, one := range list.Data {
+		if d := one.Details; d.Order != nil {
+			got += fmt.Sprintf("%d %s %s;", d.Balance.Amount, d.Order.SourceID, d.Branch)
+		}
+	}
+	if want := "300 B-17 ;-300 B-17 Harbour;"; got != want {
+		t.Errorf("her statement is %q, want %q", got, want)
+	}
+	if session, err := w.people.PortalSession(ann.ctx, ann.call(), Shopper{}); err != nil || session.Shop == offers.DefaultProject {
+		t.Errorf("the shop is %+v, %v", session, err)
+	}
 }

@@ -16,22 +16,26 @@ const shipping = ['prod_5h1pp1ng', '5h1pp1ng']
 
 export const isShipping = (product: string | undefined) => shipping.includes(product ?? '')
 export const isFreeShipping = (d: Discount | null | undefined) => d?.type === 'UNIT' && isShipping(d.unit_type)
+/** The most that a discount takes off: all lines together, or else the order or each line. */
+export const capOf = (d: Discount | null | undefined) => d?.aggregated_amount_limit || (d?.type === 'PERCENT' && d.amount_limit) || undefined
 export const capital = (text: string) => text.charAt(0).toLocaleUpperCase() + text.slice(1)
 
 /** Words in the language of t. Amounts of needs are in the currency, or else in the project's. */
 export function cartWords(t: CartText, f: Numbers, currency?: string) {
   const list = (type: 'conjunction' | 'disjunction', parts: string[]) => new Intl.ListFormat(document.documentElement.lang || 'en', { type }).format(parts)
-  const names = (goods: Goods[] = [], type: 'conjunction' | 'disjunction' = 'disjunction') =>
+  const names = (goods: { name: string }[] = [], type: 'conjunction' | 'disjunction' = 'disjunction') =>
     list(type, [...goods.slice(0, goodsShown).map((g) => g.name), ...(goods.length > goodsShown ? [t.others(goods.length - goodsShown)] : [])])
   const goodsOf = (n: Need) => (n.except ? t.but(names(n.of) || t.anything, names(n.except, 'conjunction')) : names(n.of))
   const measure = (n: Need, value: number) => (n.kind === 'amount' ? f.money(value, currency) : t.articles(value))
 
   /** "20% off, at most €30.00" */
   const gives = (d: Discount | null | undefined): string => {
+    const most = capOf(d)
+    const off = (what: string) => (most ? t.offAtMost(what, f.money(most, d?.currency)) : t.off(what))
     switch (d?.type) {
       case undefined: return ''
-      case 'PERCENT': return d.amount_limit ? t.offAtMost(f.percent(d.percent_off ?? 0), f.money(d.amount_limit, d.currency)) : t.off(f.percent(d.percent_off ?? 0))
-      case 'AMOUNT': return t.off(f.money(d.amount_off, d.currency))
+      case 'PERCENT': return off(f.percent(d.percent_off ?? 0))
+      case 'AMOUNT': return off(f.money(d.amount_off, d.currency))
       case 'FIXED': return t.priced(f.money(d.fixed_amount, d.currency))
       case 'UNIT': return isFreeShipping(d) ? t.freeShipping : t.free
       default: return unhandled(d as never, '')
@@ -86,7 +90,8 @@ export function cartWords(t: CartText, f: Numbers, currency?: string) {
     /** "€12.00 more of Winter shoes and a known customer" */
     lacks: (needs: Need[]) => list('conjunction', needs.map((n) => missing(n).join(' '))),
     /** What a code is for and what it needs, one short sentence each: "For Winter shoes only", "From €60.00", "For the first order". */
-    conditions: (terms: Pick<Terms, 'for' | 'not_for' | 'needs'>) => [...new Set([
+    conditions: (terms: Pick<Terms, 'for' | 'not_for' | 'needs' | 'branches'>) => [...new Set([
+      ...(terms.branches ? [t.onlyAt(names(terms.branches.map((name) => ({ name })), 'conjunction'))] : []),
       ...(terms.for ? [t.onlyFor(names(terms.for, 'conjunction'))] : []),
       ...(terms.not_for ? [t.notFor(names(terms.not_for, 'conjunction'))] : []),
       ...(terms.needs ?? []).map(need),

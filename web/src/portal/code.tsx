@@ -1,64 +1,85 @@
-import { useEffect, useState } from 'react'
-import { api, ask } from '../api/client'
-import type { components } from '../api/schema'
+import { useState } from 'react'
 import type { Code } from './entry'
+import { isOver } from './sorted'
+import { Statement } from './statement'
 import { useText } from './text'
 import { useWords, type Format } from './words'
 
 /** A drawing of the server's, which is there without network. */
 export const picture = (svg: string) => `data:image/svg+xml,${encodeURIComponent(svg)}`
 
-/** A code as a till reads it: black on white with its margin, in the dark scheme, too. */
-export function CodePage({ code, format }: { code: Code; format: Format }) {
+type Seen = { code: Code; format: Format }
+
+/** What a code is worth and what it asks, then the code itself. That of a gift card is money, and stays covered until she pays. */
+export function CodePage({ code, format }: Seen) {
   const { t } = useText()
   const words = useWords(format)
-  const [copied, setCopied] = useState(false)
   const { voucher: v, refusal } = code
+  const [covered, setCovered] = useState(Boolean(v.gift))
+  const card = Boolean(v.gift ?? v.loyalty_card)
+  const [worth, name, over, when] = [words.worth(v), words.name(code), isOver(code), words.when(v, card)]
   const limit = v.redemption?.quantity
-  const copy = () => void navigator.clipboard.writeText(v.code).then(() => setCopied(true), () => undefined) // the code is there to read
   return (
     <>
-      <h1>{words.worth(v).words}</h1>
-      {[...new Set([words.name(code), code.description])].map((line) => line && line !== words.worth(v).words && <p key={line}>{line}</p>)}
-      {refusal ? <p className="offline">{words.why(refusal)}</p> : <p className="dim">{t.showIt}</p>}
-      <div className="ticket">
-        {code.qr && <img src={picture(code.qr)} alt="" />}
-        {code.barcode && <img className="bars" src={picture(code.barcode)} alt="" />}
-        <p className="mono">{v.code}</p>
+      <div className="head">
+        <h1 tabIndex={-1}>{card ? <><small>{name}</small> <span className="large">{v.gift ? worth.figure : worth.words}</span></> : worth.words}</h1>
+        {[...new Set([name, code.description])].map((line) => line && line !== (card ? name : worth.words) && <p key={line}>{line}</p>)}
+        <ul className="terms">
+          {words.conditions(code.terms).map((one) => <li key={one}><b>{one}</b></li>)}
+          {!over && <li className={when.urgent ? 'soon' : 'dim'}>{when.text}{words.begins(v) && v.expiration_date && `. ${t.until(format.lastDay(v.expiration_date))}`}{limit != null && !card && `, ${t.usesLeft(Math.max(0, limit - (v.redemption?.redeemed_quantity ?? 0)))}`}</li>}
+          {words.pointsEnd(v) && <li className="soon">{words.pointsEnd(v)}</li>}
+        </ul>
       </div>
-      <button type="button" className="big plain" onClick={copy}>{copied ? t.copied : t.copy}</button>
-      <ul className="terms">
-        <li>{v.start_date && Date.parse(v.start_date) > Date.now() ? `${t.from(format.day(v.start_date))}. ` : ''}{v.expiration_date ? t.until(format.lastDay(v.expiration_date)) : t.noEnd}</li>
-        {words.conditions(code.terms).map((one) => <li key={one}>{one}</li>)}
-        {v.has_pin && <li>{t.hasPIN}</li>}
-        {limit != null && !v.gift && <li>{t.usesLeft(Math.max(0, limit - (v.redemption?.redeemed_quantity ?? 0)))}</li>}
-      </ul>
-      {(v.gift || v.loyalty_card) && <Statement code={code} format={format} />}
+      {(over || refusal) && <p className="offline" role="status">{v.gift?.balance === 0 ? t.reasons['gift_amount_exceeded'] : words.why(refusal)}</p>}
+      <Rewards code={code} format={format} />
+      {over ? <p className="dim mono">{v.code}</p> : covered ? <button type="button" className="big" onClick={() => setCovered(false)}>{t.payWithIt}</button> : <Ticket code={code} />}
+      {card && <Statement card={v} format={format} />}
+      {!over && <GoodToKnow code={code} />}
     </>
   )
 }
 
-type Entry = components['schemas']['Transaction']
-
-function Statement({ code: { voucher: v }, format }: { code: Code; format: Format }) {
+/** A code as a till reads it: black on white with its margin, in the dark scheme, too. */
+function Ticket({ code: { voucher: v, refusal, qr, barcode } }: { code: Code }) {
   const { t } = useText()
-  const [entries, setEntries] = useState<Entry[]>()
-  const [failed, setFailed] = useState(false)
-  useEffect(() => {
-    ask(api.GET('/portal/v1/codes/{voucherId}/transactions', { params: { path: { voucherId: v.id }, query: { limit: 50 } } })).then((list) => setEntries(list.data), () => setFailed(true))
-  }, [v.id])
-  const sum = (n: number | undefined) => (v.gift ? format.money(n, v.gift.currency) : format.count(n))
+  const [copied, setCopied] = useState(false)
+  const copy = () => void navigator.clipboard.writeText(v.code).then(() => setCopied(true), () => undefined) // the code is there to read
+  return (
+    <>
+      {!refusal && <p className="dim">{t.showIt}</p>}
+      <div className="ticket">
+        {qr && <img src={picture(qr)} alt="" />}
+        {barcode && <img className="bars" src={picture(barcode)} alt="" />}
+        <p className="mono" tabIndex={-1} ref={v.gift ? takeFocus : undefined}>{v.code}</p>
+      </div>
+      <button type="button" className="big plain" onClick={copy}>{copied ? t.copied : t.copy}</button>
+    </>
+  )
+}
+
+/** The button that she has pressed is gone. */
+export const takeFocus = (element: HTMLElement | null) => element?.focus()
+
+function Rewards({ code: { program }, format }: Seen) {
+  const { t } = useText()
+  if (!program?.rewards.length) return null
   return (
     <section>
-      <h2>{t.statement}</h2>
-      {failed && <p className="dim">{t.noNetwork}</p>}
-      {entries?.length === 0 && <p className="dim">{t.noStatement}</p>}
-      <table className="statement"><tbody>
-        {entries?.map((e) => {
-          const { amount = 0, balance } = e.details?.balance ?? {}
-          return <tr key={e.id}><td>{format.time(e.created_at)}<small>{e.type.endsWith('REDEMPTION') ? t.paid : e.type.endsWith('REFUND') ? t.givenBack : amount < 0 ? t.takenOff : t.issued}</small></td><td>{sum(amount)}<small>{t.balance} {sum(balance)}</small></td></tr>
-        })}
-      </tbody></table>
+      <h2>{t.rewards}</h2>
+      <ul className="rewards">
+        {program.rewards.map((r, i) => <li key={i}><span><b>{r.name}</b><small>{t.points(r.points)}</small></span><span className={r.missing ? 'dim' : 'enough'}>{r.missing ? t.pointsMissing(format.count(r.missing)) : t.enough}</span></li>)}
+      </ul>
+      {program.rewards.some((r) => !r.missing) && <p>{t.askAtTheTill}</p>}
     </section>
   )
+}
+
+function GoodToKnow({ code: { voucher: v, terms } }: { code: Code }) {
+  const { t } = useText()
+  const lines = [
+    ...(terms?.collections ?? []).map((c) => t.holds(c.name, [...c.goods, ...(c.more ? [t.cart.others(c.more)] : [])].join('; '))),
+    ...(v.gift && v.redemption?.quantity == null ? [t.restStays] : []),
+    ...(v.has_pin ? [t.hasPIN] : []),
+  ]
+  return lines.length > 0 && <section><h2>{t.goodToKnow}</h2>{lines.map((line) => <p key={line} className="dim">{line}</p>)}</section>
 }

@@ -4,8 +4,8 @@ import { acceptLanguage } from '../text/speech'
 
 type Schemas = components['schemas']
 export type Session = Schemas['PortalSession']
-export type Wallet = Schemas['Wallet']
-export type Code = Schemas['WalletCode']
+export type Wallet = Omit<Schemas['Wallet'], 'codes'> & { codes: Code[] }
+export type Code = Schemas['WalletCode'] & { /** The name of the reward for which she got it. */ reward?: string | undefined }
 export type Offer = Schemas['WalletOffer']
 export type Use = { voucher: string; at: string; order?: string }
 /** What the page shows, as it was when the server last answered. */
@@ -62,7 +62,8 @@ export async function enter(): Promise<'link used' | undefined> {
 export async function load(): Promise<Known> {
   const [session, wallet, list] = await Promise.all([ask(api.GET('/portal/v1/session')), ask(api.GET('/portal/v1/wallet')), ask(api.GET('/portal/v1/redemptions', { params: { query: { limit: 100 } } }))])
   const uses = list.redemptions.flatMap((r) => (r.object === 'redemption' && r.status === 'SUCCEEDED' && r.voucher ? [{ voucher: r.voucher.id, at: r.date, order: r.order?.source_id ?? undefined }] : []))
-  const known = { session, wallet, uses }
+  const rewards = new Map(list.redemptions.flatMap((r) => (r.object === 'redemption' && r.reward?.voucher ? [[r.reward.voucher.id, r.reward.name]] : [])))
+  const known = { session, wallet: { ...wallet, codes: wallet.codes.map((c) => ({ ...c, reward: rewards.get(c.voucher.id) })) }, uses }
   remember(known)
   if (!inFrame) localStorage.setItem(storedProject, session.project_id)
   return known

@@ -1,8 +1,10 @@
 import { useCallback, useEffect, useMemo, useRef, useState, type FormEvent } from 'react'
 import { api, ask, Refused } from '../api/client'
 import { formats } from '../formats'
+import { Chevron } from './chevron'
 import { CodePage } from './code'
 import { enter, inFrame, load, project, remember, remembered, type Known } from './entry'
+import { useFresh } from './fresh'
 import { to, usePlace } from './place'
 import { You } from './profile'
 import { useText } from './text'
@@ -44,9 +46,16 @@ export function Portal() {
     const timer = setInterval(() => { if (navigator.onLine) void refresh() }, 3000)
     return () => clearInterval(timer)
   }, [door, refresh])
+  useFresh(place, door === 'in', refresh)
+  // Who does not see the page hears where she has come to.
   useEffect(() => {
-    document.title = known ? `${t.title} · ${known.session.shop}` : t.title
-  }, [t, known])
+    document.title = [(place !== '' && document.querySelector('h1')?.textContent) || t.title, known?.session.shop].filter(Boolean).join(' · ')
+  }, [t, known, place])
+  const was = useRef(place)
+  useEffect(() => {
+    if (was.current !== place) document.querySelector('h1')?.focus({ preventScroll: true })
+    was.current = place
+  }, [place])
   const session = known?.session
   const format = useMemo(() => formats(locale, session), [locale, session])
   if (!known) return door === 'opening' ? null : <Nobody door={door} onIn={() => void refresh()} />
@@ -54,7 +63,7 @@ export function Portal() {
   return (
     <main className="hand portal">
       <header className="top">
-        {place === '' ? <b>{known.session.shop}</b> : <a {...to('')}>‹ {t.back}</a>}
+        {place === '' ? <b>{known.session.shop}</b> : <a {...to('')}><Chevron back />{t.back}</a>}
         {place !== 'you' && <a {...to('you')}>{known.session.name || t.you}</a>}
       </header>
       {door === 'offline' && <p className="offline" role="status">{t.offline(format.time(known.wallet.as_of))}</p>}

@@ -1,7 +1,7 @@
 import { useEffect, useState, type FormEvent } from 'react'
 import { api, ask } from '../api/client'
 import { useDayField } from '../day-field'
-import { picture } from './code'
+import { picture, takeFocus } from './code'
 import { remember, type Known } from './entry'
 import { OtherLanguages } from '../text/speech'
 import { useText } from './text'
@@ -46,7 +46,10 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
   // All of them are sent: a schema may ask for one that she has not seen before.
   const agree = (one: Consent) => {
     const now = consents.map((c) => (c.id === one.id ? { ...c, given: !c.given } : c))
-    void change(() => ask(api.PUT('/portal/v1/consents', { body: Object.fromEntries(now.map((c) => [c.id, c.given])) })), () => setConsents(now))
+    void change(() => ask(api.PUT('/portal/v1/consents', { body: Object.fromEntries(now.map((c) => [c.id, c.given])) })), () => {
+      setConsents(now)
+      setSaid(t.saved)
+    })
   }
   const leave = (everywhere: boolean) => void change(() => ask(api.DELETE('/portal/v1/session', { params: { query: everywhere ? { everywhere } : {} } })), gone)
   const download = () => void change(async () => {
@@ -59,7 +62,7 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
   }, () => undefined)
   return (
     <>
-      <h1>{t.hello(known.session.name)}</h1>
+      <h1 tabIndex={-1}>{t.hello(known.session.name)}</h1>
       <section>
         <h2>{t.customerCode}</h2>
         <p className="dim">{t.customerCodeWhy}</p>
@@ -104,15 +107,15 @@ function gone() {
 /** Whoever has money on cards has to say that she gives it up. */
 function Delete({ known, format, onSure }: { known: Known; format: Format; onSure: () => void }) {
   const { t } = useText()
-  const [open, setOpen] = useState(false)
+  const [open, setOpen] = useState<boolean>()
   const [agreed, setAgreed] = useState(false)
   const sums = new Map<string, number>()
   for (const { voucher: v } of known.wallet.codes) if (v.gift?.balance) sums.set(v.gift.currency ?? format.currency, (sums.get(v.gift.currency ?? format.currency) ?? 0) + v.gift.balance)
   const loses = [...sums].map(([currency, sum]) => format.money(sum, currency)).join(' + ')
-  if (!open) return <button type="button" className="big plain" onClick={() => setOpen(true)}>{t.remove}</button>
+  if (!open) return <button type="button" className="big plain" autoFocus={open === false} onClick={() => setOpen(true)}>{t.remove}</button>
   return (
     <div className="sure" role="group" aria-label={t.remove}>
-      <p>{t.removeWhy}</p>
+      <p tabIndex={-1} ref={takeFocus}>{t.removeWhy}</p>
       {loses && <label className="consent"><input type="checkbox" checked={agreed} onChange={() => setAgreed(!agreed)} />{t.removeLoses(loses)}</label>}
       <button type="button" className="big danger" disabled={loses !== '' && !agreed} onClick={onSure}>{t.removeSure}</button>
       <button type="button" className="big plain" onClick={() => setOpen(false)}>{t.cancel}</button>

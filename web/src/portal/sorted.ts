@@ -2,24 +2,26 @@ import type { Code } from './entry'
 
 const day = 86_400_000
 /** What ends within so many days stands before the rest. */
-const soonDays = 14
+export const soonDays = 14
+/** Money takes longer to spend, and more is lost with it. */
+export const cardSoonDays = 30
 /** What does not come back by itself. */
 const over = ['voucher_expired', 'quantity_exceeded', 'gift_amount_exceeded']
 
 const endOf = (c: Code) => (c.voucher.expiration_date ? Date.parse(c.voucher.expiration_date) : Number.MAX_SAFE_INTEGER)
 const balanceOf = (c: Code) => c.voucher.gift?.balance ?? 0
-const isOver = (c: Code) => over.includes(c.refusal?.key ?? '') || c.voucher.gift?.balance === 0
+export const isOver = (c: Code) => over.includes(c.refusal?.key ?? '') || c.voucher.gift?.balance === 0
 
-export const daysLeft = (c: Code, now: number) => Math.max(1, Math.ceil((endOf(c) - now) / day))
+const endsSoon = (c: Code, now: number) => endOf(c) - now <= (c.voucher.gift ? cardSoonDays : soonDays) * day
 
-/** Her codes by what she comes for. Cards with the most money are first, and codes that end first. */
+/** Her codes by what she comes for. What ends soon is first, then the cards with the most money. A card that ends soon is in both lists. */
 export function sorted(codes: Code[], now: number) {
   const live = codes.filter((c) => !isOver(c)).sort((a, b) => endOf(a) - endOf(b))
-  const discounts = live.filter((c) => !c.voucher.gift && !c.voucher.loyalty_card)
+  const [soon, lasting] = [live.filter((c) => !c.voucher.loyalty_card && endsSoon(c, now)), live.filter((c) => !c.voucher.loyalty_card && !endsSoon(c, now))]
   return {
-    cards: live.filter((c) => c.voucher.gift).sort((a, b) => balanceOf(b) - balanceOf(a)),
-    soon: discounts.filter((c) => daysLeft(c, now) <= soonDays),
-    others: discounts.filter((c) => daysLeft(c, now) > soonDays),
+    cards: [...soon.filter((c) => c.voucher.gift), ...lasting.filter((c) => c.voucher.gift).sort((a, b) => balanceOf(b) - balanceOf(a))],
+    soon,
+    others: lasting.filter((c) => !c.voucher.gift),
     points: live.filter((c) => c.voucher.loyalty_card),
     past: codes.filter(isOver),
   }

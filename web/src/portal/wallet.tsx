@@ -1,13 +1,11 @@
 import { useState, type ReactNode } from 'react'
 import { api, ask, Refused, type ApiError } from '../api/client'
+import { Chevron } from './chevron'
 import type { Code, Known, Offer, Use } from './entry'
 import { go, to } from './place'
-import { daysLeft, sorted, sumsOf } from './sorted'
+import { sorted, sumsOf } from './sorted'
 import { useText } from './text'
 import { useWords, type Format } from './words'
-
-/** From so many days before its end a code is marked. */
-const urgentDays = 3
 
 type Page = { known: Known; format: Format; onChange: () => Promise<void> }
 
@@ -19,16 +17,21 @@ export function WalletPage({ known, format, onChange }: Page) {
   const rows = (list: Code[]) => <ul className="mine">{list.map((c) => <Mine key={c.voucher.id} code={c} among={list} format={format} />)}</ul>
   return (
     <>
-      <h1>{t.title}</h1>
+      <h1 tabIndex={-1}>{t.title}</h1>
       {cards.length > 0 && <Part title={t.money} beside={sumsOf(cards).map(([currency, sum]) => format.money(sum, currency)).join(' + ')}>{rows(cards)}</Part>}
       {soon.length > 0 && <Part title={t.endsSoon}>{rows(soon)}</Part>}
       {others.length > 0 && <Part title={cards.length + soon.length > 0 ? t.moreOfYours : t.yours}>{rows(others)}</Part>}
       {offers.length > 0 && <Part title={t.toClaim}>{offers.map((o) => <ToClaim key={o.campaign_id} offer={o} format={format} onChange={onChange} />)}</Part>}
       {points.map((c) => <Points key={c.voucher.id} code={c} format={format} />)}
       {codes.length === past.length && offers.length === 0 && <Part title={past.length > 0 ? t.nothingNow : t.nothing}><p className="dim">{t.nothingWhy}</p></Part>}
+      <details className="given">
+        <summary>{t.given}<Chevron /></summary>
+        <p>{t.givenHow}</p>
+        <p>{t.givenListed}</p>
+      </details>
       {past.length > 0 && (
         <details className="past">
-          <summary>{t.over}<span>{format.count(past.length)}</span></summary>
+          <summary>{t.over}<span>{format.count(past.length)}</span><Chevron /></summary>
           <ul className="mine">{past.map((c) => <Past key={c.voucher.id} code={c} uses={known.uses} format={format} />)}</ul>
         </details>
       )}
@@ -65,7 +68,7 @@ function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'kno
       <div>
         <b>{gives}</b>
         <p>{offer.display_name || offer.description || offer.name}</p>
-        <p>{[...words.conditions(offer.terms), words.when(offer)].join(' · ')}</p>
+        <p>{[...words.conditions(offer.terms), words.when(offer).text].join(' · ')}</p>
         {later && <p>{words.why(offer.refusal)}</p>}
         {error && <p className="wrong" role="alert">{t.claimFailed} {error === true ? t.noNetwork : words.why(error)}</p>}
       </div>
@@ -75,40 +78,48 @@ function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'kno
 }
 
 function Mine({ code, among, format }: { code: Code; among: Code[]; format: Format }) {
-  const { t } = useText()
   const words = useWords(format)
   const { voucher: v, refusal } = code
-  const left = daysLeft(code, Date.now())
-  const urgent = left <= urgentDays && !words.begins(v)
+  const when = words.when(v, Boolean(v.gift))
   const name = words.name(code)
-  const conditions = words.conditions(code.terms)
+  const conditions = [...words.cap(v), ...words.conditions(code.terms)]
   return (
     <li>
       <a {...to(`codes/${v.id}`)}>
         <span className="figure">{words.worth(v).figure}</span>
         <span>
-          <b>{name}{among.some((other) => other !== code && words.name(other) === name) && <span className="dim mono"> …{v.code.slice(-4)}</span>}</b>
+          <b>{name}</b>
           {conditions.length > 0 && <small>{conditions.join(' · ')}</small>}
-          <small className={urgent ? 'soon' : undefined}>{words.when(v)}{urgent && `, ${t.daysLeft(left)}`}</small>
+          <small><span className={when.urgent ? 'soon' : undefined}>{when.text}</span>{(v.gift || among.some((other) => other !== code && words.name(other) === name)) && <Tail code={v.code} />}</small>
           {refusal && !words.begins(v) && <small>{words.why(refusal)}</small>}
         </span>
-        <span aria-hidden="true">›</span>
+        <Chevron />
       </a>
     </li>
   )
 }
 
-/** A loyalty card, and how far it is to the next reward. */
+/** Tells one from another of the same name. */
+function Tail({ code }: { code: string }) {
+  return <> <span className="tail">· …{code.slice(-4)}</span></>
+}
+
+/** A loyalty card: what its points are enough for, and how far it is to the next reward. */
 function Points({ code, format }: { code: Code; format: Format }) {
   const { t } = useText()
   const words = useWords(format)
-  const { voucher: v, next_reward: next, refusal } = code
+  const { voucher: v, program, refusal } = code
+  const enough = program?.rewards.filter((r) => !r.missing) ?? []
+  const next = program?.rewards.find((r) => r.missing)
   return (
     <Part title={words.name(code)}>
       <a className="points" {...to(`codes/${v.id}`)}>
         <b>{words.worth(v).words}</b>
-        {next && <small>{next.missing ? t.atPoints(format.count(next.points), next.name) : t.enoughFor(next.name)}</small>}
+        <Chevron />
+        {enough.length > 0 && <small className="enough">{t.enoughFor(words.names(enough.toReversed()))}</small>}
+        {next && <small>{t.atPoints(format.count(next.points), next.name)}</small>}
         {next && <progress aria-hidden="true" max={next.points} value={next.points - next.missing} />}
+        {words.pointsEnd(v) && <small>{words.pointsEnd(v)}</small>}
         {refusal && <small>{words.why(refusal)}</small>}
       </a>
     </Part>
@@ -125,5 +136,5 @@ function Past({ code, uses, format }: { code: Code; uses: Use[]; format: Format 
   const ended = refusal?.key === 'voucher_expired' && v.expiration_date && !empty ? t.endedAt(format.lastDay(v.expiration_date)) : ''
   const used = use ? [(v.gift ? t.lastUsedAt : t.usedAt)(format.day(use.at)), use.order && t.order(use.order)].filter(Boolean).join(', ') : ''
   const title = empty ? t.emptyCard : [...new Set([words.worth(v).words, words.name(code)])].join(' · ')
-  return <li><a {...to(`codes/${v.id}`)}><span><b>{title}</b><small>{[ended, used].filter(Boolean).join('. ') || (empty ? words.name(code) : words.why(refusal))}</small></span></a></li>
+  return <li><a {...to(`codes/${v.id}`)}><span><b>{title}{v.gift && <Tail code={v.code} />}</b><small>{[ended, used].filter(Boolean).join('. ') || (empty ? words.name(code) : words.why(refusal))}</small></span><Chevron /></a></li>
 }

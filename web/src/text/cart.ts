@@ -17,6 +17,7 @@ export const en = {
   freeShipping: 'Free shipping',
   onlyFor: (goods: string) => `For ${goods} only`,
   notFor: (goods: string) => `Not for ${goods}`,
+  onlyAt: (branches: string) => `Only at ${branches}`,
 
   /** What a code asks. */
   of: (what: string, goods: string) => `${what} of ${goods}`,
@@ -69,6 +70,7 @@ export const de: CartText = {
   freeShipping: 'Kostenloser Versand',
   onlyFor: (goods) => `Nur für ${goods}`,
   notFor: (goods) => `Nicht für ${goods}`,
+  onlyAt: (branches) => `Nur hier: ${branches}`,
 
   of: (what, goods) => `${what} aus ${goods}`,
   from: (what) => `Ab ${what}`,

@@ -1,0 +1,37 @@
+import { useEffect } from 'react'
+
+/** A code that is open may be paid with at any moment. */
+const every = 3000
+/** Nobody stands at a till for longer. After that the server is asked less often. */
+const atTheTill = 300_000
+const later = 30_000
+
+/** Asks anew when she comes back to the page, and again and again while she shows a code. */
+export function useFresh(place: string, entered: boolean, refresh: () => Promise<void>) {
+  useEffect(() => {
+    if (!entered || place === 'you') return undefined
+    let [since, over, asking, soon] = [Date.now(), false, false, 0]
+    const wait = () => {
+      if (!over && place !== '') soon = setTimeout(() => void look(), Date.now() - since < atTheTill ? every : later)
+    }
+    const look = async () => {
+      clearTimeout(soon)
+      if (document.hidden || asking) return
+      asking = true
+      await refresh()
+      asking = false
+      wait()
+    }
+    const back = () => {
+      since = Date.now()
+      void look()
+    }
+    document.addEventListener('visibilitychange', back)
+    if (place !== '') void look()
+    return () => {
+      over = true
+      clearTimeout(soon)
+      document.removeEventListener('visibilitychange', back)
+    }
+  }, [place, entered, refresh])
+}

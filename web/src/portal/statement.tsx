@@ -1,0 +1,52 @@
+import { useEffect, useState } from 'react'
+import { api, ask, type Voucher } from '../api/client'
+import type { components } from '../api/schema'
+import { useText } from './text'
+import { useWords, type Format } from './words'
+
+type Entry = components['schemas']['Transaction']
+
+/** What came onto a card and what it has paid for, the newest first. It is read anew when the balance is another. */
+export function Statement({ card: { id, gift, loyalty_card: points }, format }: { card: Voucher; format: Format }) {
+  const { t } = useText()
+  const words = useWords(format)
+  const [entries, setEntries] = useState<Entry[]>()
+  const [failed, setFailed] = useState(false)
+  const balance = (gift ?? points)?.balance
+  useEffect(() => {
+    let wanted = true
+    ask(api.GET('/portal/v1/codes/{voucherId}/transactions', { params: { path: { voucherId: id }, query: { limit: 50 } } })).then((list) => {
+      if (!wanted) return
+      setEntries(list.data)
+      setFailed(false)
+    }, () => wanted && setFailed(true))
+    return () => void (wanted = false)
+  }, [id, balance])
+  const sum = (n: number) => (gift ? format.money(n, gift.currency) : format.count(n))
+  const what = ({ type, details: { balance: change, reward } }: Entry) => {
+    if (type.endsWith('REDEMPTION')) return reward ?? t.paid
+    if (type.endsWith('REFUND')) return t.givenBack
+    if (type === 'POINTS_EXPIRATION') return t.pointsEnded
+    return change.amount < 0 ? t.takenOff : type === 'POINTS_ACCRUAL' ? t.earned : t.issued
+  }
+  return (
+    <section>
+      <h2>{t.statement}</h2>
+      {failed && <p className="dim">{t.noNetwork}</p>}
+      {entries?.length === 0 && <p className="dim">{t.noStatement}</p>}
+      <table className="statement"><tbody>
+        {entries?.map((e) => {
+          const { balance: { amount, balance: after }, order, branch } = e.details
+          const at = Date.parse(e.created_at)
+          return (
+            <tr key={e.id}>
+              <td>{words.date(at)}<small>{format.clock(at)}</small></td>
+              <td><span>{what(e)}</span><small>{[branch, order?.source_id && t.order(order.source_id)].filter(Boolean).join(', ')}</small></td>
+              <td>{amount < 0 ? '−' : '+'}{sum(Math.abs(amount))}<small>{t.left(sum(after))}</small></td>
+            </tr>
+          )
+        })}
+      </tbody></table>
+    </section>
+  )
+}
