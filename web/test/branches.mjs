@@ -74,7 +74,7 @@ await test(async () => {
   await asks(kim, 'POST', `/v1/redemptions/${(await pay(300)).redemptions[0].id}/rollback`, {})
   await kim.locator('summary', { hasText: 'Kim' }).press('Enter')
   await kim.getByRole('button', { name: 'Heute an dieser Kasse' }).press('Enter')
-  await kim.getByRole('dialog').filter({ hasText: /Harbour, Door.*Mit Karten bezahlt15,50.*Zurück auf Karten3,00/ }).waitFor()
+  await kim.getByRole('dialog').filter({ hasText: /Harbour, Door.*Mit Karten bezahlt15,50.*Zurück auf Karten−3,00.*Mit Karten bezahlt, verbleibend12,50/ }).waitFor()
   await examine(kim, 'the day of a till')
   await kim.keyboard.press('Escape')
   await kim.getByRole('dialog').waitFor({ state: 'detached' })

@@ -82,7 +82,7 @@ async function till(olga) {
   await tim.getByLabel('Autumn shoes: how much?').fill('12')
   await tim.keyboard.press('Enter')
   await button(/^Redeem .*15\.00$/).click()
-  await button('Next code').click()
+  await button('Next sale').click()
 
   // Who has only a sum is asked for the part that counts.
   await scan(tim, 'BOOTS-SUM1')
@@ -97,7 +97,7 @@ async function till(olga) {
   await button(/^Redeem .*17\.98$/).click()
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
   await tim.getByText(/111\.02/).waitFor()
-  await button('Next code').click()
+  await button('Next sale').click()
   await tim.context().setOffline(true)
   await tim.getByText('No code and no gift card can be taken').waitFor()
   await examine(tim, 'no network')

@@ -57,6 +57,7 @@ async function sold(page, c, codes) {
     await page.locator('.bill').or(stopped).first().waitFor()
     if (await stopped.isVisible()) {
       const why = (await stopped.innerText()) === 'Not yet' ? lacking : await page.locator('.worth').innerText()
+      await page.evaluate(() => sessionStorage.clear()) // or the sale is still there
       await page.reload()
       return why
     }
@@ -65,7 +66,7 @@ async function sold(page, c, codes) {
   await redeem.press('Enter')
   await page.getByRole('heading', { name: 'Redeemed' }).waitFor()
   expect(`${codes}: the till has shown ${shown}, and asks for another sum`, (await page.locator('.bill dd').innerText()) === shown)
-  await page.getByRole('button', { name: 'Next code' }).press('Enter')
+  await page.getByRole('button', { name: 'Next sale' }).press('Enter')
   return cents(shown)
 }
 

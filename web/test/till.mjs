@@ -3,7 +3,7 @@ import { writeFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { encode } from 'uqr'
-import { address, asks, examine, expect, owner, person, provoked, scan, test } from './browser.mjs'
+import { address, asks, examine, expect, owner, person, scan, test } from './browser.mjs'
 
 /** A film of a QR code, for the browser's camera. */
 function film(file, text) {
@@ -31,7 +31,6 @@ await test(async () => {
   await asks(olga, 'POST', '/v1/campaigns', { name: 'Presents', voucher: { type: 'GIFT_VOUCHER', gift: { amount: 0 } } })
   await asks(olga, 'POST', '/v1/campaigns/Presents/vouchers/PLASTIC-1', {})
   await asks(olga, 'POST', '/v1/products', { source_id: 'present', gift_card: { campaign: 'Presents', min_amount: 1000, max_amount: 9000 } })
-  await asks(olga, 'PUT', '/v1/project', { card_sales_a_day: 20000 })
   await asks(olga, 'POST', '/v1/customers', { source_id: 'ann', name: 'Ann' })
   await asks(olga, 'POST', '/v1/vouchers/FOR-ANN', { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 10 }, holder_id: 'ann' })
   await asks(olga, 'POST', '/v1/campaigns', { name: 'club', voucher: { type: 'LOYALTY_CARD', loyalty_card: { points: 200 } } })
@@ -41,6 +40,8 @@ await test(async () => {
   await asks(olga, 'POST', '/v1/loyalties/club/rewards', [{ reward: reward.id, parameters: { loyalty: { points: 150 } } }])
   const from20 = await asks(olga, 'POST', '/v1/validation-rules', { name: 'From 20', rules: { 1: { name: 'order.amount', conditions: { $more_than_or_equal: [2000] } }, logic: '1' } })
   await asks(olga, 'POST', '/v1/vouchers/FROM-20', { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 }, validation_rules: [from20.id] })
+  const first = await asks(olga, 'POST', '/v1/validation-rules', { name: 'New', rules: { 1: { name: 'customer.first_order', conditions: { $is: [true] } }, logic: '1' } })
+  await asks(olga, 'POST', '/v1/vouchers/FIRST-5', { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 }, redemption: { quantity: null }, validation_rules: [first.id] })
   const { token } = await asks(olga, 'POST', '/staff/v1/members', { email: 'tim@shop.example', name: 'Tim', role: 'till' })
   const uses = async (code) => (await asks(olga, 'GET', `/v1/vouchers/${code}`)).redemption.redeemed_quantity
 
@@ -54,26 +55,29 @@ await test(async () => {
   await scan(tim, 'QAYWZMß?1890')
   await tim.getByText('Your scanner sent “QAYWZMß?1890”').waitFor()
   await scan(tim, 'QAZWYM-_1890')
-  await tim.getByRole('button', { name: 'Next code' }).click()
+  await tim.getByRole('button', { name: 'Start selling' }).waitFor()
+
+  // His next scan is the first sale. A blank card is sold once the project allows it, for what its product allows.
+  await scan(tim, 'PLASTIC-1')
+  await tim.getByText('Selling cards is switched off').waitFor()
+  await tim.getByRole('button', { name: 'Not now' }).click()
   await tim.getByRole('heading', { name: 'Scan a code' }).waitFor()
   await examine(tim, 'till')
-
-  // A blank card is sold, for what its product allows.
+  await asks(olga, 'PUT', '/v1/project', { card_sales_a_day: 20000 })
   await scan(tim, 'PLASTIC-1')
   await tim.getByLabel('Amount on the card').fill('5')
-  await tim.getByRole('button', { name: /^Activate/ }).click()
-  await tim.getByText('The card is not sold for this amount').waitFor()
+  await tim.locator('.wrong').getByText(/^It is sold for .*10\.00 to .*90\.00/).waitFor()
+  expect('too little can be put on a card', (await tim.getByRole('button', { name: /^Activate/ }).count()) === 0)
   await tim.getByLabel('Amount on the card').fill('25')
   await examine(tim, 'blank card')
   await tim.getByRole('button', { name: /^Activate/ }).click()
   await tim.getByRole('heading', { name: 'Activated', exact: true }).waitFor()
-  provoked(400)
   expect('the card is empty', (await asks(olga, 'GET', '/v1/vouchers/PLASTIC-1')).gift.balance === 2500)
-  await tim.getByRole('button', { name: 'Next code' }).click()
 
-  // A scan shows; a second one of the same code redeems nothing; a press does.
+  // A scan shows; a second one of the same code redeems nothing; a press does. The card that was just sold pays for nothing.
   await scan(tim, 'TAKE-5')
-  await tim.getByRole('button', { name: 'Redeem' }).and(tim.locator(':focus')).waitFor()
+  await tim.getByRole('button', { name: 'Redeem', exact: true }).waitFor()
+  await tim.getByLabel('Sum of the sale').and(tim.locator(':focus')).waitFor()
   await scan(tim, 'TAKE-5')
   await tim.getByRole('button', { name: 'Redeem' }).waitFor()
   expect('a scan has redeemed', (await uses('TAKE-5')) === 0)
@@ -136,6 +140,63 @@ await test(async () => {
   await tim.getByRole('button', { name: 'Leave the code out' }).click()
   await tim.getByRole('button', { name: 'Not now' }).click()
 
+  // Codes that come before the sum all stay, also through a reload, and one is typed as it is read out.
+  await scan(tim, 'TWICE-5')
+  await tim.getByRole('heading', { name: 'Valid' }).waitFor()
+  await tim.getByLabel('Article, code or customer').fill('card 20')
+  await tim.getByRole('button', { name: 'Show', exact: true }).click()
+  await tim.getByRole('heading', { name: /20\.00 on the card/ }).waitFor()
+  await tim.reload()
+  await tim.getByLabel('Sum of the sale').fill('100')
+  await tim.getByRole('button', { name: /^Redeem both, .*25\.00$/ }).waitFor()
+
+  // When the result appears, no button takes a second tap, and Undo is never where Redeem was.
+  await tim.setViewportSize({ width: 390, height: 700 })
+  await tim.evaluate(() => {
+    window.tappable = new Promise((done) => new MutationObserver(() => {
+      if (document.querySelector('.result.done')) done([...document.querySelectorAll('.verdict button')].filter((b) => getComputedStyle(b).pointerEvents !== 'none').length)
+    }).observe(document.body, { childList: true, subtree: true }))
+  })
+  const pressed = await tim.getByRole('button', { name: /^Redeem both/ }).boundingBox()
+  await tim.getByRole('button', { name: /^Redeem both/ }).click()
+  expect('a second tap would press a button', (await tim.evaluate(() => window.tappable)) === 0)
+  const undo = await tim.getByRole('button', { name: /^Undo/ }).boundingBox()
+  expect('Undo is under the finger', undo.y + undo.height + 100 < pressed.y)
+  await tim.getByRole('status').filter({ hasText: /^To pay.*75\.00$/ }).waitFor()
+  await tim.getByRole('button', { name: /^Undo/ }).click()
+  await tim.getByText('•••• CE-5 can be used again.').waitFor()
+  await tim.getByText(/20\.00 is back on the card •••• D-20/).waitFor()
+  await tim.getByRole('status').filter({ hasText: /^To pay now.*100\.00$/ }).waitFor()
+  await tim.setViewportSize({ width: 1440, height: 900 })
+
+  // A card whose balance somebody asked for a while ago pays for no other customer, and the till says so.
+  await scan(tim, 'CARD-20')
+  await tim.getByRole('heading', { name: /20\.00 on the card/ }).waitFor()
+  await tim.evaluate(() => {
+    window.realNow = Date.now
+    Date.now = () => window.realNow() + 121_000
+  })
+  await scan(tim, 'TWICE-5')
+  await tim.getByText('not in this sale: •••• D-20').waitFor()
+  await tim.evaluate(() => void (Date.now = window.realNow))
+  await tim.getByRole('button', { name: 'Not now' }).click()
+
+  // Somebody new gets the code for a first order by her address, and gets it once.
+  await scan(tim, 'FIRST-5')
+  await tim.getByText('For the first order.').waitFor()
+  await examine(tim, 'who is she')
+  await tim.getByLabel('Sum of the sale').fill('30')
+  await tim.getByLabel('Her e-mail address or phone number').fill('0151 2345678')
+  await tim.getByRole('button', { name: 'Show what it gives' }).click()
+  await tim.getByText('a phone number with its country').waitFor()
+  await tim.getByLabel('Her e-mail address or phone number').fill('new@customer.example')
+  await tim.getByRole('button', { name: 'Show what it gives' }).click()
+  await tim.getByRole('button', { name: /^Redeem .*5\.00$/ }).click()
+  await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
+  for (const text of ['FIRST-5', 'NEW@customer.example']) await scan(tim, text)
+  await tim.getByText('Not for this customer').waitFor()
+  await tim.getByRole('button', { name: 'Next code' }).click()
+
   // By hand, without the mouse: a card pays a part.
   await tim.keyboard.type('CARD-35')
   await tim.keyboard.press('Enter')
@@ -148,7 +209,7 @@ await test(async () => {
   await tim.getByRole('button', { name: 'Redeem' }).and(tim.locator(':focus')).waitFor()
   await tim.keyboard.press('Enter')
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
-  await tim.getByRole('button', { name: 'Next code' }).click()
+  await tim.getByRole('button', { name: 'Next sale' }).click()
 
   // An offer is for the sum in the field: there is none while that is unclear or begun, and a late answer brings none back.
   const redeem = tim.getByRole('button', { name: 'Redeem' })
@@ -201,6 +262,7 @@ await test(async () => {
   await tim.keyboard.type('0')
   await tim.getByRole('heading', { name: 'No network' }).waitFor()
   await tim.context().setOffline(false)
+  await tim.getByText('295.00').waitFor() // it asks again by itself
   await tim.keyboard.press('Backspace')
   await tim.getByText('25.00').waitFor()
   await tim.keyboard.press('Enter')
@@ -209,6 +271,7 @@ await test(async () => {
   // Whoever shows a code that is hers is Ann; the till finds nobody by name.
   await scan(tim, 'FOR-ANN')
   await tim.getByRole('heading', { name: 'Valid' }).waitFor()
+  await tim.getByRole('button', { name: 'Not now' }).click()
 
   // Points buy a code, which is good for the same sale.
   await scan(tim, 'CLUB-ANN')
@@ -223,6 +286,7 @@ await test(async () => {
   expect('the points are not spent', (await asks(olga, 'GET', '/v1/vouchers/CLUB-ANN')).loyalty_card.balance === 50)
   await tim.getByRole('button', { name: 'Use it for this sale' }).click()
   await tim.getByRole('heading', { name: 'Valid' }).waitFor()
+  await tim.getByRole('button', { name: 'Not now' }).click()
 
   // The answer is lost on its way: the till asks again with the same key, also after it was closed.
   const keys = []
@@ -240,6 +304,7 @@ await test(async () => {
   await tim.getByText('Perhaps it is used, perhaps not.').waitFor()
   lost = false
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
+  await tim.locator('.worth').getByText(/5\.00 off/).waitFor() // there was no sum to take it off
   expect(`it was asked with other keys: ${keys}`, keys.length > 1 && new Set(keys).size === 1)
   expect('it was used twice or never', (await uses('NET-5')) === 1)
 
@@ -250,7 +315,7 @@ await test(async () => {
   await tim.getByRole('button', { name: 'Sell without the code' }).click()
   await tim.getByText('•••• FT-5 was left.').waitFor()
   lost = false
-  await tim.getByText('•••• FT-5 was left.').waitFor({ state: 'detached' })
+  await tim.getByText('•••• FT-5 is settled').waitFor()
   expect('what was left is used', (await uses('LEFT-5')) === 0)
 
   // When the network is back, a colleague has the till, who may not give back what Tim has redeemed: it says so until somebody confirms it.

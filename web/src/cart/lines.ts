@@ -39,6 +39,9 @@ export type Found = Article & { marks: string[] }
 const marksOf = ({ id, source_id, metadata }: Product | Schemas['SKU']) =>
   [id, source_id, ...['barcode', 'ean', 'gtin', 'upc'].map((name) => (metadata as Record<string, unknown>)[name])].filter((mark) => typeof mark === 'string' || typeof mark === 'number').map((mark) => String(mark).toLowerCase())
 
+/** Some shops repeat the product in the name of its variant. */
+const variantOf = (product: string, variant: string) => (variant.startsWith(product) ? variant : `${product}, ${variant}`)
+
 /** Products and their variants as articles. Gift cards are sold in another way. */
 export function articlesOf(products: Product[], collections: Collection[], currency: string): Found[] {
   const within = (...ids: string[]) => collections.find((c) => c.products?.some((p) => ids.includes(p.id)))?.name
@@ -47,7 +50,7 @@ export function articlesOf(products: Product[], collections: Collection[], curre
     return [
       { name, of: within(p.id), price: p.price ?? undefined, item: { product_id: p.id }, marks: marksOf(p) },
       ...(p.skus?.data ?? []).map((s) => ({
-        name: `${name}, ${s.sku ?? s.source_id ?? s.id}`, of: within(p.id, s.id), item: { product_id: p.id, sku_id: s.id }, marks: marksOf(s),
+        name: variantOf(name, s.sku ?? s.source_id ?? s.id), of: within(p.id, s.id), item: { product_id: p.id, sku_id: s.id }, marks: marksOf(s),
         price: s.price === null ? (p.price ?? undefined) : (s.currency ?? currency) === currency ? s.price : undefined,
       })),
     ]

@@ -19,6 +19,11 @@ export type Act = {
   /** The other codes of the sale: all are used, or none. */
   also?: string[] | undefined
   off: number
+  /** What a code gives that is redeemed without a sum. */
+  discount?: components['schemas']['Discount'] | undefined
+  /** Of a sale that is undone: what cards had paid, and what it costs without its codes. */
+  cards?: Paid[] | undefined
+  cost?: number | undefined
   body?: components['schemas']['RedeemRequest']
   /** Points of a card are spent for this. */
   reward?: (Reward & { card: string }) | undefined
@@ -34,7 +39,8 @@ export type Act = {
   at: number
 }
 
-type Redeemed = { id: string; amount?: number; order?: { initial_amount?: number; total_discount_amount?: number; total_amount?: number; items?: { discount_amount?: number }[] } | null; reward?: { voucher?: { code: string } | null } | null; replayed?: boolean }
+export type Paid = { code: string; amount: number }
+type Redeemed = { cards?: Paid[]; id: string; amount?: number; order?: { initial_amount?: number; total_discount_amount?: number; total_amount?: number; items?: { discount_amount?: number }[] } | null; reward?: { voucher?: { code: string } | null } | null; replayed?: boolean }
 export type Outcome =
   | { is: 'done'; redemption?: Redeemed }
   | { is: 'refused'; error?: ApiError }
@@ -45,7 +51,10 @@ const stored = 'scrip-till-acts'
 /** The server knows a key for a day at least. Later the same request would redeem again. */
 const keyLasts = 23 * 3600_000
 const answerMax = 10_000
+export const askAgainAfter = 3000
 const changes = new EventTarget()
+
+export const codesOf = ({ also = [], code }: Pick<Act, 'also' | 'code'>) => [...also, code]
 
 export const newKey = () => `till-${crypto.randomUUID()}`
 
@@ -69,8 +78,10 @@ export const openActs = () => allActs().filter((a) => !a.unsettled)
 export const unsettledActs = () => allActs().filter((a) => a.unsettled)
 
 /** No PIN is written down. After the page was closed, an attempt without it still learns what was done. */
+export const withoutPINs = (name: string, value: unknown) => (name === 'pin' ? undefined : value)
+
 function write(all: Act[]) {
-  localStorage.setItem(stored, JSON.stringify(all, (name, value: unknown) => (name === 'pin' ? undefined : value)))
+  localStorage.setItem(stored, JSON.stringify(all, withoutPINs))
   changes.dispatchEvent(new Event('change'))
 }
 
@@ -129,7 +140,9 @@ export async function attempt(act: Act): Promise<Outcome> {
     }
     const answer = await ask(api.POST('/v1/redemptions', { body: act.body ?? { redeemables: [] }, headers, signal, middleware }))
     forget(act)
-    return { is: 'done', redemption: answer.parent_redemption ?? answer.redemptions[0] }
+    const whole = answer.parent_redemption ?? answer.redemptions[0]
+    const cards = answer.redemptions.flatMap((r) => (r.gift && r.voucher ? [{ code: r.voucher.code, amount: r.gift.amount }] : []))
+    return { is: 'done', redemption: whole && cards.length > 0 ? { ...whole, cards } : whole }
   } catch (e) {
     const status = e instanceof Refused ? e.status : 0
     const error = e instanceof Refused ? e.answer : undefined
@@ -159,6 +172,6 @@ export const tookOff = (redemption: Redeemed | undefined, act: Act) => {
   return before !== undefined && left !== undefined ? before - left : (redemption?.amount ?? off ?? act.off)
 }
 
-export function undoing(redemption: string, { place, code, also, off, reward, at }: Pick<Act, 'place' | 'code' | 'also' | 'off' | 'reward' | 'at'>): Act {
-  return { kind: 'undo', place, key: `undo-${redemption}`, code, ...(also && { also }), off, reward, redemption, at }
+export function undoing(redemption: string, { place, code, also, off, reward, cards, cost, at }: Pick<Act, 'place' | 'code' | 'also' | 'off' | 'reward' | 'cards' | 'cost' | 'at'>): Act {
+  return { kind: 'undo', place, key: `undo-${redemption}`, code, ...(also && { also }), off, reward, ...(cards && { cards }), ...(cost !== undefined && { cost }), redemption, at }
 }

@@ -1,14 +1,23 @@
 import type { components } from '../api/schema'
 import { articleOf, orderOf, other, totalOf, type Line } from '../cart/lines'
 import type { Goods, Need } from '../cart/words'
+import type { Customer } from './customer'
 import type { Held } from './look'
 import type { Sum } from './sum'
 
 /** What one customer has put on the counter. Who scans no articles types a sum, and says how much of it is of the goods that a code asks for. */
-export type Basket = { lines: Line[]; sum?: Sum | undefined; parts: Part[]; codes: Held[]; customer?: string | undefined }
+export type Basket = { lines: Line[]; sum?: Sum | undefined; parts: Part[]; codes: Held[]; customer?: Customer | undefined; /** When the last code or customer came. */ scannedAt?: number }
 export type Part = { goods: Goods; amount: number }
 
 export const empty: Basket = { lines: [], parts: [], codes: [] }
+
+/** A customer needs no longer to find her next card. */
+const lookLasts = 120_000
+
+export const without = (b: Basket, code: string): Basket => ({ ...b, codes: b.codes.filter((c) => c.code !== code) })
+
+/** Reports codes that somebody only asked about, a while ago: her card must not pay for the next customer. */
+export const isLeftOver = (b: Basket, now: number) => costOf(b) === undefined && b.scannedAt !== undefined && now - b.scannedAt > lookLasts
 
 const sumOf = ({ sum }: Basket) => (sum?.is === 'clear' ? sum.amount : undefined)
 export const costOf = (b: Basket) => (b.lines.length > 0 ? totalOf(b.lines) : sumOf(b))

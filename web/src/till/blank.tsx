@@ -1,6 +1,9 @@
-import { useState, type FormEvent } from 'react'
+import { useEffect, useState, type FormEvent } from 'react'
 import { api, ask, Refused, type Voucher } from '../api/client'
 import { newKey } from './acts'
+import { cardTerms, type CardTerms } from './card-terms'
+import { MoneyInput } from './fields'
+import { Outcome } from './rest'
 import { Result } from './result'
 import { play } from './sound'
 import type { Format } from './spent'
@@ -15,12 +18,14 @@ type Step = { at: 'amount'; refused?: Trouble } | { at: 'asking' | 'unknown' | '
 const answerMax = 15_000
 
 /** A blank gift card: it is sold for the amount that is typed. */
-export function Blank({ card, format, next }: { card: Voucher; format: Format; next: () => void }) {
+export function Blank({ card, format, goesOn, next }: { card: Voucher; format: Format; /** Other things are on the counter. */ goesOn: boolean; next: () => void }) {
   const { t } = useText()
   const [text, setText] = useState('')
   const [step, setStep] = useState<Step>({ at: 'amount' })
+  const [terms, setTerms] = useState<CardTerms | 'unknown'>()
+  useEffect(() => void cardTerms(card).then(setTerms, () => setTerms('unknown')), [card]) // then the answer to the sale says what is wrong
   const { code } = card
-  const currency = card.gift?.currency
+  const currency = card.gift?.currency ?? format.currency
   const sum = readSum(text, (typed) => format.amount(typed, currency))
   const sell = async (sale: Sale) => {
     setStep({ at: 'asking', sale })
@@ -34,7 +39,8 @@ export function Blank({ card, format, next }: { card: Voucher; format: Format; n
       setStep(refused ? { at: 'amount', refused: e } : { at: 'unknown', sale })
     }
   }
-  if (step.at === 'asking') return <Result tone="plain" title={t.looking} code={code} />
+  const leave = <button type="button" className="big plain" onClick={next}>{t.notNow}</button>
+  if (step.at === 'asking' || !terms) return <Result tone="plain" title={t.looking} code={code} />
   if (step.at === 'unknown') {
     return (
       <>
@@ -45,25 +51,34 @@ export function Blank({ card, format, next }: { card: Voucher; format: Format; n
   }
   if (step.at !== 'amount') {
     return (
-      <>
-        <Result tone="done" sign="yes" title={t.activated} worth={format.money(step.sale.amount, currency)} code={code} />
-        <div className="thumb"><button type="button" className="big" onClick={next}>{t.next}</button></div>
-      </>
+      <Outcome>
+        <Result tone="done" sign="yes" title={t.activated} worth={format.money(step.sale.amount, currency)} code={code}>{goesOn && t.cardApart}</Result>
+        <div className="thumb"><button type="button" className="big" onClick={next}>{goesOn ? t.day.back : t.nextSale}</button></div>
+      </Outcome>
     )
   }
+  if (terms !== 'unknown' && (terms.spans.length === 0 || !terms.maySell)) {
+    const [title, why] = terms.spans.length === 0 ? [t.notForSale, t.notForSaleWhy] : [t.sellsNone, t.sellsNoneWhy]
+    return <><Result tone="bad" sign="no" title={t.blank} worth={title} words code={code}>{why}</Result><div className="thumb">{leave}</div></>
+  }
+  const spans = terms === 'unknown' ? [] : terms.spans
+  const money = (minor: number) => format.money(minor, currency)
+  const bounds = spans.length > 0 && t.soldFor([...new Set(spans.map((s) => (s.least === s.most ? money(s.least) : t.span(money(s.least), money(s.most)))))].join(', '))
+  const fits = sum.is === 'clear' && (spans.length === 0 || spans.some((s) => s.least <= sum.amount && sum.amount <= s.most))
   const error = step.refused?.answer
   return (
     <>
       {error
-        ? <Result tone="bad" sign="no" title={t.notActivated} worth={t.notActivatedWhy[error.key] ?? whyOf(t, error)} words code={code} />
+        ? <Result tone="bad" sign="no" title={t.notActivated} worth={t.notActivatedWhy[error.key] ?? whyOf(t, error)} words code={code}>{t.moneyBack}</Result>
         : <Result tone="shown" title={t.blank} code={code}>{t.blankWhy}</Result>}
       <form className="sum" onSubmit={(e: FormEvent) => e.preventDefault()}>
-        <label>{t.blankAmount}<input value={text} onChange={(e) => setText(e.currentTarget.value)} inputMode="decimal" autoComplete="off" autoFocus aria-invalid={sum.is === 'unclear'} /></label>
+        <label>{t.blankAmount}<MoneyInput currency={currency} value={text} onChange={(e) => setText(e.currentTarget.value)} autoFocus aria-invalid={sum.is !== 'empty' && !fits} aria-describedby={bounds ? 'bounds' : undefined} /></label>
+        {bounds && <p id="bounds" className={sum.is === 'clear' && !fits ? 'wrong' : 'hint'}>{bounds}</p>}
         {sum.is === 'unclear' && <p className="wrong">{format.notMoney(text, t.sumTwo, t.sumOther, currency)}</p>}
       </form>
       <div className="thumb">
-        {sum.is === 'clear' && <button type="button" className="big" onClick={() => void sell({ amount: sum.amount, source_id: newKey() })}>{t.activate(format.money(sum.amount, currency))}</button>}
-        <button type="button" className="big plain" onClick={next}>{t.notNow}</button>
+        {fits && <button type="button" className="big" onClick={() => void sell({ amount: sum.amount, source_id: newKey() })}>{t.activate(format.money(sum.amount, currency))}</button>}
+        {leave}
       </div>
     </>
   )

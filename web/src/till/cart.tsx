@@ -1,6 +1,7 @@
 import { useState, type FormEvent } from 'react'
 import { keyOf, ofCollection, other, unitsOf, type Article, type Collection } from '../cart/lines'
 import { costOf, linesOf } from './basket'
+import { MoneyInput } from './fields'
 import { isOver, type Selling } from './sale'
 import { Sign } from './sign'
 import type { Format } from './spent'
@@ -8,7 +9,7 @@ import { readSum } from './sum'
 import { useText } from './text'
 
 /** So many buttons for collections fit beside "Other". The others are behind one more. */
-const buttonsMax = 5
+const buttonsMax = 11
 
 /** What is sold, and what the codes take off each line. On a phone it is one row until somebody opens it. */
 export function Cart({ sale, collections, format, onPriced }: { sale: Selling; collections: Collection[]; format: Format; onPriced: () => void }) {
@@ -66,7 +67,7 @@ function Price({ article, format, done }: { article: Article; format: Format; do
   }
   return (
     <form className="price" onSubmit={submit} onKeyDown={(e) => e.key === 'Escape' && done()}>
-      <label>{t.howMuch(article.name)}<input value={text} onChange={(e) => setText(e.currentTarget.value)} inputMode="decimal" autoComplete="off" autoFocus required aria-invalid={sum.is === 'unclear'} /></label>
+      <label>{t.howMuch(article.name)}<MoneyInput currency={format.currency} value={text} onChange={(e) => setText(e.currentTarget.value)} autoFocus required aria-invalid={sum.is === 'unclear'} /></label>
       {sum.is === 'unclear' && <p className="wrong" role="alert">{format.notMoney(text, t.sumTwo, t.sumOther)}</p>}
       <div className="pair"><button type="submit" className="big plain">{t.addLine}</button><button type="button" className="big plain" onClick={() => done()}>{t.cancel}</button></div>
     </form>

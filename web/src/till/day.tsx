@@ -7,6 +7,7 @@ import { useText } from './text'
 import { inWords, type Trouble } from './trouble'
 
 type Sums = components['schemas']['DaySums']
+type Line = [what: string, figure: string, kind: 'step' | 'net']
 
 /** What this till has taken today, as the server counts it. It lies above the sale, which stays as it is. */
 export function Day({ format, onClose }: { format: Formats; onClose: () => void }) {
@@ -35,10 +36,14 @@ export function Day({ format, onClose }: { format: Formats; onClose: () => void 
 function Figures({ row: r, format }: { row: components['schemas']['DayRow']; format: Formats }) {
   const { t } = useText()
   const money = (minor: number) => format.money(minor, r.currency)
-  const lines = [
-    [t.day.redemptions, format.count(r.redemptions)], [t.day.discounts, money(r.discount_amount)], [t.day.paid, money(r.gift_amount)],
-    [`${t.day.sold} (${format.count(r.cards_sold)})`, money(r.sold_amount)], [t.day.undone, format.count(r.rollbacks + r.cards_canceled)],
-    ...([[t.day.discountsBack, r.discount_back_amount], [t.day.paidBack, r.gift_back_amount], [t.day.canceled, r.canceled_amount]] as const).filter(([, sum]) => sum !== 0).map(([what, sum]) => [what, money(sum)]),
+  /** What was undone comes off, so that the bold figure is the one for the cash book. */
+  const net = (what: string, sum: number, undone: string, back: number, rest: string): Line[] =>
+    (back === 0 ? [[what, money(sum), 'net']] : [[what, money(sum), 'step'], [undone, `−${money(back)}`, 'step'], [rest, money(sum - back), 'net']])
+  const lines: Line[] = [
+    ...net(t.day.discounts, r.discount_amount, t.day.discountsBack, r.discount_back_amount, t.discountsNet),
+    ...net(t.day.paid, r.gift_amount, t.day.paidBack, r.gift_back_amount, t.paidNet),
+    ...net(`${t.day.sold} (${format.count(r.cards_sold)})`, r.sold_amount, t.day.canceled, r.canceled_amount, t.soldNet),
+    [t.day.redemptions, format.count(r.redemptions), 'step'], [t.day.undone, format.count(r.rollbacks + r.cards_canceled), 'step'],
   ]
-  return <dl>{lines.map(([what, figure]) => <div key={what}><dt>{what}</dt><dd>{figure}</dd></div>)}</dl>
+  return <dl>{lines.map(([what, figure, kind]) => <div key={what} className={`day-${kind}`}><dt>{what}</dt><dd>{figure}</dd></div>)}</dl>
 }

@@ -1,6 +1,7 @@
 import { api, ask, Refused, type ApiError, type Voucher } from '../api/client'
 import type { components } from '../api/schema'
 import { isFreeShipping, type Need } from '../cart/words'
+import type { Customer } from './customer'
 import { isFinal } from './trouble'
 
 type Schemas = components['schemas']
@@ -25,7 +26,7 @@ export type Held = { code: string; given: Given }
 /** What a card's points buy. */
 export type Reward = { id: string; name: string; points: number }
 /** An answer is about the code that stands in the way of the sale, or else about the last one. */
-export type Answer =
+export type Answer = { /** The codes of the sale, where all were found. */ held?: Use[] } & (
   | { is: 'worth'; code: string; voucher: Voucher; worth: Worth }
   | { is: 'needs'; what: 'sum' | 'customer'; code: string; voucher: Voucher; needs: Need[] }
   | { is: 'lacks'; code: string; voucher: Voucher; needs: Need[] }
@@ -33,6 +34,7 @@ export type Answer =
   | { is: 'points'; code: string; voucher: Voucher; rewards: Reward[]; chosen?: Reward }
   | { is: 'blank'; code: string; voucher: Voucher }
   | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; usedAt?: string }
+)
 type Known = Held & { voucher: Voucher }
 
 /** What the points of a card are enough for, the cheapest first. */
@@ -41,8 +43,15 @@ async function rewardsOf({ id: memberId }: Voucher): Promise<Reward[]> {
   return list.data.map(({ reward, assignment }) => ({ id: reward.id, name: reward.name, points: assignment.parameters.loyalty?.points ?? 0 })).sort((a, b) => a.points - b.points)
 }
 
+/** The code that somebody means by a text, whatever its blanks and dashes. Of two it could be, none is taken. */
+export async function meantBy(text: string): Promise<string | undefined> {
+  const { data } = await ask(api.POST('/v1/find', { body: { text } }))
+  const codes = data.flatMap((f) => (f.object === 'voucher' && f.by === 'code' && f.code ? [f.code] : []))
+  return codes.length === 1 ? codes[0] : codes.find((code) => code.toUpperCase() === text.toUpperCase())
+}
+
 /** Asks what the codes, of which there is at least one, would do. It uses nothing. */
-export async function look(codes: Held[], order: Request['order'], customer: string | undefined): Promise<Answer> {
+export async function look(codes: Held[], order: Request['order'], customer: Customer | undefined): Promise<Answer> {
   const known: Known[] = []
   let code = ''
   try {
@@ -54,7 +63,8 @@ export async function look(codes: Held[], order: Request['order'], customer: str
       const twice = known.findIndex((k) => k.voucher.id === one.voucher.id) // spelled in two ways
       known.splice(twice < 0 ? known.length : twice, 1, one)
     }
-    return await together(known, order, customer)
+    const answer = await (order || known.length === 1 ? together(known, order, customer) : beforeTheSum(known, customer))
+    return { ...answer, held: known.map((k) => ({ code: k.code, voucher: k.voucher })) }
   } catch (e) {
     if (e instanceof Refused && isFinal(e)) return { is: 'refused', code, error: e.answer }
     throw e
@@ -82,10 +92,21 @@ async function apart(one: Known): Promise<Answer | undefined> {
   return voucher.active && voucher.campaign_id && voucher.gift && !voucher.gift.amount && !voucher.gift.balance ? { is: 'blank', code, voucher } : undefined
 }
 
-async function together(known: Known[], order: Request['order'], customer: string | undefined): Promise<Answer> {
-  // Whoever shows a code that belongs to somebody is that customer.
-  const who = known.find((k) => k.voucher.holder_id)?.voucher.holder_id ?? customer
-  const body: Request = { redeemables: known.map(redeemable), ...(order && { order }), ...(who && { customer: { id: who } }), ...(known.length > 1 && { options: { application_mode: 'ALL' } }) }
+/** Whoever shows a code that belongs to somebody is that customer. */
+function whoShows(known: Known[], customer: Customer | undefined) {
+  const id = known.find((k) => k.voucher.holder_id)?.voucher.holder_id
+  return id ? { id } : customer
+}
+
+/** What several codes do together takes a sum. Until then the answer is about the one that came last. */
+async function beforeTheSum(known: Known[], customer: Customer | undefined): Promise<Answer> {
+  const last = await together(known.slice(-1), undefined, whoShows(known, customer))
+  return last.is === 'worth' ? { is: 'needs', what: 'sum', code: last.code, voucher: last.voucher, needs: [] } : last
+}
+
+async function together(known: Known[], order: Request['order'], customer: Customer | undefined): Promise<Answer> {
+  const who = whoShows(known, customer)
+  const body: Request = { redeemables: known.map(redeemable), ...(order && { order }), ...(who && { customer: who }), ...(known.length > 1 && { options: { application_mode: 'ALL' } }) }
   const answer = await ask(api.POST('/v1/validations', { body }))
   const verdicts = known.map((k, i) => ({ ...k, verdict: answer.redeemables.find((v) => v.id === k.voucher.code) ?? answer.redeemables[i] }))
   const stops = verdicts.find((k) => k.verdict?.status === 'INAPPLICABLE') ?? verdicts.find((k) => k.verdict?.status !== 'APPLICABLE')
@@ -115,8 +136,12 @@ async function refusal(one: Known, verdict: Verdict | undefined, hasOrder: boole
   if (pin) return pin
   const needs = error.lacks?.not_yet ? error.lacks.needs : []
   const ofCart = needs.filter((n) => n.kind !== 'customer')
+  if (!hasOrder && needs.length > 0 && isFreeShipping(voucher.discount)) return { is: 'refused', code, voucher, error: own('no_shipping') } // no sum has any
   if (!hasOrder && ofCart.length > 0) return { is: 'needs', what: 'sum', code, voucher, needs: ofCart.filter((n) => n.kind !== 'order') }
-  if (!hasCustomer && (needs.length > ofCart.length || error.key === 'customer_rules_violated')) return { is: 'needs', what: 'customer', code, voucher, needs: [] }
+  if (needs.length > ofCart.length || (!hasCustomer && error.key === 'customer_rules_violated')) {
+    const { terms } = await ask(api.POST('/v1/explain', { body: { redeemables: [redeemable(one)] } }))
+    return { is: 'needs', what: 'customer', code, voucher, needs: terms?.needs?.filter((n) => n.kind === 'first_order') ?? [] }
+  }
   if (ofCart.length > 0) return { is: 'lacks', code, voucher, needs: ofCart }
   // A cart that does not fit is told before a limit: then the card says itself that it is of no use.
   const { quantity, redeemed_quantity: used } = voucher.redemption ?? {}

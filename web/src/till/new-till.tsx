@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { listenToScanner } from './scanner'
 import { play } from './sound'
 import { useText } from './text'
@@ -12,19 +12,23 @@ const stored = 'scrip-till-scanner'
 export const scannerKnown = () => localStorage.getItem(stored) !== null
 
 /** A scanner that is set to another keyboard sends other characters, and every code would be refused. */
-export function NewTill({ onDone }: { onDone: () => void }) {
+export function NewTill({ onDone }: { onDone: (scanned?: string) => void }) {
   const { t } = useText()
   const [got, setGot] = useState<string>()
   const good = got?.toUpperCase() === said
-  const done = (how: string) => {
+  const done = (how: string, scanned?: string) => {
     localStorage.setItem(stored, how)
-    onDone()
+    onDone(scanned)
   }
+  const wasRight = useRef(false)
   useEffect(
     () =>
       listenToScanner((text) => {
+        const right = text.toUpperCase() === said
+        if (wasRight.current && !right) return done('right', text) // the first sale has begun
+        wasRight.current = right
         setGot(text)
-        play(text.toUpperCase() === said ? 'done' : 'refused')
+        play(right ? 'done' : 'refused')
       }, () => null),
     [],
   )
@@ -36,7 +40,7 @@ export function NewTill({ onDone }: { onDone: () => void }) {
         {!good && <div className="paper"><img src="./scanner-barcode.svg" alt={said} width="300" /><img src="./scanner-qr.svg" alt={said} width="140" /></div>}
       </div>
       <div className="thumb">
-        {good ? <button type="button" className="big" onClick={() => done('right')}>{t.next}</button> : <button type="button" className="big plain" onClick={() => done('none')}>{t.newTillSkip}</button>}
+        {good ? <button type="button" className="big" onClick={() => done('right')}>{t.start}</button> : <button type="button" className="big plain" onClick={() => done('none')}>{t.newTillSkip}</button>}
       </div>
     </>
   )

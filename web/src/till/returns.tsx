@@ -2,15 +2,19 @@ import { useRef, useState } from 'react'
 import { api, ask, Refused } from '../api/client'
 import { keyOf, type Line } from '../cart/lines'
 import { newKey } from './acts'
+import type { Last } from './sale'
+import { Sign } from './sign'
 import type { Format } from './spent'
 import { useText } from './text'
 import { isFinal, whyOf } from './trouble'
+import { useSecondsLeft } from './undo'
 
 const answerMax = 10_000
 
 /** Takes single articles back from the sale that was just made. */
-export function Returns({ redemption, lines, over, format }: { redemption: string; lines: Line[]; /** The time for it is. What was said stays. */ over: boolean; format: Format }) {
+export function Returns({ last, lines, format, onBack }: { last: Last; lines: Line[]; format: Format; onBack: () => void }) {
   const { t } = useText()
+  const over = useSecondsLeft(last) <= 0 // what was said stays
   const [back, setBack] = useState<number[]>([])
   const [said, setSaid] = useState('')
   const [asking, setAsking] = useState(false)
@@ -20,9 +24,10 @@ export function Returns({ redemption, lines, over, format }: { redemption: strin
     keys.current.set(line, headers['Idempotency-Key'])
     setAsking(true)
     try {
-      const done = await ask(api.POST('/v1/redemptions/{redemptionId}/returns', { params: { path: { redemptionId: redemption }, header: headers }, headers, body: { items: [{ line, quantity: 1 }], reason: 'till' }, signal: AbortSignal.timeout(answerMax) }))
+      const done = await ask(api.POST('/v1/redemptions/{redemptionId}/returns', { params: { path: { redemptionId: last.redemption }, header: headers }, headers, body: { items: [{ line, quantity: 1 }], reason: 'till' }, signal: AbortSignal.timeout(answerMax) }))
       keys.current.delete(line)
       setBack([...back, line])
+      onBack()
       const onCards = done.redemptions.reduce((sum, r) => sum + Math.abs(r.gift?.amount ?? 0), 0)
       setSaid(`${t.returned(name, format.money(done.amount))}${onCards > 0 ? ` ${t.returnedToCard(format.money(onCards))}` : ''}`)
     } catch (e) {
@@ -35,7 +40,7 @@ export function Returns({ redemption, lines, over, format }: { redemption: strin
   if (over) return said && <p>{said}</p>
   return (
     <details className="returns">
-      <summary>{t.takeBack}</summary>
+      <summary>{t.takeBack}<Sign name="down" size={18} /></summary>
       {lines.map((l, i) => <button key={keyOf(l)} type="button" className="big plain" disabled={asking || back.filter((n) => n === i).length >= l.quantity} onClick={() => void take(i, l.name)}>{t.takeBackOne(l.name)}</button>)}
       <p role="status">{said}</p>
     </details>

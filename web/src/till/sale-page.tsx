@@ -2,25 +2,29 @@ import { useEffect, useRef, useState, type FormEvent } from 'react'
 import { keyOf, named } from '../cart/lines'
 import { unhandled } from '../unhandled'
 import type { Place } from './acts'
+import { costOf } from './basket'
 import { Camera } from './camera'
 import { Cart } from './cart'
 import { useCatalog } from './catalog'
 import { useOnline } from './online'
+import { Outcome, RestsAfterTaps } from './rest'
 import { Result } from './result'
-import { useSale, type Selling } from './sale'
+import { Returns } from './returns'
+import { isOver, useSale, type Selling } from './sale'
 import { listenToScanner } from './scanner'
 import { Bill, Shown } from './shown'
 import { Sign } from './sign'
 import { tail, useSpent, type Format } from './spent'
 import { useText } from './text'
-import { Undo } from './undo'
+import { Undo, Undone } from './undo'
+import { Who } from './who'
 
 /** A hand has paused for so long, in milliseconds, before articles are looked for. */
 const searchAfter = 300
 const choicesMax = 6
 
 /** The cart, and beside it the answer: a frame means "shown", a filled field "final". */
-export function Sale({ place, format, onSignedOut }: { place: Place; format: Format; onSignedOut: () => void }) {
+export function Sale({ place, format, first, onSignedOut }: { place: Place; format: Format; /** What was scanned before the page was there. It is handed over once. */ first: () => string | undefined; onSignedOut: () => void }) {
   const { t } = useText()
   const catalog = useCatalog(place.currency, useOnline())
   const sale = useSale(place, catalog, onSignedOut)
@@ -40,6 +44,15 @@ export function Sale({ place, format, onSignedOut }: { place: Place; format: For
     scan.current(text, scanned)
   }
   useEffect(() => listenToScanner((text) => take(text), () => field.current), [])
+  useEffect(() => {
+    const text = first()
+    if (text) take(text)
+  }, [])
+  // The button that was pressed is gone. The focus goes to the result, where a second Enter does nothing.
+  const atRest = sale.step.at === 'ready' || isOver(sale.step) ? sale.step.at : undefined
+  useEffect(() => {
+    if (atRest && document.activeElement === document.body) document.querySelector<HTMLElement>('.verdict h1')?.focus({ preventScroll: true })
+  }, [atRest])
   const typed = (e: FormEvent) => {
     e.preventDefault()
     take(field.current?.value ?? '', false)
@@ -57,7 +70,7 @@ export function Sale({ place, format, onSignedOut }: { place: Place; format: For
     <div className="sale">
       <div className="counter">
         <form className="code" onSubmit={typed}>
-          <input ref={field} aria-label={t.field} placeholder={t.field} onChange={(e) => search(e.currentTarget.value.trim())} autoCapitalize="characters" autoComplete="off" autoCorrect="off" spellCheck={false} enterKeyHint="go" maxLength={200} />
+          <input ref={field} aria-label={t.field} placeholder={t.fieldShort} onChange={(e) => search(e.currentTarget.value.trim())} autoCapitalize="characters" autoComplete="off" autoCorrect="off" spellCheck={false} enterKeyHint="go" maxLength={200} />
           <button type="submit">{t.show}</button>
           <button type="button" aria-label={t.camera} title={t.camera} onClick={() => setCamera(true)}><Sign name="camera" size={24} /></button>
         </form>
@@ -76,12 +89,15 @@ export function Sale({ place, format, onSignedOut }: { place: Place; format: For
             {sale.choices.length > choicesMax && <li className="small">{t.typeOn(sale.choices.length - choicesMax)}</li>}
           </ul>
         )}
+        {sale.basket.customer && <Who who={sale.basket.customer} forget={isOver(sale.step) || sale.step.at === 'acting' ? undefined : () => sale.name(undefined)} />}
         <Cart sale={sale} collections={catalog.collections} format={format} onPriced={onPriced} />
       </div>
-      <div className="verdict">
+      <RestsAfterTaps className="verdict">
+        {sale.aside.length > 0 && <p className="aside" role="status">{t.setAside(sale.aside.map(tail).join(', '))}</p>}
         <Screen sale={sale} format={format} toField={toField} />
         {sale.left.map((a) => <p key={a.key} className="small" role="status">{t.takingBack(tail(a.code))}</p>)}
-      </div>
+        {sale.free.map((code) => <p key={code} className="small" role="status">{t.isFree(tail(code))}</p>)}
+      </RestsAfterTaps>
     </div>
   )
 }
@@ -91,16 +107,17 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
   const online = useOnline()
   const { step, basket } = sale
   const bought = step.at === 'done' && sale.isHere(step.last) ? step.last.gives : undefined
-  const next = <button type="button" className={bought ? 'big plain' : 'big'} onClick={sale.next}>{t.next}</button>
+  const next = <button type="button" className={bought ? 'big plain' : 'big'} onClick={sale.next}>{t.nextSale}</button>
   const spent = useSpent(format)
   switch (step.at) {
     case 'ready':
       return (
         <>
+          {sale.last && <Undo last={sale.last} format={format} undo={sale.undo} />}
           {online
-            ? <Result tone="dark" sign="scan" title={t.scan}>{t.scanWhy}{basket.customer && <><br />{t.customerKnown}</>}</Result>
+            ? <Result tone="dark" sign="scan" title={t.scan}>{t.scanWhy}</Result>
             : <Result tone="plain" sign="offline" title={t.noNetwork}>{t.noCodesNow}</Result>}
-          <Undo last={sale.last} format={format} undo={sale.undo} />
+          {!online && <Bill toPay={costOf(basket)} format={format} />}
           {basket.lines.length > 0 && <div className="thumb"><button type="button" className="big plain" onClick={sale.next}>{t.emptyCart}</button></div>}
         </>
       )
@@ -111,28 +128,29 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
     case 'acting':
       if (!step.late) return <Result tone="plain" title={t.looking} code={step.act.code} />
       return (
-        <>
+        <Outcome key="late">
           <Result tone="warn" sign="wait" title={t.wait} worth={t.noAnswer} words code={step.act.code}>{step.sent ? t.maybeUsed : t.notSent}</Result>
           <div className="thumb">
             <button type="button" className="big" disabled={step.asking} onClick={sale.askNow}>{t.askNow}</button>
             {step.act.kind === 'redeem' && <button type="button" className="big plain" onClick={sale.leave}>{t.without}</button>}
           </div>
-        </>
+        </Outcome>
       )
     case 'done': {
       const { last } = step
       return (
-        <>
-          <Result tone="done" sign="yes" title={t.done} worth={spent(last)} words={last.reward !== undefined} code={last.code} also={last.also}>{t.at(format.clock(last.at))}{last.already && <><br />{t.already}</>}{last.reward && <><br />{last.reward.name}</>}</Result>
+        <Outcome key="done">
+          <Undo last={sale.last ?? last} format={format} undo={sale.undo} alone />
+          <Result tone="done" sign="yes" title={t.done} worth={spent(last)} words={last.off === 0 || last.reward !== undefined} code={last.code} also={last.also}>{t.at(format.clock(last.at))}{last.discount && <><br />{t.takeItOff}</>}{last.already && <><br />{t.already}</>}{last.reward && <><br />{last.reward.name}</>}</Result>
           <Bill toPay={last.toPay} currency={last.place?.currency} format={format} />
-          <div className="thumb">{bought && <button type="button" className="big" onClick={() => sale.scan(bought)}>{t.useBought}</button>}{next}<Undo last={last} lines={last.reward ? [] : basket.lines} format={format} undo={sale.undo} plain /></div>
-        </>
+          <div className="thumb">{bought && <button type="button" className="big" onClick={() => sale.scan(bought)}>{t.useBought}</button>}{next}{!last.reward && basket.lines.length > 0 && <Returns last={last} lines={basket.lines} format={format} onBack={sale.returned} />}</div>
+        </Outcome>
       )
     }
     case 'undone':
-      return <><Result tone="plain" sign="back" title={t.undone} code={step.code}>{t.undoneWhy}</Result><div className="thumb">{next}</div></>
+      return <Outcome key="undone"><Undone act={step.act} format={format} /><div className="thumb">{step.beside ? <button type="button" className="big" onClick={sale.goOn}>{t.day.back}</button> : next}</div></Outcome>
     case 'unsettled': // the notice above says what to do
-      return <><Result tone="bad" sign="no" title={step.act.kind === 'undo' ? t.refused : t.unsure} code={step.act.code}>{step.act.kind === 'undo' ? t.undoRefused : t.unsureWhy}</Result><div className="thumb">{next}</div></>
+      return <Outcome key="unsettled"><Result tone="bad" sign="no" title={step.act.kind === 'undo' ? t.refused : t.unsure} code={step.act.code}>{step.act.kind === 'undo' ? t.undoRefused : t.unsureWhy}</Result><div className="thumb">{next}</div></Outcome>
     default:
       return unhandled(step, null)
   }

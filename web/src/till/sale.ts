@@ -1,20 +1,22 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { Refused } from '../api/client'
 import { change, exactly, named, type Article } from '../cart/lines'
-import { attempt, forget, givingBack, keep, newKey, openActs, settle, tookOff, undoing, type Act, type Place } from './acts'
-import { costOf, empty, linesOf, orderFor, type Basket, type Part } from './basket'
+import { askAgainAfter, attempt, forget, givingBack, keep, newKey, openActs, tookOff, undoing, type Act, type Place } from './acts'
+import { costOf, empty, isLeftOver, linesOf, orderFor, without, type Basket, type Part } from './basket'
 import type { Catalog } from './catalog'
-import { look, type Answer, type Reward } from './look'
+import { readCustomer, type Customer } from './customer'
+import { keepBasket, keptBasket } from './kept'
+import { useLeft } from './left'
+import { look, meantBy, type Answer, type Reward } from './look'
 import { play } from './sound'
 import { canAsk, type Sum } from './sum'
 import { useText } from './text'
 import type { Trouble } from './trouble'
 
 export const undoFor = 60_000
-const askAgainAfter = 3000
 
 /** What was redeemed last, and can be undone for a minute. */
-export type Last = { place?: Place | undefined; redemption: string; code: string; also?: string[] | undefined; off: number; toPay?: number; at: number; reward?: Act['reward']; /** The code that the points have bought. */ gives?: string; /** An earlier attempt had done it. */ already?: boolean; /** What was taken off each line. */ lines?: number[] | undefined }
+export type Last = Pick<Act, 'place' | 'code' | 'also' | 'off' | 'discount' | 'cards' | 'cost' | 'reward' | 'at'> & { redemption: string; toPay?: number; /** The code that the points have bought. */ gives?: string; /** An earlier attempt had done it. */ already?: boolean; /** What was taken off each line. */ lines?: number[] | undefined }
 /** What was asked about the codes. Only a fresh answer is to the cart as it is now. */
 export type Asked = { at: 'answer'; answer: Answer | { is: 'failed'; code: string; trouble: Trouble; /** Nobody knows yet whether the text is a code or an article. */ unread?: { scanned: boolean } }; fresh: boolean }
 export type Step =
@@ -23,7 +25,7 @@ export type Step =
   | Asked
   | { at: 'acting'; act: Act; sent: boolean; asking: boolean; late: boolean }
   | { at: 'done'; last: Last }
-  | { at: 'undone'; code: string }
+  | { at: 'undone'; act: Act; /** The next customer's cart is begun already. */ beside: boolean }
   | { at: 'unsettled'; act: Act }
 
 const storedLast = 'scrip-till-last'
@@ -43,12 +45,14 @@ function useCurrent<T>(first: () => T) {
 export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void) {
   const { t } = useText()
   const [step, stepNow, setStep] = useCurrent(begin)
-  const [basket, basketNow, setBasket] = useCurrent<Basket>(() => empty)
+  const [basket, basketNow, setBasket] = useCurrent(() => keptBasket(place.project))
   const [last, setLast] = useState<Last | undefined>(() => JSON.parse(localStorage.getItem(storedLast) ?? 'null') ?? undefined)
-  const [left, setLeft] = useState(leftActs)
+  const { left, free, lookAgain, forgetFree } = useLeft()
+  const [aside, setAside] = useState<string[]>([]) // codes that were left over when this sale began
   const [pricing, setPricing] = useState<Article>()
   const [choices, setChoices] = useState<Article[]>([])
   const turn = useRef(0) // an answer to an earlier question is not shown
+  const undoneBeside = useRef(false)
   const scans = useRef({ waiting: 0, done: Promise.resolve() }) // each is read after the one before: none is lost
 
   const fail = (e: unknown, code: string, unread?: { scanned: boolean }) => {
@@ -71,7 +75,6 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       if (mine !== turn.current) return
       setStep({ at: 'answer', answer, fresh: true })
       if (!quietly) play(answer.is === 'refused' || (answer.is === 'pin' && answer.wrong) ? 'refused' : answer.is === 'lacks' ? 'wait' : 'valid')
-      return answer
     } catch (e) {
       if (mine === turn.current) fail(e, code)
     }
@@ -85,7 +88,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     const outcome = await attempt(act)
     if (mine !== turn.current) { // she went on without the code
       if (outcome.is === 'done' && outcome.redemption) keep(givingBack(outcome.redemption, act))
-      return setLeft(leftActs())
+      return lookAgain()
     }
     if (outcome.is === 'unknown') {
       if (outcome.signedOut) return onSignedOut()
@@ -101,16 +104,19 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     } else if (act.kind === 'undo') {
       play('valid')
       remember(undefined)
-      setStep({ at: 'undone', code: act.code })
+      setStep({ at: 'undone', act, beside: undoneBeside.current })
     } else {
       play('done')
       const r = outcome.redemption
       const lines = r?.order?.items?.map((it) => it.discount_amount ?? 0)
-      const done = { place: act.place, redemption: r?.id ?? '', code: act.code, also: act.also, off: tookOff(r, act), toPay: r?.order?.total_amount, at: Date.now(), reward: act.reward, gives: r?.reward?.voucher?.code, already: r?.replayed, lines }
+      const [off, toPay] = [tookOff(r, act), r?.order?.total_amount]
+      const done = { place: act.place, redemption: r?.id ?? '', code: act.code, also: act.also, off, toPay, cost: toPay === undefined ? undefined : toPay + off, discount: act.discount, cards: r?.cards, at: Date.now(), reward: act.reward, gives: r?.reward?.voucher?.code, already: r?.replayed, lines }
       remember(done)
+      forgetFree()
+      setAside([])
       setStep({ at: 'done', last: done })
     }
-  }, [onSignedOut, setStep, stepNow])
+  }, [onSignedOut, setStep, stepNow, lookAgain, forgetFree])
 
   const remember = (next: Last | undefined) => {
     setLast(next)
@@ -130,52 +136,68 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     }
   }, [waiting, run])
 
-  // What was left at a sale is looked after beside the next ones.
-  useEffect(() => {
-    if (left.length === 0) return
-    const soon = setTimeout(() => void Promise.all(left.map(settle)).then(() => setLeft(leftActs())), askAgainAfter)
-    return () => clearTimeout(soon)
-  }, [left])
-
-  /** The basket to go on with. After a redemption that is the next customer's; points that were spent end no sale. */
+  /**
+   * The basket to go on with. After a redemption that is the next customer's; points that were spent end no sale.
+   * A blank card is no part of it: once it is sold, it would pay. Nor is a text that is no code.
+   */
   const open = (): Basket => {
     const now = stepNow.current
     if (now.at === 'done' && now.last.reward) return without(basketNow.current, now.last.code)
-    return isOver(now) ? empty : basketNow.current
+    if (now.at === 'answer' && (now.answer.is === 'blank' || isUnknown(now.answer))) return without(basketNow.current, now.answer.code)
+    return isOver(now) && !(now.at === 'undone' && now.beside) ? empty : basketNow.current
   }
+
+  /** The basket that a scan goes into. */
+  const current = (): Basket => {
+    const b = open()
+    if (!isLeftOver(b, Date.now())) return b
+    setAside(b.codes.map((c) => c.code))
+    return empty
+  }
+
+  useEffect(() => keepBasket(place.project, open()), [basket, step])
+  useEffect(() => {
+    if (stepNow.current.at === 'ready') void show(basketNow.current, true)
+  }, [])
 
   const add = (article: Article, by = 1) => {
     const { price } = article
     if (stepNow.current.at === 'acting') return
     setChoices([])
     setPricing(price === undefined ? article : undefined)
-    const b = open()
-    if (price !== undefined) void show({ ...b, lines: change(linesOf(b, t.sumAlone), { ...article, price }, by), sum: undefined, parts: [] }, true)
+    if (price === undefined) return
+    const b = current()
+    void show({ ...b, lines: change(linesOf(b, t.sumAlone), { ...article, price }, by), sum: undefined, parts: [], scannedAt: Date.now() }, true)
   }
 
-  /** A code joins those that are good for the sale. Where there is no sum yet, each is only looked at. */
+  /** A code joins the sale, before the sum or after it. It takes the place of one that was refused, or of a look at points, and of no other. */
   const hold = (code: string, scanned: boolean) => {
     const now = stepNow.current
-    let b = open()
+    let b = current()
     const had = b.codes.find((c) => c.code === code)
-    if (now.at === 'answer' && !['worth', 'failed'].includes(now.answer.is) && !had) b = without(b, now.answer.code)
-    if (costOf(b) === undefined && !had) b = { ...b, codes: [], sum: undefined }
-    return show({ ...b, codes: had ? b.codes.map((c) => (c === had && scanned ? { code, given: { scanned } } : c)) : [...b.codes, { code, given: scanned ? { scanned } : {} }] })
+    if (now.at === 'answer' && ['refused', 'points'].includes(now.answer.is) && !had) b = without(b, now.answer.code)
+    if (costOf(b) === undefined && !had) b = { ...b, sum: undefined }
+    const codes = had ? b.codes.map((c) => (c === had && scanned ? { code, given: { scanned } } : c)) : [...b.codes, { code, given: scanned ? { scanned } : {} }]
+    return show({ ...b, codes, scannedAt: Date.now() })
   }
 
+  const name = (customer: Customer | undefined) => show({ ...current(), customer, scannedAt: Date.now() })
+
   const read = async (text: string, scanned: boolean) => {
-    if (text.startsWith('cust_')) return void (await show({ ...open(), customer: text })) // on the customer's own page
+    const customer = readCustomer(text)
+    if (customer) return (await meantBy(text)) ? hold(text, scanned) : name(customer) // a code may look like an address
     const found = await catalog.find(text)
     const article = exactly(found, text)
     if (article) {
       play('valid')
       return add(article)
     }
-    const [before, alike] = [open(), scanned ? [] : named(found, text)]
-    const answer = await hold(text, scanned)
-    if (answer?.is !== 'refused' || answer.error?.key !== 'not_found' || alike.length === 0) return
+    if (scanned && !text.includes(' ')) return hold(text, scanned)
+    const [code, alike] = [await meantBy(text), named(found, text)]
+    // Only the very text counts as scanned, and so needs no PIN.
+    if (code !== undefined || alike.length === 0) return hold(code ?? text, scanned && (code ?? text) === text)
     setChoices(alike)
-    await show(before, true)
+    await show(open(), true)
   }
 
   const scan = (said: string, scanned = false) => {
@@ -191,14 +213,34 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     }).finally(() => scans.current.waiting--)
   }
 
+  /** Asks about the code that is shown once more, now perhaps with its PIN. */
+  const again = (pin?: string, quietly = false) => {
+    const [now, b] = [stepNow.current, basketNow.current]
+    if (now.at !== 'answer') return
+    const { answer } = now
+    if (answer.is === 'failed' && answer.unread) return scan(answer.code, answer.unread.scanned)
+    void show({ ...b, codes: b.codes.map((c) => (pin && c.code === answer.code ? { ...c, given: { ...c.given, pin } } : c)) }, quietly)
+  }
+
+  // What failed for want of a network is asked again when that is back.
+  const failed = step.at === 'answer' && step.fresh && step.answer.is === 'failed'
+  useEffect(() => {
+    if (!failed) return
+    const back = () => again(undefined, true)
+    addEventListener('online', back)
+    return () => removeEventListener('online', back)
+  }, [failed])
+
   /** Begins with the next customer. */
   const next = () => {
     setPricing(undefined)
     setChoices([])
+    setAside([])
     void show(empty)
   }
   return {
-    step, basket, last, left, pricing, choices, next, scan, add, setChoices,
+    step, basket, last, left, free, pricing, choices, next, scan, add, setChoices,
+    aside: aside.filter((code) => !basket.codes.some((c) => c.code === code)),
     /** Whether it was sold for the project that this till sells for now. */
     isHere: (one: Last) => one.place?.project === place.project,
     stopPricing: () => setPricing(undefined),
@@ -207,13 +249,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       const b = without(basket, code)
       void show(b.codes.length + b.lines.length > 0 ? b : empty, true)
     },
-    /** Asks about the code that is shown once more, now perhaps with its PIN. */
-    again: (pin?: string) => {
-      if (step.at !== 'answer') return
-      const { answer } = step
-      if (answer.is === 'failed' && answer.unread) return scan(answer.code, answer.unread.scanned)
-      void show({ ...basket, codes: basket.codes.map((c) => (pin && c.code === answer.code ? { ...c, given: { ...c.given, pin } } : c)) })
-    },
+    again, name: (customer: Customer | undefined) => void name(customer),
     changeSum: (sum: Sum) => void show({ ...basket, sum, parts: [] }, true),
     setParts: (parts: Part[]) => void show({ ...basket, parts }),
     redeem: () => {
@@ -226,7 +262,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       if (answer.is !== 'worth') return
       const { code, worth } = answer
       const also = worth.uses.map((u) => u.code).filter((one) => one !== code)
-      void run({ kind: 'redeem', place, key: newKey(), code, ...(also.length > 0 && { also }), off: worth.off ?? 0, body: worth.body, at: Date.now() })
+      void run({ kind: 'redeem', place, key: newKey(), code, ...(also.length > 0 && { also }), off: worth.off ?? 0, ...(worth.off === undefined && { discount: answer.voucher.discount ?? undefined }), body: worth.body, at: Date.now() })
     },
     /** Shows what a reward costs. A press on the main button spends the points. */
     choose: (chosen: Reward) => {
@@ -239,10 +275,16 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       if (step.at !== 'acting') return
       if (step.sent || step.asking) keep({ ...step.act, left: true })
       else forget(step.act)
-      setLeft(leftActs())
+      lookAgain()
       next()
     },
-    undo: (what: Last) => void run(undoing(what.redemption, what)),
+    /** With an article back, the sale costs something else. */
+    returned: () => last && remember({ ...last, cost: undefined }),
+    undo: (what: Last) => {
+      undoneBeside.current = step.at === 'ready' && basket.lines.length > 0
+      void run(undoing(what.redemption, what))
+    },
+    goOn: () => void show(open(), true),
   }
 }
 
@@ -250,9 +292,7 @@ export type Selling = ReturnType<typeof useSale>
 
 export const isOver = (step: Step) => step.at === 'done' || step.at === 'undone' || step.at === 'unsettled'
 
-const without = (b: Basket, code: string): Basket => ({ ...b, codes: b.codes.filter((c) => c.code !== code) })
-
-const leftActs = () => openActs().filter((a) => a.left)
+export const isUnknown = (answer: Asked['answer']) => answer.is === 'refused' && answer.error?.key === 'not_found'
 
 /** A page that was closed while it waited goes on waiting. */
 function begin(): Step {

@@ -1,17 +1,22 @@
-import { useEffect, useRef, useState, type FormEvent, type ReactNode } from 'react'
+import { useRef, useState, type FormEvent, type ReactNode } from 'react'
 import type { Voucher } from '../api/client'
 import { capital, cartWords } from '../cart/words'
+import { codesOf } from './acts'
 import { costOf, restOf, toAsk } from './basket'
 import { Blank } from './blank'
+import { MoneyInput, useFocusSoon } from './fields'
 import type { Answer } from './look'
+import { useOnline } from './online'
 import { PIN } from './pin'
 import { Result } from './result'
-import type { Asked, Selling } from './sale'
+import { isUnknown, type Asked, type Selling } from './sale'
+import { Sign } from './sign'
 import { tail, type Format } from './spent'
 import { canAsk, readSum } from './sum'
 import { useText } from './text'
 import { inWords, whyOf } from './trouble'
 import { Undo } from './undo'
+import { AskWho } from './who'
 
 type Seen = { sale: Selling; format: Format }
 type Of<Is> = Answer & { is: Is }
@@ -20,13 +25,16 @@ type Of<Is> = Answer & { is: Is }
 export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen & { asked: Asked; toField: () => void }) {
   const { t } = useText()
   const w = useWords(format)
+  const online = useOnline()
   const { basket } = sale
   const { code } = answer
   const voucher = answer.is === 'failed' ? undefined : answer.voucher
   const goesOn = basket.lines.length > 0 || basket.codes.some((c) => c.code !== code)
   const leaveWords = !goesOn ? t.notNow : voucher?.gift ? t.leaveCard : t.leaveCode
   const leave = <button type="button" className="big plain quiet" onClick={() => sale.drop(code)}>{leaveWords}</button>
-  const field = basket.lines.length === 0 && <Sum sale={sale} fresh={fresh} format={format} key={code} focus={answer.is === 'needs' && answer.what === 'sum'} />
+  const field = basket.lines.length === 0 && <Sum sale={sale} fresh={fresh} format={format} focus={costOf(basket) === undefined} />
+  const all = answer.is === 'failed' ? [] : (answer.held ?? [])
+  const held = all.length > 1 && <Rows rows={all.map((u) => ({ what: w.nameOf(u.voucher), much: w.worth(u.voucher) ?? '', drop: () => sale.drop(u.code) }))} />
   /** The field for the sum keeps its place, and so its focus, whatever the answer is. */
   const screen = (result: ReactNode, below: ReactNode, sum: ReactNode = field) => <>{result}{sum}{below}</>
   if (!fresh) {
@@ -35,45 +43,49 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
   }
   switch (answer.is) {
     case 'failed': {
-      const [title, why] = inWords(t, answer.trouble)
-      return screen(<Result tone="plain" sign={answer.trouble.status === 0 ? 'offline' : 'wait'} title={title} code={code}>{why}</Result>,
-        <div className="thumb"><button type="button" className="big" onClick={() => sale.again()}>{t.askNow}</button>{leave}</div>, basket.sum ? field : null)
+      const away = answer.trouble.status === 0
+      const [title, why] = away && online ? [t.noServer, t.soonAgain] : inWords(t, answer.trouble)
+      return screen(<Result tone="plain" sign={away ? 'offline' : 'wait'} title={title} code={code}>{why} {t.saleGoesOn}</Result>,
+        <><Bill toPay={costOf(basket)} label={t.toPayWithout} format={format} /><div className="thumb"><button type="button" className="big" onClick={() => sale.again()}>{t.askNow}</button>{leave}</div></>, basket.sum ? field : null)
     }
     case 'refused': {
-      const { error, usedAt } = answer
-      const why = usedAt ? t.usedAt(format.time(usedAt)) : error?.key === 'not_found' && basket.lines.length > 0 ? t.nothingLikeIt : whyOf(t, error)
+      const { error } = answer
       const own = error?.lacks?.needs.find((n) => n.message)?.message ?? (error?.validation_rule_id && !error.lacks && error.shopper_message)
-      return screen(<Result tone="bad" sign="no" title={t.refused} worth={why} words code={code}>{own && <>{own}<br /></>}{t.nothingTaken}</Result>, (
+      const why = isUnknown(answer) && basket.lines.length > 0 ? t.nothingLikeIt : w.refusal(answer)
+      return screen(
         <>
-          {sale.last && [sale.last.code, ...(sale.last.also ?? [])].includes(code) && sale.isHere(sale.last) && <Undo last={sale.last} format={format} undo={sale.undo} />}
-          <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code)}>{goesOn ? t.goOnWithout : t.next}</button></div>
-        </>
-      ), basket.sum ? field : null)
+          {sale.last && codesOf(sale.last).includes(code) && sale.isHere(sale.last) && <Undo last={sale.last} format={format} undo={sale.undo} />}
+          <Result tone="bad" sign="no" title={t.refused} worth={why} words code={code} whole={isUnknown(answer)}>{own && <>{own}<br /></>}{t.nothingTaken}</Result>
+        </>,
+        <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code)}>{goesOn ? t.goOnWithout : t.next}</button></div>, basket.sum ? field : null)
     }
     case 'blank':
-      return <Blank key={code} card={answer.voucher} format={format} next={() => sale.drop(code)} />
+      return <Blank key={code} card={answer.voucher} format={format} goesOn={goesOn} next={() => sale.drop(code)} />
     case 'pin':
       return <PIN code={code} wrong={answer.wrong} give={sale.again} leave={leave} />
     case 'points':
       return <Points sale={sale} answer={answer} leave={leave} format={format} />
-    case 'needs':
-      return screen(<Result tone="shown" title={w.worth(answer.voucher) ?? t.code} code={code}>{answer.needs.map((n, i) => <span key={i}>{w.need(n)}.<br /></span>)}{t.notYet} {answer.what === 'sum' ? t.sumNeeded : t.customerNeeded}</Result>, <div className="thumb">{leave}</div>)
+    case 'needs': {
+      const result = <Result tone="plain" sign="ask" title={w.worth(answer.voucher) ?? t.code} code={code}>{answer.needs.map((n, i) => <span key={i}>{w.need(n)}.<br /></span>)}{t.notYet} {answer.what === 'sum' ? t.sumNeeded : t.customerNeeded}</Result>
+      if (answer.what === 'customer') return screen(result, <>{held}<AskWho unusable={basket.customer !== undefined} give={sale.name} leave={leave} /></>)
+      return screen(result, <>{held}<div className="thumb"><button type="button" className="big" onClick={() => document.querySelector<HTMLElement>('form.sum input')?.focus()}>{t.typeSum}</button>{leave}</div></>)
+    }
     case 'lacks': {
       const ask = toAsk(basket, answer.needs)
-      if (!ask) return screen(<Lacking answer={answer} format={format} />, <><Parts sale={sale} format={format} /><Bill rows={w.inCart(answer)} toPay={costOf(basket)} label={t.toPayNow} format={format} /><div className="thumb"><button type="button" className="big" onClick={toField}>{t.scanMore}</button>{leave}</div></>)
+      if (!ask) return screen(<Lacking answer={answer} format={format} />, <><Parts sale={sale} format={format} />{held}<Bill rows={w.inCart(answer)} toPay={costOf(basket)} label={t.toPayNow} format={format} /><div className="thumb"><button type="button" className="big" onClick={toField}>{t.scanMore}</button>{leave}</div></>)
       const title = ask.need.of && ask.need.kind !== 'no_item' ? t.cart.onlyFor(w.names(ask.goods, 'conjunction')) : t.cart.notFor(w.names(ask.goods, 'conjunction'))
       return screen(<Result tone="plain" sign="ask" title={title} code={code}>{[answer.voucher.campaign, w.worth(answer.voucher)].filter(Boolean).join(': ')}</Result>,
         <Part key={ask.first.id} of={w.names(ask.goods)} rest={restOf(basket)} format={format} give={(amount) => sale.setParts([...basket.parts, { goods: ask.first, amount }])} leave={leave} />)
     }
     case 'worth': {
       const { uses, off, toPay } = answer.worth
-      const all = off ? format.money(off) : undefined
-      const rows = uses.length > 1 ? [[t.cart.cart, format.money(costOf(basket))], ...uses.map((u) => [w.nameOf(u.voucher), u.off ? `−${format.money(u.off)}` : w.gives(u.voucher.discount)])] : []
+      const taken = off ? format.money(off) : undefined
+      const rows = uses.length > 1 ? [{ what: t.cart.cart, much: format.money(costOf(basket)) }, ...uses.map((u) => ({ what: w.nameOf(u.voucher), much: u.off ? `−${format.money(u.off)}` : w.gives(u.voucher.discount), drop: () => sale.drop(u.code) }))] : []
       return screen(<Good answer={answer} format={format} />, (
         <>
           <Parts sale={sale} format={format} />
           <Bill rows={rows} toPay={toPay} label={uses.length > 1 ? t.stillToPay : t.toPay} format={format} />
-          <div className="thumb"><Press label={uses.length > 2 ? t.redeemAll(uses.length, format.money(off)) : uses.length > 1 ? t.redeemBoth(format.money(off)) : all ? t.redeemWhat(all) : t.redeem} onPress={sale.redeem} />{leave}</div>
+          <div className="thumb"><Press label={uses.length > 2 ? t.redeemAll(uses.length, format.money(off)) : uses.length > 1 ? t.redeemBoth(format.money(off)) : taken ? t.redeemWhat(taken) : t.redeem} onPress={sale.redeem} />{leave}</div>
         </>
       ))
     }
@@ -89,7 +101,7 @@ function Good({ answer: { code, voucher, worth }, format }: { answer: Of<'worth'
   const partly = gift !== undefined && (worth.toPay ?? 0) > 0
   return (
     <Result tone={partly ? 'part' : 'shown'} sign={partly ? 'half' : 'yes'} title={partly ? t.partly : t.valid} worth={off ? `−${format.money(off)}` : w.worth(voucher)} words={!off} code={code}>
-      {t.notYet} {gift && off !== undefined ? t.left(format.money((gift.balance ?? 0) - off, gift.currency)) : voucher.campaign}
+      {t.notYet} {!gift || off === undefined ? voucher.campaign : off === gift.balance ? t.allOnCard : t.left(format.money((gift.balance ?? 0) - off, gift.currency))}
     </Result>
   )
 }
@@ -116,7 +128,7 @@ function Part({ of, rest, format, give, leave }: { of: string; rest: number; for
   }
   return (
     <form className="part" onSubmit={submit}>
-      <label>{t.howMuchOf(format.money(rest), of)}<input ref={field} value={text} onChange={(e) => setText(e.currentTarget.value)} inputMode="decimal" autoComplete="off" required aria-invalid={wrong !== undefined} /></label>
+      <label>{t.howMuchOf(format.money(rest), of)}<MoneyInput currency={format.currency} ref={field} value={text} onChange={(e) => setText(e.currentTarget.value)} required aria-invalid={wrong !== undefined} /></label>
       {wrong && <p className="wrong" role="alert">{wrong}</p>}
       <div className="pair"><button type="button" className="big plain" onClick={() => give(rest)}>{t.allOfIt}</button><button type="button" className="big plain" onClick={() => give(0)}>{t.nothingOfIt}</button></div>
       <div className="thumb"><button type="submit" className="big">{t.showGives}</button>{leave}</div>
@@ -152,21 +164,9 @@ function Points({ sale, answer: { code, voucher, rewards, chosen }, leave, forma
   )
 }
 
-/** Takes the focus once a scanner has certainly ended its line, unless somebody types or works in the cart. */
-function useFocusSoon<Element extends HTMLElement>() {
-  const element = useRef<Element>(null)
-  useEffect(() => {
-    const soon = setTimeout(() => {
-      if (!document.activeElement?.matches('input, .counter button')) element.current?.focus()
-    }, 400)
-    return () => clearTimeout(soon)
-  }, [])
-  return element
-}
-
 /** The button that uses the codes. */
 function Press({ label, onPress }: { label: string; onPress: () => void }) {
-  return <button ref={useFocusSoon<HTMLButtonElement>()} type="button" className="big" onClick={onPress}>{label}</button>
+  return <button ref={useFocusSoon<HTMLButtonElement>()} type="button" className="big" aria-describedby="to-pay" onClick={onPress}>{label}</button>
 }
 
 function Sum({ sale, fresh, format, focus }: Seen & { fresh: boolean; focus: boolean }) {
@@ -183,19 +183,37 @@ function Sum({ sale, fresh, format, focus }: Seen & { fresh: boolean; focus: boo
   }
   return (
     <form className="sum" onSubmit={submit}>
-      <label>{t.sum}<input ref={field} value={text} onChange={(e) => sale.changeSum(readSum(e.currentTarget.value, format.amount))} inputMode="decimal" autoComplete="off" autoFocus={focus} aria-invalid={bad} aria-describedby={bad ? 'sum-bad' : undefined} /></label>
+      <label>{t.sum}<MoneyInput currency={format.currency} ref={field} value={text} onChange={(e) => sale.changeSum(readSum(e.currentTarget.value, format.amount))} autoFocus={focus} aria-invalid={bad} aria-describedby={bad ? 'sum-bad' : undefined} /></label>
       {bad && <p id="sum-bad" className="wrong">{format.notMoney(text, t.sumTwo, t.sumOther)}</p>}
     </form>
   )
 }
 
-export function Bill({ rows = [], toPay, label, currency, format }: { rows?: string[][]; toPay: number | undefined; label?: string; currency?: string | undefined; format: Format }) {
+/** A line of a bill. A code that has one can be taken out of the sale there. */
+type Row = { what: string; much: string; drop?: () => void }
+
+function Rows({ rows }: { rows: Row[] }) {
+  const { t } = useText()
+  if (rows.length === 0) return null
+  return (
+    <dl className="rows">
+      {rows.map(({ what, much, drop }, i) => (
+        <div key={i}>
+          <dt>{what}{drop && <button type="button" className="out" aria-label={t.takeOut(what)} title={t.takeOut(what)} onClick={drop}><Sign name="no" size={14} /></button>}</dt>
+          <dd>{much}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}
+
+export function Bill({ rows = [], toPay, label, currency, format }: { rows?: Row[]; toPay: number | undefined; label?: string; currency?: string | undefined; format: Format }) {
   const { t } = useText()
   if (toPay === undefined) return null
   return (
     <div>
-      {rows.length > 0 && <dl className="rows">{rows.map(([what, much], i) => <div key={i}><dt>{what}</dt><dd>{much}</dd></div>)}</dl>}
-      <dl className="bill"><dt>{label ?? t.toPay}</dt><dd>{format.money(toPay, currency)}</dd></dl>
+      <Rows rows={rows} />
+      <div id="to-pay" role="status"><dl className="bill"><dt>{label ?? t.toPay}</dt><dd>{format.money(toPay, currency)}</dd></dl></div>
     </div>
   )
 }
@@ -208,6 +226,13 @@ function useWords(format: Format) {
     /** What a code gives, where there is no sum to take it off. */
     worth: ({ gift, discount }: Voucher) => (gift ? t.onCard(format.money(gift.balance, gift.currency)) : w.gives(discount) || undefined),
     nameOf: (v: Voucher) => (v.gift ? `${t.giftCard} ${tail(v.code)}` : (v.campaign ?? tail(v.code))),
-    inCart: ({ needs }: Of<'lacks'>) => needs.flatMap((n) => (n.of && n.actual !== undefined ? [[t.inCart(w.names(n.of)), w.measure(n, n.actual)]] : [])),
+    inCart: ({ needs }: Of<'lacks'>) => needs.flatMap((n) => (n.of && n.actual !== undefined ? [{ what: t.inCart(w.names(n.of)), much: w.measure(n, n.actual) }] : [])),
+    /** Why a code is refused, with the day where there is one. */
+    refusal: ({ error, usedAt, voucher: v }: Of<'refused'>) => {
+      if (usedAt) return t.usedAt(format.time(usedAt))
+      if (error?.key === 'voucher_expired' && v?.expiration_date && Date.parse(v.expiration_date) <= Date.now()) return t.endedAt(format.lastDay(v.expiration_date))
+      if (error?.key === 'voucher_not_active' && v?.start_date && Date.parse(v.start_date) > Date.now()) return t.beginsAt(format.time(v.start_date))
+      return whyOf(t, error)
+    },
   }
 }

@@ -1,10 +1,12 @@
-import { useCallback, useEffect, useMemo, useState } from 'react'
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { api, ask, Refused, root, workIn, type Project, type Session } from '../api/client'
 import { formats } from '../formats'
 import { Day } from './day'
+import { forgetBasket } from './kept'
 import { NewTill, scannerKnown } from './new-till'
 import { useOnline } from './online'
 import { Sale } from './sale-page'
+import { Sign } from './sign'
 import { SignIn } from './sign-in'
 import { OtherLanguages } from '../text/speech'
 import { useText } from './text'
@@ -28,6 +30,12 @@ export function Till() {
   const [who, setWho] = useState<Who>({ is: 'asking' })
   const [trying, setTrying] = useState(!scannerKnown())
   const [showsDay, showDay] = useState(false)
+  const scanned = useRef<string>(undefined) // at the end of the scanner's test
+  const takeScanned = () => {
+    const text = scanned.current
+    scanned.current = undefined
+    return text
+  }
   const find = useCallback(async () => {
     try {
       const session = await ask(api.GET('/staff/v1/session'))
@@ -62,6 +70,7 @@ export function Till() {
   const leave = async () => {
     await ask(api.DELETE('/staff/v1/session')).catch(() => undefined) // the next question says whether it goes on
     await find()
+    forgetBasket()
   }
   const sellFor = (id: string) => {
     setWho({ is: 'asking' }) // nothing is sold in between, with the money of one and the codes of the other
@@ -78,9 +87,12 @@ export function Till() {
       {rights['redeem'] !== 'change' ? (
         <div className="result plain"><h1>{t.till}</h1><p>{t.notYours}</p><p><a href={new URL('console/', root).href}>{t.toConsole}</a></p></div>
       ) : trying ? (
-        <NewTill onDone={() => setTrying(false)} />
+        <NewTill onDone={(text) => {
+          scanned.current = text
+          setTrying(false)
+        }} />
       ) : (
-        <Sale key={who.project.id} place={{ project: who.project.id, currency: format.currency }} format={format} onSignedOut={signedOut} />
+        <Sale key={who.project.id} place={{ project: who.project.id, currency: format.currency }} format={format} first={takeScanned} onSignedOut={signedOut} />
       )}
     </main>
   )
@@ -96,7 +108,7 @@ function Top({ name, member, projects, here, onProject, onLeave, onTry, onDay }:
       <b>{name}</b>
       <span className={online ? 'net' : 'net down'} role="status">{online ? t.connected : t.noNetwork}</span>
       <details>
-        <summary>{member}</summary>
+        <summary>{member}<Sign name="down" size={16} /></summary>
         <div className="menu" onClick={(e) => e.currentTarget.closest('details')?.removeAttribute('open')}>
           {projects.map((p, i) => p.id !== here && <button type="button" key={p.id} onClick={() => onProject(i === 0 ? '' : p.id)}>{t.sellFor(p.name)}</button>)}
           {onDay && <button type="button" onClick={onDay}>{t.day.today}</button>}

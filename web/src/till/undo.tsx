@@ -1,22 +1,48 @@
 import { useEffect, useState } from 'react'
-import type { Line } from '../cart/lines'
-import { Returns } from './returns'
+import { codesOf, type Act } from './acts'
+import { Result } from './result'
 import { undoFor, type Last } from './sale'
+import { Bill } from './shown'
+import { Sign } from './sign'
 import { tail, useSpent, type Format } from './spent'
 import { useText } from './text'
 
-/** For a minute the last sale can be taken back: all of it, or single articles. */
-export function Undo({ last, lines = [], format, undo, plain }: { last: Last | undefined; lines?: Line[]; format: Format; undo: (last: Last) => void; plain?: boolean }) {
-  const { t } = useText()
+/** The seconds for which a sale can still be taken back. */
+export function useSecondsLeft(last: Last) {
   const [now, setNow] = useState(Date.now)
   useEffect(() => {
     const every = setInterval(() => setNow(Date.now()), 1000)
     return () => clearInterval(every)
   }, [])
+  return Math.min(Math.ceil((last.at + undoFor - now) / 1000), undoFor / 1000)
+}
+
+/** For a minute the last sale can be taken back. It stands above the answer, far from the button that redeems. */
+export function Undo({ last, format, undo, alone }: { last: Last; format: Format; undo: (last: Last) => void; /** The sale itself is on the screen. */ alone?: boolean }) {
+  const { t } = useText()
+  const seconds = useSecondsLeft(last)
   const spent = useSpent(format)
-  if (!last) return null
-  const seconds = Math.ceil((last.at + undoFor - now) / 1000)
-  const button = seconds > 0 && <button type="button" className="big plain" onClick={() => undo(last)}>{t.undo(Math.min(seconds, undoFor / 1000))}</button>
-  if (plain) return <>{button}{lines.length > 0 && <Returns redemption={last.redemption} lines={lines} over={seconds <= 0} format={format} />}</>
-  return button && <div className="last"><span>{format.clock(last.at)} <b>{spent(last)}</b> {tail(last.code)}</span>{button}</div>
+  if (seconds <= 0) return null
+  return (
+    <div className="last">
+      <span>{!alone && <>{format.clock(last.at)} <b>{spent(last)}</b>{last.toPay !== undefined && `, ${t.wasToPay(format.money(last.toPay, last.place?.currency))}`}<span className="small">{codesOf(last).map(tail).join(', ')}</span></>}</span>
+      <button type="button" className="big plain" onClick={() => undo(last)}><Sign name="back" size={18} />{t.undo(seconds)}</button>
+    </div>
+  )
+}
+
+/** Says of each code what it has got back, and what the customer owes without them. */
+export function Undone({ act, format }: { act: Act; format: Format }) {
+  const { t } = useText()
+  const currency = act.place?.currency
+  const said = (code: string) => {
+    const card = act.cards?.find((c) => c.code.toUpperCase() === code.toUpperCase())
+    return act.reward ? t.pointsBack(format.count(act.reward.points), tail(code)) : card ? t.backOnCard(format.money(card.amount, currency), tail(code)) : t.usableAgain(tail(code))
+  }
+  return (
+    <>
+      <Result tone="plain" sign="back" title={t.undone}>{codesOf(act).map((code) => <span key={code}>{said(code)}<br /></span>)}</Result>
+      <Bill toPay={act.cost} label={t.toPayNow} currency={currency} format={format} />
+    </>
+  )
 }

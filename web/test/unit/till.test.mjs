@@ -43,3 +43,26 @@ test('a sum is asked about only when it is clear, at each key', () => {
   assert.ok(canAsk(undefined) && canAsk(readSum(' ', () => undefined)) && canAsk(readSum('5', () => 500)))
   assert.ok(!canAsk(readSum('0', () => 0)) && !canAsk(readSum('1.250', () => undefined)))
 })
+
+const { readCustomer } = await load('./src/till/customer.ts')
+const { cartWords } = await load('./src/cart/words.ts')
+const { days } = await load('./src/portal/days.ts')
+
+test('an article or a code is not taken for a customer', () => {
+  assert.deepEqual([' Ann@Shop.example ', '+49 151 2345678', 'cust_abc'].map(readCustomer), [{ email: 'ann@shop.example' }, { phone: '+49 151 2345678' }, { id: 'cust_abc' }])
+  for (const text of ['0012345678905', '0151 2345678', 'ann@shop', '+5', 'TAKE-5', '']) assert.equal(readCustomer(text), undefined, text)
+})
+
+test('a discount is told with its cap', () => {
+  const { gives } = cartWords(texts.en.cart, formats('en', { currency: 'EUR' }))
+  assert.equal(gives({ type: 'PERCENT', percent_off: 20, aggregated_amount_limit: 3000 }), '20% off, at most €30.00')
+  assert.equal(gives({ type: 'AMOUNT', amount_off: 500, aggregated_amount_limit: 1500 }), '€5.00 off, at most €15.00')
+  assert.equal(gives({ type: 'PERCENT', percent_off: 20, amount_limit: 1500 }), '20% off, at most €15.00')
+  assert.equal(gives({ type: 'PERCENT', percent_off: 20, amount_limit: null }), '20% off')
+})
+
+test('days are counted by the clocks of the shop', () => {
+  const { until, date } = days('en-GB', 'Europe/Berlin', Date.parse('2026-12-26T22:30:00Z'))
+  assert.deepEqual(['2026-12-26T22:59:59Z', '2026-12-26T23:00:00Z', '2026-12-29T10:00:00Z'].map((at) => until(Date.parse(at))), [0, 1, 3])
+  assert.deepEqual(['2026-12-31T22:00:00Z', '2026-12-31T23:00:00Z'].map((at) => date(Date.parse(at)).replaceAll('\u00a0', ' ')), ['31 Dec', '1 Jan 2027'])
+})

@@ -1,0 +1,22 @@
+import { useEffect, useRef, type ComponentProps } from 'react'
+import { moneyFormat } from '../formats'
+import { useText } from './text'
+
+/** A field for an amount, with the sign of its currency. */
+export function MoneyInput({ currency, ...input }: { currency: string } & ComponentProps<'input'>) {
+  const { locale } = useText()
+  const sign = moneyFormat(locale, currency).formatToParts(0).find((p) => p.type === 'currency')?.value
+  return <span className="money"><span aria-hidden="true" data-sign={sign} /><input inputMode="decimal" autoComplete="off" {...input} /></span>
+}
+
+/** Takes the focus once a scanner has certainly ended its line, unless somebody types or works in the cart. */
+export function useFocusSoon<Element extends HTMLElement>() {
+  const element = useRef<Element>(null)
+  useEffect(() => {
+    const soon = setTimeout(() => {
+      if (!document.activeElement?.matches('input, .counter button')) element.current?.focus()
+    }, 400)
+    return () => clearTimeout(soon)
+  }, [])
+  return element
+}

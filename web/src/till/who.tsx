@@ -1,0 +1,37 @@
+import { useState, type FormEvent, type ReactNode } from 'react'
+import { readCustomer, type Customer } from './customer'
+import { useFocusSoon } from './fields'
+import { Sign } from './sign'
+import { useText } from './text'
+
+/** Asks who the customer is. She need not be known: somebody new becomes a customer with the redemption. */
+export function AskWho({ unusable, give, leave }: { /** The server can tell nobody by what was said. */ unusable: boolean; give: (who: Customer) => void; leave: ReactNode }) {
+  const { t } = useText()
+  const [text, setText] = useState('')
+  const [wrong, setWrong] = useState(unusable)
+  const field = useFocusSoon<HTMLInputElement>()
+  const submit = (e: FormEvent) => {
+    e.preventDefault()
+    const who = readCustomer(text.replace(/^\s*00/, '+'))
+    if (who) give(who)
+    else setWrong(true)
+  }
+  return (
+    <form className="part" onSubmit={submit}>
+      <label>{t.who}<input ref={field} value={text} onChange={(e) => setText(e.currentTarget.value)} inputMode="email" autoCapitalize="none" autoComplete="off" autoCorrect="off" spellCheck={false} maxLength={200} required aria-invalid={wrong} /></label>
+      {wrong && <p className="wrong" role="alert">{t.whoWrong}</p>}
+      <div className="thumb"><button type="submit" className="big">{t.showGives}</button>{leave}</div>
+    </form>
+  )
+}
+
+/** Whom the sale is for, as it was said at this till. */
+export function Who({ who, forget }: { who: Customer; forget: (() => void) | undefined }) {
+  const { t } = useText()
+  return (
+    <p className="who">
+      <span role="status">{'id' in who ? t.customerKnown : t.customerIs('email' in who ? who.email : who.phone)}</span>
+      {forget && <button type="button" className="out" aria-label={t.withoutCustomer} title={t.withoutCustomer} onClick={forget}><Sign name="no" size={16} /></button>}
+    </p>
+  )
+}
