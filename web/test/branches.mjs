@@ -86,7 +86,7 @@ await test(async () => {
   const saved = olga.waitForEvent('download')
   await olga.getByRole('button', { name: 'File of the day' }).press('Enter')
   const rows = (await readFile(await (await saved).path(), 'utf8')).trim().split('\r\n').slice(1).map((row) => row.split(','))
-  const total = [4, 5, 6].map((column) => rows.reduce((sum, row) => sum + Number(row[column]), 0))
+  const total = [4, 5, 6].map((column) => Number(rows.reduce((sum, row) => sum + Number(row[column]), 0).toFixed(2)))
   const cells = await olga.getByRole('row', { name: /^All together/ }).getByRole('cell').allInnerTexts()
   expect(`the page says ${cells}, and the file ${total}`, [0, 1, 2].every((i) => Number(cells[i].replace(/[^\d.]/g, '')) === total[i]))
 })
