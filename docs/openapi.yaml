@@ -9737,11 +9737,12 @@ components:
       properties:
         campaign: {$ref: '#/components/schemas/Campaign'}
         state: {type: string, enum: [running, scheduled, paused, draft, ended]}
-        attention: {type: string, enum: [used_up, no_codes, runs_out, refused, few_codes, ends_soon], description: 'Why a running campaign needs somebody: the first of these that holds.'}
+        attention: {type: string, enum: [used_up, no_codes, codes_off, runs_out, refused, few_codes, ends_soon], description: 'Why a running campaign needs somebody: the first of these that holds.'}
         used: {type: integer, description: 'Redemptions, less those that were rolled back.'}
         uses: {$ref: '#/components/schemas/Allowance'}
         budget: {$ref: '#/components/schemas/Allowance'}
         codes_left: {type: integer, description: 'Codes that nobody holds, of a campaign that hands out a fixed number.'}
+        codes_off: {type: integer, description: 'Codes that are switched off, each by itself.'}
         this_week: {type: integer, description: 'Redemptions since Monday.'}
         last_week: {type: integer, description: 'Those of the last week, until the same minute.'}
         refused: {type: integer, description: 'Refused redemptions and validations of the last seven days.'}
@@ -9756,6 +9757,7 @@ components:
         locked: {type: integer, description: 'What sessions have reserved.'}
         period: {type: string, enum: [day, week, month]}
         empty_at: {type: string, format: date-time, description: 'When nothing is free at the pace of the last seven days, if that is within a year. A limit with a period has none.'}
+        missing: {type: integer, description: 'By how much the limit has to grow to last until the end of the campaign, at that pace. Absent if it lasts, or if the end is too far away to say.'}
     WeekOverview:
       description: 'WeekOverview is this week of a project beside the last one, from maintained counters.'
       type: object

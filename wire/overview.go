@@ -15,6 +15,7 @@ const (
 const (
 	AttentionUsedUp   = "used_up"
 	AttentionNoCodes  = "no_codes"
+	AttentionCodesOff = "codes_off"
 	AttentionRunsOut  = "runs_out"
 	AttentionRefused  = "refused"
 	AttentionFewCodes = "few_codes"
@@ -55,6 +56,8 @@ type CampaignProgress struct {
 	Budget *Allowance `json:"budget,omitempty"`
 	// CodesLeft are those that nobody holds, of a campaign that hands out a fixed number.
 	CodesLeft Opt[int64] `json:"codes_left,omitzero"`
+	// CodesOff are those that are switched off, each by itself.
+	CodesOff int64 `json:"codes_off,omitempty"`
 	// ThisWeek and LastWeek are redemptions from Monday until the same minute.
 	ThisWeek int64 `json:"this_week"`
 	LastWeek int64 `json:"last_week"`
@@ -72,6 +75,8 @@ type Allowance struct {
 	// EmptyAt is when nothing is free at the pace of the last seven days, if that is within a year.
 	// A limit with a period has none.
 	EmptyAt Time `json:"empty_at,omitzero"`
+	// Missing is by how much the limit has to grow to last until the end of the campaign, at that pace.
+	Missing int64 `json:"missing,omitempty"`
 }
 
 // Free is what is neither used nor reserved.

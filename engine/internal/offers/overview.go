@@ -25,8 +25,8 @@ type OverviewQuery struct {
 // The orders of the overview. What needs nobody comes last.
 var (
 	statesInOrder    = []string{wire.StateRunning, wire.StateScheduled, wire.StatePaused, wire.StateDraft, wire.StateEnded}
-	attentionInOrder = []string{wire.AttentionUsedUp, wire.AttentionNoCodes, wire.AttentionRunsOut, wire.AttentionRefused,
-		wire.AttentionFewCodes, wire.AttentionEndsSoon, ""}
+	attentionInOrder = []string{wire.AttentionUsedUp, wire.AttentionNoCodes, wire.AttentionCodesOff, wire.AttentionRunsOut,
+		wire.AttentionRefused, wire.AttentionFewCodes, wire.AttentionEndsSoon, ""}
 )
 
 // CampaignOverview says how campaigns are going: running ones first, and among them those that need

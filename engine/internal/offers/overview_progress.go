@@ -2,6 +2,7 @@ package offers
 
 import (
 	"context"
+	"math"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -17,6 +18,10 @@ const (
 	paceMillis = 7 * 24 * 60 * minuteMillis
 	// warnMillis is how long before its end a limit is told of: time to ask for more.
 	warnMillis = 2 * paceMillis
+	// earlyMillis is the same for a campaign that was promised until a day: a month, so that a raise that is too small is told of.
+	earlyMillis = 30 * 24 * 60 * minuteMillis
+	// reachTimes: what is missing is said for at most so many times the span in which the pace was measured.
+	reachTimes = 10
 	// foreseenMillis bounds a forecast: beyond a year it says nothing.
 	foreseenMillis = 52 * paceMillis
 	// soonMillis before its end a campaign is told of: a weekend and a day.
@@ -66,23 +71,30 @@ func (s *survey) judge(ctx context.Context, r *progress) error {
 	}
 	// A limit with a period is meant to be reached, and is free again soon.
 	limits := slices.DeleteFunc([]*wire.Allowance{r.Uses, r.Budget}, func(a *wire.Allowance) bool { return a == nil || a.Period != "" })
-	halfGone := func(a *wire.Allowance) bool { return a.Free() <= a.Limit/2 }
+	// The first few uses say little of a pace. Without an end a limit is meant to be reached some day.
+	gone, ahead := int64(2), warnMillis
+	if r.of.End != 0 {
+		gone, ahead = littlePart, min(earlyMillis, r.of.End-s.now)
+	}
+	hasPace := func(a *wire.Allowance) bool { return (a.Limit-a.Free())*gone >= a.Limit }
 	left, handsOut := r.CodesLeft.Get()
 	fewCodes := handsOut && left*littlePart < r.codes
-	if fewCodes || r.Refused >= manyRefusals || slices.ContainsFunc(limits, halfGone) {
+	if fewCodes || r.Refused >= manyRefusals || slices.ContainsFunc(limits, hasPace) {
 		if err := s.pace(r); err != nil {
 			return err
 		}
 	}
 	runsOut := func(a *wire.Allowance) bool {
 		at := int64(a.EmptyAt)
-		return a.Free()*littlePart < a.Limit || halfGone(a) && at != 0 && at < s.now+warnMillis && (r.of.End == 0 || at < r.of.End)
+		return a.Free()*littlePart < a.Limit || hasPace(a) && at != 0 && at < s.now+ahead
 	}
 	switch m := r.of; {
 	case slices.ContainsFunc(limits, func(a *wire.Allowance) bool { return a.Used >= a.Limit }):
 		r.Attention = wire.AttentionUsedUp
 	case hasFixedCodes(m) && r.codes == 0 && m.Voucher.Type != wire.VoucherGift: // cards are made as they are sold
 		r.Attention = wire.AttentionNoCodes
+	case r.CodesOff > 0 && (r.codes-r.CodesOff)*littlePart < r.codes:
+		r.Attention = wire.AttentionCodesOff
 	case slices.ContainsFunc(limits, runsOut):
 		r.Attention = wire.AttentionRunsOut
 	case r.Refused >= manyRefusals && r.Refused > r.recent.Redemptions:
@@ -108,7 +120,7 @@ func (s *survey) count(ctx context.Context, r *progress) error {
 	if err != nil {
 		return ViewError(s.c, err)
 	}
-	r.counted, r.Used, r.codes = true, n.Redemptions-n.RolledBack, s.e.CodesOf(m)
+	r.counted, r.Used, r.codes, r.CodesOff = true, n.Redemptions-n.RolledBack, s.e.CodesOf(m), n.Disabled
 	for _, l := range s.e.LimitsUsed(ctx, s.c, s.p, m) {
 		for _, measure := range limitMeasures(&l.CampaignLimit) {
 			if most, ok := measure.most.Get(); ok {
@@ -169,10 +181,13 @@ func (s *survey) pace(r *progress) error {
 	b := &sums[0]
 	r.recent = b
 	foresee := func(a *wire.Allowance, taken int64) {
-		if a == nil || a.Period != "" || a.Free() == 0 || taken <= 0 {
+		if a == nil || a.Period != "" || taken <= 0 {
 			return
 		}
-		if lasts := float64(a.Free()) / float64(taken) * float64(until-from); lasts < float64(foreseenMillis) {
+		if left := m.End - until; left > 0 && left <= reachTimes*(until-from) {
+			a.Missing = max(0, int64(math.Ceil(float64(taken)*float64(left)/float64(until-from)))-a.Free())
+		}
+		if lasts := float64(a.Free()) / float64(taken) * float64(until-from); lasts > 0 && lasts < float64(foreseenMillis) {
 			a.EmptyAt = wire.Time(wholeMinute(until + int64(lasts)))
 		}
 	}

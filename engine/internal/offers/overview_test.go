@@ -107,6 +107,34 @@ func TestWhatNeedsSomebodyComesFirst(t *testing.T) {
 	f(offers.OverviewQuery{Search: "OLD-2K7Q-9XWP"}, 0, "")
 }
 
+// Without it a budget that was raised too little, or a campaign whose codes are all switched off, runs "as planned".
+func TestACampaignNeedsSomebodyUntilItWorksToItsEnd(t *testing.T) {
+	w := newWorld(t, 1)
+	w.sale("winter", `,"limits":[{"scope":"per_campaign","discount_amount":1000}]`+w.dateIn("expiration_date", 29*aDay))
+	w.Advance(8*aDay - time.Minute)
+	for range 6 { // 6.00 a week, and three weeks to go
+		w.Redeem("winter", anOrder)
+	}
+	f := func(budget int, want string, missing int64) {
+		t.Helper()
+		_, err := w.Offers.UpdateCampaign(t.Context(), w.Call, "winter", basetest.Decode[wire.CampaignUpdate](t, fmt.Sprintf(`{"limits":[{"scope":"per_campaign","discount_amount":%d}]}`, budget)))
+		w.OK(err)
+		got, rows := w.overview(offers.OverviewQuery{})
+		if a := got.Data[0].Budget; rows != want || a.Missing < missing-1 || a.Missing > missing+1 {
+			t.Errorf("%d: %s, %+v, want %s and %d missing", budget, rows, a, want, missing)
+		}
+	}
+	f(600, "winter running used_up", 1800)
+	f(1000, "winter running runs_out", 1400)
+	f(2300, "winter running runs_out", 100)
+	f(2410, "winter running", 0)
+	w.Add("winter", "OFF", `{"active":false}`)
+	f(2410, "winter running", 0)
+	_, err := w.Offers.SetVoucherEnabled(t.Context(), w.Call, "winter", false)
+	w.OK(err)
+	f(2410, "winter running codes_off", 0)
+}
+
 // Without it a half week stands beside a whole one, or the weeks part by an hour when the clocks change.
 func TestWeeksEndAtTheSameMinute(t *testing.T) {
 	w := &world{basetest.New(t, 1, basetest.InZone("Europe/Berlin"))}
