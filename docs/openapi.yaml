@@ -9849,6 +9849,7 @@ components:
         vouchers_count: {type: integer, minimum: 0, description: 'How many codes the campaign is going to have; absent means those that it has.'}
         changes: {$ref: '#/components/schemas/CampaignUpdate', description: 'An update that was not sent yet.'}
         orders: {type: array, maxItems: 5, items: {$ref: '#/components/schemas/Order'}, description: 'The carts to try; absent means some of those that were redeemed on lately.'}
+        first_order: {type: boolean, description: 'Whether the carts are the first order of their customer. Absent leaves that open, like all else that rules ask of her.'}
     Preflight:
       description: Preflight says what would come of a campaign, or of a change of one.
       type: object

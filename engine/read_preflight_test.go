@@ -109,6 +109,24 @@ func TestPreflightFindsWhatACampaignMeets(t *testing.T) {
 	}
 }
 
+// Without this "first orders only" cannot be checked before the start.
+func TestPreflightTriesNewAndReturningCustomers(t *testing.T) {
+	w := newWorld(t, 1)
+	rule, err := w.offers.CreateValidationRule(t.Context(), w.c, basetest.Decode[wire.ValidationRuleCreate](t,
+		`{"name":"New","rules":{"1":{"name":"customer.first_order","conditions":{"$is":[true]}}}}`))
+	w.ok(err)
+	w.shop().TenPercent("Welcome", `,"draft":true,"validation_rules":["`+rule.ID+`"]`, "")
+	f := func(who string, want int64, key string) {
+		t.Helper()
+		if got := w.preflight("Welcome", `{"orders":[{"amount":1000}]`+who+`}`).Carts[0]; got.DiscountAmount != want || got.Key != key {
+			t.Errorf("%s: %+v", who, got)
+		}
+	}
+	f("", 100, "")
+	f(`,"first_order":true`, 100, "")
+	f(`,"first_order":false`, 0, wire.KeyCustomerRulesViolated)
+}
+
 // Without this a typing error in the name of a draft stays for ever, or the name changes under
 // whoever redeems.
 func TestADraftWithoutCodesChangesWhole(t *testing.T) {

@@ -43,6 +43,8 @@ type RuleRequest struct {
 	OfGoods bool
 	// AnyOrder and AnyCustomer leave out what rules ask of the order, or of the customer.
 	AnyOrder, AnyCustomer bool
+	// FirstOrder is what is supposed of any customer; absent leaves that out, too.
+	FirstOrder wire.Opt[bool]
 	// OrderAlone leaves out all but what rules ask of the order: the rest was answered when it was redeemed.
 	OrderAlone bool
 	// HideCustomer and HideMetadata have words about the rules leave out what the customer is like, and what the shop has
@@ -268,7 +270,7 @@ func (r *Rules) Logic() string { return r.words }
 func (c *condition) unknown(q *RuleRequest) coupon.Outcome {
 	switch {
 	case c.subject.ofCustomer():
-		if who, _ := q.customer(); who == nil {
+		if who, _ := q.customer(); who == nil && !q.supposes(c) {
 			return coupon.MissingCustomer
 		}
 		return coupon.OK
@@ -296,6 +298,8 @@ func (c *condition) unknown(q *RuleRequest) coupon.Outcome {
 // verdict answers the condition.
 func (c *condition) verdict(q *RuleRequest) verdict {
 	switch {
+	case q.supposes(c):
+		return c.aboutCustomer(q)
 	case q.leaves(c.subject) || c.unknown(q) != coupon.OK:
 		return isOpen
 	case c.subject.ofCustomer():

@@ -66,6 +66,12 @@ const (
 
 // past is what the customer has of it. Whom nobody could recognise is not new for that.
 func (c *condition) past(q *RuleRequest) (n int64, known bool) {
+	if q.supposes(c) {
+		if !q.FirstOrder.Value {
+			n = 1
+		}
+		return n, true
+	}
 	past := q.Context.Past()
 	switch n = past.Orders; c.property {
 	case pastSpent:

@@ -15,6 +15,11 @@ func (q *RuleRequest) leaves(s subject) bool {
 	return q.AnyOrder && s.ofOrder() || (q.AnyCustomer || q.OrderAlone) && s.ofCustomer() || q.OrderAlone && s.ofRedemption()
 }
 
+// supposes reports a condition that FirstOrder answers, whoever the customer is.
+func (q *RuleRequest) supposes(c *condition) bool {
+	return q.FirstOrder.Set && c.subject == customerPast && c.property == pastFirst
+}
+
 // mayMeet reports whether the rules are met, or would be with what is not asked. What is asked and
 // not known does not count as met.
 func (r *Rules) mayMeet(q *RuleRequest) bool {

@@ -11,6 +11,8 @@ type PreflightRequest struct {
 	Changes *CampaignUpdate `json:"changes,omitempty"`
 	// Orders are the carts to try; absent means some of those that were redeemed on lately.
 	Orders []Order `json:"orders,omitempty" max:"5"`
+	// FirstOrder says whether the carts are the first order of their customer; absent leaves that open.
+	FirstOrder Opt[bool] `json:"first_order,omitzero"`
 }
 
 // Preflight says what would come of a campaign, or of a change of one.

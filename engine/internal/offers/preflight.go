@@ -62,9 +62,9 @@ func (e *Offers) Preflight(ctx context.Context, c core.Call, ref string, req *wi
 	begun := *campaign
 	begun.Active, begun.Draft, begun.Schedule, begun.Voucher.HolderOnly = true, false, nil, false
 	for i := range orders {
-		cart, err := e.tryCart(ctx, &c, &begun, &orders[i])
+		cart, err := e.tryCart(ctx, &c, &begun, &orders[i], req.FirstOrder)
 		if err == nil && cart != nil && len(req.Orders) == 0 && (i > 0 || len(orders) == 1) && e.withGoods(p, &orders[i], cart.Lacks, i) {
-			cart, err = e.tryCart(ctx, &c, &begun, &orders[i])
+			cart, err = e.tryCart(ctx, &c, &begun, &orders[i], req.FirstOrder)
 		}
 		if err != nil {
 			return nil, err
@@ -145,16 +145,16 @@ func minorOf(p *catalog.Project) int64 {
 	return 100
 }
 
-// tryCart tries the campaign on an order for somebody of whom nothing is known, and finds the offers
-// that apply beside it. Nil: the campaign takes nothing off any order.
-func (e *Offers) tryCart(ctx context.Context, c *core.Call, campaign *catalog.Campaign, order *wire.Order) (*wire.PreflightCart, error) {
+// tryCart tries the campaign on an order for somebody of whom nothing is known but first, and finds
+// the offers that apply beside it. Nil: the campaign takes nothing off any order.
+func (e *Offers) tryCart(ctx context.Context, c *core.Call, campaign *catalog.Campaign, order *wire.Order, first wire.Opt[bool]) (*wire.PreflightCart, error) {
 	req := &wire.RedeemRequest{Order: order}
 	if now := e.core.Clock.UnixMilli(); campaign.Start > now {
 		req.Now = wire.Time(campaign.Start)
 	}
 	r := e.NewRedemption(c, req)
 	defer r.Release()
-	r.anyCustomer, r.tried, r.dryRun = true, campaign, true
+	r.anyCustomer, r.firstOrder, r.tried, r.dryRun = true, first, campaign, true
 	if err := r.BeginOffers(ctx); err != nil {
 		return nil, err
 	}

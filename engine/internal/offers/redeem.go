@@ -60,6 +60,8 @@ type Redemption struct {
 	AnyOrder, anyCustomer bool
 	// tried stands for the campaign of its ordinal: engine/internal/offers/preflight.go.
 	tried *catalog.Campaign
+	// firstOrder is what is supposed of the customer on whom it is tried.
+	firstOrder wire.Opt[bool]
 
 	View    catalog.View // that everything is evaluated with
 	project *catalog.Project
