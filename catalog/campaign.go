@@ -36,6 +36,7 @@ type CreateCampaign struct {
 	Publishing
 	DisplayName  string          `json:"display_name,omitempty" since:"3"`
 	DisplayNames json.RawMessage `json:"display_names,omitempty" since:"3"`
+	Exclusive    bool            `json:"exclusive,omitempty" since:"3"`
 	// Draft: the campaign is not enabled before SetCampaignEnabled, and says so.
 	Draft bool `json:"draft,omitempty"`
 	// Rule is the ordinal of a validation rule that the campaign follows; 0 is none.
@@ -164,7 +165,7 @@ func (x *txn) addCampaign(b *CreateCampaign, mint func(prefix string, campaign u
 		Category: b.Category, CategoryID: b.CategoryID, Start: b.Start, End: b.End, Active: !b.Inactive && !b.Draft, Draft: b.Draft,
 		Protected: b.Protected, Metadata: b.Metadata, Voucher: b.Voucher, VouchersCount: b.VouchersCount,
 		Limits: b.Limits, TimeZone: b.TimeZone, SessionSeconds: b.SessionSeconds, Schedule: b.Schedule, PublicCodes: b.PublicCodes,
-		AskPIN: b.AskPIN, Branches: b.Branches, Publishing: b.Publishing, Created: x.next.now, Updated: x.next.now, CreatedIndex: x.next.index, Version: x.next.index,
+		Exclusive: b.Exclusive, AskPIN: b.AskPIN, Branches: b.Branches, Publishing: b.Publishing, Created: x.next.now, Updated: x.next.now, CreatedIndex: x.next.index, Version: x.next.index,
 	}
 	for _, rule := range b.rules() {
 		added := x.newAssignment(rule, m.Ordinal)

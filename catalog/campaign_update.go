@@ -46,6 +46,7 @@ type UpdateCampaign struct {
 	PublishedFor Patch[string]          `json:"published_for,omitzero"`
 	DisplayName  Patch[string]          `json:"display_name,omitzero" since:"3"`
 	DisplayNames Patch[json.RawMessage] `json:"display_names,omitzero" since:"3"`
+	Exclusive    Patch[bool]            `json:"exclusive,omitzero" since:"3"`
 	// Rules are the ordinals of the validation rules that the campaign follows from now on.
 	Rules Patch[[]uint32] `json:"rules,omitzero"`
 }
@@ -172,6 +173,7 @@ func (b *UpdateCampaign) onto(m *Campaign) []string {
 	b.Schedule.onto(&m.Schedule, "schedule", &changed)
 	b.PublicCodes.onto(&m.PublicCodes, "public_codes", &changed)
 	b.AskPIN.onto(&m.AskPIN, "ask_pin", &changed)
+	b.Exclusive.onto(&m.Exclusive, "exclusive", &changed)
 	b.Branches.onto(&m.Branches, "branch_ids", &changed)
 	b.JoinOnce.onto(&m.JoinOnce, "join_once", &changed)
 	b.AutoJoin.onto(&m.AutoJoin, "auto_join", &changed)

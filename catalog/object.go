@@ -161,6 +161,8 @@ type Campaign struct {
 	// DisplayName is what customers read, and DisplayNames the same by language, opaque here.
 	DisplayName  string          `json:"display_name,omitempty"`
 	DisplayNames json.RawMessage `json:"display_names,omitempty"`
+	// Exclusive: no other discount applies beside one of it.
+	Exclusive bool `json:"exclusive,omitempty"`
 	Publishing
 	// VouchersCount is what was asked for at creation. How many codes there are
 	// is counted in the shards.

@@ -8612,6 +8612,7 @@ components:
         public_codes: {type: boolean, description: 'An addition to the Voucherify API. The codes are no secret: public keys learn why one is refused.'}
         claimable: {type: boolean, description: 'An addition to the Voucherify API. Customers can claim a code on their own page, one each.'}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'An addition to the Voucherify API. When cards that have a PIN need it. Absent at first means TYPED: unless a server or a till says scanned.'}
+        exclusive: {type: boolean, description: 'An addition to the Voucherify API. No other discount of a request applies beside one of this campaign. Gift cards and points still pay.'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'An addition to the Voucherify API. The branches in which its codes hold, by ids or source ids; without any, everywhere.'}
         display_name: {type: string, maxLength: 100, description: 'An addition to the Voucherify API. What customers call the campaign.'}
         display_names: {type: object, additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'An addition to the Voucherify API. The same by the tags of languages, as de or pt-BR. Replaced as a whole.'}
@@ -8687,6 +8688,7 @@ components:
         public_codes: {type: boolean, description: 'An addition to the Voucherify API. The codes are no secret: public keys learn why one is refused.'}
         claimable: {type: boolean, description: 'An addition to the Voucherify API. Customers can claim a code on their own page, one each.'}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'An addition to the Voucherify API. When cards that have a PIN need it. Absent at first means TYPED: unless a server or a till says scanned.'}
+        exclusive: {type: boolean, description: 'An addition to the Voucherify API. No other discount of a request applies beside one of this campaign. Gift cards and points still pay.'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'An addition to the Voucherify API. The branches in which its codes hold, by ids or source ids; without any, everywhere.'}
         display_name: {type: string, maxLength: 100, description: 'An addition to the Voucherify API. What customers call the campaign.'}
         display_names: {type: object, additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'An addition to the Voucherify API. The same by the tags of languages, as de or pt-BR. Replaced as a whole.'}
@@ -8717,6 +8719,7 @@ components:
         public_codes: {type: [boolean, 'null']}
         claimable: {type: [boolean, 'null']}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER]}
+        exclusive: {type: [boolean, 'null'], description: 'An addition to the Voucherify API. No other discount of a request applies beside one of this campaign. Gift cards and points still pay.'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'An addition to the Voucherify API. The branches in which its codes hold, by ids or source ids; without any, everywhere.'}
         display_name: {type: [string, 'null'], maxLength: 100, description: 'An addition to the Voucherify API. What customers call the campaign.'}
         display_names: {type: [object, 'null'], additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'An addition to the Voucherify API. The same by the tags of languages, as de or pt-BR. Replaced as a whole.'}

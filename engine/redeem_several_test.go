@@ -48,6 +48,31 @@ func (w *world) used(code string) int64 {
 	return w.shop().Voucher(code).Redemption.RedeemedQuantity
 }
 
+// Without it a marketer cannot keep her offer from adding up with others, or does so by locking gift cards out.
+func TestAnExclusiveCampaignGoesWithNoOtherDiscount(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Create("ORDER", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
+	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":90}}`)
+	w.shop().TenPercent("Alone", `,"exclusive":true`, "")
+	w.shop().Add("Alone", "ONE", `{}`)
+	w.shop().Add("Alone", "TWO", `{}`)
+	w.shop().Add("Alone", "OFF", `{"active":false}`)
+	w.stackingRules(`{"redeemables_application_mode":"PARTIAL"}`)
+	f := func(codes string, pays int64) {
+		t.Helper()
+		if v := w.validateStack(codes, `,"order":{"amount":5000}`); !v.Valid || v.Order.TotalAmount != pays {
+			t.Errorf("%s: %s, want %d to pay", codes, v.AppendJSON(nil), pays)
+		}
+	}
+	f("ORDER ONE", 4500)
+	f("ONE TWO", 4500)
+	f("CARD ONE ORDER", 4410)
+	f("OFF ORDER", 4900)
+	_, err := w.offers.UpdateCampaign(t.Context(), w.c, "Alone", &wire.CampaignUpdate{Exclusive: wire.Some(false)})
+	w.ok(err)
+	f("ONE ORDER", 4400)
+}
+
 // Clients add what an order got off to what its lines got off by themselves. Of a code among
 // several the line's share of the order's discount was shown as the line's own, and counted twice.
 func TestLinesOfACodeAmongSeveral(t *testing.T) {

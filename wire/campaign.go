@@ -139,6 +139,8 @@ type CampaignTerms struct {
 	// DisplayName is what customers call the campaign, and DisplayNames the same by the tags of languages, as de or pt-BR.
 	DisplayName  string `json:"display_name,omitempty"`
 	DisplayNames Raw    `json:"display_names,omitempty"`
+	// Exclusive says that no other discount applies beside one of this campaign. Gift cards and points still pay.
+	Exclusive Opt[bool] `json:"exclusive,omitzero"`
 }
 
 // When a card needs its PIN.
@@ -173,6 +175,7 @@ type CampaignUpdate struct {
 	BranchIDs         Opt[[]string]          `json:"branch_ids,omitzero" null:"keep" max:"255"`
 	DisplayName       Opt[string]            `json:"display_name,omitzero" null:"keep"`
 	DisplayNames      Opt[Raw]               `json:"display_names,omitzero" null:"keep"`
+	Exclusive         Opt[bool]              `json:"exclusive,omitzero" null:"keep"`
 
 	ActivityDurationAfterPublishing Opt[string] `json:"activity_duration_after_publishing,omitzero" null:"keep" max:"64"`
 	// ValidationRules has the ids of the validation rules that the campaign follows from now on.

@@ -96,6 +96,7 @@ func (a *campaignCopy) differs(b *campaignCopy) string {
 		{"time_zone", x.TimeZone == y.TimeZone},
 		{"branch_ids", reflect.DeepEqual(x.BranchIDs, y.BranchIDs)},
 		{"ask_pin", cmp.Or(x.AskPIN, wire.AskPINTyped) == cmp.Or(y.AskPIN, wire.AskPINTyped)},
+		{"exclusive", x.Exclusive.Or(false) == y.Exclusive.Or(false)},
 		{"schedule", reflect.DeepEqual(x.Schedule, y.Schedule)},
 		{"validation_rules", reflect.DeepEqual(rules(a), rules(b))},
 	} {

@@ -101,6 +101,7 @@ func (e *Offers) updateOf(c *core.Call, campaign *catalog.Campaign, req *wire.Ca
 		return body, err
 	}
 	body.Type, body.AskPIN = patchUnlessEmpty(req.Type), patchUnlessEmpty(req.AskPIN)
+	body.Exclusive = PatchOf(req.Exclusive)
 	if body.Branches, err = e.patchBranches(c, campaign, req.BranchIDs); err != nil {
 		return body, err
 	}

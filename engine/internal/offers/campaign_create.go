@@ -146,7 +146,7 @@ func (e *Offers) CompileCampaign(c *core.Call, p *catalog.Project, req *wire.Cam
 		Category: category, Start: int64(req.StartDate), End: int64(req.ExpirationDate),
 		Inactive: !req.Active.Or(true), Draft: req.Draft.Or(false), Metadata: json.RawMessage(req.Metadata), Voucher: *voucher,
 		VouchersCount: req.VouchersCount.Or(0), TimeZone: req.TimeZone, SessionSeconds: req.SessionTTLMax.Or(0),
-		PublicCodes: req.PublicCodes.Or(false), AskPIN: req.AskPIN, DisplayName: req.DisplayName,
+		PublicCodes: req.PublicCodes.Or(false), AskPIN: req.AskPIN, DisplayName: req.DisplayName, Exclusive: req.Exclusive.Or(false),
 	}
 	if body.DisplayNames, err = compileDisplayNames(c, req.DisplayName, req.DisplayNames); err != nil {
 		return nil, err

@@ -103,6 +103,9 @@ func renderTerms(m *catalog.Campaign) (out wire.CampaignTerms) {
 	if m.Claimable {
 		out.Claimable = wire.Some(true)
 	}
+	if m.Exclusive {
+		out.Exclusive = wire.Some(true)
+	}
 	if m.PublicCodes {
 		out.PublicCodes = wire.Some(true)
 	}

@@ -102,9 +102,9 @@ func (e *Offers) campaignShown(m *catalog.Campaign) any {
 		Voucher, Limits, Schedule, Publishing any
 		Start, End, Session                   int64
 		Zone, AskPIN                          string
-		Public                                bool
+		Public, Exclusive                     bool
 		Branches                              []string
-	}{e.RenderCampaignVoucher(m), m.Limits, m.Schedule, m.Publishing, m.Start, m.End, m.SessionSeconds, m.TimeZone, m.AskPIN, m.PublicCodes, m.Branches}
+	}{e.RenderCampaignVoucher(m), m.Limits, m.Schedule, m.Publishing, m.Start, m.End, m.SessionSeconds, m.TimeZone, m.AskPIN, m.PublicCodes, m.Exclusive, m.Branches}
 }
 
 // editOf begins an update of a campaign.

@@ -186,7 +186,7 @@ func givesMore(v catalog.View, was, now *catalog.Campaign, butBudgets bool) bool
 	elsewhere := len(was.Branches) > 0 && (len(now.Branches) == 0 || slices.ContainsFunc(now.Branches, func(id string) bool { return !slices.Contains(was.Branches, id) }))
 	a, b := &was.Voucher, &now.Voucher
 	return own || elsewhere || gives(now).exceeds(gives(was)) || more(a.Quantity, b.Quantity, catalog.Unlimited) || more(a.PerCustomer, b.PerCustomer, 0) ||
-		a.HolderOnly && !b.HolderOnly || was.JoinOnce && !now.JoinOnce || slices.ContainsFunc(was.Limits, func(l catalog.Limit) bool {
+		a.HolderOnly && !b.HolderOnly || was.JoinOnce && !now.JoinOnce || was.Exclusive && !now.Exclusive || slices.ContainsFunc(was.Limits, func(l catalog.Limit) bool {
 		after := sameLimit(now.Limits, l)
 		return !(butBudgets && isBudget(&l)) && (after == nil || after.Most > l.Most)
 	})
@@ -209,6 +209,7 @@ func (e *Offers) campaignFields(v catalog.View, m *catalog.Campaign) map[string]
 		HolderOnly   bool                 `json:"holder_only,omitempty"`
 		JoinOnce     bool                 `json:"join_once,omitempty"`
 		Claimable    bool                 `json:"claimable,omitempty"`
+		Exclusive    bool                 `json:"exclusive,omitempty"`
 		PublishedFor string               `json:"activity_duration_after_publishing,omitempty"`
 		TimeZone     string               `json:"time_zone,omitempty"`
 		Schedule     json.RawMessage      `json:"schedule,omitempty"`
@@ -217,7 +218,7 @@ func (e *Offers) campaignFields(v catalog.View, m *catalog.Campaign) map[string]
 		Branches     []string             `json:"branches,omitempty"`
 	}{Name: m.Name, Active: m.Active, Type: m.Type, Start: wire.Time(m.Start), End: wire.Time(m.End), Discount: e.RenderCampaignVoucher(m).Discount,
 		Gift: m.Voucher.GiftAmount, Currency: m.Voucher.Currency, Quantity: max(0, m.Voucher.Quantity), PerCustomer: m.Voucher.PerCustomer, HolderOnly: m.Voucher.HolderOnly,
-		JoinOnce: m.JoinOnce, Claimable: m.Claimable, PublishedFor: m.PublishedFor, TimeZone: m.TimeZone, Schedule: m.Schedule}
+		JoinOnce: m.JoinOnce, Exclusive: m.Exclusive, Claimable: m.Claimable, PublishedFor: m.PublishedFor, TimeZone: m.TimeZone, Schedule: m.Schedule}
 	for _, id := range m.Branches {
 		if d, ok := v.DocumentByRef(m.Project, catalog.DocumentBranch, id); ok {
 			var branch struct{ Name string }

@@ -89,8 +89,9 @@ func (r *Redemption) checkCount() error {
 
 // stackingFilter counts what is applied, in one pass over the codes.
 type stackingFilter struct {
-	*wire.StackingRules      // nil: nothing is filtered
-	excludes            bool // one of an exclusive category is there
+	*wire.StackingRules       // nil: nothing is filtered
+	excludes            bool  // one of an exclusive category is there
+	alone               *part // the first one of an exclusive campaign
 	applied             int64
 	exclusive           int64
 	byCategory          map[string]int64
@@ -105,6 +106,9 @@ func (r *Redemption) newFilter() (f stackingFilter) {
 	f = stackingFilter{StackingRules: &r.rules, byCategory: map[string]int64{}}
 	for _, p := range r.sorted {
 		f.excludes = f.excludes || !r.isLeftOut(p) && slices.Contains(f.ExclusiveCategories, p.category())
+		if f.alone == nil && !r.isLeftOut(p) && p.campaign != nil && p.campaign.Exclusive && p.paysOnOrder() == 0 {
+			f.alone = p
+		}
 	}
 	return f
 }
@@ -118,6 +122,8 @@ func (f *stackingFilter) skip(p *part) string {
 	exclusive := slices.Contains(f.ExclusiveCategories, category)
 	same := f.byCategory[category]
 	switch {
+	case f.alone != nil && p != f.alone && p.paysOnOrder() == 0:
+		return wire.SkipExclusion
 	case f.excludes && !exclusive && !slices.Contains(f.JointCategories, category):
 		return wire.SkipExclusion
 	case exclusive && f.exclusive >= f.ApplicableExclusive:

@@ -57,7 +57,7 @@ export const en = {
     no: 'no',
     fields: {
       name: 'Name', active: 'Switched on', start_date: 'Begins', expiration_date: 'Ends', discount: 'Gives', gift_amount: 'On each card', points: 'Points on each card', currency: 'Currency',
-      quantity: 'Uses of each code', per_customer: 'Uses for each customer', holder_only: 'Only for who holds the code', join_once: 'One code for each customer', claimable: 'Customers take it themselves',
+      quantity: 'Uses of each code', per_customer: 'Uses for each customer', holder_only: 'Only for who holds the code', exclusive: 'With no other discount', join_once: 'One code for each customer', claimable: 'Customers take it themselves',
       activity_duration_after_publishing: 'Lasts after it was handed out', time_zone: 'Time zone', schedule: 'Days and hours', limits: 'Limits', branches: 'Branches', rules: 'Rules', rule: 'Rule', conditions: 'Conditions',
       budget: 'Budget', 'budget.day': 'Budget a day', 'budget.week': 'Budget a week', 'budget.month': 'Budget a month', balance: 'On the card', largest_card: 'The largest card', job: 'What happens',
       new_campaigns: 'New campaigns', type: 'Makes codes as they are needed', gift: 'Gives', redemption: 'Uses of each code', draw_pin: 'With a PIN', goodwill_a_day: 'Goodwill a day', card_sales_a_day: 'Gift cards sold a day',
@@ -224,7 +224,7 @@ export const de: typeof en = {
     no: 'nein',
     fields: {
       name: 'Name', active: 'Eingeschaltet', start_date: 'Beginnt', expiration_date: 'Endet', discount: 'Gibt', gift_amount: 'Auf jeder Karte', points: 'Punkte auf jeder Karte', currency: 'Währung',
-      quantity: 'Einlösungen je Code', per_customer: 'Einlösungen je Kunde', holder_only: 'Nur für den Inhaber des Codes', join_once: 'Ein Code je Kunde', claimable: 'Kunden holen ihn selbst',
+      quantity: 'Einlösungen je Code', per_customer: 'Einlösungen je Kunde', holder_only: 'Nur für den Inhaber des Codes', exclusive: 'Mit keinem anderen Rabatt', join_once: 'Ein Code je Kunde', claimable: 'Kunden holen ihn selbst',
       activity_duration_after_publishing: 'Gilt nach der Ausgabe', time_zone: 'Zeitzone', schedule: 'Tage und Stunden', limits: 'Limits', branches: 'Filialen', rules: 'Regeln', rule: 'Regel', conditions: 'Bedingungen',
       budget: 'Budget', 'budget.day': 'Budget am Tag', 'budget.week': 'Budget in der Woche', 'budget.month': 'Budget im Monat', balance: 'Auf der Karte', largest_card: 'Die größte Karte', job: 'Was geschieht',
       new_campaigns: 'Neue Kampagnen', type: 'Macht Codes nach Bedarf', gift: 'Gibt', redemption: 'Einlösungen je Code', draw_pin: 'Mit PIN', goodwill_a_day: 'Kulanz am Tag', card_sales_a_day: 'Verkaufte Geschenkkarten am Tag',
