@@ -78,6 +78,8 @@ type Project struct {
 	CardSalesADay int64 `json:"card_sales_a_day,omitempty" since:"3"`
 	// QuestionsStop: a list with open questions is not imported.
 	QuestionsStop bool `json:"questions_stop_imports,omitempty" since:"3"`
+	// DisplayName is what people call the shop.
+	DisplayName string `json:"display_name,omitempty" since:"3"`
 	// SessionsTakeOver: a session takes over what others of the same customer have reserved.
 	SessionsTakeOver bool     `json:"sessions_take_over,omitempty" since:"3"`
 	Releases         Releases `json:"releases,omitzero" since:"3"`

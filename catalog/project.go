@@ -52,6 +52,7 @@ type UpdateProject struct {
 	QuestionsStop       Patch[bool]     `json:"questions_stop_imports,omitzero" since:"3"`
 	SessionsTakeOver    Patch[bool]     `json:"sessions_take_over,omitzero" since:"3"`
 	Releases            Patch[Releases] `json:"releases,omitzero" since:"3"`
+	DisplayName         Patch[string]   `json:"display_name,omitzero" since:"3"`
 }
 
 func (*Init) kind() Kind          { return KindInit }
@@ -103,6 +104,7 @@ func (b *UpdateProject) check() error {
 	c.that(!b.IdempotencySource.IsClear(), "idempotency_source", "cannot be cleared")
 	c.that(!b.Active.IsClear(), "active", "cannot be cleared")
 	c.wordOrNone("time_zone", b.TimeZone.value)
+	c.text("display_name", b.DisplayName.value, 0, DescriptionBytesMax)
 	c.wordOrNone("defaults", b.Defaults.value)
 	c.atLeast("sessions_per_customer", b.SessionsPerCustomer.value, 0)
 	c.names("shipping", b.Shipping.value, NotGoodsMax)
@@ -174,6 +176,7 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	b.Evaluation.onto(&p.Evaluation, "evaluation", &changed)
 	b.Defaults.onto(&p.Defaults, "defaults", &changed)
 	switches := len(changed)
+	b.DisplayName.onto(&p.DisplayName, "display_name", &changed)
 	b.Shipping.onto(&p.Shipping, "not_goods.shipping", &changed)
 	b.Fees.onto(&p.Fees, "not_goods.fees", &changed)
 	b.Stacking.onto(&p.Stacking, &changed)

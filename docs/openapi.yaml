@@ -10647,6 +10647,7 @@ components:
         sessions_per_customer: {type: integer, description: 'How many sessions one customer may have open.'}
         goodwill_a_day: {type: [integer, 'null'], description: 'How much goodwill each member of support may put on gift cards in a day, in minor units; null is nothing.'}
         questions_stop_imports: {type: boolean, description: 'A list with open questions is not imported until they are answered.'}
+        display_name: {type: string, description: 'What customers and the team call the shop.'}
         card_sales_a_day: {type: [integer, 'null'], description: 'For how much each key or member who may not change balances may sell gift cards in a day, in minor units; null is nothing.'}
         evaluation: {type: integer, minimum: 1, description: 'How new discounts are computed that do not say it: evaluation of Discount.'}
         not_goods: {$ref: '#/components/schemas/NotGoods'}
@@ -10685,6 +10686,7 @@ components:
         sessions_per_customer: {type: [integer, 'null'], minimum: 1, maximum: 1000}
         goodwill_a_day: {type: [integer, 'null'], minimum: 1}
         questions_stop_imports: {type: [boolean, 'null']}
+        display_name: {type: [string, 'null'], maxLength: 255}
         card_sales_a_day: {type: [integer, 'null'], minimum: 1}
         evaluation: {type: integer, minimum: 1}
         not_goods: {oneOf: [{$ref: '#/components/schemas/NotGoodsUpdate'}, {type: 'null'}]}

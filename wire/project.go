@@ -49,6 +49,8 @@ type Project struct {
 	SessionsTakeOver bool `json:"sessions_take_over"`
 	// Releases say what a second person has to release.
 	Releases Releases `json:"releases"`
+	// DisplayName is what customers and the team call the shop.
+	DisplayName string `json:"display_name,omitempty"`
 }
 
 // ProjectUpdate changes settings of a project; absent stays, and null makes a
@@ -70,6 +72,7 @@ type ProjectUpdate struct {
 	NotGoods              Opt[NotGoodsUpdate]      `json:"not_goods,omitzero" null:"keep"`
 	SessionsTakeOver      Opt[bool]                `json:"sessions_take_over,omitzero" null:"keep"`
 	Releases              Opt[ReleasesUpdate]      `json:"releases,omitzero" null:"keep"`
+	DisplayName           Opt[string]              `json:"display_name,omitzero" null:"keep" max:"255"`
 	// Currency and CaseSensitive cannot change. They are here for who sends back what was read.
 	Currency      string    `json:"currency,omitempty"`
 	CaseSensitive Opt[bool] `json:"case_sensitive,omitzero"`

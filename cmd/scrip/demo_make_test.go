@@ -48,6 +48,9 @@ func TestNewDirectoryHasAShop(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if p, err := e.Project(ctx, c); err != nil || p.DisplayName != "Bicicleta" {
+		t.Errorf("the shop is %+v, %v", p, err)
+	}
 	kinds := map[string]int{}
 	for _, one := range campaigns.Data {
 		if !one.Active {

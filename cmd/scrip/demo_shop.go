@@ -25,6 +25,7 @@ var demoShopText []byte
 // demoOffers is what shop.json says: bodies of requests, in which "day 4" is that day from now,
 // and the name of a rule or a collection stands for its id.
 type demoOffers struct {
+	Name        string                     `json:"name"`
 	Products    []json.RawMessage          `json:"products"`
 	Collections map[string]string          `json:"collections"` // their names, and the group of their products
 	Rules       map[string]json.RawMessage `json:"rules"`
@@ -118,6 +119,9 @@ func (s *demoShop) open(ctx context.Context) error {
 		return strconv.Quote(s.now.AddDate(0, 0, n).Truncate(24 * time.Hour).Format(time.RFC3339))
 	})
 	if err := json.Unmarshal([]byte(text), &s.demoOffers); err != nil {
+		return err
+	}
+	if _, err := s.e.UpdateProject(ctx, s.call, &wire.ProjectUpdate{DisplayName: wire.Some(s.Name)}); err != nil {
 		return err
 	}
 	if err := loadDemo(ctx, s.e); err != nil {

@@ -155,7 +155,7 @@ function You() {
 }
 
 /** Says in which project somebody works. Where there are several, it lets her change. */
-function Projects({ name }: { name: string | undefined }) {
+function Projects({ name, shown }: { name: string | undefined; shown: string | undefined }) {
   const { t } = useText()
   const may = useMay()
   const { data } = useQuery({ ...projects.all, staleTime: 300_000, enabled: may('project') })
@@ -164,7 +164,7 @@ function Projects({ name }: { name: string | undefined }) {
   useEffect(() => {
     if (gone) chooseProject('')
   }, [gone])
-  if (all.length < 2) return <b>{name}</b>
+  if (all.length < 2) return <b>{shown ?? (name === 'default' ? 'Scrip' : name)}</b> // among several they go by the names that the list has
   return (
     <Menu position="bottom-start" width={220}>
       <Menu.Target><button type="button" aria-label={t.projectChoose(name ?? '')}><b>{name}</b><IconChevronDown size={15} stroke={1.8} aria-hidden="true" /></button></Menu.Target>
@@ -188,7 +188,7 @@ export function Shell() {
   useFocusFollowsPage()
   useFocusIsKept()
   if (shown === '/live/$id' && sees(shown)) return <main className="wall" id="page" tabIndex={-1}><Outlet /></main> // a wall has no menu
-  const title = <div className="project"><Mark /><Projects name={project?.name} /></div>
+  const title = <div className="project"><Mark /><Projects name={project?.name} shown={project?.display_name} /></div>
   return (
     <>
       <a className="skip" href="#page" onClick={toPage}>{t.toPage}</a>
@@ -202,7 +202,7 @@ export function Shell() {
         <main className="page" id="page" tabIndex={-1} aria-busy={loads}>{sees(shown) ? <Outlet /> : <PageHead title={t.notYours} lead={t.notYoursWhy} />}</main>
       </div>
       <Worked />
-      <Drawer opened={open} onClose={menu.close} size={280} title={project?.name} closeButtonProps={{ 'aria-label': t.close }}><Nav onGo={menu.close} /><You /></Drawer>
+      <Drawer opened={open} onClose={menu.close} size={280} title={project?.display_name ?? project?.name} closeButtonProps={{ 'aria-label': t.close }}><Nav onGo={menu.close} /><You /></Drawer>
     </>
   )
 }

@@ -184,6 +184,9 @@ func (e *People) shopName(p *catalog.Project) string {
 
 // givenName is empty where nobody has named the shop.
 func (e *People) givenName(p *catalog.Project) string {
+	if p.DisplayName != "" {
+		return p.DisplayName
+	}
 	if p.Name != offers.DefaultProject {
 		return p.Name
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"unicode"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -101,6 +102,10 @@ func (e *People) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cata
 	if n, ok := req.CardSalesADay.Get(); ok && (n < 1 || n > coupon.AmountMax) {
 		return core.Field(c, wire.KeyInvalidPayload, "card_sales_a_day", "must be an amount above 0, or null for none")
 	}
+	if strings.ContainsFunc(req.DisplayName.Value, unicode.IsControl) { // it stands in the subject of mails
+		return core.Field(c, wire.KeyInvalidPayload, "display_name", "is too long, or has control characters")
+	}
+	body.DisplayName = offers.PatchOf(req.DisplayName)
 	body.CardSalesADay = offers.PatchOf(req.CardSalesADay)
 	body.GoodwillADay = offers.PatchOf(req.GoodwillADay)
 	body.TimeZone, body.SessionsPerCustomer = offers.PatchOf(req.TimeZone), offers.PatchOf(req.SessionsPerCustomer)
@@ -152,7 +157,7 @@ func renderProject(p *catalog.Project) *wire.Project {
 		NotGoods:  wire.NotGoods{Shipping: orEmpty(p.Shipping), Fees: orEmpty(p.Fees)},
 		CreatedAt: wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
 	out.QuestionsStopImports, out.SessionsTakeOver = p.QuestionsStop, p.SessionsTakeOver
-	out.Releases = offers.ReleasesShown(p.Releases)
+	out.Releases, out.DisplayName = offers.ReleasesShown(p.Releases), p.DisplayName
 	if p.GoodwillADay != 0 {
 		out.GoodwillADay = wire.Some(p.GoodwillADay)
 	}

@@ -22,7 +22,7 @@ const daySeconds = 86_400
 const allowed: Allowed[] = ['redeem', 'reserve', 'publish', 'track', 'update_customer']
 
 const formOf = (p: Project) => ({
-  defaults: p.defaults, zone: p.time_zone || 'UTC', email: p.email_identity, twice: p.idempotency_source, cancels: p.cancel_rolls_back ? 'back' : 'not',
+  shop: p.display_name ?? '', defaults: p.defaults, zone: p.time_zone || 'UTC', email: p.email_identity, twice: p.idempotency_source, cancels: p.cancel_rolls_back ? 'back' : 'not',
   questions: p.questions_stop_imports ? 'stop' : 'go', carts: p.sessions_take_over ? 'newer' : 'older',
   window: p.rollback_window_seconds === null ? 'ever' : 'days', days: p.rollback_window_seconds === null ? '' : String(p.rollback_window_seconds / daySeconds), sessions: String(p.sessions_per_customer),
   goodwill: p.goodwill_a_day ? 'some' : 'none', aDay: p.goodwill_a_day ? decimal(p.goodwill_a_day, p.currency) : '',
@@ -38,6 +38,7 @@ function changesOf(was: Form, now: Form, amount: Amount): Update {
   const keys = { ...(!same('origins') && { origins: now.origins }), ...(!same('allow') && { allow: now.allow }) }
   const lines = { ...(!same('shipping') && { shipping: now.shipping }), ...(!same('fees') && { fees: now.fees }) }
   return {
+    ...(!same('shop') && { display_name: now.shop.trim() || null }),
     ...(!same('defaults') && { defaults: now.defaults }),
     ...(!same('zone') && { time_zone: now.zone }),
     ...(!same('email') && { email_identity: now.email }),
@@ -103,6 +104,7 @@ function Edit({ project }: { project: Project }) {
     <div className="cols">
       <form noValidate onSubmit={submit}>
         <fieldset disabled={fixed} className="bare fields">
+          <TextInput label={t.u.shop} description={t.u.shopHelp} value={form.shop} maxLength={60} autoComplete="off" onChange={(e) => set({ shop: e.currentTarget.value })} />
           <Select label={t.u.zone} description={t.u.zoneHelp} searchable allowDeselect={false} disabled={fixed} data={zones(form.zone)} value={form.zone} onChange={(zone) => zone && set({ zone })} nothingFoundMessage={t.nothingFound} />
           {changes.time_zone !== undefined && <Note tone="warn">{t.u.zoneSure}</Note>}
           <WhoseDefaults value={form.defaults} onChange={(defaults) => set({ defaults })} />
