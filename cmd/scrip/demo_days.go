@@ -14,7 +14,7 @@ import (
 // demoPerson is a customer, and what she has of the shop.
 type demoPerson struct {
 	wire.Customer
-	first string // a code for her first order
+	first string // the code with which she was welcomed
 	card  string // a gift card
 	club  string // a loyalty card
 }
