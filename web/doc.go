@@ -30,7 +30,7 @@
 // The folders of the console, in src/pages, whose other files are a page each:
 //
 //	live              the start page and a sale as it goes; budget.ts says what a campaign runs out of first
-//	offers            campaigns: the wizard (form.ts, problems.ts say what is missing), reports, the calendar
+//	offers            campaigns: the wizard (form.ts, problems.ts say what is missing), reports, costs, the calendar
 //	promotions        discounts without a code; how several codes combine
 //	rules             validation rules; conditions.ts has what can be asked
 //	products          products and collections

@@ -38,6 +38,8 @@ export function formats(locale: string, project: { currency?: string | null; tim
     count: (n: number | undefined) => count.format(n ?? 0),
     percent: (n: number) => percent.format(n / 100),
     money: (minor: number | undefined, in_: string = currency) => moneyFormat(locale, in_).format(decimal(minor ?? 0, in_)).replace('-', '−'),
+    /** Without its cents, for a list in which they decide nothing. */
+    wholeMoney: (minor: number) => new Intl.NumberFormat(locale, { style: 'currency', currency, minimumFractionDigits: 0, maximumFractionDigits: 0, roundingMode: 'trunc' }).format(decimal(minor, currency)),
     time: (at: string | undefined | null) => (at ? time.format(new Date(at)) : ''),
     /** A time as people say it: "today 09:53", and without the year if it is this one. */
     near: (at: string | number | undefined, now = Date.now()) => {

@@ -20,8 +20,8 @@ export function useGives() {
     switch (d.type) {
       case 'PERCENT': {
         if (d.percent_off === 100 && d.effect === 'APPLY_TO_CHEAPEST' && d.aggregated_quantity_limit === 1 && !d.amount_limit) return d.buy?.quantity ? t.oneFreeOf(d.buy.quantity) : t.oneFree
-        const most = d.amount_limit ? `, ${t.atMost(money(d.amount_limit, d.currency))}` : ''
-        return t.off(percent(d.percent_off ?? 0)) + most
+        const [each, all] = [d.amount_limit, d.aggregated_amount_limit].map((most) => most && money(most, d.currency))
+        return [t.off(percent(d.percent_off ?? 0)), each && t.atMost(each), all && t.o.s.cap(all)].filter(Boolean).join(', ')
       }
       case 'AMOUNT':
         return t.off(money(d.amount_off ?? 0, d.currency))

@@ -23,7 +23,7 @@ await test(async () => {
   await olga.getByRole('list', { name: 'Why it was refused' }).getByRole('listitem').waitFor()
   await olga.getByText('The last seconds as a table').click()
   await olga.getByRole('columnheader', { name: 'Redeemed' }).waitFor()
-  expect('the chart is empty', (await olga.locator('.seconds canvas').count()) === 1)
+  expect('the chart is empty', await olga.locator('.seconds i').evaluateAll((bars) => bars.some((bar) => bar.style.height === '100%')))
   await examine(olga, 'live, with its table')
 
   // By keyboard: pause, and see from when on nothing got through.
@@ -35,6 +35,6 @@ await test(async () => {
   await olga.context().setOffline(true)
   await olga.getByText(/^No answer for/).waitFor()
   await olga.context().setOffline(false)
-  await olga.getByText('Live', { exact: true }).and(olga.locator('.state')).waitFor()
+  await olga.getByText(/^Live/).and(olga.locator('.state')).waitFor()
   expect('the campaign goes on', (await asks(olga, 'GET', '/v1/campaigns/Sledge%20hour')).active === false)
 })

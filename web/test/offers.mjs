@@ -23,20 +23,26 @@ await test(async () => {
   await olga.getByRole('textbox', { name: 'No, it is never more than' }).fill('3,50')
   await olga.getByRole('button', { name: 'Next' }).click()
 
+  // A least order that is typed counts, without a further press.
+  await olga.getByRole('radio', { name: 'Everybody who meets' }).check()
+  await olga.getByRole('textbox', { name: 'Orders from' }).fill('9,90')
+  await olga.getByRole('button', { name: 'First orders only' }).click()
+  await olga.getByText(/for orders from .9\.90, for first orders/).first().waitFor()
+
   // By keyboard alone: the last day counts whole, by the clocks of the shop.
   const ends = olga.getByRole('radiogroup', { name: 'When does it end?' })
-  await ends.getByRole('radio', { name: 'On a day' }).focus()
+  await ends.getByRole('radio', { name: 'It ends on a day' }).focus()
   await olga.keyboard.press('Space')
-  await ends.getByLabel('Day', { exact: true }).focus()
+  await ends.getByLabel('Last day', { exact: true }).focus()
   await olga.keyboard.type('1010203') // half a year
   await olga.keyboard.press('Tab') // to the calendar
   await olga.keyboard.press('Tab')
   await olga.getByText('That is half a date.').waitFor()
-  await ends.getByLabel('Day', { exact: true }).focus()
+  await ends.getByLabel('Last day', { exact: true }).focus()
   await olga.keyboard.type('10102031') // the tenth of October, whatever stands first
   await olga.getByText('a draft at').waitFor()
   await examine(olga, 'wizard, when')
-  await ends.getByLabel('Day', { exact: true }).press('Enter')
+  await ends.getByLabel('Last day', { exact: true }).press('Enter')
   await olga.getByRole('radio', { name: 'A number of times' }).check()
   await olga.getByRole('textbox', { name: 'A number of times' }).fill('0')
   await olga.getByRole('radio', { name: 'As often as the codes allow' }).check()
@@ -58,6 +64,16 @@ await test(async () => {
   expect(`customers call it ${draft.display_name}, ${JSON.stringify(draft.display_names)}`, draft.display_name === 'Poster offer' && JSON.stringify(draft.display_names) === '{"de":"Plakataktion"}')
   const zone = (await asks(olga, 'GET', '/v1/project')).time_zone || 'UTC'
   expect(`the last day ends at ${draft.expiration_date}`, new Date(draft.expiration_date).toLocaleString('en-GB', { timeZone: zone }) === '11/10/2031, 00:00:00')
+  const tried = await asks(olga, 'POST', `/v1/campaigns/${id}/preflight`, { orders: [{ amount: 989 }, { amount: 990 }] })
+  expect(`the least order does not hold: ${JSON.stringify(tried.carts)}`, tried.carts[0].discount_amount === 0 && tried.carts[1].discount_amount > 0)
+  await olga.getByRole('button', { name: 'Let only this one apply' }).click()
+  await olga.getByText('Only one of them can be used').first().waitFor()
+  await olga.getByText('Try a cart of your own').click()
+  await olga.getByRole('radio', { name: 'Somebody who has ordered before' }).check()
+  await olga.getByRole('button', { name: 'Add a product or a sum' }).click()
+  await olga.locator('.own-cart').getByRole('textbox', { name: /price/i }).fill('20')
+  await olga.keyboard.press('Enter')
+  await olga.getByText('Refused: not her first order').waitFor()
   await olga.getByRole('button', { name: 'Show as API call' }).click()
   await olga.getByRole('dialog').getByText('/v1/campaigns').first().waitFor()
   await olga.keyboard.press('Escape')
@@ -121,11 +137,13 @@ await test(async () => {
   await box.getByText('That is half a date.').waitFor()
   await examine(olga, 'new code')
   await box.getByLabel('Last day').fill('2031-10-10')
+  await box.getByLabel('Orders from').fill('50')
   await box.getByLabel('Once for each customer').check()
   await box.getByRole('button', { name: 'Make the code' }).click()
   await olga.getByRole('heading', { name: /^HELLO/, level: 1 }).waitFor()
   const hello = await asks(olga, 'POST', '/v1/validations', { redeemables: [{ object: 'voucher', id: 'HELLO' }], customer: { source_id: 'new' }, order: { amount: 5000 } })
   expect(`HELLO gives ${JSON.stringify(hello)}`, hello.valid && hello.order.total_amount === 4500)
+  await olga.getByText(/^10% off, for orders from .50\.00, until 10 Oct 2031/).waitFor()
   const { expiration_date: end, limits } = await asks(olga, 'GET', '/v1/campaigns/HELLO')
   expect(`HELLO ends at ${end}, with ${JSON.stringify(limits)}`, end?.startsWith('2031-10-1') && limits[0].scope === 'per_customer_per_campaign')
 

@@ -20,10 +20,32 @@ await test(async () => {
   await needs.getByRole('link', { name: 'See the refusals' }).press('Enter')
   await olga.getByText(/^15% off on Safety, for first orders\./).waitFor()
   await olga.getByText('It holds only for first orders.').waitFor()
+  await olga.getByRole('heading', { name: 'None since then' }).waitFor()
   await olga.getByRole('tab', { name: 'Overview' }).click()
-  await olga.getByText('safe-start is refused more often than used.').waitFor()
-  await olga.getByRole('heading', { name: 'Last changes' }).waitFor()
+  await olga.getByText(/^Refused \d+ times in 7 days/).waitFor()
+  await olga.locator('.plot').getByText('Today').waitFor()
   await examine(olga, 'a campaign that is refused')
+
+  // A budget that was raised too little still needs somebody. The sum that is proposed lasts.
+  for (const typed of ['1300', undefined]) {
+    await olga.goto(`${address}/console/home`)
+    await needs.getByRole('link', { name: 'Raise the budget' }).press('Enter')
+    const raise = await opened(olga)
+    if (typed) {
+      await raise.getByRole('textbox').fill(typed)
+      await raise.getByText('It would still end early.').waitFor()
+      await examine(olga, 'raising a budget')
+    }
+    await raise.getByRole('button', { name: 'Save' }).press('Enter')
+    await raise.waitFor({ state: 'hidden' })
+  }
+  await olga.getByRole('heading', { name: 'Last changes' }).waitFor()
+  const [winter] = (await asks(olga, 'GET', '/v1/overview/campaigns?search=winter-wear')).data
+  expect(`winter-wear has ${JSON.stringify(winter.budget)}`, !winter.attention && winter.uses.limit === 500)
+
+  await olga.goto(`${address}/console/campaigns/costs`)
+  await olga.getByRole('row', { name: /^Schlittenstunde.* 1 .5\.00 .0\.00 .5\.00$/ }).waitFor()
+  await examine(olga, 'costs of a month')
   for (const page of ['campaigns', 'live']) {
     await olga.goto(`${address}/console/${page}/${made.id}`)
     await olga.getByRole('heading', { name: long }).waitFor()
@@ -59,6 +81,14 @@ await test(async () => {
   await olga.getByRole('alert').getByRole('button').press('Enter')
   await olga.getByRole('link', { name: 'courier-crew' }).waitFor()
   provoked(400)
+
+  // A shop without campaigns is shown the ways in.
+  const empty = await asks(olga, 'POST', '/management/v1/projects', { name: 'Unopened', currency: 'EUR' })
+  await olga.goto(`${address}/console/p/${empty.id}/home`)
+  await olga.getByRole('list', { name: 'Begin here' }).getByRole('link', { name: 'Move in' }).waitFor()
+  await examine(olga, 'an empty home')
+  await olga.goto(`${address}/console/home`)
+  await needs.waitFor()
 
   // A code as it is read out: in the box, among all codes, and among those of its campaign.
   await olga.keyboard.press('Control+k')

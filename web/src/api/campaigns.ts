@@ -49,9 +49,9 @@ export const live = (id: string) => queryOptions({
   refetchInterval: 500, refetchIntervalInBackground: true, retry: false,
 })
 /** What would come of a campaign with so many codes, or with changes. */
-export const preflight = (id: string, { codes, changes, orders }: { codes?: number; changes?: Update; orders?: components['schemas']['Order'][] }) => queryOptions({
-  queryKey: keys.preflight(id, { codes, changes, orders }),
-  queryFn: ({ signal }) => ask(api.POST('/v1/campaigns/{campaignId}/preflight', { signal, ...at(id), body: { ...(codes !== undefined && { vouchers_count: codes }), ...(changes && { changes }), ...(orders && { orders }) } })),
+export const preflight = (id: string, { codes, changes, orders, first }: { codes?: number; changes?: Update; first?: boolean; orders?: components['schemas']['Order'][] }) => queryOptions({
+  queryKey: keys.preflight(id, { codes, changes, orders, first }),
+  queryFn: ({ signal }) => ask(api.POST('/v1/campaigns/{campaignId}/preflight', { signal, ...at(id), body: { ...(codes !== undefined && { vouchers_count: codes }), ...(changes && { changes }), ...(orders && { orders }), ...(first !== undefined && { first_order: first }) } })),
   staleTime: 0,
 })
 

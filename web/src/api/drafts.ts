@@ -29,7 +29,9 @@ function read(storage: Storage, name: string): object {
 }
 
 export const unsaved = {
-  read: (): Partial<Form> => read(localStorage, unsavedName) as Partial<Form>,
+  read: () => read(localStorage, unsavedName) as Partial<Form> & { handed?: true },
+  /** From the short form to the wizard: she goes on with it, and has not left it. */
+  hand: (form: Form) => localStorage.setItem(unsavedName, JSON.stringify({ ...form, handed: true })),
   keep: (form: Form) => localStorage.setItem(unsavedName, JSON.stringify(form)),
   forget: () => localStorage.removeItem(unsavedName),
 }
@@ -86,7 +88,7 @@ async function saveDraft({ form, saved, zone, amount }: Asked): Promise<Saved> {
   return { ...now, body, rules, extra, at: Date.now(), stamp: stampOf(await readCampaign(now.id)) }
 }
 
-export const save = atOnce(saveDraft, 'campaigns', 'promotions')
+export const save = atOnce(saveDraft, 'campaigns', 'promotions', 'preflight')
 
 /** The key has a second press make no second lot. */
 async function makeCodes(form: Form, id: string): Promise<void> {

@@ -1,6 +1,7 @@
 import { Button, NativeSelect } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
+import { useState } from 'react'
 import * as overview from '../api/overview'
 import type { components } from '../api/schema'
 import { useFormat } from '../format'
@@ -10,9 +11,10 @@ import { Search } from '../search'
 import { useMay } from '../session'
 import { useText } from '../text'
 import { Taken, ThisWeek } from './live/figures'
-import { useGoing, useNear } from './live/going'
+import { useGoing } from './live/going'
+import { useNear } from './live/near'
 import { cityOf } from './offers/sentence'
-import { useOffer } from './offers/terms'
+import { rulesOf, useConditions, useOffer } from './offers/terms'
 import { NewCode } from './offers/new-code'
 
 const size = 50
@@ -29,6 +31,7 @@ export function Campaigns() {
   const [state, kind] = [states.find((s) => s === place.state), kinds.find((k) => k === place.kind)]
   const navigate = useNavigate({ from: '/campaigns' })
   const go = (next: Partial<typeof place>) => void navigate({ search: { ...place, page: 1, ...next } })
+  const [more, setMore] = useState(false) // on a phone the rarer buttons wait behind one
   const folded = !state && !q
   const list = useQuery(overview.campaigns({ limit: size, page, search: q, ...(folded ? { state: 'open' } : state && { state }), ...(kind && { campaign_type: kind }) }))
   const { counts, data: rows, total = 0 } = list.data ?? {}
@@ -37,15 +40,19 @@ export function Campaigns() {
   return (
     <>
       <PageHead title={t.campaigns} lead={<span role="status">{counts && `${g.lead(counts.running)}${counts.attention > 0 ? g.leadNeed(counts.attention) : ''}. `}{t.timesIn(cityOf(f.zone))}. {list.data?.refusals_incomplete && g.incomplete}</span>}>
-        <SavedFilters list="campaigns" />
-        <Button variant="default" renderRoot={(props) => <Link to="/campaigns/calendar" search={{ month: '' }} {...props} />}>{t.o.calendar}</Button>
-        <NewCode />
+        <Button variant="default" className="only-s" aria-expanded={more} onClick={() => setMore(!more)}>{g.more}</Button>
+        <div className={more ? 'rarer' : 'rarer hide-s'}>
+          <SavedFilters list="campaigns" />
+          <Button variant="default" renderRoot={(props) => <Link to="/campaigns/calendar" search={{ month: '' }} {...props} />}>{t.o.calendar}</Button>
+          <Button variant="default" renderRoot={(props) => <Link to="/campaigns/costs" search={{ month: '' }} {...props} />}>{t.o.costs}</Button>
+          <NewCode />
+        </div>
         {may('offers', 'change') && <Button renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 1, draft: '', from: '' }} {...props} />}>{t.o.newCampaign}</Button>}
       </PageHead>
       <div className="choose">
         <Search value={q} label={may('codes') ? g.search : t.searchCampaigns} onSearch={(next) => go({ q: next })} />
         <Chips counts={counts} />
-        <NativeSelect className="kind" aria-label={g.kind} value={kind ?? ''} onChange={(e) => go({ kind: e.currentTarget.value || undefined })} data={[{ value: '', label: g.allKinds }, ...kinds.map((value) => ({ value, label: g.kinds[value] }))]} />
+        <NativeSelect className={more || kind ? 'kind' : 'kind hide-s'} aria-label={g.kind} value={kind ?? ''} onChange={(e) => go({ kind: e.currentTarget.value || undefined })} data={[{ value: '', label: g.allKinds }, ...kinds.map((value) => ({ value, label: g.kinds[value] }))]} />
       </div>
       {list.error ? <Failed error={list.error} again={() => void list.refetch()} /> : rows?.length !== 0 ? <Table rows={rows} /> : q || state || kind || page > 1 ? (
         <Blank title={t.nothingFound}><p><Link to="/campaigns" search={{ q: '', page: 1 }}>{g.noFilter}</Link></p></Blank>
@@ -69,7 +76,7 @@ function Chips({ counts }: { counts: components['schemas']['CampaignStates'] | u
   const f = useFormat()
   const place = useSearch({ from: '/in/campaigns' })
   const chip = (state: string | undefined, name: string, n: number | undefined) => (
-    <Link key={name} to="/campaigns" search={{ ...place, page: 1, state }} activeOptions={{ explicitUndefined: true }}>{name} <span>{n !== undefined && f.count(n)}</span></Link>
+    <Link key={name} className={n === 0 && state !== place.state ? 'hide-s' : undefined} to="/campaigns" search={{ ...place, page: 1, state }} activeOptions={{ explicitUndefined: true }}>{name} <span>{n !== undefined && f.count(n)}</span></Link>
   )
   return <div className="chips" role="group" aria-label={t.state}>{chip(undefined, t.going.all, counts && states.reduce((sum, s) => sum + counts[s], 0))}{states.map((s) => chip(s, s === 'draft' ? t.o.draft : t[s], counts?.[s]))}</div>
 }
@@ -78,11 +85,12 @@ function Table({ rows }: { rows: overview.Progress[] | undefined }) {
   const { t } = useText()
   const f = useFormat()
   const offer = useOffer()
+  const conditions = useConditions()
   const going = useGoing()
   const near = useNear()
   const g = t.going
   const dates = ({ state, campaign: { start_date: start, expiration_date: end } }: overview.Progress) =>
-    state === 'scheduled' && start ? g.from(near.date(Date.parse(start))) : end ? (state === 'ended' ? g.on : g.until)(near.date(Date.parse(end) - 1)) : g.noEnd
+    state === 'scheduled' && start ? g.from(near.date(Date.parse(start))) : end ? (state === 'ended' ? g.on : g.until)(near.end(end)) : g.noEnd
   return (
     <table className="stack going">
       <thead><tr><th>{t.campaign}</th><th>{t.state}</th><th>{g.how}</th><th>{g.uses}</th><th>{g.budget}</th><th className="num">{g.thisWeek}</th></tr></thead>
@@ -90,11 +98,11 @@ function Table({ rows }: { rows: overview.Progress[] | undefined }) {
         {!rows && <Waiting columns={6} />}
         {rows?.map((p) => (
           <tr key={p.campaign.id} className={p.state === 'ended' ? 'over' : undefined}>
-            <td className="a1"><Link to="/campaigns/$id" params={{ id: p.campaign.id }} className="row">{p.campaign.name}</Link><span className="sub">{offer(p.campaign)}</span></td>
-            <td className="a2"><StateWord state={p.state} /><span className="sub">{dates(p)}</span></td>
-            <td className={p.attention ? 'how urgent' : 'how dim'}>{going(p)}</td>
+            <td className="a1"><Link to="/campaigns/$id" params={{ id: p.campaign.id }} className="row">{p.campaign.name}</Link><span className="sub hide-s">{conditions.pending ? '…' : [offer(p.campaign), conditions.of(rulesOf(p.campaign))].filter(Boolean).join(', ')}</span></td>
+            <td className="a2"><StateWord state={p.state} /><span className="sub hide-s">{dates(p)}</span></td>
+            <td className={p.attention ? 'how urgent' : 'how'}>{going(p)}</td>
             <td className="taken-of" data-l={g.uses}>{p.uses ? <Taken of={p.uses} write={f.count} /> : <>{f.count(p.used)}<span className="sub hide-s">{g.noLimit}</span></>}</td>
-            <td className={p.budget ? 'taken-of' : 'none dim'}>{p.budget ? <Taken of={p.budget} write={f.money} /> : '–'}</td>
+            <td className={p.budget ? 'taken-of' : 'none dim'} data-l={g.budget}>{p.budget ? <Taken of={p.budget} write={f.wholeMoney} /> : '–'}</td>
             <td className="num hide-s"><ThisWeek of={p} /></td>
           </tr>
         ))}

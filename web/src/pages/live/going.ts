@@ -1,10 +1,11 @@
+import { useQuery } from '@tanstack/react-query'
 import type { Allowance, Progress } from '../../api/overview'
+import * as requests from '../../api/requests'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
-
-const hour = 3_600_000
-const day = 24 * hour
+import { useReason } from '../offers/terms'
+import { day, useNear } from './near'
 
 export const freeOf = (a: Allowance) => Math.max(0, a.limit - a.used - a.locked)
 
@@ -15,19 +16,17 @@ export function tightest(p: Progress) {
   return all.sort((a, b) => at(a) - at(b) || freeOf(a) / a.limit - freeOf(b) / b.limit)[0]
 }
 
-/** Times as people say them: by the weekday where it is near, without the year where it is this one. */
-export function useNear() {
-  const { locale } = useText()
-  const { zone } = useFormat()
-  const write = (at: number, how: Intl.DateTimeFormatOptions) => new Intl.DateTimeFormat(locale, { timeZone: zone, ...how }).format(at)
-  const date = (at: number) => write(at, { day: 'numeric', month: 'short', ...(write(at, { year: 'numeric' }) !== write(Date.now(), { year: 'numeric' }) && Math.abs(at - Date.now()) > 90 * day && { year: 'numeric' }) })
-  const weekday = (at: number) => write(at, { weekday: 'long', hour: '2-digit', minute: '2-digit' })
-  return {
-    date,
-    weekday,
-    moment: (at: number) => (Math.abs(at - Date.now()) < 6 * day ? weekday(at) : date(at)),
-    span: (ms: number) => new Intl.NumberFormat(locale, { style: 'unit', unit: ms < hour ? 'minute' : ms < 2 * day ? 'hour' : 'day', unitDisplay: 'long' }).format(Math.round(ms / (ms < hour ? 60_000 : ms < 2 * day ? hour : day))),
-  }
+/** The limit of a campaign that tightest has found, where it is one that can be raised. */
+export function limitOf(p: Progress) {
+  const a = tightest(p)
+  const measures = a?.money ? (['discount_amount', 'gift_amount', 'order_amount'] as const) : (['redemptions'] as const)
+  return (p.campaign.limits ?? []).flatMap((limit) => measures.filter((m) => limit.scope === 'per_campaign' && !limit.period && limit[m] === a?.limit).map((measure) => ({ limit, measure })))[0]
+}
+
+/** What is missing, rounded up to two digits: a forecast has no cents. */
+export function raiseOf(missing: number) {
+  const step = 10 ** Math.max(0, String(missing).length - 2)
+  return Math.ceil(missing / step) * step
 }
 
 /** One sentence for how a campaign is going. */
@@ -35,29 +34,36 @@ export function useGoing() {
   const { t } = useText()
   const f = useFormat()
   const near = useNear()
+  const reason = useReason()
+  const waiting = useQuery(requests.all).data?.data.filter((r) => r.status === 'waiting') ?? []
   const g = t.going
+  const endOf = (p: Progress) => (p.campaign.expiration_date ? Date.parse(p.campaign.expiration_date) : Infinity)
   const limit = (p: Progress): string | undefined => {
     const a = tightest(p)
     if (!a) return undefined
-    const free = freeOf(a)
-    const end = p.campaign.expiration_date ? Date.parse(p.campaign.expiration_date) : Infinity
-    const empty = a.empty_at ? Date.parse(a.empty_at) : undefined
+    const [free, end] = [freeOf(a), endOf(p)]
+    const left = a.money ? f.money(free) : g.nUses(free)
+    const empty = a.empty_at ? Date.parse(a.empty_at) : Infinity
     if (a.used >= a.limit) return a.period ? g.goneUntilNext[a.period] : a.money ? g.budgetGone : g.usesGone
-    if (p.attention === 'runs_out') {
-      if (!empty || empty >= end) return a.money ? g.onlyLeft(f.money(free)) : g.usesLeft(free)
-      return (a.money ? g.budgetEnds : g.usesEnd)(near.moment(empty)) + (end < Infinity ? g.early(near.span(end - empty)) : '')
-    }
-    if (!empty) return p.used === 0 ? g.notUsed : a.money ? g.moneyLeft(f.money(free)) : g.usesLeft(free)
-    return empty >= end ? (a.money ? g.budgetToEnd : g.usesToEnd) : (a.money ? g.budgetLasts : g.usesLast)(near.moment(empty))
+    if (empty < end && end < Date.now() + 365 * day) return (a.money ? g.budgetEnds : g.usesEnd)(near.about(empty)) + g.early(near.span(end - empty))
+    if (p.attention === 'runs_out') return empty < end ? (a.money ? g.budgetEnds : g.usesEnd)(near.about(empty)) : a.money ? g.onlyLeft(left) : g.usesLeft(free)
+    if (end < Date.now() + day) return g.bothLeft(near.span(end - Date.now()), left)
+    if (p.codes_left !== undefined && !a.money) return g.codesLeft(p.codes_left)
+    if (!a.empty_at) return p.used === 0 ? g.notUsedLeft(left) : a.money ? g.moneyLeft(left) : g.usesLeft(free)
+    return empty >= end ? (a.money ? g.budgetToEnd : g.usesToEnd) : (a.money ? g.budgetLasts : g.usesLast)(near.about(empty))
   }
   const running = (p: Progress) => {
     if (p.attention === 'no_codes') return g.noCodes
-    if (p.attention === 'refused') return g.refused(f.count(p.refused), t.refusals[p.refused_key ?? ''] ?? g.otherReason)
+    if (p.attention === 'codes_off') return g.codesOff(p.codes_off ?? 0)
+    if (p.attention === 'refused') return g.refused(f.count(p.refused), reason(p.campaign, p.refused_key ?? '').title)
     if (p.attention === 'few_codes') return g.codesLeft(p.codes_left ?? 0)
-    if (p.attention === 'ends_soon') return g.ends(near.moment(Date.parse(p.campaign.expiration_date ?? '') - 1))
-    return limit(p) ?? (p.used === 0 ? g.notUsed : p.this_week === 0 ? g.quiet : g.steady)
+    if (p.attention === 'ends_soon') return g.ends(near.end(p.campaign.expiration_date ?? '', true))
+    const left = endOf(p) - Date.now()
+    return limit(p) ?? (left < day ? g.timeLeft(near.span(left)) : p.used === 0 ? g.notUsed : p.this_week === 0 ? g.quiet : g.weekBeside(p.this_week, f.count(p.last_week)))
   }
   return (p: Progress): string => {
+    const asked = !p.attention && waiting.find((r) => r.about.id === p.campaign.id)
+    if (asked) return (asked.kind === 'file' ? g.askedFile : g.askedRelease)(asked.asked_by.name || asked.asked_by.id || '')
     switch (p.state) {
       case 'running': return running(p)
       case 'scheduled': return g.begins(near.moment(Date.parse(p.campaign.start_date ?? '')))
@@ -83,9 +89,10 @@ export function useRemedy() {
   return (p: Progress): { label: string; tab: string } => {
     if (p.attention === 'refused') return { label: g.seeRefusals, tab: 'refused' }
     if (p.attention === 'ends_soon') return { label: g.changeEnd, tab: 'settings' }
+    if (p.attention === 'codes_off') return { label: g.seeCodes, tab: 'codes' }
     const a = tightest(p)
     if (p.attention === 'no_codes' || p.attention === 'few_codes' || !a) return { label: g.addCodes, tab: 'codes' }
-    if (a.money) return { label: g.raiseBudget, tab: 'settings' }
-    return p.campaign.limits?.some((l) => l.redemptions === a.limit) ? { label: g.raiseLimit, tab: 'settings' } : { label: g.addCodes, tab: 'codes' }
+    if (limitOf(p)) return { label: a.money ? g.raiseBudget : g.raiseLimit, tab: 'raise' }
+    return a.money ? { label: g.raiseBudget, tab: 'settings' } : { label: g.addCodes, tab: 'codes' }
   }
 }

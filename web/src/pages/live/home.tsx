@@ -3,31 +3,39 @@ import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import * as overview from '../../api/overview'
 import { Blank, Failed, PageHead, Section } from '../../parts'
+import { useMay } from '../../session'
 import { useText } from '../../text'
 import { ThisWeek } from './figures'
 import { useGoing } from './going'
 import { useCampaignNeed, useOtherNeeds, type Need } from './needs'
+import { WaysIn } from './ways-in'
 import { Days, Weeks } from './week'
 
 /** So many running campaigns stand beside the days of a week. */
 const shown = 8
+/** Among so many the busiest are looked for. */
+const asked = 50
 
 /** What needs somebody, and how the week goes. */
 export function Home() {
   const { t } = useText()
-  const list = useQuery(overview.campaigns({ state: 'running', limit: shown }))
+  const may = useMay()
+  const list = useQuery(overview.campaigns({ state: 'running', limit: asked }))
   const week = useQuery(overview.week)
   const ofCampaign = useCampaignNeed()
   const others = useOtherNeeds()
   const rows = list.data?.data ?? []
-  const campaigns = rows.flatMap(ofCampaign)
+  const campaigns = rows.slice(0, shown).flatMap(ofCampaign)
   const more = (list.data?.counts.attention ?? 0) - campaigns.length
-  const needs = [...others.needs, ...campaigns].sort((a, b) => Number(b.urgent ?? false) - Number(a.urgent ?? false))
+  const needs = [...others.needs.filter((n) => !campaigns.some((of) => of.key === n.key)), ...campaigns].sort((a, b) => Number(b.urgent ?? false) - Number(a.urgent ?? false))
   const failed = [list, week, others.failed].find((q) => q?.error)
   if (!failed && (list.isPending || week.isPending || others.loading)) return <div aria-busy="true"><PageHead title={t.home} /></div>
+  const isNew = list.data !== undefined && Object.values(list.data.counts).every((n) => n === 0)
+  const isIdle = isNew && week.data?.this_week.redeemed_count === 0 && week.data.days.every((d) => d.last_week === 0)
+  const title = needs.length > 0 ? t.going.need(needs.length + more) : failed ? t.home : isIdle && may('offers', 'change') ? t.going.ways.title : t.going.needNobody
   return (
     <>
-      <PageHead title={needs.length > 0 ? t.going.need(needs.length + more) : failed ? t.home : t.going.needNobody} lead={!failed && needs.length > 0 && t.restRuns} />
+      <PageHead title={title} lead={isNew ? t.going.ways.lead : !failed && needs.length > 0 && t.restRuns} />
       {failed && <Failed error={failed.error} again={() => void failed.refetch()} />}
       {needs.length > 0 && (
         <ul className="needs" aria-label={t.going.whatNeeds}>
@@ -35,11 +43,14 @@ export function Home() {
           {more > 0 && <li><Link to="/campaigns" search={{ q: '', page: 1, state: 'running' }}>{t.going.moreNeed(more)}</Link></li>}
         </ul>
       )}
-      {week.data && <Weeks week={week.data} />}
-      <div className="cols halves">
-        {week.data && <Days week={week.data} />}
-        {list.data && <Running rows={rows} />}
-      </div>
+      {isNew && <WaysIn />}
+      {week.data && !isIdle && <Weeks week={week.data} />}
+      {!isIdle && (
+        <div className="cols halves">
+          {week.data && <Days week={week.data} />}
+          {list.data && <Running all={rows} count={list.data.counts.running} />}
+        </div>
+      )}
     </>
   )
 }
@@ -56,8 +67,10 @@ function Needed({ need: n, first }: { need: Need; first: boolean }) {
   )
 }
 
-function Running({ rows }: { rows: overview.Progress[] }) {
+/** Those that need somebody, then the busiest. */
+function Running({ all, count }: { all: overview.Progress[]; count: number }) {
   const { t } = useText()
+  const rows = [...all.filter((p) => p.attention), ...all.filter((p) => !p.attention).sort((a, b) => b.this_week - a.this_week)].slice(0, shown)
   const going = useGoing()
   return (
     <Section title={t.runningNow} aside={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.allCampaigns}</Link>}>
@@ -74,6 +87,7 @@ function Running({ rows }: { rows: overview.Progress[] }) {
           </tbody>
         </table>
       )}
+      {count > rows.length && <p className="pad"><Link to="/campaigns" search={{ q: '', page: 1, state: 'running' }}>{t.going.moreRun(count - rows.length)}</Link></p>}
     </Section>
   )
 }

@@ -2,21 +2,19 @@ import { Button } from '@mantine/core'
 import { useDocumentTitle } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
-import { lazy, Suspense, useEffect, useRef, useState, type CSSProperties } from 'react'
+import { useEffect, useRef, useState, type CSSProperties } from 'react'
 import * as campaigns from '../../api/campaigns'
 import { ActButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { Blank, Failed, PageHead, stateOf } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
-import { endOf } from '../../zone'
-import { useWhen } from '../offers/sentence'
-import { useOffer } from '../offers/terms'
+import { useDates, useOffer, useReason } from '../offers/terms'
+import { useGoingOnWaits } from '../requests/of-campaign'
 import { budgetOf, useBudgetFigure, usesOf } from './budget'
 import { Meter } from './meter'
+import { Bars, SecondsTable } from './seconds'
 import './live.css'
-
-const SecondsChart = lazy(async () => ({ default: (await import('./seconds')).SecondsChart }))
 
 /** The pace is that of the last ten seconds. */
 const paceOver = 10_000
@@ -31,7 +29,9 @@ export function Live() {
   const f = useFormat()
   const may = useMay()
   const offer = useOffer()
-  const when = useWhen()
+  const dates = useDates()
+  const reason = useReason()
+  const waits = useGoingOnWaits()
   const figure = useBudgetFigure()
   const { id: campaignId } = useParams({ from: '/in/live/$id' })
   const campaign = useQuery({ ...campaigns.one(campaignId), refetchInterval: 5000 })
@@ -50,13 +50,12 @@ export function Live() {
   const last = live.data.last_redeemed_at ?? ''
   const changed = c.updated_at ?? c.created_at
   const stopped = last > changed ? last : changed
-  const whole = live.data.seconds.slice(-11, -1) // the last one goes on
   const why = new Map<string, number>()
   for (const r of live.data.refusals) why.set(r.key, (why.get(r.key) ?? 0) + r.count)
   return (
     <div className="live">
       <header>
-        <div><Link to="/live">{t.leaveLive}</Link><h1>{c.name}</h1><p>{offer(c)}{c.expiration_date && `, ${t.going.until(when(endOf(c.expiration_date, f.zone)))}`}</p></div>
+        <div><Link to="/live">{t.leaveLive}</Link><h1>{c.name}</h1><p>{[offer(c), dates(undefined, c.expiration_date)].filter(Boolean).join(', ')}</p></div>
         <p className="clock"><b>{f.seconds(now)}</b><span className={silent >= late ? 'state warn' : 'state running'}>{silent >= late ? t.liveLate(f.count(silent)) : t.liveNow}</span></p>
       </header>
       <section className="huge" style={{ '--digits': Math.max(3, (budget ? figure(budget, budget.whole) : f.count(usesOf(s))).length) } as CSSProperties}>
@@ -66,17 +65,20 @@ export function Live() {
       {budget && <Meter spent={budget.used / budget.whole} reserved={budget.reserved / budget.whole} label={`${t.used} ${figure(budget, budget.used)}, ${t.reserved} ${figure(budget, budget.reserved)}, ${t.free} ${figure(budget, budget.free)}`} />}
       <div className="below">
         <dl className="row">
-          <div><dt>{t.used}</dt><dd>{budget ? figure(budget, budget.used) : f.count(usesOf(s))}</dd></div>
-          <div><dt>{t.reserved}</dt><dd>{budget ? figure(budget, budget.reserved) : f.count(s.redemptions.total_locked)}</dd></div>
-          <div><dt>{t.aSecond}</dt><dd>{f.tenths(whole.reduce((sum, one) => sum + one.redeemed, 0) / Math.max(whole.length, 1))}</dd></div>
+          <div><dt><i />{t.used}</dt><dd>{budget ? figure(budget, budget.used) : f.count(usesOf(s))}</dd></div>
+          <div><dt><i className="reserved" />{t.reserved}</dt><dd>{budget ? figure(budget, budget.reserved) : f.count(s.redemptions.total_locked)}</dd></div>
+          <div><dt>{t.lastMinute}</dt><dd>{f.count(live.data.seconds.slice(-60).reduce((sum, one) => sum + one.redeemed, 0))}</dd></div>
           <div><dt>{t.refused}</dt><dd>{f.count(live.data.refused)}</dd></div>
-          <div><dt>{t.within99}</dt><dd>{live.data.p99_microseconds === undefined ? '–' : `${f.tenths(live.data.p99_microseconds / 1000)} ms`}</dd></div>
         </dl>
-        <Suspense fallback={<div className="seconds" />}><SecondsChart seconds={live.data.seconds} /></Suspense>
+        <Bars seconds={live.data.seconds} />
       </div>
-      <footer>
-        <ul aria-label={t.whyRefused}>{[...why].sort((a, b) => b[1] - a[1]).slice(0, 5).map(([key, n]) => <li key={key}><b>{f.count(n)}</b> {t.refusals[key] ?? t.going.otherReason}</li>)}</ul>
-        {may('offers', 'change') && (paused ? <ActButton loud label={t.goOnSelling} change={campaigns.turn(campaignId, true)} /> : <ActButton danger loud label={t.pauseSale} question={t.pauseSaleSure} change={campaigns.turn(campaignId, false)} />)}
+      <footer className={paused ? undefined : 'selling'}>
+        <div className="reasons">
+          {why.size > 0 && <span aria-hidden="true">{t.whyRefusedShort}</span>}
+          <ul aria-label={t.whyRefused}>{[...why].sort((a, b) => b[1] - a[1]).slice(0, 5).map(([key, n]) => <li key={key}><b>{f.count(n)}</b> {reason(c, key).title}</li>)}</ul>
+          <SecondsTable live={live.data} />
+        </div>
+        {may('offers', 'change') && stateOf(c) !== 'ended' && (paused ? <ActButton loud label={t.goOnSelling} change={campaigns.turn(campaignId, true)} /> : <ActButton danger loud label={t.pauseSale} question={`${t.pauseSaleSure} ${waits}`} change={campaigns.turn(campaignId, false)} />)}
       </footer>
     </div>
   )
@@ -107,11 +109,11 @@ function usePace(at: number, used = 0) {
 function Empty({ free, pace }: { free: number; pace: number }) {
   const { t } = useText()
   if (free === 0) return <div><b>0:00</b><span>{t.emptyNow}</span></div>
-  if (pace === 0) return <div><b>–</b><span>{t.untilEmpty}: {t.steady}</span></div>
+  if (pace === 0) return <div><b>–</b><span>{t.steady}</span></div>
   const seconds = Math.round(free / pace)
   const two = (n: number) => String(n).padStart(2, '0')
   const [h, m] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60]
-  return <div><b>{h > 99 ? `>99 h` : h > 0 ? `${h}:${two(m)}:${two(seconds % 60)}` : `${m}:${two(seconds % 60)}`}</b><span>{t.untilEmpty}</span></div>
+  return <div><b>{h > 99 ? '>99' : h > 0 ? `${h}:${two(m)}` : `${m}:${two(seconds % 60)}`}</b><span>{h > 0 ? t.hoursToEmpty : t.minutesToEmpty}</span></div>
 }
 
 /** The running campaigns, one of which goes on the wall. */

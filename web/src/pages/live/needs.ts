@@ -8,40 +8,102 @@ import * as webhooks from '../../api/webhooks'
 import { useFormat } from '../../format'
 import { useMay, useProject, useSession } from '../../session'
 import { useText } from '../../text'
+import { unhandled } from '../../unhandled'
+import { useReason } from '../offers/terms'
 import { isReady } from '../requests/files'
-import { nameOf, useSubject } from '../requests/shown'
-import { freeOf, tightest, useGoing, useNear, useRemedy } from './going'
+import { useRequestsOf } from '../requests/of-campaign'
+import { changeOf, nameOf, usePeople, useSubject } from '../requests/shown'
+import { freeOf, raiseOf, tightest, useGoing, useRemedy } from './going'
+import { useNear } from './near'
 
 /** Something that needs somebody. Where it is urgent, customers feel it now or soon. */
 export type Need = { key: string; when: string; urgent?: boolean; what: string; why: string; who: string; label: string; to: string; search?: Record<string, string> }
 
-/** What a campaign needs, as a line of the first page. */
-export function useCampaignNeed() {
+/** What is wrong with a campaign: one sentence, and what else there is to know. */
+export function useTrouble() {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
-  const { member } = useSession()
   const going = useGoing()
   const near = useNear()
-  const remedy = useRemedy()
+  const reason = useReason()
   const g = t.going
-  return (p: Progress): Need[] => {
-    if (!p.attention) return []
+  return (p: Progress, attention: NonNullable<Progress['attention']>): { when: string; urgent?: boolean; head: string; more: string } => {
     const a = tightest(p)
     const write = a?.money ? f.money : f.count
     const free = a ? g.free(write(freeOf(a)), write(a.limit)) : ''
-    const by = (at: string | undefined) => (at ? g.by(near.moment(Date.parse(at) - 1)) : g.now)
-    const said = {
-      used_up: { when: g.now, urgent: true, why: `${going(p)}. ${g.nowRefused}` },
-      no_codes: { when: g.now, why: g.noCodesWhy },
-      runs_out: { when: by(a?.empty_at), urgent: true, why: a?.empty_at ? `${going(p)}. ${free}` : free },
-      refused: { when: g.timesAWeek(f.count(p.refused)), urgent: true, why: g.mostly(t.refusals[p.refused_key ?? ''] ?? g.otherReason) },
-      few_codes: { when: g.now, why: `${going(p)}.` },
-      ends_soon: { when: by(p.campaign.expiration_date), why: `${going(p)}. ${free}` },
-    }[p.attention]
+    const lasts = a?.missing ? (a.money ? g.lastsWith : g.lastsWithUses)(write(raiseOf(a.missing))) : ''
+    const head = `${going(p)}.`
+    switch (attention) {
+      case 'used_up': return { when: g.now, urgent: true, head, more: `${g.nowRefused} ${lasts}` }
+      case 'no_codes': return { when: g.now, head, more: g.noCodesWhy }
+      case 'codes_off': return { when: g.now, urgent: true, head, more: g.codesOffWhy }
+      case 'runs_out': return { when: a?.empty_at ? g.by(near.about(Date.parse(a.empty_at))) : g.now, urgent: true, head, more: lasts || free }
+      case 'refused': return { when: g.timesAWeek(f.count(p.refused)), urgent: true, head: g.refusedOften(f.count(p.refused)), more: g.mostly(reason(p.campaign, p.refused_key ?? '').title) }
+      case 'few_codes': return { when: g.now, head, more: '' }
+      case 'ends_soon': return { when: g.by(near.end(p.campaign.expiration_date ?? '')), head, more: free }
+      default: return unhandled(attention, { when: g.now, head, more: '' })
+    }
+  }
+}
+
+/** The request that would mend what a campaign needs, if one waits. */
+export function useMending() {
+  const requestsOf = useRequestsOf()
+  return (p: Progress) => {
+    const fields = p.attention === 'ends_soon' ? ['expiration_date'] : p.attention === 'runs_out' || p.attention === 'used_up' ? ['budget', 'limits'] : []
+    const mends = (r: requests.Request | undefined) => r !== undefined && fields.some((field) => changeOf(r, field))
+    const { waiting, lost } = requestsOf(p.campaign.id)
+    return { waits: waiting.find(mends), declined: mends(lost) && lost?.status === 'declined' ? lost : undefined }
+  }
+}
+
+/** A request as a line of the first page: who asks for how much, and why. */
+function useRequestNeed() {
+  const { t } = useText()
+  const f = useFormat()
+  const near = useNear()
+  const subject = useSubject()
+  const people = usePeople()
+  const deciders = useQuery(requests.all).data?.deciders ?? []
+  const g = t.going
+  return (r: requests.Request): Need => {
+    const { before, after } = changeOf(r, 'budget') ?? {}
+    const more = r.kind === 'budget' && typeof before === 'number' && typeof after === 'number' && after > before ? f.money(after - before, r.currency) : ''
+    const asker = nameOf(r.asked_by)
+    const asks = r.mine ? (more ? g.youAskMore(more) : g.youAsk) : more ? g.asksMore(asker, more) : r.kind === 'file' ? g.asksCodes(r.codes_count ?? 0, asker) : g.asks(asker)
+    const others = people.oneOf(deciders.filter((one) => one.id !== r.asked_by.id))
+    return {
+      key: r.id, to: '/requests', when: g.since(near.moment(Date.parse(r.created_at))),
+      what: more && r.may_decide ? g.releaseMore(r.about.name ?? '') : subject(r).join(' ').trim(),
+      why: r.reason && !r.mine ? `${asks} ${g.quoted(r.reason)}` : asks,
+      who: r.may_decide ? (others ? g.youOr(others) : g.you) : others || g.admins,
+      label: !r.may_decide ? g.seeRequests : r.kind === 'file' ? g.lookAndGive : g.lookAndRelease,
+    }
+  }
+}
+
+/** What a campaign needs, as a line of the first page. Where somebody has asked for that already, the line is her request's. */
+export function useCampaignNeed() {
+  const { t } = useText()
+  const may = useMay()
+  const { member } = useSession()
+  const trouble = useTrouble()
+  const remedy = useRemedy()
+  const mending = useMending()
+  const ofRequest = useRequestNeed()
+  const g = t.going
+  return (p: Progress): Need[] => {
+    if (!p.attention) return []
+    const { head, more, ...when } = trouble(p, p.attention)
+    const { waits, declined } = mending(p)
+    if (waits) {
+      const asked = ofRequest(waits)
+      return [{ ...asked, ...when, why: `${head} ${asked.why}` }]
+    }
     const { label, tab } = may('offers', 'change') || p.attention === 'refused' ? remedy(p) : { label: g.see, tab: 'overview' }
     const who = !may('offers', 'change') ? g.marketing : member.role === 'marketer' ? g.you : g.youOrMarketing
-    return [{ ...said, key: p.campaign.id, what: g.titles[p.attention](p.campaign.name), who, label, to: `/campaigns/${p.campaign.id}`, search: { tab } }]
+    const why = [p.attention !== 'refused' && head, more, declined && g.declined(nameOf(declined.decided_by))].filter(Boolean).join(' ')
+    return [{ ...when, why, key: p.campaign.id, what: g.titles[p.attention](p.campaign.name), who, label, to: `/campaigns/${p.campaign.id}`, search: { tab } }]
   }
 }
 
@@ -58,7 +120,7 @@ export function useOtherNeeds() {
   const letters = useQuery({ ...mails.queue, ...when('access') })
   const nodes = useQuery({ ...servers.all, ...when('nodes') })
   const handed = useQuery({ ...requests.all, enabled: may('offers', 'change') })
-  const subject = useSubject()
+  const ofRequest = useRequestNeed()
   const since = (at: string) => g.since(near.moment(Date.parse(at)))
   const whoChanges = (area: string) => (may(area, 'change') ? g.you : g.admins)
   const needs: Need[] = []
@@ -68,9 +130,8 @@ export function useOtherNeeds() {
     if (n.backup_fails) needs.push({ ...there, key: `backup ${n.name}`, what: g.backup, why: g.backupWhy(n.name) })
   }
   for (const r of handed.data?.data ?? []) {
-    const there = { key: r.id, who: g.you, label: g.seeRequests, to: '/requests', what: subject(r).join(' ').trim() }
-    if (r.may_decide) needs.push({ ...there, when: since(r.created_at), why: g.requestWhy(nameOf(r.asked_by)) })
-    if (isReady(r)) needs.push({ ...there, when: g.now, why: g.fileWhy(nameOf(r.decided_by)) })
+    if (r.may_decide) needs.push(ofRequest(r))
+    if (isReady(r)) needs.push({ ...ofRequest(r), when: g.now, who: g.you, why: g.fileWhy(nameOf(r.decided_by)) })
   }
   for (const h of hooks.data?.data ?? []) {
     if (h.failing_since) needs.push({ key: h.id, when: since(h.failing_since), what: g.webhook(new URL(h.target_url).host), why: g.webhookWhy(h.waiting ?? 1), who: whoChanges('access'), label: g.seeWebhooks, to: '/webhooks', search: { hook: h.id } })

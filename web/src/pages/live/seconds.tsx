@@ -1,67 +1,43 @@
-import { useComputedColorScheme } from '@mantine/core'
-import { useElementSize } from '@mantine/hooks'
-import { useEffect, useRef, useState } from 'react'
-import uPlot from 'uplot'
-import 'uplot/dist/uPlot.min.css'
+import { useState } from 'react'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 
-type Second = components['schemas']['LiveSecond']
+type Live = components['schemas']['CampaignLive']
 
-const colour = (name: string) => getComputedStyle(document.documentElement).getPropertyValue(name).trim()
-const dataOf = (seconds: Second[]): uPlot.AlignedData => [seconds.map((s) => Date.parse(s.time) / 1000), seconds.map((s) => s.redeemed), seconds.map((s) => -s.refused)]
-const span = 120
+/** The server has two minutes. A bar is for five seconds by the clock, so that it keeps its height while it moves on. */
+const [barMillis, bars] = [5000, 24]
 
-/** The last two minutes by second: redeemed above the line, refused below it. */
-export function SecondsChart({ seconds }: { seconds: Second[] }) {
-  const { t, locale } = useText()
-  const f = useFormat()
-  const { ref, width } = useElementSize()
-  const host = useRef<HTMLDivElement>(null)
-  const plot = useRef<uPlot>(undefined)
-  const data = useRef(dataOf(seconds))
-  data.current = dataOf(seconds)
-  const scheme = useComputedColorScheme('light')
-  const [table, setTable] = useState(false)
-  useEffect(() => {
-    if (!width || !host.current) return
-    const count = new Intl.NumberFormat(locale, { notation: 'compact' })
-    const axis = { stroke: colour('--text-2'), font: '12px system-ui, sans-serif', ticks: { show: false } }
-    const bars = uPlot.paths.bars?.({ size: [0.8, 24] })
-    const series = (name: string) => ({ fill: colour(name), width: 0, points: { show: false }, ...(bars && { paths: bars }) })
-    const made = new uPlot(
-      {
-        width, height: 150, padding: [8, 0, 0, 0], legend: { show: false }, cursor: { show: false },
-        scales: { x: { range: (_, _a, b) => [b - span, b + 1] }, y: { range: (_, a, b) => [Math.min(a, 0) * 1.05, Math.max(b, 1) * 1.05] } },
-        axes: [
-          { ...axis, size: 24, grid: { show: false }, space: 110, values: (_, at) => at.map((s) => f.seconds(s * 1000)) },
-          { ...axis, size: 48, grid: { stroke: colour('--line'), width: 1 }, values: (_, vs) => vs.map((v) => (Number.isInteger(v) ? count.format(Math.abs(v)) : '')) },
-        ],
-        series: [{}, series('--accent'), series('--quiet')],
-      },
-      data.current,
-      host.current,
-    )
-    plot.current = made
-    return () => {
-      plot.current = undefined
-      made.destroy()
-    }
-  }, [width, scheme, locale, f])
-  useEffect(() => plot.current?.setData(dataOf(seconds)), [seconds])
+/** What was used lately, as plain bars that can be read from across the room. */
+export function Bars({ seconds }: { seconds: Live['seconds'] }) {
+  const { t } = useText()
+  const barOf = (time: string) => Math.floor(Date.parse(time) / barMillis)
+  const last = barOf(seconds.at(-1)?.time ?? '')
+  const sums = Array.from({ length: bars }, (_, i) => seconds.filter((s) => barOf(s.time) === last - bars + 1 + i).reduce((sum, s) => sum + s.redeemed, 0))
+  const most = Math.max(1, ...sums)
   return (
-    <figure ref={ref} className="seconds">
-      <div ref={host} aria-hidden="true" />
-      <details onToggle={(e) => setTable(e.currentTarget.open)}>
-        <summary>{t.bySecond}</summary>
-        {table && (
-          <table>
-            <thead><tr><th>{t.when}</th><th className="num">{t.redeemed}</th><th className="num">{t.refused}</th></tr></thead>
-            <tbody>{seconds.slice(-30).reverse().map((s) => <tr key={s.time}><td>{f.seconds(s.time)}</td><td className="num">{f.count(s.redeemed)}</td><td className="num">{f.count(s.refused)}</td></tr>)}</tbody>
-          </table>
-        )}
-      </details>
+    <figure className="seconds">
+      <figcaption>{t.byFiveSeconds}</figcaption>
+      <div aria-hidden="true">{sums.map((n, i) => <i key={i} style={{ height: `${(100 * n) / most}%` }} />)}</div>
     </figure>
+  )
+}
+
+/** The table of the bars, and how quick the servers are. */
+export function SecondsTable({ live }: { live: Live }) {
+  const { t } = useText()
+  const f = useFormat()
+  const [open, setOpen] = useState(false)
+  return (
+    <details onToggle={(e) => setOpen(e.currentTarget.open)}>
+      <summary>{t.bySecond}</summary>
+      {open && live.p99_microseconds !== undefined && <p className="dim">{t.within99(f.tenths(live.p99_microseconds / 1000))}</p>}
+      {open && (
+        <table>
+          <thead><tr><th>{t.when}</th><th className="num">{t.redeemed}</th><th className="num">{t.refused}</th></tr></thead>
+          <tbody>{live.seconds.slice(-30).reverse().map((s) => <tr key={s.time}><td>{f.seconds(s.time)}</td><td className="num">{f.count(s.redeemed)}</td><td className="num">{f.count(s.refused)}</td></tr>)}</tbody>
+        </table>
+      )}
+    </details>
   )
 }

@@ -4,7 +4,8 @@ import { useFormat } from '../../format'
 import { Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
-import { useChange, useNear } from './going'
+import { useChange } from './going'
+import { useNear } from './near'
 
 /** The last minute that is counted. */
 const lastMinute = (week: Week) => Date.parse(week.this_week.until) - 1

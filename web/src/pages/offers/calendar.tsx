@@ -3,18 +3,14 @@ import { useQueries } from '@tanstack/react-query'
 import { Link, useSearch } from '@tanstack/react-router'
 import { matching } from '../../api/campaigns'
 import type { Campaign } from '../../api/client'
-import { beginOf, dayOf } from '../../days'
+import { beginOf } from '../../days'
 import { useFormat } from '../../format'
 import { useGives } from '../../gives'
 import { Blank, Failed, PageHead, Section, stateOf, StateWord } from '../../parts'
 import { useText } from '../../text'
+import { monthAfter, useMonth } from './month'
+import { cityOf } from './sentence'
 import './offers.css'
-
-/** The month that is so many months behind or before another one: "2026-12". */
-function monthAfter(month: string, months: number): string {
-  const [year = 0, number = 1] = month.split('-').map(Number)
-  return new Date(Date.UTC(year, number - 1 + months, 15)).toISOString().slice(0, 7)
-}
 
 /** A filter of the list of campaigns, as JSON: what a date is, or that there is none. */
 const filtersOf = (start: object, end: object) => JSON.stringify({ start_date: { conditions: start }, expiration_date: { conditions: end } })
@@ -22,10 +18,9 @@ const none = { $is_unknown: true }
 
 /** Which campaigns run in a month, by the clocks of the shop. */
 export function Calendar() {
-  const { t, locale } = useText()
+  const { t } = useText()
   const f = useFormat()
-  const asked = useSearch({ from: '/in/campaigns/calendar' }).month
-  const month = /^\d{4}-(0[1-9]|1[0-2])$/.test(asked) ? asked : dayOf(Date.now(), f.zone).slice(0, 7)
+  const { month, name } = useMonth(useSearch({ from: '/in/campaigns/calendar' }).month)
   const begin = beginOf(`${month}-01`, f.zone) ?? ''
   const end = beginOf(`${monthAfter(month, 1)}-01`, f.zone) ?? ''
   // A campaign may have a start, an end, both or none: each kind is a question that the server counts.
@@ -36,11 +31,10 @@ export function Calendar() {
   const dated = found.slice(0, 3).flatMap((q) => q.data?.campaigns ?? []).sort((a, b) => (a.start_date ?? '').localeCompare(b.start_date ?? ''))
   const left = found.slice(0, 3).reduce((sum, q) => sum + (q.data?.total ?? 0), 0) - dated.length
   const always = found[3]?.data?.total ?? 0
-  const name = new Intl.DateTimeFormat(locale, { timeZone: 'UTC', month: 'long', year: 'numeric' }).format(new Date(`${month}-15T12:00:00Z`))
   const to = (by: number, label: string) => <Button variant="default" renderRoot={(props) => <Link to="/campaigns/calendar" search={{ month: monthAfter(month, by) }} {...props} />}>{label}</Button>
   return (
     <>
-      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={name} lead={t.timesIn(f.zone)}>{to(-1, t.o.monthBefore)}{to(1, t.o.monthAfter)}</PageHead>
+      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={name} lead={t.timesIn(cityOf(f.zone))}>{to(-1, t.o.monthBefore)}{to(1, t.o.monthAfter)}</PageHead>
       {error && <Failed error={error.error} again={() => found.forEach((q) => void q.refetch())} />}
       {found.every((q) => q.data) && dated.length === 0 && <Blank title={t.o.monthEmpty}><p>{t.o.monthEmptyHelp}</p></Blank>}
       {dated.length > 0 && <Section title={t.campaigns} aside={left > 0 && t.o.monthMore(left)}><ul className="months">{dated.map((c) => <Row key={c.id} campaign={c} from={Date.parse(begin)} to={Date.parse(end)} />)}</ul></Section>}

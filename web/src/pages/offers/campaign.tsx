@@ -5,26 +5,29 @@ import * as campaigns from '../../api/campaigns'
 import type { Campaign as Shown } from '../../api/client'
 import * as overview from '../../api/overview'
 import type { components } from '../../api/schema'
+import * as refusals from '../../api/refusals'
 import { ActButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead, Section, stateOf, StateWord } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
-import { endOf } from '../../zone'
 import { InBranches } from '../branches/campaign'
-import { usesOf } from '../live/budget'
-import { useCampaignNeed } from '../live/needs'
-import { RequestsOf } from '../requests/of-campaign'
+import { useRemedy } from '../live/going'
+import { useMending, useTrouble } from '../live/needs'
+import { useNear } from '../live/near'
+import { RequestsOf, useGoingOnWaits } from '../requests/of-campaign'
 import { Settings } from './edit'
 import { isPlain } from './form'
 import { History, LastChanges } from './history'
 import { Codes, HandedOut, Redemptions, Refused, WhyRefused } from './lists'
+import { Raise } from './raise'
 import { DayByDay } from './report'
-import { cityOf, useWhen } from './sentence'
-import { useConditions, useOffer } from './terms'
+import { cityOf } from './sentence'
+import { rulesOf, termsOf, useConditions, useDates, useOffer, usePlaces } from './terms'
 import './offers.css'
 
 type Summary = components['schemas']['CampaignSummary']
+type Usage = components['schemas']['LimitUsage']
 
 export function Campaign() {
   const { t } = useText()
@@ -34,6 +37,7 @@ export function Campaign() {
   const navigate = useNavigate({ from: '/campaigns/$id' })
   const campaign = useQuery(campaigns.one(campaignId))
   const summary = useQuery({ ...campaigns.summary(campaignId), refetchInterval: 5000 })
+  const waits = useGoingOnWaits()
   const c = campaign.data
   if (campaign.error) return <Failed error={campaign.error} again={() => void campaign.refetch()} />
   if (!c) return null
@@ -42,6 +46,7 @@ export function Campaign() {
     ['overview', t.o.overview, true], ['codes', t.codes, may('codes') && c.campaign_type !== 'PROMOTION'], ['redemptions', t.redemptions, may('redemptions')],
     ['refused', t.refused, may('redemptions')], ['given', t.o.handedOut, may('codes') && c.campaign_type !== 'PROMOTION'], ['history', t.o.history, may('audit', 'own')], ['settings', t.o.settings, true],
   ].filter(([, , shown]) => shown) as [string, string, boolean][]
+  const open = (next: string) => void navigate({ search: { range, as, tab: next, cursor: '' } })
   const at = tabs.some(([name]) => name === tab) ? tab : 'overview'
   return (
     <>
@@ -51,14 +56,16 @@ export function Campaign() {
           <>
             {isPlain(c) && <Button variant="default" renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 1, draft: '', from: campaignId }} {...props} />}>{t.o.clone}</Button>}
             {draft && isPlain(c) ? <Button renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 6, draft: campaignId, from: '' }} {...props} />}>{t.o.goOn}</Button>
-              : c.active === false ? <ActButton label={draft ? t.o.startNow : t.resume} change={campaigns.turn(campaignId, true)} /> : <ActButton label={t.pause} question={t.pauseSure} change={campaigns.turn(campaignId, false)} />}
+              : stateOf(c) === 'ended' && !draft ? null
+              : c.active === false ? <ActButton label={draft ? t.o.startNow : t.resume} change={campaigns.turn(campaignId, true)} /> : <ActButton label={t.pause} question={`${t.pauseSure} ${waits}`} change={campaigns.turn(campaignId, false)} />}
+            {!draft && <Button variant="default" onClick={() => open('settings')}>{t.o.edit}</Button>}
           </>
         )}
       </PageHead>
       <RequestsOf campaign={c.id} />
-      <Tabs value={at} onChange={(next) => void navigate({ search: { range, as, tab: next ?? 'overview', cursor: '' } })} keepMounted={false} className="tabs">
+      <Tabs value={at} onChange={(next) => open(next ?? 'overview')} keepMounted={false} className="tabs">
         <Tabs.List aria-label={c.name}>{tabs.map(([name, label]) => <Tabs.Tab key={name} value={name}>{label}</Tabs.Tab>)}</Tabs.List>
-        <Tabs.Panel value="overview"><Overview c={c} summary={summary.data} error={summary.error} /></Tabs.Panel>
+        <Tabs.Panel value="overview"><Attention campaign={c.id} raising={tab === 'raise'} open={open} /><Overview c={c} summary={summary.data} error={summary.error} /></Tabs.Panel>
         <Tabs.Panel value="codes"><Codes campaign={c} /></Tabs.Panel>
         <Tabs.Panel value="redemptions"><Redemptions campaign={campaignId} /></Tabs.Panel>
         <Tabs.Panel value="refused"><Refused campaign={c} /></Tabs.Panel>
@@ -70,54 +77,61 @@ export function Campaign() {
   )
 }
 
-/** What it gives, on which products, to whom and until when. */
+/** What it gives, on which products, to whom, where and when. */
 function Lead({ c }: { c: Shown }) {
   const { t } = useText()
   const f = useFormat()
-  const when = useWhen()
   const offer = useOffer()
-  const conditions = useConditions(c)
-  const terms = [offer(c), conditions, c.expiration_date && t.o.s.until(when(endOf(c.expiration_date, f.zone)), cityOf(f.zone))].filter(Boolean).join(', ')
+  const conditions = useConditions()
+  const places = usePlaces(c)
+  const isAhead = c.creation_status === 'DRAFT' || Date.parse(c.start_date ?? '') > Date.now()
+  const dates = useDates()(isAhead ? c.start_date : undefined, c.expiration_date)
+  if (conditions.pending) return '…'
+  const terms = [offer(c), conditions.of(rulesOf(c)), c.exclusive && t.o.s.alone, places, isAhead && c.vouchers_count > 1 && t.plan.codes(c.vouchers_count), dates && t.o.s.inZone(dates, cityOf(f.zone))].filter(Boolean).join(', ')
   return [terms && `${terms}.`, c.description].filter(Boolean).join(' ')
 }
 
 /** The one thing that is wrong, with the button that mends it. */
-function Attention({ campaign }: { campaign: string }) {
-  const needOf = useCampaignNeed()
+function Attention({ campaign, raising, open }: { campaign: string; raising: boolean; open: (tab: string) => void }) {
+  const { t } = useText()
+  const may = useMay()
+  const trouble = useTrouble()
+  const remedy = useRemedy()
+  const mending = useMending()
   const found = useQuery(overview.campaigns({ search: campaign, state: 'running' }))
-  const [need] = found.data?.data.filter((p) => p.campaign.id === campaign).flatMap(needOf) ?? []
+  const p = found.data?.data.find((one) => one.campaign.id === campaign)
   if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
-  if (!need) return null
-  const action = need.search?.['tab'] !== 'overview' && <Button renderRoot={(props) => <Link to={need.to} search={need.search} {...props} />}>{need.label}</Button>
-  return <Note tone="warn" action={action}><b>{need.what}.</b> {need.why}</Note>
+  if (!p?.attention) return null
+  const { head, more } = trouble(p, p.attention)
+  const { label, tab } = remedy(p)
+  const { waits } = mending(p)
+  const action = waits ? waits.may_decide && <Button component={Link} to="/requests">{t.going.lookAndRelease}</Button>
+    : (tab === 'refused' ? may('redemptions') : may('offers', 'change')) && <Button onClick={() => open(tab)}>{label}</Button>
+  return (
+    <>
+      <Note tone="warn" action={action}><b>{head}</b> {more}</Note>
+      {raising && may('offers', 'change') && found.isFetchedAfterMount && <Raise of={p} close={() => open('overview')} />}
+    </>
+  )
 }
 
 function Overview({ c, summary: s, error }: { c: Shown; summary: Summary | undefined; error: unknown }) {
   const { t } = useText()
-  const f = useFormat()
   const may = useMay()
-  const cards = c.voucher?.gift
-  const others = s?.redemptions.other_currencies_count ?? 0
-  const returned = s && s.redemptions.total_rolled_back > 0 && <small>{t.o.afterReturns}</small>
+  const limits = s?.limits ?? []
   return (
     <>
       {error !== null && <Failed error={error} />}
-      <Attention campaign={c.id} />
       {c.codes_warning && <Note tone="warn">{t.o.guessShort}</Note>}
-      <dl className="figs">
-        <div><dt>{t.used}</dt><dd>{f.count(s && usesOf(s))}</dd></div>
-        <div><dt>{t.rolledBack}</dt><dd>{f.count(s?.redemptions.total_rolled_back)}</dd></div>
-        <div><dt>{cards ? t.takenOffCards : t.discountGiven}</dt><dd>{f.money(cards ? s?.redemptions.total_gift_amount : s?.redemptions.total_discount_amount, cards?.currency)}{(s?.redemptions.other_gift_amounts ?? []).map((o) => ` + ${f.money(o.redeemed_amount, o.currency)}`)}{returned}</dd></div>
-        <div><dt>{t.ordersWith}</dt><dd>{f.money(s?.redemptions.total_order_amount)}{returned}{others > 0 && <small>{t.otherMoneyOrders(others)}</small>}</dd></div>
-      </dl>
-      <div className="cols">
+      <div className="cols campaign">
         <div>
+          <Figures c={c} summary={s} />
           <DayByDay campaign={c} />
-          {may('redemptions') && <WhyRefused campaign={c} />}
+          {may('redemptions') && <WhyRefused campaign={c} linked />}
         </div>
         <div>
-          {(s?.limits ?? []).map((l, i) => <Budget key={i} limit={l} />)}
-          <Terms c={c} codes={s?.vouchers.total} />
+          {limits.filter((l) => l.redemptions === undefined).map((l, i) => <Budget key={i} limit={l} />)}
+          <Terms c={c} uses={limits.filter((l) => l.redemptions !== undefined)} codes={s?.vouchers.total} />
           <InBranches campaign={c} />
           {may('audit', 'own') && <LastChanges campaign={c.id} />}
         </div>
@@ -126,40 +140,65 @@ function Overview({ c, summary: s, error }: { c: Shown; summary: Summary | undef
   )
 }
 
-/** Used, reserved and free: they add up to the limit. */
-function Budget({ limit: l }: { limit: components['schemas']['LimitUsage'] }) {
+/** Counted as the chart below them counts: redemptions as they were made, money less what came back. */
+function Figures({ c, summary: s }: { c: Shown; summary: Summary | undefined }) {
   const { t } = useText()
   const f = useFormat()
-  const isCount = l.redemptions !== undefined
-  const most = l.redemptions ?? l.discount_amount ?? l.gift_amount ?? l.order_amount ?? 0
-  const shown = isCount ? f.count : f.money
-  const free = Math.max(0, most - l.used - l.locked)
+  const reads = useMay()('redemptions')
+  const refused = useQuery({ ...refusals.counts(c.id), enabled: reads }).data?.data.reduce((sum, one) => sum + one.count, 0)
+  const r = s?.redemptions
+  const cards = c.voucher?.gift
+  const back = r?.total_rolled_back ?? 0
+  const others = r?.other_currencies_count ?? 0
+  const returned = back > 0 && <small>{t.o.afterReturns}</small>
+  return (
+    <section aria-labelledby="figures">
+      <h2 id="figures" className="since">{t.o.sinceItBegan}</h2>
+      <dl className="figs">
+        <div><dt>{t.o.sums.redeemed_count}</dt><dd>{r ? f.count(r.total_succeeded) : '…'}{back > 0 && <small>{t.o.nRolledBack(f.count(back))}</small>}</dd></div>
+        <div><dt>{cards ? t.takenOffCards : t.discountGiven}</dt><dd>{r ? f.money(cards ? r.total_gift_amount : r.total_discount_amount, cards?.currency) : '…'}{(r?.other_gift_amounts ?? []).map((o) => ` + ${f.money(o.redeemed_amount, o.currency)}`)}{returned}</dd></div>
+        <div><dt>{t.ordersWith}</dt><dd>{r ? f.money(r.total_order_amount) : '…'}{returned}{others > 0 && <small>{t.otherMoneyOrders(others)}</small>}</dd></div>
+        {reads && <div><dt>{t.refused}</dt><dd>{refused === undefined ? '…' : f.count(refused)}{r && refused ? <small>{t.o.ofTries(f.percent(Math.round((100 * refused) / (refused + r.total_succeeded))))}</small> : null}</dd></div>}
+      </dl>
+    </section>
+  )
+}
+
+/** Spent, reserved and free: they add up to the budget. */
+function Budget({ limit: l }: { limit: Usage }) {
+  const { t } = useText()
+  const f = useFormat()
+  const most = l.discount_amount ?? l.gift_amount ?? l.order_amount ?? 0
   const part = (n: number) => ({ width: `${Math.min(100, (100 * n) / most)}%` })
   return (
-    <Section title={isCount ? t.o.usesInAll : t.o.budgetTitle} aside={<>{shown(most)}{l.period && ` ${t.o.periods[l.period]}`}</>}>
+    <Section title={t.o.budgetTitle} aside={<>{f.money(most)}{l.period && ` ${t.o.periods[l.period]}`}</>}>
       <div className="limit-bar" aria-hidden="true"><i style={part(l.used)} /><i className="reserved" style={part(l.locked)} /></div>
       <dl className="sums">
-        <div><dt>{isCount ? t.used : t.o.spent}</dt><dd>{shown(l.used)}</dd></div>
-        <div><dt>{t.o.reserved}</dt><dd>{shown(l.locked)}</dd></div>
-        <div><dt>{t.o.free}</dt><dd className="strong">{shown(free)}</dd></div>
+        <div><dt><i className="key" />{t.o.spent}</dt><dd>{f.money(l.used)}</dd></div>
+        <div><dt><i className="key reserved" />{t.o.reserved}</dt><dd>{f.money(l.locked)}</dd></div>
+        <div><dt><i className="key free" />{t.o.free}</dt><dd className="strong">{f.money(Math.max(0, most - l.used - l.locked))}</dd></div>
       </dl>
     </Section>
   )
 }
 
-function Terms({ c, codes }: { c: Shown; codes: number | undefined }) {
+function Terms({ c, uses, codes }: { c: Shown; uses: Usage[]; codes: number | undefined }) {
   const { t } = useText()
   const f = useFormat()
-  const when = useWhen()
+  const near = useNear()
   const limits = c.voucher?.redemption
   const person = limits?.per_customer ?? c.limits?.find((l) => l.scope === 'per_customer_per_campaign' && !l.period)?.redemptions
+  const d = termsOf(c).discount
+  const cap = d?.aggregated_amount_limit || (d?.effect === 'APPLY_TO_ORDER' && d.amount_limit)
   return (
     <Section title={t.limits}>
       <dl className="sums">
-        <div><dt>{t.starts}</dt><dd>{f.time(c.start_date) || '–'}</dd></div>
-        <div><dt>{t.ends}</dt><dd>{c.expiration_date ? when(endOf(c.expiration_date, f.zone)) : t.noEnd}</dd></div>
+        {uses.map((l, i) => <div key={i}><dt>{t.going.uses}</dt><dd>{f.count(l.used)} {t.going.of(f.count(l.redemptions))}{l.period && ` ${t.o.periods[l.period]}`}{l.locked > 0 && <span className="sub">{t.reserved} {f.count(l.locked)}</span>}</dd></div>)}
         {c.voucher && <div><dt>{t.usesCode}</dt><dd>{limits?.quantity == null ? t.unlimited : t.uses(limits.quantity)}</dd></div>}
+        {cap ? <div><dt>{t.o.eachOrder}</dt><dd>{t.atMost(f.money(cap, d?.currency))}</dd></div> : null}
         <div><dt>{t.usesCustomer}</dt><dd>{person == null ? t.unlimited : t.uses(person)}</dd></div>
+        {c.start_date && <div><dt>{t.starts}</dt><dd>{near.start(c.start_date)}</dd></div>}
+        <div><dt>{t.ends}</dt><dd>{c.expiration_date ? near.end(c.expiration_date, true) : t.noEnd}</dd></div>
         {c.voucher && <div><dt>{t.codesMade}</dt><dd>{f.count(codes)}</dd></div>}
       </dl>
     </Section>

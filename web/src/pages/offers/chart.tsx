@@ -1,74 +1,62 @@
-import { useComputedColorScheme } from '@mantine/core'
-import { useElementSize } from '@mantine/hooks'
-import { useEffect, useRef, useState } from 'react'
-import uPlot from 'uplot'
-import 'uplot/dist/uPlot.min.css'
+import { useState } from 'react'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 
 type Report = components['schemas']['CampaignReport']
 
-const colour = (name: string) => getComputedStyle(document.documentElement).getPropertyValue(name).trim()
-const secondsOf = (date: string) => Date.parse(`${date}T00:00:00Z`) / 1000
+/** The next of 1, 2, 5, 10, 20 and so on. */
+function roundStep(least: number) {
+  const power = 10 ** Math.floor(Math.log10(Math.max(1, least)))
+  return ([1, 2, 5].find((n) => n * power >= least) ?? 10) * power
+}
 
 /** Days as the report names them: the server has found out where they begin. */
-export function useDay() {
+export function useDay(weekday: boolean) {
   const { locale } = useText()
-  const day = new Intl.DateTimeFormat(locale, { timeZone: 'UTC', weekday: 'short', day: 'numeric', month: 'short' })
+  const day = new Intl.DateTimeFormat(locale, { timeZone: 'UTC', day: 'numeric', month: 'short', ...(weekday && { weekday: 'short' }) })
   return (date: string) => day.format(new Date(`${date}T12:00:00Z`))
 }
+
+/** So many days are named below the bars; on a phone every second of them. */
+const namedMax = 7
 
 /** Redeemed above the line, refused below it. The line above the chart reads out the day under the pointer. */
 export function DaysChart({ report }: { report: Report }) {
   const { t, locale } = useText()
   const f = useFormat()
-  const dayName = useDay()
-  const { ref, width } = useElementSize()
-  const host = useRef<HTMLDivElement>(null)
-  const scheme = useComputedColorScheme('light')
-  const [at, setAt] = useState<number | null>(null)
+  const [long, short] = [useDay(true), useDay(false)]
+  const [at, setAt] = useState<number>()
   const { days } = report
-  useEffect(() => {
-    if (!width || !host.current) return
-    const count = new Intl.NumberFormat(locale, { notation: 'compact' })
-    const short = new Intl.DateTimeFormat(locale, { timeZone: 'UTC', day: 'numeric', month: 'short' })
-    const axis = { stroke: colour('--text-2'), font: '12px system-ui, sans-serif', ticks: { show: false } }
-    const bars = uPlot.paths.bars?.({ size: [0.62, 32], radius: 0.12 })
-    const series = (name: string) => ({ fill: colour(name), width: 0, points: { show: false }, ...(bars && { paths: bars }) })
-    const times = days.map((d) => secondsOf(d.date))
-    const step = Math.ceil(days.length / (width < 500 ? 3 : 7))
-    const plot = new uPlot(
-      {
-        width, height: 220, padding: [8, 14, 0, 0],
-        tzDate: (at) => uPlot.tzDate(new Date(at * 1000), 'UTC'),
-        legend: { show: false },
-        cursor: { y: false, points: { show: false }, drag: { x: false, y: false } },
-        scales: { x: { range: (_, a, b) => [a - 43200, b + 43200] }, y: { range: (_, a, b) => [Math.min(a, 0) * 1.05, Math.max(b, 1) * 1.05] } },
-        axes: [
-          { ...axis, size: 28, grid: { show: false }, splits: () => times.filter((_, i) => (times.length - 1 - i) % step === 0), values: (_, ts) => ts.map((s) => short.format(new Date(s * 1000))) },
-          { ...axis, size: 48, grid: { stroke: colour('--line'), width: 1 }, values: (_, vs) => vs.map((v) => (Number.isInteger(v) ? count.format(Math.abs(v)) : '')) },
-        ],
-        series: [{}, series('--accent'), series('--quiet')],
-        hooks: { setCursor: [(u) => setAt(u.cursor.idx ?? null)] },
-      },
-      [times, days.map((d) => d.redeemed_count), days.map((d) => -d.refused_count)],
-      host.current,
-    )
-    return () => plot.destroy()
-  }, [days, width, scheme, locale])
-  const day = at === null ? undefined : days[at]
+  const count = new Intl.NumberFormat(locale, { notation: 'compact' })
+  const [up, down] = [Math.max(1, ...days.map((d) => d.redeemed_count)), Math.max(0, ...days.map((d) => d.refused_count))]
+  const rise = roundStep((up + down) / 4)
+  const [above, below] = [Math.ceil(up / rise), Math.ceil(down / rise)] // no bar passes the last line
+  const part = (n: number) => `${(100 * n) / ((above + below) * rise)}%`
+  const every = Math.ceil(days.length / namedMax)
+  const day = at === undefined ? undefined : days[at]
   const shown = day ?? report.total
   return (
-    <figure ref={ref} className="chart">
+    <figure className="chart">
       <figcaption className="legend tab">
-        <span className="strong">{day ? dayName(day.date) : `${dayName(report.from)} – ${dayName(report.to)}`}</span>
-        <span><i className="key" />{f.count(shown.redeemed_count)} {t.redeemed}</span>
-        <span><i className="key refused" />{f.count(shown.refused_count)} {t.refused}</span>
-        <span>{f.money(shown.discount_amount, report.currency)} {t.discountGiven}</span>
-        {shown.discount_returned_amount > 0 && <span>{f.money(shown.discount_returned_amount, report.currency)} {t.o.sums.discount_returned_amount}</span>}
+        <span className="strong">{day ? long(day.date) : t.o.toToday(long(report.from))}</span>
+        <span><i className="key" />{t.o.nRedeemed(f.count(shown.redeemed_count))}</span>
+        <span><i className="key refused" />{t.o.nRefused(f.count(shown.refused_count))}</span>
+        {report.total.discount_amount + report.total.discount_returned_amount > 0 && <span>{t.o.netDiscount(f.money(shown.discount_amount - shown.discount_returned_amount, report.currency))} {shown.discount_returned_amount > 0 && t.o.afterReturns}</span>}
       </figcaption>
-      <div ref={host} aria-hidden="true" />
+      <div className="plot" aria-hidden="true" onPointerLeave={() => setAt(undefined)}>
+        {Array.from({ length: above + below + 1 }, (_, i) => <p key={i} style={{ top: part(i * rise) }}><span>{count.format(Math.abs(above - i) * rise)}</span></p>)}
+        {days.map((d, i) => {
+          const ago = days.length - 1 - i
+          return (
+            <div key={d.date} onPointerEnter={() => setAt(i)}>
+              <i style={{ bottom: part(below * rise), height: part(d.redeemed_count) }} />
+              <i className="refused" style={{ top: part(above * rise), height: part(d.refused_count) }} />
+              {ago % every === 0 && <span className={(ago / every) % 2 ? 'hide-s' : undefined}>{ago === 0 ? t.o.today : short(d.date)}</span>}
+            </div>
+          )
+        })}
+      </div>
     </figure>
   )
 }

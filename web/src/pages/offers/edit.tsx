@@ -7,6 +7,8 @@ import { useFormat } from '../../format'
 import { Failed, Note, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useCommonRules } from './conditions'
+import { useFocusWrong } from './fields'
 import { changesOf, createOf, formOf, isPlain, type Form, type Update } from './form'
 import { Preflight, usePreflight } from './preflight'
 import { problemsOf, type Problems } from './problems'
@@ -23,6 +25,8 @@ export function Settings({ campaign }: { campaign: Campaign }) {
   const before = formOf(was, f.zone, f.typed)
   const [form, setForm] = useState(before)
   const [wrong, setWrong] = useState<Problems>({})
+  const body = useFocusWrong(wrong)
+  const common = useCommonRules()
   const [checked, setChecked] = useState<Update>()
   const [theirs, setTheirs] = useState<Campaign>()
   const found = usePreflight(checked && campaign.id, checked ? { changes: checked } : {})
@@ -43,15 +47,17 @@ export function Settings({ campaign }: { campaign: Campaign }) {
   if (!may('offers', 'change')) return said
   if (!isPlain(campaign)) return <>{said}<OnlyNames campaign={campaign} /></>
   const set = (changes: Partial<Form>) => {
-    setForm({ ...form, ...changes })
+    setForm((now) => ({ ...now, ...changes }))
     setWrong({})
     setChecked(undefined)
     put.reset()
   }
-  const check = () => {
-    const found = Object.assign({}, ...[2, 3, 4].map((step) => problemsOf(step, form, t, f))) as Problems
+  const check = async (typed: Form) => {
+    const found = Object.assign({}, ...[2, 3, 4].map((step) => problemsOf(step, typed, t, f))) as Problems
     setWrong(found)
-    if (Object.keys(found).length > 0) return
+    const form = Object.keys(found).length === 0 && (await common.settled(typed))
+    if (!form) return
+    setForm(form)
     const rules = form.who === 'some' ? form.rules : []
     const changes = changesOf(createOf(before, f.zone, f.amount), createOf(form, f.zone, f.amount), JSON.stringify(rules) === JSON.stringify(before.rules) ? undefined : rules)
     if (changes.voucher) {
@@ -66,13 +72,14 @@ export function Settings({ campaign }: { campaign: Campaign }) {
   const step = { form, wrong, set }
   return (
     <div className="cols settings">
-      <form noValidate onSubmit={(e) => { e.preventDefault(); check() }}>
+      <form ref={body} noValidate onSubmit={(e) => { e.preventDefault(); void check(form) }}>
         <div className="fields">
           <NameForCustomers {...step} />
           {campaign.campaign_type !== 'PROMOTION' && <GivesStep {...step} />}
           <WhoStep {...step} />
           <LimitsStep {...step} />
         </div>
+        {common.error && <Failed error={common.error} />}
         <footer className="finish"><Button type="submit" variant={checked ? 'default' : 'filled'}>{t.o.checkChange}</Button></footer>
       </form>
       <div>
@@ -84,7 +91,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
         {checked && Object.keys(checked).length > 0 && !theirs && (
           <>
             {codes && <Note tone={codes.held_count > 0 ? 'warn' : 'plain'}><b>{t.o.touches(codes.count)}{codes.held_count > 0 && `, ${t.o.touchesHeld(codes.held_count)}`}.</b> {t.o.keepsTerms}</Note>}
-            <Preflight found={found} shared={campaign.vouchers_count === 1} />
+            <Preflight found={found} shared={campaign.vouchers_count === 1} onAlone={() => void check({ ...form, exclusive: true })} />
             <footer className="finish"><Button loading={put.isPending} disabled={!found.data} onClick={() => save(checked)}>{t.save}</Button></footer>
           </>
         )}

@@ -1,9 +1,10 @@
 import { Radio, TextInput } from '@mantine/core'
-import { useState, type ReactNode } from 'react'
+import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { DayInput } from '../../day-input'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { readClock, type Wall } from '../../zone'
+import { cityOf } from './sentence'
 
 type Option<V extends string> = { value: V; label: string; help?: string; more?: ReactNode; disabled?: boolean }
 
@@ -13,7 +14,7 @@ export function Choice<V extends string>({ label, value, options, error, onChang
     <Radio.Group label={label} value={value} error={error} onChange={(v) => onChange(v as V)} className="choice">
       {options.map((o) => (
         <div key={o.value}>
-          <Radio value={o.value} label={o.label} description={o.help} disabled={o.disabled ?? false} />
+          <Radio value={o.value} label={o.label} description={o.help} disabled={o.disabled ?? false} data-unanswered={error ? '' : undefined} />
           {o.more && value === o.value && <div className="then">{o.more}</div>}
         </div>
       ))}
@@ -21,8 +22,17 @@ export function Choice<V extends string>({ label, value, options, error, onChang
   )
 }
 
+/** The ref of a form whose first wrong field, or first open question, gets the focus. */
+export function useFocusWrong(wrong: object) {
+  const form = useRef<HTMLFormElement>(null)
+  useEffect(() => {
+    if (Object.keys(wrong).length > 0) form.current?.querySelector<HTMLElement>('input[aria-invalid=true], input[data-unanswered]')?.focus()
+  }, [wrong])
+  return form
+}
+
 /** A day and a time by the clocks of the shop. */
-export function When({ value, error, onChange }: { value: Wall; error?: string | undefined; onChange: (v: Wall) => void }) {
+export function When({ day, clock, value, error, onChange }: { day: string; clock: string; value: Wall; error?: string | undefined; onChange: (v: Wall) => void }) {
   const { t } = useText()
   const { zone } = useFormat()
   const [typed, setTyped] = useState<string>() // while the field has the focus
@@ -32,9 +42,9 @@ export function When({ value, error, onChange }: { value: Wall; error?: string |
   }
   return (
     <div className="when">
-      <DayInput label={t.o.day} value={value.date} error={error} onDay={(date) => onChange({ ...value, date })} />
-      <TextInput label={t.o.clock} value={typed ?? value.time} inputMode="numeric" maxLength={5} autoComplete="off" onChange={(e) => write(e.currentTarget.value)} onBlur={() => setTyped(undefined)} />
-      <p className="sub">{t.o.clockHelp(zone)}</p>
+      <DayInput label={day} value={value.date} error={error} onDay={(date) => onChange({ ...value, date })} />
+      <TextInput label={t.o.clock} aria-label={clock} value={typed ?? value.time} inputMode="numeric" maxLength={5} autoComplete="off" onChange={(e) => write(e.currentTarget.value)} onBlur={() => setTyped(undefined)} />
+      <p className="sub">{t.o.clockHelp(cityOf(zone))}</p>
     </div>
   )
 }

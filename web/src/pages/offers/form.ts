@@ -25,6 +25,7 @@ export type Form = {
   targets: string[] // "product prod_…", "products_collection pc_…"
   who: '' | 'all' | 'some'
   rules: string[]
+  least: string // an order's, until it has become one of the rules
   begins: '' | 'now' | 'at'
   start: Wall
   ends: '' | 'never' | 'at'
@@ -35,6 +36,7 @@ export type Form = {
   personSome: string
   budgeted: '' | 'no' | 'yes'
   budget: string
+  exclusive: boolean
   count: string // of codes
   text: string // of the shared code
   prefix: string
@@ -42,8 +44,8 @@ export type Form = {
 }
 
 export const blank: Form = {
-  name: '', shownAs: '', shownIn: {}, kind: 'each', off: '', unit: '', capped: '', cap: '', products: 'all', targets: [], who: 'all', rules: [], begins: 'now', start: { date: '', time: '00:00' },
-  ends: '', end: { date: '', time: '24:00' }, uses: '', usesMany: '', person: '', personSome: '', budgeted: '', budget: '', count: '', text: '', prefix: '', rest: {},
+  name: '', shownAs: '', shownIn: {}, kind: 'each', off: '', unit: '', capped: '', cap: '', products: 'all', targets: [], who: 'all', rules: [], least: '', begins: 'now', start: { date: '', time: '00:00' },
+  ends: '', end: { date: '', time: '24:00' }, uses: '', usesMany: '', person: '', personSome: '', budgeted: '', budget: '', exclusive: false, count: '', text: '', prefix: '', rest: {},
 }
 
 export type Amount = (typed: string, currency?: string, large?: boolean) => number | undefined
@@ -72,6 +74,9 @@ export function readCount(typed: string): number | undefined {
 
 /** A budget is a large sum, and the page repeats it: "5,000" is five thousand. */
 export const readBudget = (form: Form, amount: Amount) => (form.budgeted === 'yes' ? amount(form.budget, undefined, true) : undefined)
+
+/** The least order that is typed, and no rule yet. */
+export const leastOf = (form: Form) => (form.who === 'some' ? form.least.trim() : '')
 
 /** The first letters of codes with the one dash behind them, whether it was typed or not. */
 export function readPrefix(typed: string): string {
@@ -131,6 +136,7 @@ export function createOf(form: Form, zone: string, amount: Amount): Create {
       : form.kind === 'cards'
         ? { voucher: { type: 'GIFT_VOUCHER', gift: { amount: amount(form.off) ?? 0 }, ...held, ...looks } }
         : { voucher: { type: 'DISCOUNT_VOUCHER', ...(discount && { discount }), redemption: { quantity, ...(person && { per_customer: person }) }, ...held, ...looks } }),
+    ...(form.exclusive && form.kind !== 'cards' && { exclusive: true }),
     ...(start && { start_date: start }),
     ...(end && { expiration_date: end }),
     ...(limits.length > 0 && { limits }),
@@ -149,6 +155,7 @@ export function changesOf(was: Create, now: Create, rules: string[] | undefined)
   if (differ(was.start_date, now.start_date)) out.start_date = now.start_date ?? null
   if (differ(was.expiration_date, now.expiration_date)) out.expiration_date = now.expiration_date ?? null
   if (differ(was.limits, now.limits)) out.limits = now.limits ?? null
+  if (differ(was.exclusive, now.exclusive)) out.exclusive = now.exclusive ?? null
   if (rules) out.validation_rules = rules.length ? rules : null
   if (now.voucher && differ(was.voucher, now.voucher)) {
     // What the discount does not say any more has to be cleared by name.
@@ -224,6 +231,7 @@ export function formOf(c: Campaign, zone: string, money: (minor: number) => stri
     personSome: person ? String(person) : '',
     budgeted: budget ? 'yes' : 'no',
     budget: bare(budget),
+    exclusive: c.exclusive ?? false,
     prefix: /^(.+)-#+$/.exec(pattern)?.[1] ?? '',
     rest: restOf(c),
   }

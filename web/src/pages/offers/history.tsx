@@ -8,7 +8,7 @@ import { Blank, Failed, Section, Waiting } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { Changes, Happened, useWho } from '../people/changes'
-import { useNear } from '../live/going'
+import { useNear } from '../live/near'
 
 /** Who has changed a campaign, with what stood before and after. */
 export function History({ campaign }: { campaign: string }) {
@@ -55,11 +55,12 @@ export function LastChanges({ campaign }: { campaign: string }) {
   const who = useWho()
   const list = useQuery(audit.page({ resource: campaign, cursor: '' }))
   if (list.error) return <Failed error={list.error} again={() => void list.refetch()} />
-  if (!list.data?.data.length) return null
+  const byPeople = list.data?.data.filter((a) => a.by) ?? []
+  if (byPeople.length === 0) return null
   return (
     <Section title={t.going.lastChanges} aside={<Link from="/campaigns/$id" to="." search={{ ...place, tab: 'history' }}>{t.o.history}</Link>}>
       <ul className="life">
-        {list.data.data.slice(0, lastMax).map((a) => (
+        {byPeople.slice(0, lastMax).map((a) => (
           <li key={a.id}>
             <time dateTime={a.created_at}>{near.date(Date.parse(a.created_at))}</time>
             <div className="grow">{who(a)} {t.going.changed[a.event.replace(/^campaign\./, '')] ?? t.going.changedElse}<Changes entry={a.event === 'campaign.updated' ? a : { ...a, changes: a.changes.filter((c) => c.field === 'released_by') }} /></div>

@@ -16,7 +16,7 @@ import { useMay } from '../../session'
 import { useText } from '../../text'
 import { ExportAll } from '../jobs/export-all'
 import { InFile } from '../requests/in-file'
-import { useBecause } from './terms'
+import { useReason } from './terms'
 
 /** One page of a list of a campaign. The place in it is in the address. */
 function usePage(campaign: string) {
@@ -84,11 +84,13 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
         {box === 'more' && <More campaign={c} onClose={() => setBox(undefined)} />}
         {box === 'many' && <Many which={{ campaign_id: campaign }} onClose={() => setBox(undefined)} />}
       </Suspense>
-      <List found={found} empty={!search ? t.noCodes : found.data?.next_cursor ? t.notYetFound : t.going.noSuchCode} why={search && (found.data?.next_cursor ? t.notYetFoundWhy : t.going.noSuchCodeHere)} head={<tr><th>{t.code}</th><th>{t.state}</th><th className="num">{t.used}</th></tr>} rows={found.data?.vouchers.map((v) => (
+      {!search && c.vouchers_count > 0 && <h2 className="count">{t.o.codesText(c.vouchers_count)}</h2>}
+      <List found={found} empty={!search ? t.noCodes : found.data?.next_cursor ? t.notYetFound : t.going.noSuchCode} why={search && (found.data?.next_cursor ? t.notYetFoundWhy : t.going.noSuchCodeHere)} head={<tr><th>{t.code}</th><th>{t.state}</th><th>{t.o.withWhom}</th><th className="num">{t.used}</th></tr>} rows={found.data?.vouchers.map((v) => (
       <tr key={v.id}>
         <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row mono">{v.code}</Link></td>
-        <td className="a2"><StateWord state={state(v)} /><InFile code={v} /></td>
-        <td className="num a3">{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
+        <td className="a2"><StateWord state={state(v)} /></td>
+        <td className="a3 whom">{!v.holder_id ? <><span className="dim">{t.o.withNobody}</span><InFile code={v} /></> : may('customers') ? <Link to="/customers/$id" params={{ id: v.holder_id }}>{t.o.withCustomer}</Link> : t.o.withCustomer}</td>
+        <td className="num a4">{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
       </tr>
     ))} />
     </>
@@ -131,16 +133,18 @@ export function HandedOut({ campaign }: { campaign: string }) {
 export function Refused({ campaign }: { campaign: Campaign }) {
   const { t } = useText()
   const f = useFormat()
+  const reason = useReason()
+  const earlier = Boolean(useQuery(refusals.counts(campaign.id)).data?.data.length)
   const found = useQuery({ ...refusals.list(usePage(campaign.id)), placeholderData: keepPreviousData })
   return (
     <>
       <WhyRefused campaign={campaign} />
       <Section title={t.o.latestRefusals} aside={t.o.latestAside}>
-        <List found={found} empty={t.nothingRefused} head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.result}</th></tr>} rows={found.data?.data.map((r, i) => (
+        <List found={found} empty={earlier ? t.o.noneLately : t.nothingRefused} why={earlier ? t.o.noneLatelyWhy : ''} head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.result}</th></tr>} rows={found.data?.data.map((r, i) => (
           <tr key={`${r.request_id ?? ''} ${i}`}>
             <td className="nowrap a3">{f.time(r.created_at)}</td>
             <td className="a1 mono">{r.voucher_id ? <Link to="/codes/$id" params={{ id: r.voucher_id }}>…{r.code_last_four}</Link> : `…${r.code_last_four ?? ''}`}</td>
-            <td className="a5">{t.refusals[r.key] ?? t.errors[r.key] ?? t.going.otherReason}</td>
+            <td className="a5">{reason(campaign, r.key).title}</td>
           </tr>
         ))} />
       </Section>
@@ -149,22 +153,24 @@ export function Refused({ campaign }: { campaign: Campaign }) {
 }
 
 /** Why codes of a campaign were refused, the most frequent reason first. */
-export function WhyRefused({ campaign }: { campaign: Campaign }) {
+export function WhyRefused({ campaign, linked }: { campaign: Campaign; linked?: boolean }) {
   const { t } = useText()
   const f = useFormat()
-  const because = useBecause(campaign)
+  const reason = useReason()
+  const place = useSearch({ from: '/in/campaigns/$id' })
   const counts = useQuery(refusals.counts(campaign.id))
   const sums = new Map<string, number>()
   for (const c of counts.data?.data ?? []) sums.set(c.key, (sums.get(c.key) ?? 0) + c.count)
   const rows = [...sums].sort((a, b) => b[1] - a[1])
+  const all = rows.reduce((sum, [, n]) => sum + n, 0)
   const most = rows[0]?.[1] ?? 1
   return (
-    <Section title={t.whyRefused} aside={counts.data && t.sinceStart(f.time(counts.data.since))}>
+    <Section title={t.whyRefused} aside={linked && all > 0 ? <Link from="/campaigns/$id" to="." search={{ ...place, tab: 'refused' }}>{t.o.allRefusals(f.count(all))}</Link> : counts.data && t.sinceStart(f.time(counts.data.since))}>
       {counts.error && <Failed error={counts.error} again={() => void counts.refetch()} />}
       {counts.data && rows.length === 0 && <p className="dim pad">{t.nothingRefused}</p>}
-      <table className="why"><tbody>
+      <table className="why reasons"><tbody>
         {rows.map(([key, n]) => (
-          <tr key={key}><td className="num">{f.count(n)}</td><td><meter min={0} max={most} value={n} aria-hidden="true" /></td><td>{t.refusals[key] ?? t.errors[key] ?? t.going.otherReason}<span className="sub">{because(key)}</span></td></tr>
+          <tr key={key}><td className="num">{f.count(n)}</td><td className="hide-s"><meter min={0} max={most} value={n} aria-hidden="true" /></td><td>{reason(campaign, key).title}<span className="sub">{reason(campaign, key).because}</span></td></tr>
         ))}
       </tbody></table>
     </Section>

@@ -8,6 +8,8 @@ import { DayInput } from '../../day-input'
 import { useFormat } from '../../format'
 import { Failed } from '../../parts'
 import { useText } from '../../text'
+import { LeastOrder, useCommonRules } from './conditions'
+import { useFocusWrong } from './fields'
 import { blank, type Form } from './form'
 import { problemsOf, type Problems } from './problems'
 import { useSentence } from './sentence'
@@ -24,6 +26,8 @@ export default function NewCodeDialog({ close }: { close: () => void }) {
   const navigate = useNavigate()
   const [form, setForm] = useState(begun)
   const [wrong, setWrong] = useState<Problems>({})
+  const body = useFocusWrong(wrong)
+  const common = useCommonRules()
   const begin = useMutation({ ...start, onSuccess: (_, { id }) => navigate({ to: '/campaigns/$id', params: { id } }) })
   const make = useMutation({
     ...withCode,
@@ -35,27 +39,29 @@ export default function NewCodeDialog({ close }: { close: () => void }) {
     setWrong({})
     make.reset()
   }
-  const submit = (e: FormEvent<HTMLFormElement>) => {
+  const submit = async (e: FormEvent<HTMLFormElement>) => {
     e.preventDefault()
     if (make.data) return begin.mutate({ form, id: make.data })
     const found: Problems = Object.assign({}, ...[2, 3, 4, 5].map((step) => problemsOf(step, form, t, f)))
     if (e.currentTarget.querySelector('[type=date]:invalid')) found.end = t.halfDay // it would be taken for no end
     else if (found.end) found.end = t.plan.dayOver
     setWrong(found)
-    if (Object.keys(found).length === 0) make.mutate({ form, zone: f.zone, amount: f.amount })
+    const whole = Object.keys(found).length === 0 && (await common.settled(form))
+    if (whole) make.mutate({ form: whole, zone: f.zone, amount: f.amount })
   }
   const toWizard = () => {
-    unsaved.keep(form)
+    unsaved.hand(form)
     void navigate({ to: '/campaigns/new', search: { step: 1, draft: '', from: '' } })
   }
-  const error = wrong.text ? undefined : (make.error ?? begin.error)
+  const error = wrong.text ? undefined : (common.error ?? make.error ?? begin.error)
   return (
     <Modal opened onClose={close} centered title={t.plan.newCode} closeButtonProps={{ 'aria-label': t.close }}>
-      <form className="form wide" noValidate onSubmit={submit}>
+      <form ref={body} className="form wide" noValidate onSubmit={(e) => void submit(e)}>
         <fieldset className="form wide bare" disabled={make.isSuccess}>
           <TextInput label={t.plan.code} description={t.plan.codeHelp} value={form.text} error={wrong.text} maxLength={128} autoComplete="off" spellCheck={false} data-autofocus
             onChange={(e) => set({ text: e.currentTarget.value, name: e.currentTarget.value })} />
           <TakesOff form={form} wrong={wrong} set={set} />
+          <LeastOrder form={form} wrong={wrong} label={t.o.fromAmount} onChange={(least) => set({ least, who: least.trim() ? 'some' : 'all' })} />
           <DayInput label={t.plan.lastDay} value={form.end.date} error={wrong.end} min="1000-01-01" onDay={(date) => set({ ends: date ? 'at' : 'never', end: { ...blank.end, date } })} />
           <TextInput label={t.plan.uses} value={form.usesMany} error={wrong.usesMany && t.plan.badUses} inputMode="numeric" autoComplete="off"
             onChange={(e) => set({ uses: e.currentTarget.value.trim() ? 'many' : 'ever', usesMany: e.currentTarget.value })} />
@@ -65,7 +71,7 @@ export default function NewCodeDialog({ close }: { close: () => void }) {
         {error && <Failed error={error} />}
         <div className="acts end">
           {!make.isSuccess && <Button variant="default" onClick={toWizard}>{t.plan.more}</Button>}
-          <Button type="submit" loading={make.isPending || begin.isPending}>{t.plan.make}</Button>
+          <Button type="submit" loading={common.pending || make.isPending || begin.isPending}>{t.plan.make}</Button>
         </div>
       </form>
     </Modal>

@@ -1,3 +1,4 @@
+import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { preflight } from '../../api/campaigns'
@@ -9,6 +10,7 @@ import { useFormat } from '../../format'
 import { Failed, Note, Section } from '../../parts'
 import { useText } from '../../text'
 import { endOf, wallAt } from '../../zone'
+import { Choice } from './fields'
 import type { Update } from './form'
 import { cityOf } from './sentence'
 
@@ -17,19 +19,19 @@ type Found = components['schemas']['Preflight']
 type Asked = { codes?: number; changes?: Update }
 
 export function usePreflight(campaignId: string | undefined, asked: Asked) {
-  const { data, error, refetch } = useQuery({ ...preflight(campaignId ?? '', asked), enabled: campaignId !== undefined })
+  const { data, error, refetch } = useQuery({ ...preflight(campaignId ?? '', { ...asked, first: true }), enabled: campaignId !== undefined })
   return { data, error, refetch, asked }
 }
 
-/** What would come of a campaign. shared: its one code is no secret. */
-export function Preflight({ found, shared }: { found: ReturnType<typeof usePreflight>; shared: boolean }) {
+/** What would come of a campaign. shared: its one code is no secret. onAlone lets it go with no other discount. */
+export function Preflight({ found, shared, onAlone }: { found: ReturnType<typeof usePreflight>; shared: boolean; onAlone: () => void }) {
   if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
   if (!found.data) return <div className="verdicts waiting" aria-busy="true" />
   return (
     <>
       <Verdicts found={found.data} shared={shared} />
       <Zones start={found.data.start_date} end={found.data.expiration_date} />
-      <Carts found={found.data} asked={found.asked} />
+      <Carts found={found.data} asked={found.asked} onAlone={onAlone} />
     </>
   )
 }
@@ -40,7 +42,9 @@ function Verdicts({ found, shared }: { found: Found; shared: boolean }) {
   const { cost, codes } = found
   const money = (n: number) => f.money(n, cost.currency)
   const many = new Intl.NumberFormat(locale, { notation: 'compact', compactDisplay: 'long', maximumSignificantDigits: 3 })
-  const why = cost.most_amount === undefined ? t.o.noBoundWhy : cost.bound === 'budget' ? t.o.boundBudget : t.o.boundUses(f.count(cost.uses_count), money(cost.each_amount ?? 0))
+  const { uses_count: uses, each_amount: each } = cost
+  const without = uses && each && Number.isSafeInteger(uses * each) ? t.o.withoutBudget(f.count(uses), money(each), money(uses * each)) : ''
+  const why = cost.most_amount === undefined ? (each ? t.o.noBoundUses(money(each)) : t.o.noBoundEach) : cost.bound === 'budget' ? `${t.o.boundBudget} ${without}` : t.o.boundUses(f.count(uses), money(each ?? 0))
   return (
     <div className="verdicts">
       <div>
@@ -73,7 +77,7 @@ export function Zones({ start, end }: { start: string | undefined; end: string |
         <thead><tr><th>{t.o.zone}</th><th>{t.starts}</th><th>{t.ends}</th></tr></thead>
         <tbody>
           {zones.map(([zone, who]) => (
-            <tr key={zone}>
+            <tr key={zone} className={zone === f.zone ? 'strong' : undefined}>
               <td className="wide">{cityOf(zone)} <span className="dim small">{who}</span></td>
               <td className="tab wide" data-l={t.starts}>{start ? shown(wallAt(Date.parse(start), zone)) : t.o.atStart}</td>
               <td className="tab wide" data-l={t.ends}>{end ? shown(endOf(end, zone)) : t.noEnd}</td>
@@ -85,49 +89,69 @@ export function Zones({ start, end }: { start: string | undefined; end: string |
   )
 }
 
-function Carts({ found, asked }: { found: Found; asked: Asked }) {
+function Carts({ found, asked, onAlone }: { found: Found; asked: Asked; onAlone: () => void }) {
   const { t } = useText()
   const f = useFormat()
   const [lines, setLines] = useState<Line[]>([])
-  const own = useQuery({ ...preflight(found.campaign_id, { ...asked, orders: [orderOf(lines)] }), enabled: lines.length > 0 })
+  const [who, setWho] = useState<'new' | 'known'>('new')
+  const own = useQuery({ ...preflight(found.campaign_id, { ...asked, orders: [orderOf(lines)], first: who === 'new' }), enabled: lines.length > 0 })
   if (found.carts.length === 0) return null
-  const together = [...new Set(found.carts.flatMap((c) => c.meets.filter((m) => m.together_amount !== undefined).map((m) => m.name)))]
   return (
     <Section title={t.o.meets} aside={t.tried.samples}>
-      {together.length > 0 && <Note tone="warn"><b>{t.o.addsUp(together.slice(0, 3).map((name) => `“${name}”`).join(', '))}</b> {t.o.addsUpWhy}</Note>}
+      <AddsUp carts={found.carts} onAlone={onAlone} />
       <Tried carts={found.carts} />
+      <p className="sub">{t.o.anyCustomer}</p>
       <details className="own-cart">
         <summary>{t.tried.ownCart}</summary>
+        <Choice label={t.o.whoBuys} value={who} onChange={setWho} options={[{ value: 'new', label: t.o.newCustomer }, { value: 'known', label: t.o.knownCustomer }]} />
         <CartEditor lines={lines} onChange={setLines} currency={f.currency} />
-        <div aria-live="polite">{own.error ? <Failed error={own.error} again={() => void own.refetch()} /> : own.data && <Tried carts={own.data.carts} />}</div>
+        <div aria-live="polite">{own.error ? <Failed error={own.error} again={() => void own.refetch()} /> : own.data && <Tried carts={own.data.carts} known={who === 'known'} />}</div>
       </details>
     </Section>
   )
 }
 
+/** So many campaigns are named: more are counted. */
+const namedMax = 5
+
+/** The offers with which it adds up, and the cart of which they leave the least. */
+function AddsUp({ carts, onAlone }: { carts: Found['carts']; onAlone: () => void }) {
+  const { t, locale } = useText()
+  const f = useFormat()
+  const pairs = carts.flatMap((c) => c.meets.flatMap((m, place) => (m.together_amount === undefined ? [] : [{ name: m.name, place, worth: c.amount, pays: c.amount - m.together_amount }])))
+  const [worst] = pairs.toSorted((a, b) => a.pays / a.worth - b.pays / b.worth)
+  if (!worst) return null
+  const names = [...new Set(pairs.toSorted((a, b) => a.place - b.place).map((p) => t.going.quoted(p.name)))] // first those of the table
+  const named = new Intl.ListFormat(locale).format([...names.slice(0, namedMax), ...(names.length > namedMax ? [t.cart.others(names.length - namedMax)] : [])])
+  return <Note tone="warn" action={<Button variant="default" onClick={onAlone}>{t.o.onlyThis}</Button>}><b>{t.o.addsUp(named)}</b> {t.o.addsUpCart(worst.name, f.money(worst.worth), f.money(worst.pays))}</Note>
+}
+
 /** So many lines of a cart are named. */
 const linesShown = 3
 
-function Tried({ carts }: { carts: Found['carts'] }) {
+/** known: the customer has ordered before. */
+function Tried({ carts, known }: { carts: Found['carts']; known?: boolean }) {
   const { t } = useText()
   const f = useFormat()
   const w = cartWords(t.cart, f)
+  const refusal = (key: string) => (known && key === 'customer_rules_violated' ? t.o.notFirst : (t.refusals[key] ?? t.refusedAnswer))
   return (
-    <table className="stack">
-      <thead><tr><th>{t.o.cart}</th><th className="num">{t.o.thisOne}</th><th>{t.o.alsoApplies}</th><th className="num">{t.o.pays}</th></tr></thead>
+    <table className="stack tried">
+      <thead><tr><th>{t.o.cart}</th><th className="num">{t.o.worth}</th><th className="num">{t.o.thisOne}</th><th>{t.o.alsoApplies}</th><th className="num">{t.o.pays}</th></tr></thead>
       <tbody>
         {carts.map(({ lines = [], ...c }, i) => {
           const best = c.meets[0]
-          const off = best?.together_amount ?? c.discount_amount
-          const named = [...lines.slice(0, linesShown).map((l) => (l.quantity > 1 ? `${l.quantity} × ${l.name}` : l.name)), ...(lines.length > linesShown ? [t.cart.others(lines.length - linesShown)] : [])]
+          const pays = c.amount - (best?.together_amount ?? c.discount_amount)
+          const named = [...lines.slice(0, linesShown).map((l) => (l.quantity > 1 ? `${l.quantity}\u00a0×\u00a0${l.name}` : l.name)), ...(lines.length > linesShown ? [t.cart.others(lines.length - linesShown)] : [])]
           return (
             <tr key={i}>
-              <td className="a1">{t.o.cartOf(f.money(c.amount))}<span className="sub">{named.join(', ')}</span></td>
-              <td className={c.key ? 'a3 dim why' : 'num a3'} data-l={t.o.thisOne}>{c.lacks?.not_yet ? t.tried.notYet(w.lacks(c.lacks.needs)) : c.key ? (t.refusals[c.key] ?? t.refusedAnswer) : f.money(-c.discount_amount)}</td>
-              <td className="a5">
-                {best ? <>{best.name}<span className="sub">{best.together_amount === undefined ? t.o.onlyOne : t.o.both(f.money(best.together_amount))}</span></> : <span className="dim">{t.o.nothingElse}</span>}
+              <td className="wide">{named.join(' · ') || t.o.onlySum}</td>
+              <td className="num wide" data-l={t.o.worth}>{f.money(c.amount)}</td>
+              <td className={c.key ? 'wide dim why' : 'num wide'} data-l={t.o.thisOne}>{c.lacks?.not_yet ? t.tried.notYet(w.lacks(c.lacks.needs)) : c.key ? refusal(c.key) : `−${f.money(c.discount_amount)}`}</td>
+              <td className="wide" data-l={t.o.alsoApplies}>
+                {best ? <span>{best.name}<span className="sub">{best.together_amount === undefined ? t.o.onlyOne : t.o.both(f.money(best.together_amount))}</span></span> : <span className="dim">{t.o.nothingElse}</span>}
               </td>
-              <td className="num strong a2" data-l={t.o.pays}>{f.money(c.amount - off)}</td>
+              <td className="num strong wide" data-l={t.o.pays}><span>{f.money(pays)}{pays === 0 && <span className="sub free">{t.o.forFree}</span>}</span></td>
             </tr>
           )
         })}

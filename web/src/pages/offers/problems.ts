@@ -1,7 +1,7 @@
 import type { Formats } from '../../formats'
 import type { Text } from '../../text/en'
 import { instantOf } from '../../zone'
-import { readBudget, readCount, readOff, type Form } from './form'
+import { leastOf, readBudget, readCount, readOff, type Form } from './form'
 
 export type Problems = Partial<Record<keyof Form, string>>
 
@@ -18,29 +18,30 @@ export function problemsOf(step: number, form: Form, t: Text, { zone, amount, no
   if (step === 2 && !cards) {
     const off = readOff(form, amount)
     say(!off, 'off', notMoney(form.off, o.badOff, t.otherMoney))
-    say(off === 'unit', 'unit', o.choose)
+    say(off === 'unit', 'unit', o.unanswered(o.percentOrMoney(form.off.trim())))
     if (off && off !== 'unit' && 'percent' in off) {
-      say(!form.capped, 'capped', o.choose)
+      say(!form.capped, 'capped', o.unanswered(o.cap))
       say(form.capped === 'yes' && !amount(form.cap), 'cap', notMoney(form.cap, o.badMoney, t.otherMoney))
     }
-    say(!form.products, 'products', o.choose)
+    say(!form.products, 'products', o.unanswered(o.products))
     say(form.products === 'some' && form.targets.length === 0, 'targets', o.productsNone)
   }
   if (step === 3) {
     const start = form.begins === 'at' ? instantOf(form.start, zone) : new Date().toISOString()
     const end = form.ends === 'at' ? instantOf(form.end, zone) : undefined
-    say(form.who === 'some' && form.rules.length === 0, 'rules', o.conditionsNone)
+    say(form.who === 'some' && form.rules.length === 0 && !leastOf(form), 'rules', o.conditionsNone)
+    say(Boolean(leastOf(form)) && !amount(form.least), 'least', notMoney(form.least, o.badMoney, t.otherMoney))
     say(!start, 'start', o.badDay)
-    say(!form.ends, 'ends', o.choose)
+    say(!form.ends, 'ends', o.unanswered(o.endsWhen))
     say(form.ends === 'at' && !end, 'end', o.badDay)
     say(Boolean(start && end && end <= start), 'end', o.endFirst)
   }
   if (step === 4 && !cards) {
-    say(!form.uses, 'uses', o.choose)
+    say(!form.uses, 'uses', o.unanswered(form.kind === 'each' ? o.usesEach : o.usesAll))
     say(form.uses === 'many' && !readCount(form.usesMany), 'usesMany', o.badCount)
-    say(!form.person, 'person', o.choose)
+    say(!form.person, 'person', o.unanswered(o.person))
     say(form.person === 'some' && !readCount(form.personSome), 'personSome', o.badCount)
-    say(!form.budgeted, 'budgeted', o.choose)
+    say(!form.budgeted, 'budgeted', o.unanswered(o.budget))
     say(form.budgeted === 'yes' && !readBudget(form, amount), 'budget', notMoney(form.budget, o.badMoney, t.otherMoney))
   }
   if (step === 5) {

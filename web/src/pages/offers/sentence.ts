@@ -1,7 +1,8 @@
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { instantOf, type Wall } from '../../zone'
-import { codesOf, readBudget, readCount, readOff, type Form } from './form'
+import { codesOf, leastOf, readBudget, readCount, readOff, readPrefix, type Form } from './form'
+import { useConditions, useDates, useGoodsNames } from './terms'
 
 /** A day and a time as the clocks of the shop show them; the end of a day as 24:00. */
 export function useWhen() {
@@ -11,35 +12,50 @@ export function useWhen() {
   return (w: Wall) => (instantOf(w, zone) ? `${day.format(new Date(`${w.date}T12:00:00Z`))}, ${w.time}` : '')
 }
 
-/** What the wizard has understood, as somebody would say it. What is still open is left out. */
+/** The parts of what a form says, each as somebody would say it. What is still open is left out. */
+function useParts() {
+  const { t } = useText()
+  const f = useFormat()
+  const names = useGoodsNames()
+  const conditions = useConditions()
+  const dates = useDates()
+  const s = t.o.s
+  return (form: Form) => {
+    const off = form.kind === 'cards' ? { money: f.amount(form.off) } : readOff(form, f.amount)
+    const isPercent = typeof off === 'object' && 'percent' in off
+    const cap = isPercent && form.capped === 'yes' && f.amount(form.cap)
+    const least = f.amount(leastOf(form))
+    const person = form.person === 'some' && readCount(form.personSome)
+    const isSome = form.kind !== 'cards' && form.products === 'some'
+    return {
+      pending: conditions.pending && (isSome || form.who === 'some'),
+      worth: isPercent ? f.percent(off.percent) : typeof off === 'object' && off.money ? f.money(off.money) : '',
+      goods: isSome ? names(form.targets.map((one) => ({ id: one.split(' ')[1] }))) || '…' : '',
+      cap: cap && s.cap(f.money(cap)),
+      who: form.who === 'some' ? joined(least && t.going.fromOrder(f.money(least)), conditions.of(form.rules)) : s.everybody,
+      person: person && s.person(person),
+      dates: dates(form.begins === 'at' ? instantOf(form.start, f.zone) : undefined, form.ends === 'at' ? instantOf(form.end, f.zone) : undefined),
+      alone: form.exclusive && form.kind !== 'cards' && s.alone,
+      budget: readBudget(form, f.amount),
+    }
+  }
+}
+
+const joined = (...parts: (string | number | false | undefined)[]) => parts.filter(Boolean).join(', ')
+
+/** What the wizard has understood, in one sentence. */
 export function useSentence() {
   const { t } = useText()
   const f = useFormat()
-  const when = useWhen()
+  const partsOf = useParts()
+  const s = t.o.s
   return (form: Form): string => {
-    const s = t.o.s
-    const off = readOff(form, f.amount)
-    const parts: string[] = []
-    if (form.kind === 'cards') {
-      const worth = f.amount(form.off)
-      if (worth) parts.push(s.card(f.money(worth)))
-    } else if (off && off !== 'unit') {
-      const what = form.products === 'some' ? s.some(form.targets.length) : s.all
-      parts.push(s.off('percent' in off ? f.percent(off.percent) : f.money(off.money), what))
-      const cap = form.capped === 'yes' && 'percent' in off ? f.amount(form.cap) : undefined
-      if (cap) parts.push(s.cap(f.money(cap)))
-    }
-    if (parts.length === 0) return ''
-    parts.push(form.who === 'some' ? s.conditions(form.rules.length) : s.everybody)
-    const person = form.person === 'some' ? readCount(form.personSome) : undefined
-    if (person) parts.push(s.person(person))
-    if (form.begins === 'at' && when(form.start)) parts.push(s.from(when(form.start)))
-    if (form.ends === 'at' && when(form.end)) parts.push(s.until(when(form.end), cityOf(f.zone)))
-    if (form.ends === 'never') parts.push(s.open)
-    const budget = readBudget(form, f.amount)
-    if (budget) parts.push(s.budget(f.money(budget)))
-    if (form.budgeted === 'no' && form.kind !== 'cards') parts.push(s.noLimit)
-    return `${parts.join(', ')}.`
+    const p = partsOf(form)
+    if (!p.worth) return ''
+    if (p.pending) return '…'
+    const isCards = form.kind === 'cards'
+    return `${joined(isCards ? s.card(p.worth) : s.off(p.worth, p.goods || s.all), p.cap, p.who, p.person, p.alone, p.dates && s.inZone(p.dates, cityOf(f.zone)), form.ends === 'never' && s.open,
+      p.budget ? s.budget(f.money(p.budget)) : form.budgeted === 'no' && !isCards && s.noLimit)}.`
   }
 }
 
@@ -47,20 +63,17 @@ export function useSentence() {
 export function useAnswers() {
   const { t } = useText()
   const f = useFormat()
-  const when = useWhen()
-  const joined = (...parts: (string | number | false | undefined)[]) => parts.filter(Boolean).join(', ')
+  const partsOf = useParts()
   return (form: Form): string[] => {
-    const s = t.o.s
-    const off = form.kind === 'cards' ? { money: f.amount(form.off) } : readOff(form, f.amount)
+    const p = partsOf(form)
     const uses = form.uses === 'once' ? 1 : form.uses === 'many' && readCount(form.usesMany)
-    const person = form.person === 'some' && readCount(form.personSome)
-    const budget = readBudget(form, f.amount)
+    const prefix = readPrefix(form.prefix)
     return [
       t.o.kindNames[form.kind],
-      joined(off && off !== 'unit' && ('percent' in off ? f.percent(off.percent) : f.money(off.money)), form.kind !== 'cards' && form.products === 'some' && s.some(form.targets.length)),
-      joined(form.who === 'some' ? t.o.conditions : t.o.whoAll, form.begins === 'at' && s.from(when(form.start)), form.ends === 'at' && s.until(when(form.end), cityOf(f.zone))),
-      (form.kind !== 'cards' && joined(uses && t.plan.usesAll(uses), person && s.person(person), budget && f.money(budget))) || t.plan.noLimits,
-      form.kind === 'shared' ? form.text : form.kind === 'promotion' ? '' : t.plan.codes(codesOf(form)),
+      p.pending ? '…' : joined(p.goods ? t.going.onGoods(p.worth, p.goods) : p.worth, p.cap),
+      p.pending ? '…' : joined(p.who, p.dates),
+      (form.kind !== 'cards' && joined(uses && (form.kind === 'each' ? t.plan.usesEach : t.plan.usesAll)(uses), p.person, p.budget && t.plan.budget(f.money(p.budget)), p.alone)) || t.plan.noLimits,
+      form.kind === 'shared' ? form.text : form.kind === 'promotion' ? '' : joined(t.plan.codes(codesOf(form)), prefix && t.plan.beginWith(prefix)),
     ]
   }
 }

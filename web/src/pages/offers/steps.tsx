@@ -1,16 +1,15 @@
-import { Button, MultiSelect, SegmentedControl, TextInput } from '@mantine/core'
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { Button, Checkbox, MultiSelect, SegmentedControl, TextInput } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import * as collections from '../../api/collections'
 import * as products from '../../api/products'
-import * as rules from '../../api/rules'
 import { useFormat } from '../../format'
-import { Failed } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { languages } from '../../text/speech'
 import { NewCollection } from '../products/collections'
+import { Conditions } from './conditions'
 import { Choice, When } from './fields'
 import { kinds, readOff, readPrefix, type Form } from './form'
 import type { Problems } from './problems'
@@ -91,7 +90,7 @@ function Products({ form, wrong, set }: StepProps) {
   const [collects, setCollects] = useState(false)
   const found = useQuery(products.found(text))
   const sets = useQuery(collections.all)
-  const known = new Map(form.targets.map((id) => [id, id.split(' ')[1] ?? id]))
+  const known = new Map(form.targets.map((id) => [id, found.isPending || sets.isPending ? '…' : (id.split(' ')[1] ?? id)]))
   for (const c of sets.data?.data ?? []) known.set(`products_collection ${c.id}`, c.name)
   for (const p of found.data?.products ?? []) known.set(`product ${p.id}`, p.name || p.source_id || p.id)
   if (found.data?.total === 0 && !text && sets.data?.data.length === 0) return <p className="dim">{t.o.noProducts} <Link to="/products" search={{ tab: '', q: '', cursor: '' }}>{t.plan.toProducts}</Link></p>
@@ -111,44 +110,9 @@ export function WhoStep({ form, wrong, set }: StepProps) {
     <>
       <Choice label={t.o.whoGets} value={form.who} onChange={(who) => set({ who })} options={[{ value: 'all', label: t.o.whoAll }, { value: 'some', label: t.o.whoSome, more: <Conditions form={form} wrong={wrong} set={set} /> }]} />
       <Choice label={t.o.begins} value={form.begins} onChange={(begins) => set({ begins })}
-        options={[{ value: 'now', label: t.o.beginsNow }, { value: 'at', label: t.o.beginsAt, more: <When value={form.start} error={wrong.start} onChange={(start) => set({ start })} /> }]} />
+        options={[{ value: 'now', label: t.o.beginsNow }, { value: 'at', label: t.o.beginsAt, more: <When day={t.o.firstDay} clock={t.o.firstClock} value={form.start} error={wrong.start} onChange={(start) => set({ start })} /> }]} />
       <Choice label={t.o.endsWhen} value={form.ends} error={wrong.ends} onChange={(ends) => set({ ends })}
-        options={[{ value: 'at', label: t.o.endsAt, more: <When value={form.end} error={wrong.end} onChange={(end) => set({ end })} /> }, { value: 'never', label: t.o.endsNever }]} />
-    </>
-  )
-}
-
-/** The project's validation rules, and the two that are wanted most. One of the same name is taken again. */
-function Conditions({ form, wrong, set }: StepProps) {
-  const { t } = useText()
-  const f = useFormat()
-  const known = useQuery(rules.all)
-  const make = useMutation(rules.make)
-  const [from, setFrom] = useState('')
-  const [bad, setBad] = useState(false)
-  const list = known.data?.data ?? []
-  const take = (rule: { id: string }) => set({ rules: [...new Set([...form.rules, rule.id])] })
-  const add = (name: string, field: string, conditions: Record<string, unknown[]>) => {
-    const there = list.find((r) => r.name === name)
-    make.reset()
-    if (there) take(there)
-    else make.mutate({ name, rules: { 1: { name: field, conditions } } }, { onSuccess: take })
-  }
-  const minimum = () => {
-    const least = f.amount(from)
-    setBad(!least)
-    if (least) add(t.o.ruleFrom(f.money(least)), 'order.amount', { $more_than_or_equal: [least] })
-  }
-  return (
-    <>
-      <MultiSelect label={t.o.conditions} value={form.rules} error={wrong.rules} onChange={(ids) => set({ rules: ids })} data={list.map((r) => ({ value: r.id, label: r.name ?? r.id }))} searchable nothingFoundMessage={t.nothingFound} />
-      <div className="beside">
-        <TextInput label={t.o.fromAmount} value={from} error={bad && f.notMoney(from, t.o.badMoney, t.otherMoney)} inputMode="decimal" rightSection={<span className="unit">{f.currency}</span>} rightSectionWidth={48} onChange={(e) => setFrom(e.currentTarget.value)}
-          onKeyDown={(e) => e.key === 'Enter' && (e.preventDefault(), minimum())} />
-        <Button variant="default" onClick={minimum}>{t.o.addCondition}</Button>
-      </div>
-      <Button variant="default" onClick={() => add(t.o.firstOrder, 'customer.first_order', { $is: [true] })}>{t.o.firstOrder}</Button>
-      {make.error && <Failed error={make.error} />}
+        options={[{ value: 'at', label: t.o.endsAt, more: <When day={t.o.lastDay} clock={t.o.lastClock} value={form.end} error={wrong.end} onChange={(end) => set({ end })} /> }, { value: 'never', label: t.o.endsNever }]} />
     </>
   )
 }
@@ -173,6 +137,7 @@ export function LimitsStep({ form, wrong, set }: StepProps) {
         { value: 'yes', label: t.o.budgetYes, more: <TextInput aria-label={t.o.budgetYes} value={form.budget} error={wrong.budget} inputMode="decimal" rightSection={<span className="unit">{f.currency}</span>} rightSectionWidth={48} onChange={(e) => set({ budget: e.currentTarget.value })} /> },
         { value: 'no', label: t.o.budgetNo },
       ]} />
+      <Checkbox label={t.o.exclusive} description={t.o.exclusiveHelp} checked={form.exclusive} onChange={(e) => set({ exclusive: e.currentTarget.checked })} />
     </>
   )
 }

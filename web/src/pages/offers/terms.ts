@@ -1,28 +1,34 @@
-import { useQueries } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
+import * as branches from '../../api/branches'
 import type { Campaign } from '../../api/client'
 import * as rules from '../../api/rules'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { useGives } from '../../gives'
 import { useText } from '../../text'
-import { linesOf } from '../rules/conditions'
-import { useGoods, useLineSentence } from '../rules/sentence'
+import { useNear } from '../live/near'
+import { linesOf, type Line } from '../rules/conditions'
+import { useGoods, useGoodsPending, useLineSentence } from '../rules/sentence'
 
 type Assignment = components['schemas']['RuleAssignment']
 
 /** So many products are named: more are counted. */
 const namedMax = 3
 
-const termsOf = (c: Campaign) => c.voucher ?? { discount: c.promotion?.tiers?.[0]?.action?.discount }
+const tierOf = (c: Campaign) => c.promotion?.tiers?.[0]
+export const termsOf = (c: Campaign) => c.voucher ?? { discount: tierOf(c)?.action?.discount }
 
-/** The products that a campaign is for; nothing if it is for all. */
-function useGoodsOf() {
+/** The ids of the rules that a campaign follows, with those of the tier by which it is described. */
+export const rulesOf = (c: Campaign) =>
+  ([...(c.validation_rules_assignments?.data ?? []), ...(tierOf(c)?.validation_rule_assignments?.data ?? [])] as unknown as Assignment[]).map((a) => a.rule_id) // the description leaves them open
+
+/** Products and collections by their names, or by their number. */
+export function useGoodsNames() {
   const { t, locale } = useText()
   const goods = useGoods()
-  return (c: Campaign) => {
-    const targets = termsOf(c).discount?.applicable_to ?? []
+  return (targets: { id?: string | undefined; source_id?: string | undefined }[]) => {
     const names = targets.map((one) => goods.get(one.id ?? '') ?? one.source_id).filter((name) => name !== undefined)
-    return names.length === targets.length && names.length <= namedMax ? new Intl.ListFormat(locale).format(names) : t.going.someGoods(targets.length)
+    return names.length === targets.length && names.length <= namedMax ? new Intl.ListFormat(locale).format(names) : t.o.s.some(targets.length)
   }
 }
 
@@ -31,46 +37,87 @@ export function useOffer() {
   const { t } = useText()
   const f = useFormat()
   const gives = useGives()
-  const goodsOf = useGoodsOf()
+  const names = useGoodsNames()
   return (c: Campaign) => {
     const terms = termsOf(c)
-    const goods = goodsOf(c)
-    if (!goods || !terms.discount) return gives(terms)
-    const most = terms.discount.amount_limit
-    return [t.going.onGoods(gives({ discount: { ...terms.discount, amount_limit: 0 } }), goods), most && t.atMost(f.money(most, terms.discount.currency))].filter(Boolean).join(', ')
+    const d = terms.discount
+    if (!d) return gives(terms)
+    const goods = names(d.applicable_to ?? [])
+    const off = gives({ discount: { ...d, amount_limit: 0, aggregated_amount_limit: 0 } })
+    const [each, all] = [d.amount_limit, d.aggregated_amount_limit].map((most) => most && f.money(most, d.currency))
+    return [goods ? t.going.onGoods(off, goods) : off, each && t.atMost(each), all && t.o.s.cap(all)].filter(Boolean).join(', ')
   }
 }
 
-/** For whom and for which orders a campaign is, by its rules: "for first orders". Those that only the API can write go by their names. */
-export function useConditions(c: Campaign) {
+const isFirst = (l: Line) => l.subject === 'customer.first_order'
+const isLeast = (l: Line) => l.subject === 'order.amount' && l.operator === '$more_than_or_equal'
+
+/** For whom and for which orders rules are: "for first orders". Those that only the API can write go by their names. */
+export function useConditions() {
   const { t } = useText()
   const f = useFormat()
   const sentence = useLineSentence()
-  const assigned = (c.validation_rules_assignments?.data ?? []) as unknown as Assignment[] // the description leaves them open
-  const found = useQueries({ queries: assigned.map((a) => rules.one(a.rule_id)) }).flatMap((q) => (q.data ? [{ name: q.data.name, lines: linesOf(q.data.rules, f.typed) }] : []))
-  const lines = found.flatMap((r) => r.lines ?? [])
-  const others = lines.filter((l) => l.subject !== 'customer.first_order')
-  const conditions = [sentence(others), ...found.filter((r) => !r.lines).map((r) => r.name)].filter(Boolean).join(t.r.and)
-  return [others.length < lines.length && t.going.firstOrders, conditions && t.going.onlyIf(conditions)].filter(Boolean).join(', ')
+  const all = useQuery(rules.all)
+  const goodsPending = useGoodsPending()
+  const g = t.going
+  const known = (ids: string[]) => (all.data?.data ?? []).filter((r) => ids.includes(r.id)).map((r) => ({ name: r.name, lines: linesOf(r.rules, f.typed) }))
+  return {
+    /** Until then a description would leave something out, and so be untrue. */
+    pending: all.isPending || goodsPending,
+    firstOnly: (ids: string[]) => known(ids).some((r) => r.lines?.some(isFirst)),
+    of: (ids: string[]) => {
+      const found = known(ids)
+      const lines = found.flatMap((r) => r.lines ?? [])
+      const least = Math.max(0, ...lines.filter(isLeast).map((l) => f.amount(l.values[0] ?? '') ?? 0))
+      const others = [sentence(lines.filter((l) => !isFirst(l) && !isLeast(l))), ...found.filter((r) => !r.lines).map((r) => r.name)].filter(Boolean).join(t.r.and)
+      const unread = new Set(ids).size - found.length
+      return [least > 0 && g.fromOrder(f.money(least)), lines.some(isFirst) && g.firstOrders, others && g.onlyIf(others), unread > 0 && g.furtherRules(unread)].filter(Boolean).join(', ')
+    },
+  }
 }
 
-/** The second sentence of a reason for refusals: what of this campaign leads to it. */
-export function useBecause(c: Campaign) {
+/** "from 1 Jan to 10 Jan" */
+export function useDates() {
+  const { t } = useText()
+  const near = useNear()
+  const g = t.going
+  return (start: string | undefined, end: string | undefined) =>
+    start && end ? g.fromTo(near.start(start), near.end(end, true)) : start ? g.from(near.start(start)) : end ? g.until(near.end(end, true)) : ''
+}
+
+/** "only in Harbour"; nothing for a campaign that holds everywhere. */
+export function usePlaces(c: Campaign) {
+  const { t, locale } = useText()
+  const ids = c.branch_ids ?? []
+  const names = useQuery({ ...branches.all, enabled: ids.length > 0 }).data?.filter((b) => ids.includes(b.id)).map((b) => b.name) ?? []
+  if (ids.length === 0) return ''
+  return names.length === ids.length && ids.length <= namedMax ? t.going.onlyIn(new Intl.ListFormat(locale).format(names)) : t.going.inBranches(ids.length)
+}
+
+/** Why a code was refused: a title, and what of its campaign leads to that. */
+export function useReason() {
   const { t } = useText()
   const f = useFormat()
-  const goods = useGoodsOf()(c)
-  const conditions = useConditions(c)
+  const names = useGoodsNames()
+  const conditions = useConditions()
   const b = t.going.because
-  const [forGoods, byRules] = [goods && b.goods(goods), conditions && b.rules(conditions)]
-  const times = c.voucher?.redemption?.quantity
-  const own: Record<string, (string | false | null | undefined)[]> = {
-    order_rules_violated: [forGoods, byRules],
-    no_effect: [forGoods],
-    customer_rules_violated: [byRules, c.voucher?.holder_only && b.holder],
-    redemption_rules_violated: [byRules],
-    quantity_exceeded: [times ? b.times(times) : b.limit],
-    voucher_expired: [c.expiration_date && Date.parse(c.expiration_date) <= Date.now() && b.ended(f.lastDay(c.expiration_date))],
-    voucher_not_active: [c.start_date && b.begins(f.day(c.start_date))],
+  return (c: Campaign, key: string): { title: string; because: string } => {
+    const goods = names(termsOf(c).discount?.applicable_to ?? [])
+    const ids = rulesOf(c)
+    const [forGoods, byRules] = [goods && b.goods(goods), ids.length > 0 && !conditions.pending && b.rules(conditions.of(ids))]
+    const times = c.voucher?.redemption?.quantity
+    const own: Record<string, (string | false | null | undefined)[]> = {
+      order_rules_violated: [forGoods, byRules],
+      no_effect: [forGoods],
+      customer_rules_violated: [byRules, c.voucher?.holder_only && b.holder],
+      redemption_rules_violated: [byRules, Boolean(c.branch_ids?.length) && b.branches],
+      quantity_exceeded: [times ? b.times(times) : b.limit],
+      voucher_expired: [c.expiration_date && Date.parse(c.expiration_date) <= Date.now() && b.ended(f.lastDay(c.expiration_date))],
+      voucher_not_active: [c.start_date && b.begins(f.day(c.start_date))],
+    }
+    const title = key === 'order_rules_violated' && goods && ids.length === 0 ? b.noGoods(goods)
+      : key === 'customer_rules_violated' && conditions.firstOnly(ids) ? b.firstOnly
+      : (t.refusals[key] ?? t.errors[key] ?? t.going.otherReason)
+    return { title, because: own[key]?.filter(Boolean).join(' ') || (b.keys[key] ?? '') }
   }
-  return (key: string) => own[key]?.filter(Boolean).join(' ') || b.keys[key]
 }

@@ -3,15 +3,17 @@ import { useDisclosure } from '@mantine/hooks'
 import { IconCheck, IconCode } from '@tabler/icons-react'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useState } from 'react'
 import { one } from '../../api/campaigns'
 import { Refused, type Campaign } from '../../api/client'
 import { extraOf, save, savedOf, start, underWay, unsaved, type Saved } from '../../api/drafts'
 import { useFormat } from '../../format'
-import { Failed, Note, PageHead } from '../../parts'
+import { Failed, Note, PageHead, StateWord } from '../../parts'
 import { useText } from '../../text'
 import { apiCall } from './api-call'
-import { blank, codesOf, createOf, formOf, type Form } from './form'
+import { useCommonRules } from './conditions'
+import { useFocusWrong } from './fields'
+import { blank, codesOf, createOf, formOf, leastOf, type Form } from './form'
 import { Preflight, usePreflight } from './preflight'
 import { problemsOf, type Problems } from './problems'
 import { useAnswers, useSentence, useWhen } from './sentence'
@@ -35,8 +37,8 @@ export function NewCampaign() {
   if (known.error && !c) return <Failed error={known.error} again={() => void known.refetch()} />
   if (named && !c) return null
   if (!c) {
-    const kept = unsaved.read()
-    return <Wizard first={{ ...blank, ...kept }} stored={undefined} offered={Boolean(kept.name)} />
+    const { handed, ...kept } = unsaved.read()
+    return <Wizard first={{ ...blank, ...kept }} stored={undefined} offered={Boolean(kept.name) && !handed} />
   }
   const there = formOf(c, f.zone, f.typed)
   if (draft) return <Wizard first={{ ...there, ...extraOf(c), ...underWay.read(c) }} stored={savedOf(c, createOf({ ...there, ...extraOf(c) }, f.zone, f.amount), there.rules)} offered={false} />
@@ -64,10 +66,11 @@ function Wizard({ first, stored, offered }: Props) {
   const [wrong, setWrong] = useState<Problems>({})
   const [saved, setSaved] = useState(stored)
   const [call, box] = useDisclosure(false)
-  const body = useRef<HTMLFormElement>(null)
+  const body = useFocusWrong(wrong)
+  const common = useCommonRules()
   const problems = (at: number) => problemsOf(at, form, t, f)
   const isDone = (at: number) => Object.keys(problems(at)).length === 0
-  const open = [1, 2, 3, 4, 5].find((at) => !isDone(at)) ?? last // the first step with a question
+  const open = [1, 2, 3, 4, 5].find((at) => !isDone(at) || (at === 3 && leastOf(form))) ?? last // the first step with a question, or with a sum that is no rule yet
   const at = Math.min(step, open)
   const set = (changes: Partial<Form>) => {
     const next = { ...form, ...changes }
@@ -102,17 +105,22 @@ function Wizard({ first, stored, offered }: Props) {
     const step = body.current?.querySelector('.fields') ?? body.current
     const field = step?.querySelector<HTMLElement>('input')
     ;(at === last ? body.current : (field?.closest('.choice')?.querySelector<HTMLElement>('input:checked') ?? field ?? body.current))?.focus({ preventScroll: true })
-  }, [at])
-  useEffect(() => {
-    if (Object.keys(wrong).length > 0) body.current?.querySelector<HTMLElement>('[aria-invalid=true], .choice:has([role=alert], .mantine-InputWrapper-error) input')?.focus()
-  }, [wrong])
+  }, [at, body])
   const go = async (next: number) => {
     const found = problems(at)
     if (next > at && Object.keys(found).length > 0) return setWrong(found)
+    const whole = await common.settled(form)
+    if (!whole) return undefined // the page says what was refused
+    if (whole !== form) set(whole)
     const savable = isDone(1) && isDone(2)
-    const id = savable ? (await keep.mutateAsync({ form, saved, zone: f.zone, amount: f.amount }).catch(() => undefined))?.id : draft
-    if (savable && !id) return undefined // the page says what was refused
+    const id = savable ? (await keep.mutateAsync({ form: whole, saved, zone: f.zone, amount: f.amount }).catch(() => undefined))?.id : draft
+    if (savable && !id) return undefined
     return navigate({ search: { step: next, draft: id ?? '', from: '' } })
+  }
+  const alone = () => {
+    set({ exclusive: true })
+    keep.mutate({ form: { ...form, exclusive: true }, saved, zone: f.zone, amount: f.amount })
+    body.current?.focus({ preventScroll: true }) // its button goes
   }
   const Fields = forms[at - 1]
   const preflight = usePreflight(at === last ? saved?.id : undefined, { codes: codesOf(form) })
@@ -120,8 +128,8 @@ function Wizard({ first, stored, offered }: Props) {
   const begins = form.begins === 'at' && when(form.start)
   return (
     <>
-      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={form.name.trim() || t.o.newCampaign} state={saved && <span className="state">{t.o.draft}</span>} lead={sentence(form)}>
-        {isDone(1) && isDone(2) && <Button variant="default" leftSection={<IconCode size={16} stroke={1.6} />} onClick={box.open}>{t.o.asCall}</Button>}
+      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={form.name.trim() || t.o.newCampaign} state={saved && <StateWord state="draft" />} lead={sentence(form)}>
+        {isDone(1) && isDone(2) && <Button variant="default" className="hide-s" leftSection={<IconCode size={16} stroke={1.6} />} onClick={box.open}>{t.o.asCall}</Button>}
       </PageHead>
       {again && !saved && <Note action={<Button variant="default" onClick={() => { unsaved.forget(); setForm(blank); setAgain(false) }}>{t.o.beginAnew}</Button>}>{t.o.offeredAgain}</Note>}
       {saved && <RequestsOf campaign={saved.id} />}
@@ -145,15 +153,16 @@ function Wizard({ first, stored, offered }: Props) {
         </nav>
         <form ref={body} tabIndex={-1} aria-labelledby="step" noValidate onSubmit={(e) => { e.preventDefault(); if (at < last) void go(at + 1) }}>
           {at === 1 && !saved && <Templates name={again ? '' : form.name} take={take} copy={(c) => { const there = formOf(c, f.zone, f.typed); take(copyForm(c, there, t.o.copyOf(there.name))) }} />}
-          {Fields ? <div className="fields"><Fields form={form} wrong={wrong} set={set} /></div> : <Preflight found={preflight} shared={form.kind === 'shared'} />}
+          {Fields ? <div className="fields"><Fields form={form} wrong={wrong} set={set} /></div> : <Preflight found={preflight} shared={form.kind === 'shared'} onAlone={alone} />}
           {keep.error && !wrong.name && <Failed error={keep.error} />}
+          {common.error && <Failed error={common.error} />}
           {begin.error && <Failed error={begin.error} />}
           <footer className="finish">
             {at > 1 && <Button variant="default" onClick={() => void go(at - 1)}>{t.o.back}</Button>}
             <span className="gap" />
-            {at < last && <Button type="submit" loading={keep.isPending}>{t.o.nextStep}</Button>}
+            {at < last && <Button type="submit" loading={keep.isPending || common.pending}>{t.o.nextStep}</Button>}
             {at === last && <Button variant="default" renderRoot={(props) => <Link to="/campaigns/$id" params={{ id: saved?.id ?? '' }} {...props} />}>{t.o.keepDraft}</Button>}
-            {at === last && <Button loading={begin.isPending} disabled={!saved} onClick={() => saved && begin.mutate({ form, id: saved.id })}>{begins ? t.o.startAt(begins) : t.o.startNow}</Button>}
+            {at === last && <Button loading={begin.isPending} disabled={!saved || keep.isPending || keep.isError} onClick={() => saved && begin.mutate({ form, id: saved.id })}>{begins ? t.o.startAt(begins) : t.o.startNow}</Button>}
           </footer>
         </form>
       </div>

@@ -15,6 +15,13 @@ export function useGoods(search = '') {
   return names
 }
 
+/** Whether the names of goods are still on their way. */
+export function useGoodsPending() {
+  const found = useQuery({ ...products.found(''), staleTime: 60_000 })
+  const sets = useQuery({ ...collections.all, staleTime: 60_000 })
+  return found.isPending || sets.isPending
+}
+
 /** The days of the week by their numbers in the API, from Monday on. */
 export function useWeekdays(): [string, string][] {
   const { locale } = useText()
