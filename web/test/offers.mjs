@@ -27,7 +27,7 @@ await test(async () => {
   await olga.getByRole('radio', { name: 'Everybody who meets' }).check()
   await olga.getByRole('textbox', { name: 'Orders from' }).fill('9,90')
   await olga.getByRole('button', { name: 'First orders only' }).click()
-  await olga.getByText(/for orders from .9\.90, for first orders/).first().waitFor()
+  await olga.getByText(/for orders from \S*9\.90, for first orders/).first().waitFor()
 
   // By keyboard alone: the last day counts whole, by the clocks of the shop.
   const ends = olga.getByRole('radiogroup', { name: 'When does it end?' })
@@ -143,7 +143,7 @@ await test(async () => {
   await olga.getByRole('heading', { name: /^HELLO/, level: 1 }).waitFor()
   const hello = await asks(olga, 'POST', '/v1/validations', { redeemables: [{ object: 'voucher', id: 'HELLO' }], customer: { source_id: 'new' }, order: { amount: 5000 } })
   expect(`HELLO gives ${JSON.stringify(hello)}`, hello.valid && hello.order.total_amount === 4500)
-  await olga.getByText(/^10% off, for orders from .50\.00, until 10 Oct 2031/).waitFor()
+  await olga.getByText(/^10% off, for orders from \S*50\.00, until 10 Oct 2031/).waitFor()
   const { expiration_date: end, limits } = await asks(olga, 'GET', '/v1/campaigns/HELLO')
   expect(`HELLO ends at ${end}, with ${JSON.stringify(limits)}`, end?.startsWith('2031-10-1') && limits[0].scope === 'per_customer_per_campaign')
 
