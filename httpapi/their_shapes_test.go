@@ -105,9 +105,12 @@ func TestACampaignByWhoseDefaults(t *testing.T) {
 	n.answers(post, "/v1/campaigns", large+`,"use_voucher_metadata_schema":false}`, `"use_voucher_metadata_schema":false`)
 }
 
-// Without this a SKU that nobody has changed says that it was.
-func TestANewSKUWasNotUpdated(t *testing.T) {
-	n := startShaped(t, "scrip")
-	n.answers(post, "/v1/products", `{"source_id":"pot","name":"Pot"}`, `!"updated_at"`)
-	n.answers(post, "/v1/products/pot/skus", `{"source_id":"pot-l","sku":"Large"}`, `!"updated_at"`)
+// Without this a SKU that nobody has changed tells a client of Voucherify that it was, or a program that was written for a
+// release misses the date.
+func TestANewSKUIsUpdatedByWhoseDefaults(t *testing.T) {
+	for defaults, want := range map[string]string{"scrip": `"updated_at"`, "voucherify": `!"updated_at"`} {
+		n := startShaped(t, defaults)
+		n.answers(post, "/v1/products", `{"source_id":"pot","name":"Pot"}`, `!"updated_at"`)
+		n.answers(post, "/v1/products/pot/skus", `{"source_id":"pot-l","sku":"Large"}`, want)
+	}
 }

@@ -282,7 +282,10 @@ func (e *Offers) RenderSKU(v catalog.View, d *catalog.Document) *wire.SKU {
 	}
 	out := &wire.SKU{ID: d.ID, SourceID: wire.Nullable(d.Key), SKU: wire.Nullable(g.SKU), Price: optPrice(g), Currency: wire.Nullable(g.Currency),
 		Attributes: MetadataOr(g.Attributes), ImageURL: wire.Nullable(g.ImageURL), Metadata: MetadataOr(g.Metadata),
-		CreatedAt: wire.Time(d.Created), UpdatedAt: ChangedAt(d), Object: wire.ObjectSKU}
+		CreatedAt: wire.Time(d.Created), UpdatedAt: wire.Time(d.Updated), Object: wire.ObjectSKU}
+	if DefaultsOf(v.Project(d.Project)).TheirShapes { // releases have always sent it
+		out.UpdatedAt = ChangedAt(d)
+	}
 	if parent := v.Document(d.Parent); parent != nil {
 		out.ProductID = parent.ID
 	}
