@@ -56,7 +56,7 @@
 //	requests.go          what a second person releases, and codes that are kept for files
 //	sold_cards.go        gift cards that orders and tills sell
 //	pins.go              the wait of a card after wrong PINs, and the PINs that a job has drawn
-//	liability.go         the gift cards that had money at a date
+//	liability.go         for accountants: the cards that had money at a date, what discounts and changed orders have cost
 //	branches.go          branches, tills, and their sums of a day
 //	catalog.go           products, collections, segments, categories, schemas
 //	loyalty_tiers.go     the tiers of loyalty programs

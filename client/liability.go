@@ -44,3 +44,16 @@ func (c *Client) OwedCardsCSV(ctx context.Context, q OwedCardsQuery, w io.Writer
 	}
 	return c.receive(ctx, reading("liability", "cards.csv").ask(v), w)
 }
+
+// DiscountCosts says what discounts have cost by campaign. from and to are the first day and the last, as 2027-01-31; without them, the last 30.
+func (c *Client) DiscountCosts(ctx context.Context, from, to string) (*wire.DiscountCosts, error) {
+	v := url.Values{}
+	set(v, "from", from)
+	set(v, "to", to)
+	return get[wire.DiscountCosts](ctx, c, reading("discount-costs").ask(v))
+}
+
+// OrderChanges lists when a redeemed order was changed, and what was due for that.
+func (c *Client) OrderChanges(ctx context.Context, order string) (*wire.List[wire.OrderChanged], error) {
+	return get[wire.List[wire.OrderChanged]](ctx, c, reading("orders", order, "changes"))
+}

@@ -22,3 +22,8 @@ func (c *Client) SendCard(ctx context.Context, order string, number int64, opts 
 func (c *Client) ActivateCard(ctx context.Context, code string, req *wire.CardActivation) (*wire.SoldCard, error) {
 	return send[wire.SoldCard](ctx, c, changing(http.MethodPost, nil, "vouchers", code, "activation"), req)
 }
+
+// ReplaceCard blocks a gift card that is lost, moves its money to a new one, and returns that. Asked again it returns the same card.
+func (c *Client) ReplaceCard(ctx context.Context, code string, req *wire.CardReplacement) (*wire.Voucher, error) {
+	return send[wire.Voucher](ctx, c, changing(http.MethodPost, nil, "vouchers", code, "replacement"), req)
+}

@@ -244,6 +244,27 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/SoldCard'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/vouchers/{code}/replacement:
+    post:
+      operationId: replaceCard
+      tags: [vouchers]
+      summary: Replace a lost gift card
+      description: 'An addition to the Voucherify API. Switches the card off, and moves its money to a new one with the same terms, which the answer is. Asked again it finishes what was begun, and answers with the same card.'
+      parameters:
+        - $ref: '#/components/parameters/Code'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CardReplacement'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Voucher'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/{code}/enable:
     post:
       operationId: enableVoucher
@@ -892,6 +913,22 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DaySums'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/discount-costs:
+    get:
+      operationId: getDiscountCosts
+      tags: [campaigns]
+      summary: What discounts have cost on some days, by campaign
+      description: 'An addition to the Voucherify API. Days are those of the project''s time zone, and at most 400.'
+      parameters:
+        - {name: from, in: query, schema: {type: string, format: date}, description: 'The first day; without it, 29 before the last.'}
+        - {name: to, in: query, schema: {type: string, format: date}, description: 'The last day; without it, today.'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DiscountCosts'}
         default: {$ref: '#/components/responses/Error'}
   /v1/liability/cards:
     get:
@@ -3272,6 +3309,20 @@ paths:
               schema: {$ref: '#/components/schemas/OrderCalculated'}
         default: {$ref: '#/components/responses/Error'}
   /v1/orders/{orderId}/changes:
+    get:
+      operationId: listOrderChanges
+      tags: [orders]
+      summary: When a redeemed order was changed, and what was due for that
+      description: 'An addition to the Voucherify API. From the first change to the newest.'
+      parameters:
+        - $ref: '#/components/parameters/OrderId'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OrderChangedList'}
+        default: {$ref: '#/components/responses/Error'}
     post:
       operationId: changeOrder
       tags: [orders]
@@ -8557,6 +8608,7 @@ components:
         currency: {type: string, pattern: '^[A-Z]{3}$', description: 'An addition to the Voucherify API. That of the card. Another one is refused.'}
         source_id: {type: string, maxLength: 255, description: 'Names this change of the card: a second request with it within a day is answered with the first, whatever its Idempotency-Key.'}
         reason: {type: string}
+        goodwill: {type: boolean, description: 'An addition to the Voucherify API. What is added is given away, to make up for something. What support adds always is.'}
     BalanceResponse:
       description: 'BalanceResponse is its answer. total and balance are both what the card holds afterwards.'
       type: object
@@ -10077,6 +10129,76 @@ components:
         birthday: {type: [string, 'null']}
         address: {oneOf: [{$ref: '#/components/schemas/Address'}, {type: 'null'}]}
         metadata: {type: [object, 'null']}
+        issued_sold: {type: integer, minimum: 0}
+        added_sold: {type: integer, minimum: 0}
+        added_goodwill: {type: integer, minimum: 0}
+        added_replaced: {type: integer, minimum: 0}
+        removed_canceled: {type: integer, minimum: 0}
+        removed_replaced: {type: integer, minimum: 0}
+    DiscountCosts:
+      description: 'What discounts have taken off orders on some days, in minor units. What came back counts on the day on which it did.'
+      type: object
+      required: [object, from, to, time_zone, currency, data, total, as_of]
+      properties:
+        object: {type: string, enum: [discount_costs]}
+        from: {type: string, format: date}
+        to: {type: string, format: date}
+        time_zone: {type: string}
+        currency: {type: string}
+        data: {type: array, items: {$ref: '#/components/schemas/CampaignCost'}, description: 'The dearest first. A last row without a campaign has codes that belong to none, and campaigns that were deleted.'}
+        total: {$ref: '#/components/schemas/DiscountSums'}
+        as_of: {type: string, format: date-time}
+    CampaignCost:
+      description: 'What the discounts of one campaign have cost.'
+      type: object
+      required: [discount_amount, discount_returned_amount, cost_amount]
+      properties:
+        campaign_id: {type: string}
+        campaign: {type: string}
+        discount_amount: {type: integer}
+        discount_returned_amount: {type: integer}
+        cost_amount: {type: integer}
+    DiscountSums:
+      description: 'cost_amount is discount_amount less discount_returned_amount.'
+      type: object
+      required: [discount_amount, discount_returned_amount, cost_amount]
+      properties:
+        discount_amount: {type: integer}
+        discount_returned_amount: {type: integer}
+        cost_amount: {type: integer}
+    OrderChanged:
+      description: 'A change of a redeemed order. The amounts are those of the answer to it.'
+      type: object
+      required: [date, redemption_id, difference_due, credits_due, object]
+      properties:
+        date: {type: string, format: date-time}
+        redemption_id: {type: string, description: 'What the order has redeemed anew.'}
+        difference_due: {type: integer}
+        credits_due: {type: integer}
+        object: {type: string, enum: [order_change]}
+    OrderChangedList:
+      description: One page of a list.
+      type: object
+      required: [object, data_ref, data, total, has_more]
+      properties:
+        object: {type: string, const: list}
+        data_ref: {type: string, const: data}
+        data: {type: array, items: {$ref: '#/components/schemas/OrderChanged'}}
+        total: {type: integer, minimum: 0}
+        has_more: {type: boolean}
+    CardReplacement:
+      description: 'CardReplacement is the body of POST /v1/vouchers/{code}/replacement.'
+      type: object
+      properties:
+        reason: {type: string, maxLength: 500, description: 'It stands in the ledgers of both cards.'}
+    EventWhy:
+      description: 'Why something happened to a code. Only its timeline has it, for who may read the ledger or the redemptions.'
+      type: object
+      properties:
+        reason: {type: string}
+        cause: {type: string, enum: [SALE, SALE_CANCELED, GOODWILL, REPLACEMENT]}
+        order_id: {type: string}
+        other_voucher_id: {type: string}
     Transaction:
       description: 'Transaction is an entry of a card''s ledger. Their amounts sum up to the balance.'
       type: object
@@ -10105,6 +10227,8 @@ components:
         earning_rule: {$ref: '#/components/schemas/IDRef', description: 'The rule by which an order earned points.'}
         branch: {type: string, description: 'An addition to the Voucherify API, on the page of a customer. The name of the branch in which the card has paid.'}
         reward: {type: string, description: 'An addition to the Voucherify API, on the page of a customer. The name of what points have bought.'}
+        cause: {type: string, enum: [SALE, SALE_CANCELED, GOODWILL, REPLACEMENT], description: 'An addition to the Voucherify API. Why the money on a gift card was changed, where that is known.'}
+        other_voucher: {$ref: '#/components/schemas/IDRef'}
     TransactionBalance:
       description: 'TransactionBalance is the change and what stood after it, in minor units or points.'
       type: object
@@ -11404,6 +11528,7 @@ components:
         data: {$ref: '#/components/schemas/EventData'}
         cursor: {type: string, minLength: 1, description: 'Cursor resumes GET /v1/events and GET /v1/events/stream right behind this event.'}
         created_at: {type: string, format: date-time}
+        why: {$ref: '#/components/schemas/EventWhy'}
     TestEventSend:
       description: 'TestEventSend is the body of POST /v1/events/test.'
       type: object
@@ -12680,12 +12805,18 @@ components:
         currency: {type: string}
         opening: {type: integer}
         issued: {type: integer, minimum: 0, description: 'On new cards: created, generated or imported.'}
-        added: {type: integer, minimum: 0, description: 'By hand.'}
-        removed: {type: integer, minimum: 0, description: 'By hand.'}
+        added: {type: integer, minimum: 0, description: 'To cards that were there, but not by rollbacks.'}
+        removed: {type: integer, minimum: 0, description: 'From them, but not by redemptions.'}
         redeemed: {type: integer, minimum: 0}
         refunded: {type: integer, minimum: 0, description: 'Given back by rollbacks.'}
         deleted: {type: integer, minimum: 0, description: 'Left on cards that were deleted, alone or with their campaign.'}
         closing: {type: integer}
+        issued_sold: {type: integer, minimum: 0, description: 'The part of issued that orders have paid for.'}
+        added_sold: {type: integer, minimum: 0, description: 'The part of added that orders have paid for, as on blank cards.'}
+        added_goodwill: {type: integer, minimum: 0, description: 'The part of added that was given as goodwill.'}
+        added_replaced: {type: integer, minimum: 0, description: 'The part of added that came from lost cards.'}
+        removed_canceled: {type: integer, minimum: 0, description: 'The part of removed that orders do not pay for any more.'}
+        removed_replaced: {type: integer, minimum: 0, description: 'The part of removed that went to the cards that replace lost ones.'}
     OriginLiability:
       description: 'OriginLiability is what is owed on the cards of one currency whose money came from one origin. issued on cards that were brought along is what they held when they came: an opening balance, and no sale.'
       type: object

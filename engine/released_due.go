@@ -24,6 +24,12 @@ func (e *Engine) CardPage(ctx context.Context, name, languages string) (html str
 	return e.due.CardPage(ctx, name, languages)
 }
 
+// ReplaceCard blocks a gift card, moves its money to a new one with the same terms, and returns that. For a card that is replaced and empty
+// it returns the same one again. Money that has come to it since, as by a refund, goes to a further card.
+func (e *Engine) ReplaceCard(ctx context.Context, c Call, ref string, req *wire.CardReplacement) (*wire.Voucher, error) {
+	return e.due.ReplaceCard(ctx, c, ref, req)
+}
+
 // SendCard delivers a gift card that an order has sold now, or once more: to the address that its line has by now, and by an
 // event. number counts the cards of the order from 1.
 func (e *Engine) SendCard(ctx context.Context, c Call, order, number string) (*wire.SoldCard, error) {

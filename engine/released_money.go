@@ -21,6 +21,16 @@ func (e *Engine) OwedCardsCSV(ctx context.Context, c Call, q OwedCardsQuery, w i
 	return e.offers.OwedCardsCSV(ctx, c, q, w)
 }
 
+// DiscountCosts says what discounts have cost on some days, by campaign. It has everything that was acknowledged before the call.
+func (e *Engine) DiscountCosts(ctx context.Context, c Call, q ReportQuery) (*wire.DiscountCosts, error) {
+	return e.offers.DiscountCosts(ctx, c, q)
+}
+
+// OrderChanges lists when a redeemed order was changed, and what was due for that, from the first change to the newest.
+func (e *Engine) OrderChanges(ctx context.Context, c Call, order string) (*wire.List[wire.OrderChanged], error) {
+	return e.offers.OrderChanges(ctx, c, order)
+}
+
 // PutBranch changes the branch that ref names. Without ref it creates one, or changes the one with that source id.
 func (e *Engine) PutBranch(ctx context.Context, c Call, ref string, req *wire.BranchPut) (*wire.Branch, error) {
 	return e.offers.PutBranch(ctx, c, ref, req)

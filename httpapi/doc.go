@@ -66,7 +66,7 @@
 //	import_answers.go    what a project remembers of the answers about its lists
 //	due.go               gift cards that are sold, automations, and their pages
 //	pins.go              the wait of a card after wrong PINs, and the PINs that a job has drawn
-//	liability.go         the gift cards that had money at a date, and who sees their codes
+//	liability.go         for accountants: the cards that had money at a date, what discounts and changed orders have cost
 //	branches.go          branches, tills, and their sums of a day
 //	publications.go      codes that are given to customers; a customer's wallet
 //	loyalties.go         loyalty programs and their members

@@ -14,6 +14,7 @@ type dueKeeper interface {
 	SoldCards(ctx context.Context, c engine.Call, order string) (*wire.List[wire.SoldCard], error)
 	SendCard(ctx context.Context, c engine.Call, order, number string) (*wire.SoldCard, error)
 	ActivateCard(ctx context.Context, c engine.Call, code string, req *wire.CardActivation) (*wire.SoldCard, error)
+	ReplaceCard(ctx context.Context, c engine.Call, code string, req *wire.CardReplacement) (*wire.Voucher, error)
 	CardPage(ctx context.Context, name, languages string) (html string, err error)
 	Automations(ctx context.Context, c engine.Call) (*wire.Automations, error)
 	UpdateAutomations(ctx context.Context, c engine.Call, req *wire.AutomationsUpdate) (*wire.Automations, error)
@@ -26,6 +27,7 @@ func dueRoutes() []route {
 		{method: get, path: "/v1/orders/{orderId}/gift-cards", name: "orders.gift_cards", access: accessRead, area: staff.Codes, body: bodyNone, handle: listSoldCards},
 		{method: post, path: "/v1/orders/{orderId}/gift-cards/{cardNumber}/send", name: "orders.send_gift_card", access: accessChange, area: staff.HandOut, body: bodyNone, handle: sendCard},
 		{method: post, path: "/v1/vouchers/{code}/activation", name: "vouchers.activate", access: accessChange, area: staff.Redeem, body: bodyJSON, handle: activateCard},
+		{method: post, path: "/v1/vouchers/{code}/replacement", name: "vouchers.replace", access: accessChange, area: staff.Balances, body: bodyJSON, handle: replaceCard},
 		{method: get, path: "/gift-cards/{pageId}", name: "gift_cards.page", access: accessPublic, body: bodyNone, handle: getCardPage},
 
 		{method: get, path: "/v1/automations", name: "automations.get", access: accessRead, area: staff.Offers, body: bodyNone, handle: getAutomations},
@@ -57,6 +59,9 @@ func sendCard(x *exchange) error {
 
 // activateCard is POST /v1/vouchers/{code}/activation.
 func activateCard(x *exchange) error { return putOne(x, x.server.engine.ActivateCard) }
+
+// replaceCard is POST /v1/vouchers/{code}/replacement.
+func replaceCard(x *exchange) error { return putOne(x, x.server.engine.ReplaceCard) }
 
 // getCardPage is GET /gift-cards/{pageId}: a card to print. Browsers open it without a key, so the id is signed.
 func getCardPage(x *exchange) error {

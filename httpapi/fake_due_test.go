@@ -36,3 +36,7 @@ func (f *fake) UpdateAutomations(_ context.Context, c engine.Call, req *wire.Aut
 func (f *fake) StopPage(_ context.Context, name, _ string, stops bool) (string, error) {
 	return "<!doctype html>", f.saw(engine.Call{}, "StopPage", name, stops)
 }
+
+func (f *fake) ReplaceCard(_ context.Context, c engine.Call, code string, req *wire.CardReplacement) (*wire.Voucher, error) {
+	return new(wire.Voucher), f.saw(c, "ReplaceCard", code, req.Reason)
+}

@@ -21,3 +21,11 @@ func (f *fake) OwedCardsCSV(_ context.Context, c engine.Call, q engine.OwedCards
 	_, err := io.WriteString(w, "Code,Owed\n")
 	return err
 }
+
+func (f *fake) DiscountCosts(_ context.Context, c engine.Call, q engine.ReportQuery) (*wire.DiscountCosts, error) {
+	return new(wire.DiscountCosts), f.saw(c, "DiscountCosts", q.From, q.To)
+}
+
+func (f *fake) OrderChanges(_ context.Context, c engine.Call, order string) (*wire.List[wire.OrderChanged], error) {
+	return &wire.List[wire.OrderChanged]{DataRef: wire.ListData}, f.saw(c, "OrderChanges", order)
+}

@@ -16,12 +16,16 @@ type owedKeeper interface {
 	OwedCards(ctx context.Context, c engine.Call, q engine.OwedCardsQuery) (*wire.OwedCards, error)
 	// OwedCardsCSV writes the cards to w as it reads them.
 	OwedCardsCSV(ctx context.Context, c engine.Call, q engine.OwedCardsQuery, w io.Writer) error
+	DiscountCosts(ctx context.Context, c engine.Call, q engine.ReportQuery) (*wire.DiscountCosts, error)
+	OrderChanges(ctx context.Context, c engine.Call, order string) (*wire.List[wire.OrderChanged], error)
 }
 
 func owedRoutes() []route {
 	return []route{
 		{method: get, path: "/v1/liability/cards", name: "liability.cards", access: accessRead, area: staff.Liability, body: bodyNone, handle: listOwedCards},
 		{method: get, path: "/v1/liability/cards.csv", name: "liability.export", access: accessRead, area: staff.Liability, body: bodyNone, handle: exportOwedCards},
+		{method: get, path: "/v1/discount-costs", name: "discount_costs", access: accessRead, area: staff.Offers, body: bodyNone, handle: getDiscountCosts},
+		{method: get, path: "/v1/orders/{orderId}/changes", name: "orders.changes", access: accessRead, area: staff.Redemptions, body: bodyNone, handle: listOrderChanges},
 	}
 }
 
@@ -60,5 +64,22 @@ func exportOwedCards(x *exchange) error {
 	x.http.Response.Header.Set(fasthttp.HeaderContentDisposition, `attachment; filename="gift-cards.csv"`)
 	return x.startDownload(contentCSV, func(st *stream, w io.Writer) error {
 		return st.server.engine.OwedCardsCSV(st.ctx, st.call, find, sheet(w))
+	})
+}
+
+// getDiscountCosts is GET /v1/discount-costs.
+func getDiscountCosts(x *exchange) error {
+	q := x.query()
+	return found(x, q, engine.ReportQuery{From: q.text("from"), To: q.text("to")}, x.server.engine.DiscountCosts)
+}
+
+// listOrderChanges is GET /v1/orders/{orderId}/changes.
+func listOrderChanges(x *exchange) error {
+	order, err := x.idParam()
+	if err != nil {
+		return err
+	}
+	return wholeList(x, x.query(), func() (*wire.List[wire.OrderChanged], error) {
+		return x.server.engine.OrderChanges(x.ctx, x.call, order)
 	})
 }

@@ -18,6 +18,10 @@ type Transfer struct {
 	FromOrdinal uint32
 	// Free is how many points the card shall have that nobody has reserved. The other card gives what it can of that.
 	Free int64
+	// Replaces: both are gift cards, and this one takes the place of the other, which is switched off. All its money moves that
+	// nobody has reserved, so that too happens once. Details go into both entries, and have only tags below TagOtherCard.
+	Replaces bool
+	Details  []byte
 }
 
 func (r *Transfer) fields(c *coder) *coder {
@@ -25,6 +29,11 @@ func (r *Transfer) fields(c *coder) *coder {
 	c.u16(&r.FromSlot)
 	c.varint(&r.Free)
 	c.check(r.FromSlot < coupon.Slots && coupon.CheckAmount(r.Free) == nil, "points that move")
+	if c.more(r.Replaces) {
+		c.bits(&r.Replaces)
+		c.bytes(&r.Details, coupon.TailBytesMax/2)
+		c.check(r.Replaces, "kind of a transfer")
+	}
 	return c
 }
 
@@ -41,6 +50,16 @@ func (v *CodeView) Spare(now int64) int64 {
 
 // IsTransfer reports one of the two changes of balances that a Transfer leaves.
 func (r *Record) IsTransfer() bool { return r.Kind == KindBalance && HasField(r.Details, TagOtherCard) }
+
+// OtherCard is the card that what has moved came from or went to.
+func (r *Record) OtherCard() (at CodePlace, ok bool) {
+	b := DetailOf(r.Details, TagOtherCard)
+	if r.Kind != KindBalance || len(b) != 4 {
+		return at, false
+	}
+	at.Slot, at.Ordinal = unpackPlace(binary.LittleEndian.Uint32(b))
+	return at, true
+}
 
 // applyTransfer leaves an entry in the ledger of each card. What ends first moves first, and keeps its end.
 func (s *Shard) applyTransfer(h *Header, body []byte, r *Reply) error {
@@ -70,15 +89,9 @@ func (s *Shard) applyTransfer(h *Header, body []byte, r *Reply) error {
 	}
 	to.ReservedBalance = s.reservations.credits[packPlace(to.Slot, to.Ordinal)]
 	from.ReservedBalance = s.reservations.credits[packPlace(from.Slot, from.Ordinal)]
-	points := min(q.Free-(to.Balance-to.ReservedBalance), from.Spare(s.now), coupon.AmountMax-to.Issued)
-	switch {
-	case to.Deleted || to.Project != q.Project || !to.InPoints():
-		r.Outcome = coupon.NotFound
-		return nil
-	case !s.ofOneMember(&to, &from):
-		r.Outcome = coupon.NotTheHolder
-		return nil
-	case points <= 0:
+	amount, outcome := s.moving(&q, &to, &from)
+	switch r.Outcome = outcome; {
+	case amount <= 0:
 		return nil
 	case s.spent(2 * recordRoom):
 		r.Outcome = coupon.CapacityExceeded
@@ -86,11 +99,31 @@ func (s *Shard) applyTransfer(h *Header, body []byte, r *Reply) error {
 	}
 	// ---- nothing refuses below this line ----
 	s.noteEnded(h, fromRow, &from)
-	left, moved := from.lots.take(points, 0)
-	s.transferred(h, fromRow, &from, left, -points, appendLots(otherCard(&to), moved))
+	left, moved := from.lots.take(amount, 0)
+	s.transferred(h, fromRow, &from, left, -amount, appendLots(appendOtherCard(q.Details, &to), moved))
 	s.noteEnded(h, toRow, &to)
-	r.fill(s.transferred(h, toRow, &to, to.lots.and(moved), points, appendLots(otherCard(&from), moved)))
+	r.fill(s.transferred(h, toRow, &to, to.lots.and(moved), amount, appendLots(appendOtherCard(q.Details, &from), moved)))
 	return nil
+}
+
+// moving is how much a transfer moves, or why it moves nothing.
+func (s *Shard) moving(q *Transfer, to, from *CodeView) (int64, coupon.Outcome) {
+	room := coupon.AmountMax - to.Issued
+	switch {
+	case to.Deleted || to.Project != q.Project || !to.IsGift || to.InPoints() == q.Replaces:
+		return 0, coupon.NotFound
+	case !q.Replaces && !s.ofOneMember(to, from):
+		return 0, coupon.NotTheHolder
+	case !q.Replaces:
+		return min(q.Free-(to.Balance-to.ReservedBalance), from.Spare(s.now), room), coupon.OK
+	case from.Deleted || from.Project != q.Project || !from.IsGift || from.ID == to.ID:
+		return 0, coupon.NotFound
+	case from.Currency != to.Currency:
+		return 0, coupon.CurrencyMismatch
+	case !from.Disabled:
+		return 0, coupon.LookAgain
+	}
+	return min(from.Balance-from.ReservedBalance, room), coupon.OK
 }
 
 // ofOneMember reports two cards of one program that one customer holds.
@@ -99,15 +132,15 @@ func (s *Shard) ofOneMember(a, b *CodeView) bool {
 		s.lead(a.Holder) == s.lead(b.Holder)
 }
 
-func otherCard(v *CodeView) []byte {
-	return AppendDetail(nil, TagOtherCard, binary.LittleEndian.AppendUint32(nil, packPlace(v.Slot, v.Ordinal)))
+func appendOtherCard(details []byte, v *CodeView) []byte {
+	return AppendDetail(details[:len(details):len(details)], TagOtherCard, binary.LittleEndian.AppendUint32(nil, packPlace(v.Slot, v.Ordinal)))
 }
 
 // transferred changes one of the two cards, which v shows as it was, and writes its record. The stripe is held.
-func (s *Shard) transferred(h *Header, row codeRow, v *CodeView, all lots, points int64, details []byte) *Record {
+func (s *Shard) transferred(h *Header, row codeRow, v *CodeView, all lots, amount int64, details []byte) *Record {
 	extra := s.ownExtra(v.Slot, v.Ordinal, row)
-	extra.put(extraBalance, v.Balance+points)
-	extra.put(extraIssued, v.Issued+points)
+	extra.put(extraBalance, v.Balance+amount)
+	extra.put(extraIssued, v.Issued+amount)
 	extra.put(extraUpdated, s.now)
 	if len(all) > 0 || len(v.lots) > 0 {
 		s.setLots(v.Slot, v.Ordinal, row, all)
@@ -115,11 +148,11 @@ func (s *Shard) transferred(h *Header, row codeRow, v *CodeView, all lots, point
 	s.touch(v.Slot, tableCodes, v.Ordinal, row)
 	row.bump()
 	rec := s.byItself(h, v, KindBalance)
-	rec.Actor, rec.Gift, rec.Balance, rec.Details = h.Actor, points, v.Balance+points, details
+	rec.Actor, rec.Gift, rec.Balance, rec.Details = h.Actor, amount, v.Balance+amount, details
 	s.commit(v.Slot, rec)
 	s.countCampaign(v.Campaign, func(c *campaignState) {
-		count(&c.creditsIn, max(points, 0))
-		count(&c.creditsOut, max(-points, 0))
+		count(&c.creditsIn, max(amount, 0))
+		count(&c.creditsOut, max(-amount, 0))
 	})
 	return rec
 }

@@ -27,7 +27,7 @@ func TestPointsMoveBetweenCardsOfOneMember(t *testing.T) {
 	f := func(from string, free int64, want coupon.Outcome, has, left int64) {
 		t.Helper()
 		to, other := w.look("CARD").View, w.look(from).View
-		r := w.apply(AppendTransfer(w.header(KindTransfer, to.Slot, ""), &Transfer{1, to.Ordinal, other.Slot, other.Ordinal, free}))
+		r := w.apply(AppendTransfer(w.header(KindTransfer, to.Slot, ""), &Transfer{1, to.Ordinal, other.Slot, other.Ordinal, free, false, nil}))
 		if a, b := w.look("CARD").View.Balance, w.look(from).View.Balance; r.Outcome != want || a != has || b != left {
 			t.Errorf("%v, the cards have %d and %d", r.Outcome, a, b)
 		}
@@ -41,6 +41,35 @@ func TestPointsMoveBetweenCardsOfOneMember(t *testing.T) {
 	f("HERS", 150, coupon.OK, 150, 50)
 	w = w.restored()
 	f("HERS", 500, coupon.OK, 200, 0)
+}
+
+// Without it the money of a lost card moves twice, into another currency, or while who has found the card can still spend it.
+func TestMoneyMovesToTheCardThatReplacesAnother(t *testing.T) {
+	w := newWorld(t)
+	card := func(code string, more SpecMask, amount int64, currency uint16) {
+		t.Helper()
+		if r := w.create(code, 0, Spec{Mask: SpecGift | more, Gift: amount, Currency: currency}); r.Outcome != coupon.OK {
+			t.Fatalf("%s: %+v", code, r)
+		}
+	}
+	card("NEW", 0, 0, 978)
+	card("LOST", SpecDisabled, 100, 978)
+	card("OPEN", 0, 100, 978)
+	card("DOLLARS", SpecDisabled, 100, 840)
+	f := func(from string, want coupon.Outcome, has, left int64) {
+		t.Helper()
+		to, other := w.look("NEW").View, w.look(from).View
+		r := w.apply(AppendTransfer(w.header(KindTransfer, to.Slot, ""), &Transfer{1, to.Ordinal, other.Slot, other.Ordinal, 0, true, nil}))
+		if a, b := w.look("NEW").View.Balance, w.look(from).View.Balance; r.Outcome != want || a != has || b != left {
+			t.Errorf("%v, the cards have %d and %d", r.Outcome, a, b)
+		}
+	}
+	f("OPEN", coupon.LookAgain, 0, 100)
+	f("DOLLARS", coupon.CurrencyMismatch, 0, 100)
+	f("NEW", coupon.NotFound, 0, 0)
+	f("LOST", coupon.OK, 100, 0)
+	w = w.restored()
+	f("LOST", coupon.OK, 100, 0)
 }
 
 func (w *world) newCustomer(name string) coupon.ID {

@@ -42,7 +42,7 @@ const (
 	KindReplace       Kind = 27 // an order redeems anew, in the place of what it has redeemed
 	KindPast          Kind = 28 // a redemption from before the shop moved here; its record is a KindRedeem
 	KindMessage       Kind = 29 // a command that came from a queue, with what it is known by
-	KindTransfer      Kind = 30 // points move between two cards of one customer; its records are two KindBalance
+	KindTransfer      Kind = 30 // points move between two cards of one customer, or money to a card that replaces another; its records are two KindBalance
 	KindTryPIN        Kind = 31 // somebody gives the PIN of a card
 	KindTakeOver      Kind = 32 // a session gets what other sessions of its customer have reserved
 )

@@ -43,7 +43,7 @@
 //	apply_pin.go              whether a PIN is right; how long a card waits after wrong ones
 //	apply_campaign.go         what a shard knows of a campaign, and its counters; fences
 //	apply_pending.go          points that come later
-//	apply_transfer.go         moves points between two cards of one customer
+//	apply_transfer.go         moves points between two cards of one customer, and money to a card that replaces another
 //	apply_expire.go           writes down that points have come or ended
 //	apply_customer.go         creates, changes and merges customers
 //	apply_forget.go           erases a customer
@@ -78,6 +78,7 @@
 //	record_sale.go            by which name the records of one order are found
 //	record_earned.go          why an order changed the points of a card
 //	record_cards.go           the gift cards that an order has sold
+//	record_cause.go           why the money on a gift card was changed
 //	record_deed.go            what the server has done since it was due
 //	record_spot.go            in which branch and at which till something was done
 //	record_referred.go        who has brought a customer

@@ -78,12 +78,13 @@ func formatCommands() []*command {
 		&command{formatHeader(KindPast), &Order{Project: 2, Currency: 978, Amount: 1000, Anchor: 1, Parts: []Part{
 			{Slot: 0x123, Ordinal: 1, Gift: 500, GiftMax: 500, Details: AppendPast(details, 1_700_000_000_000)}}, Details: details}},
 		&command{formatHeader(KindMessage), &Message{Project: 2, Answer: details}},
-		&command{formatHeader(KindTransfer), &Transfer{1, 2, 0x124, 3, 250}},
+		&command{formatHeader(KindTransfer), &Transfer{1, 2, 0x124, 3, 250, false, nil}},
 		&command{formatHeader(KindTryPIN), &TryPIN{1, 2, coupon.PIN{Hash: 3, Salt: 4}}},
 		&command{formatHeader(KindUpdate), &Update{Ordinal: 1, Project: 2, Set: Spec{PIN: coupon.PIN{Hash: 3, Salt: 4}}, Details: details}},
 		&command{formatHeader(KindUpdate), &Update{Ordinal: 1, Project: 2, Details: details, DropsPIN: true, EndsPINWait: true}},
 		&command{formatHeader(KindTakeOver), &TakeOver{2, 1, 3, source, full.Holder}},
-		&command{formatHeader(KindOrder), &Order{Project: 1, Session: source, ReserveUntil: 5_000, Paying: true, Parts: []Part{{Slot: 0x123, Details: details}}, Details: details}})
+		&command{formatHeader(KindOrder), &Order{Project: 1, Session: source, ReserveUntil: 5_000, Paying: true, Parts: []Part{{Slot: 0x123, Details: details}}, Details: details}},
+		&command{formatHeader(KindTransfer), &Transfer{1, 2, 0x124, 3, 0, true, details}})
 }
 
 func formatOrder(customer coupon.ID, creation *Customer, details []byte) *command {

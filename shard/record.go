@@ -292,7 +292,7 @@ const (
 	TagTakenBefore   Tag = 44 // of a redemption on an order: what earlier requests had taken off it, a uvarint
 	TagMessage       Tag = 53 // of a message that was refused: the id that its sender gave it
 	TagCommand       Tag = 54 // and what it asked for
-	TagOtherCard     Tag = 60 // of a balance change: the place of the card that the points came from or went to, see IsTransfer
+	TagOtherCard     Tag = 60 // of a balance change: the place of the card that it came from or went to, see IsTransfer
 	TagFormer        Tag = 51 // of what a list brought back after a restore, and of its rollbacks: the ids from before, see Former
 	TagCards         Tag = 55 // of a sale: the gift cards that the order has sold, see SoldCard
 	TagAdded         Tag = 63 // of a redemption of one code alone: what the free units cost that it has put into the order, a uvarint
@@ -300,6 +300,7 @@ const (
 	TagCardsBack     Tag = 64 // of a return: the sold gift cards that end by it, see CardsBack
 	TagCameBack      Tag = 65 // of a sale: the numbers of its cards that returns have ended, a byte each
 	TagSpot          Tag = 70 // of what was redeemed, given back or sold in a branch: see Spot
+	TagCause         Tag = 75 // of a balance change: why the money has moved, see Cause
 )
 
 // The details are the variable end of a record: fields of one tag byte, a length and

@@ -20,6 +20,9 @@ type Deed struct {
 	Text string
 }
 
+// DeedCardSold is the Event of a deed that sells a gift card.
+const DeedCardSold = "gift_card.sold"
+
 // DeedTextBytesMax is enough for the text of an error.
 const DeedTextBytesMax = 500
 

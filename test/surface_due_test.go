@@ -58,6 +58,10 @@ func tellSoldCards(s *surface) {
 	if s.ok(err); plastic.Gift.Balance.Value != 2500 {
 		s.Errorf("the card has %+v", plastic.Gift)
 	}
+	next, err := s.c.ReplaceCard(s.ctx, "PLASTIC", &wire.CardReplacement{Reason: "lost"})
+	if s.ok(err); next.ID == plastic.ID || next.Gift.Balance.Value != 2500 {
+		s.Errorf("it is replaced by %+v", next)
+	}
 
 	// The order gets a card of a campaign that has no code left, in place of the first.
 	for _, made := range [][2]string{

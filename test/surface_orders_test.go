@@ -26,6 +26,12 @@ func tellOrders(s *surface) {
 	if changed.DifferenceDue.Value != 250 || changed.CreditsDue.Value != 0 || changed.Order.TotalAmount != 850 {
 		s.Errorf("the order with a cup: %+v", changed)
 	}
+	if all, err := s.c.OrderChanges(s.ctx, red.Order.ID); err != nil || len(all.Data) != 1 || all.Data[0].DifferenceDue != 250 {
+		s.Errorf("the changes of the order: %+v, %v", all, err)
+	}
+	if costs, err := s.c.DiscountCosts(s.ctx, "", ""); err != nil || len(costs.Data) == 0 || costs.Total.DiscountAmount == 0 {
+		s.Errorf("what discounts have cost: %+v, %v", costs, err)
+	}
 	if first, err := s.c.Redemption(s.ctx, red.ID); err != nil || first.Redemption.ReplacedBy != changed.Redemptions[0].ID {
 		s.Errorf("the redemption that was replaced: %+v, %v", first, err)
 	}

@@ -12,11 +12,14 @@ import (
 // coupon.AmountMax.
 type Moved struct {
 	Issued   int64 // with new cards: created, generated, imported
-	Added    int64 // by hand
-	Removed  int64 // by hand
+	Added    int64 // to cards that were there
+	Removed  int64 // from them
 	Redeemed int64
 	Refunded int64 // given back by rollbacks
 	Deleted  int64 // what was on cards that were deleted, alone or with their campaign
+
+	// Parts of the first three, by their causes.
+	IssuedSold, AddedSold, AddedGoodwill, AddedReplaced, RemovedCanceled, RemovedReplaced int64
 }
 
 // Owed is what the cards hold after all that.
@@ -24,8 +27,9 @@ func (m *Moved) Owed() int64 {
 	return m.Issued + m.Added - m.Removed - m.Redeemed + m.Refunded - m.Deleted
 }
 
-func (m *Moved) list() [6]*int64 {
-	return [...]*int64{&m.Issued, &m.Added, &m.Removed, &m.Redeemed, &m.Refunded, &m.Deleted}
+func (m *Moved) list() [12]*int64 {
+	return [...]*int64{&m.Issued, &m.Added, &m.Removed, &m.Redeemed, &m.Refunded, &m.Deleted,
+		&m.IssuedSold, &m.AddedSold, &m.AddedGoodwill, &m.AddedReplaced, &m.RemovedCanceled, &m.RemovedReplaced}
 }
 
 // add adds o so many times: -1 takes it away.
@@ -110,11 +114,15 @@ func (f *flow) appendTo(dst []byte) []byte {
 		s := &f.steps[i]
 		dst = binary.AppendUvarint(dst, uint64(s.stamp-last))
 		last = s.stamp
-		mask := len(dst) // one bit for each sum that is not zero
-		dst = append(dst, 0)
+		mask := uint64(0) // one bit for each sum that is not zero
 		for bit, v := range s.list() {
 			if *v != 0 {
-				dst[mask] |= 1 << bit
+				mask |= 1 << bit
+			}
+		}
+		dst = binary.AppendUvarint(dst, mask)
+		for _, v := range s.list() {
+			if *v != 0 {
 				dst = binary.AppendUvarint(dst, uint64(*v))
 			}
 		}

@@ -35,6 +35,8 @@ func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
 		return true, p.returnedCards(rec)
 	case shard.KindHappening:
 		return true, p.happening(rec)
+	case shard.KindMessage:
+		return true, p.cardSold(rec)
 	}
 	return true, nil // a kind that no list shows
 }

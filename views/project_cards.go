@@ -2,9 +2,11 @@ package views
 
 import (
 	"encoding/binary"
+	"fmt"
 
 	"github.com/cockroachdb/pebble/v2"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -70,7 +72,7 @@ func (p *projector) cardMoved(rec *shard.Record) error {
 	case shard.KindRedeem:
 		m.Redeemed = rec.Gift
 	case shard.KindBalance, shard.KindExpire:
-		m.Added, m.Removed = max(rec.Gift, 0), max(-rec.Gift, 0)
+		m = balanceChanged(rec)
 	case shard.KindRollback:
 		gone, err := p.cardIsGone(rec, of)
 		if err != nil {
@@ -81,6 +83,36 @@ func (p *projector) cardMoved(rec *shard.Record) error {
 		}
 	}
 	return p.move(rec, of, m)
+}
+
+// balanceChanged is what a change of a balance has moved, and why.
+func balanceChanged(rec *shard.Record) Moved {
+	m := Moved{Added: max(rec.Gift, 0), Removed: max(-rec.Gift, 0)}
+	switch cause, _ := rec.Cause(); cause {
+	case shard.CauseSale:
+		m.AddedSold = m.Added
+	case shard.CauseSaleEnded:
+		m.RemovedCanceled = m.Removed
+	case shard.CauseGoodwill:
+		m.AddedGoodwill = m.Added
+	case shard.CauseReplacement:
+		m.AddedReplaced, m.RemovedReplaced = m.Added, m.Removed
+	case shard.CauseUnsaid:
+	}
+	return m
+}
+
+// cardSold follows the deed by which an order has made a new card. The record of the card, which has the same instant, does not say why
+// it was made.
+func (p *projector) cardSold(rec *shard.Record) error {
+	if deed, ok := rec.Deed(); !ok || deed.Event != shard.DeedCardSold || len(deed.Code) > 0 || rec.Ref == (coupon.ID{}) {
+		return nil
+	}
+	var made shard.Record
+	if !p.src.Event(rec.Ref, &made) {
+		return fmt.Errorf("views: record %d sells a card that the journal does not have", rec.Seq)
+	}
+	return p.move(&made, p.fundOf(&made), Moved{IssuedSold: made.Gift})
 }
 
 // cardsIssued follows a chunk of cards. Where the record does not say what they were

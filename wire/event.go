@@ -87,10 +87,21 @@ type Event struct {
 	// By is who made the change; absent where that was not kept yet.
 	By   *Actor    `json:"by,omitempty"`
 	Data EventData `json:"data"`
+	// Why is there in the timeline of a code alone.
+	Why *EventWhy `json:"why,omitempty"`
 	// Cursor resumes GET /v1/events and GET /v1/events/stream right behind this
 	// event.
 	Cursor    string `json:"cursor"`
 	CreatedAt Time   `json:"created_at"`
+}
+
+// EventWhy says why something happened to a code. People write reasons, so no webhook and no queue gets them.
+type EventWhy struct {
+	Reason string `json:"reason,omitempty"`
+	// Cause, OrderID and OtherVoucherID are those of the entry in the ledger.
+	Cause          string `json:"cause,omitempty"`
+	OrderID        string `json:"order_id,omitempty"`
+	OtherVoucherID string `json:"other_voucher_id,omitempty"`
 }
 
 // Actor is who made a change.

@@ -26,7 +26,7 @@ type CurrencyLiability struct {
 	Opening  int64  `json:"opening"`
 	// Issued came with new cards: created, generated or imported.
 	Issued int64 `json:"issued"`
-	// Added and Removed were changed by hand.
+	// Added and Removed were changed on cards that were there, but not by redemptions and rollbacks.
 	Added    int64 `json:"added"`
 	Removed  int64 `json:"removed"`
 	Redeemed int64 `json:"redeemed"`
@@ -35,6 +35,15 @@ type CurrencyLiability struct {
 	// Deleted was left on cards that were deleted, alone or with their campaign.
 	Deleted int64 `json:"deleted"`
 	Closing int64 `json:"closing"`
+
+	// The others are parts of Issued, Added and Removed, by their causes. Orders have paid for IssuedSold and AddedSold, and do not pay for
+	// RemovedCanceled any more. What is replaced has moved from lost cards to new ones.
+	IssuedSold      int64 `json:"issued_sold,omitempty"`
+	AddedSold       int64 `json:"added_sold,omitempty"`
+	AddedGoodwill   int64 `json:"added_goodwill,omitempty"`
+	AddedReplaced   int64 `json:"added_replaced,omitempty"`
+	RemovedCanceled int64 `json:"removed_canceled,omitempty"`
+	RemovedReplaced int64 `json:"removed_replaced,omitempty"`
 }
 
 // OriginLiability is what is owed on cards whose money came from one origin. What was issued on
@@ -61,6 +70,12 @@ func (l *Liability) Add(o *OriginLiability) {
 	sum.Refunded += o.Refunded
 	sum.Deleted += o.Deleted
 	sum.Closing += o.Closing
+	sum.IssuedSold += o.IssuedSold
+	sum.AddedSold += o.AddedSold
+	sum.AddedGoodwill += o.AddedGoodwill
+	sum.AddedReplaced += o.AddedReplaced
+	sum.RemovedCanceled += o.RemovedCanceled
+	sum.RemovedReplaced += o.RemovedReplaced
 }
 
 // OwedCards is the answer of GET /v1/liability/cards: a page of the gift cards that had money at an instant. A page may

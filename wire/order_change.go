@@ -16,3 +16,12 @@ type OrderChange struct {
 	Dry           bool       `json:"dry,omitempty"`  // as in RedeemRequest
 	Sold          bool       `json:"sold,omitempty"` // as in RedeemRequest
 }
+
+// OrderChanged is an entry of GET /v1/orders/{id}/changes. The amounts are those of the answer to the change.
+type OrderChanged struct {
+	Date          Time   `json:"date"`
+	RedemptionID  string `json:"redemption_id"` // what the order has redeemed anew
+	DifferenceDue int64  `json:"difference_due"`
+	CreditsDue    int64  `json:"credits_due"`
+	Object        string `json:"object"` // order_change
+}

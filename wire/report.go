@@ -62,3 +62,31 @@ func (s *ReportSums) Add(o *ReportSums) {
 	s.OrderAmount += o.OrderAmount
 	s.OrderReturned += o.OrderReturned
 }
+
+// DiscountCosts is the answer of GET /v1/discount-costs: what discounts have taken off orders on some days, by the clocks of the project.
+type DiscountCosts struct {
+	Object   string `json:"object"` // discount_costs
+	From     string `json:"from"`   // the first day
+	To       string `json:"to"`     // the last one
+	TimeZone string `json:"time_zone"`
+	Currency string `json:"currency"`
+	// Data has the campaigns that have cost something or got something back, the dearest first. A last row without a campaign has codes
+	// that belong to none, and campaigns that were deleted. The rows sum up to Total.
+	Data  []CampaignCost `json:"data"`
+	Total DiscountSums   `json:"total"`
+	AsOf  Time           `json:"as_of"`
+}
+
+// CampaignCost is what the discounts of one campaign have cost.
+type CampaignCost struct {
+	CampaignID string `json:"campaign_id,omitempty"`
+	Campaign   string `json:"campaign,omitempty"`
+	DiscountSums
+}
+
+// DiscountSums are as in ReportSums. Cost is the first less the second.
+type DiscountSums struct {
+	DiscountAmount   int64 `json:"discount_amount"`
+	DiscountReturned int64 `json:"discount_returned_amount"`
+	Cost             int64 `json:"cost_amount"`
+}

@@ -15,6 +15,14 @@ const (
 	PointsExpired    = "POINTS_EXPIRATION"
 )
 
+// Causes of entries in the ledger of a gift card. Ours.
+const (
+	CauseSale         = "SALE"          // an order pays for the card
+	CauseSaleCanceled = "SALE_CANCELED" // it does not any more
+	CauseGoodwill     = "GOODWILL"
+	CauseReplacement  = "REPLACEMENT" // the money has moved from a lost card to a new one
+)
+
 // Types of balances.
 const (
 	BalanceGift    = "gift_voucher"
@@ -49,6 +57,9 @@ type TransactionDetails struct {
 	// Branch and Reward are ours, on a customer's page: the names of where a card has paid, and of what points have bought.
 	Branch string `json:"branch,omitempty"`
 	Reward string `json:"reward,omitempty"`
+	// Cause and OtherVoucher are ours. The second is the card that the amount came from or went to.
+	Cause        string `json:"cause,omitempty"`
+	OtherVoucher *IDRef `json:"other_voucher,omitempty"`
 }
 
 // TransactionBalance is the change and what stood after it, in minor units or points.

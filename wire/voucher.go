@@ -260,6 +260,13 @@ type BalanceChange struct {
 	// the first, whatever its Idempotency-Key.
 	SourceID string `json:"source_id,omitempty" max:"255"`
 	Reason   string `json:"reason,omitempty"`
+	// Goodwill is ours: what is added is given away, to make up for something. What support adds always is.
+	Goodwill bool `json:"goodwill,omitempty"`
+}
+
+// CardReplacement is the body of POST /v1/vouchers/{code}/replacement: a gift card is lost. Ours.
+type CardReplacement struct {
+	Reason string `json:"reason,omitempty" max:"500"`
 }
 
 // BalanceResponse is its answer. Total and Balance are both what the card holds

@@ -176,7 +176,7 @@ func (e *Due) EndCards(ctx context.Context, o *offers.ShopOrder) (err error) {
 
 // turn does the next turn of a card. One that can never be done is a deed, too, and the last of the card.
 func (p *project) turn(ctx context.Context, k *card) error {
-	code, err := p.codeOf(k)
+	code, err := p.moneyOf(k)
 	switch {
 	case err != nil:
 		return err
@@ -251,7 +251,7 @@ func (e *Due) SpentOfCards(o *offers.ShopOrder, cards []shard.SoldCard, which []
 		if err := p.readDeeds(k); err != nil {
 			return 0, err
 		}
-		code, err := p.codeOf(k)
+		code, err := p.moneyOf(k)
 		switch {
 		case err != nil:
 			return 0, err
@@ -289,8 +289,8 @@ func (p *project) move(ctx context.Context, k *card, deed *shard.Deed, amount in
 		return p.note(ctx, k.name(k.turns), deed)
 	}
 	return p.change(k.name(k.turns), deed, shard.KindBalance, func(c core.Call) error {
-		_, err := p.offers.ChangeBalance(ctx, c, p.offers.VoucherID(deed.Code[0].Slot, deed.Code[0].Ordinal),
-			&wire.BalanceChange{Amount: wire.Some(amount), Reason: "order " + p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID) + " " + why})
+		_, err := p.offers.ChangeSoldBalance(ctx, c, p.offers.VoucherID(deed.Code[0].Slot, deed.Code[0].Ordinal),
+			&wire.BalanceChange{Amount: wire.Some(amount), Reason: "order " + p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID) + " " + why}, k.order.ID)
 		return err
 	})
 }

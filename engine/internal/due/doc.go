@@ -28,6 +28,7 @@
 //	cards_read.go      the cards of an order; sends one again
 //	cards_page.go      what the mail and the page of a card say
 //	cards_activate.go  a card of plastic that is sold at a till
+//	cards_replace.go   a lost card is blocked, and its money moves to a new one
 //
 // Automations:
 //

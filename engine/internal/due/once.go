@@ -29,9 +29,12 @@ func (p *project) find(name string) (*done, error) {
 }
 
 // change does a deed for which find has found nothing. do makes the change by the call that it gets, with a command of the kind.
+// With a nil deed nobody is told of more than that change.
 func (p *project) change(name string, deed *shard.Deed, kind shard.Kind, do func(c core.Call) error) error {
 	c, m := p.call, p.core.OwnMessage(p.ordinal, name)
-	m.By, m.Answer = kind, shard.AppendDeed(nil, deed)
+	if m.By = kind; deed != nil {
+		m.Answer = shard.AppendDeed(nil, deed)
+	}
 	c.Key = fmt.Sprintf("\x00due %016x%016x", m.Key.Hi, m.Key.Lo) // no header has such a key
 	core.Proof(&c.Caller).Message = m
 	return do(c)

@@ -22,15 +22,21 @@ func (e *Offers) ChangeBalance(ctx context.Context, c core.Call, ref string, req
 
 // ChangeBalanceUntil is ChangeBalance with the end of points that are added.
 func (e *Offers) ChangeBalanceUntil(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, ends *wire.PointsChange) (*wire.BalanceResponse, error) {
+	return e.changeBalance(ctx, c, ref, req, ends, coupon.ID{})
+}
+
+// ChangeSoldBalance is ChangeBalance for what an order puts on a card that it sells, or takes off when it does not pay for it any more.
+func (e *Offers) ChangeSoldBalance(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, order coupon.ID) (*wire.BalanceResponse, error) {
+	return e.changeBalance(ctx, c, ref, req, new(wire.PointsChange), order)
+}
+
+func (e *Offers) changeBalance(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, ends *wire.PointsChange, soldBy coupon.ID) (*wire.BalanceResponse, error) {
 	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
 	}
-	amount, ok := req.Amount.Get()
-	if !ok || amount == 0 {
-		return nil, core.Field(&c, wire.KeyInvalidAddBalanceParams, "amount", "is required and must not be 0")
-	}
-	if amount < -coupon.AmountMax || amount > coupon.AmountMax {
-		return nil, core.Field(&c, wire.KeyInvalidAddBalanceParams, "amount", "is outside what an amount may be")
+	amount := req.Amount.Value
+	if err := checkBalanceChange(&c, req); err != nil {
+		return nil, err
 	}
 	whole := binary.LittleEndian.AppendUint64(nil, uint64(amount))
 	if ends.ExpirationDate != 0 {
@@ -52,6 +58,10 @@ func (e *Offers) ChangeBalanceUntil(ctx context.Context, c core.Call, ref string
 	if err := e.mayChangeBalance(&c, l, req); err != nil {
 		return nil, err
 	}
+	cause, err := e.causeOf(ctx, &c, &l.View, req, soldBy)
+	if err != nil {
+		return nil, err
+	}
 	back, err := e.Above.Goodwill(ctx, &c, &l.View, amount, req.Reason, id)
 	if err != nil {
 		return nil, err
@@ -65,7 +75,7 @@ func (e *Offers) ChangeBalanceUntil(ctx context.Context, c core.Call, ref string
 	q.Details = shard.AppendDetail(q.Details, shard.TagReason, []byte(req.Reason))
 	q.Details = shard.AppendDetail(q.Details, shard.TagSource, []byte(req.SourceID))
 	e.core.BeginAudit(ctx)
-	q.Details = withFormer(&c, e.appendActor(q.Details, &c))
+	q.Details = shard.AppendCause(withFormer(&c, e.appendActor(q.Details, &c)), cause, soldBy)
 	reply, err := e.ProposeChange(ctx, &c, r.Group, nil, func(index uint64) []byte {
 		return shard.AppendBalance(e.core.Command(&c, shard.KindBalance, l.View.Slot, id, index), &q)
 	})
@@ -86,6 +96,18 @@ func (e *Offers) ChangeBalanceUntil(ctx context.Context, c core.Call, ref string
 		}
 	}
 	return out, err
+}
+
+func checkBalanceChange(c *core.Call, req *wire.BalanceChange) error {
+	switch amount := req.Amount.Or(0); {
+	case amount == 0:
+		return core.Field(c, wire.KeyInvalidAddBalanceParams, "amount", "is required and must not be 0")
+	case amount < -coupon.AmountMax || amount > coupon.AmountMax:
+		return core.Field(c, wire.KeyInvalidAddBalanceParams, "amount", "is outside what an amount may be")
+	case amount < 0 && req.Goodwill:
+		return core.Field(c, wire.KeyInvalidAddBalanceParams, "amount", "must be at least 1")
+	}
+	return nil
 }
 
 // mayChangeBalance refuses a code that is no card, another currency, and what needs a second person.
@@ -186,7 +208,7 @@ func (e *Offers) TransactionOf(g *core.ShardGroup, rec *shard.Record) (wire.Tran
 		Reason: wire.Nullable(shard.DetailOf(rec.Details, shard.TagReason)), CreatedAt: wire.Time(rec.Stamp),
 	}
 	operation := "MANUAL"
-	if rec.IsTransfer() {
+	if e.nameCause(rec, &out.Details); rec.IsTransfer() && out.Details.Cause == "" {
 		operation, out.Reason = "AUTOMATIC", "moved between the cards of one customer"
 	}
 	switch {

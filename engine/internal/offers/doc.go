@@ -112,6 +112,10 @@
 //	balance.go                money or points that are put on a card or taken off by hand
 //	coins.go                  a warning for amounts that no coin pays
 //	transactions.go           the ledger of a card, and of all cards of a campaign
+//	balance_cause.go          why the money on a card was changed: a sale, its end, goodwill
+//	card_successor.go         the card that replaces a lost one, and the step that moves the money
+//	timeline.go               all that happened to a code, and why
+//	order_changes.go          when an order was changed, and what was due
 //	liability.go              what is owed on gift cards at a date
 //	liability_cards.go        the same by card, as a list and as a file
 //	branch.go                 branches and tills; branch_day.go their sums of a day
@@ -140,6 +144,7 @@
 //	promotion_stack.go        several tiers under one id
 //	preflight.go              tries a campaign before it starts; preflight_cost.go the most that it can cost
 //	report.go                 a campaign by day
+//	report_costs.go           what discounts have cost on some days, by campaign
 //	overview.go               how all campaigns are going, and in which order; overview_week.go this week beside the last one
 //	overview_progress.go      when a campaign needs somebody, and when its budget runs out
 //	live.go                   a campaign as it goes, by second; live_nodes.go how fast and on which nodes

@@ -70,6 +70,9 @@ func (r *Redemption) explainCode(p *part) wire.ExplainedRedeemable {
 		if checks[i].Outcome == coupon.CurrencyMismatch && checks[i].Refuses {
 			one.Actual = r.currencies(p)
 		}
+		if checks[i].Outcome == coupon.RedemptionRules && p.elsewhere {
+			one.Name, one.Wanted = "branch", r.whereItHolds(p.campaign)
+		}
 		if i >= own {
 			l := p.limits[i-own]
 			if l.Most == boundless {

@@ -60,7 +60,9 @@ func (e *Offers) Liability(ctx context.Context, c core.Call, q LiabilityQuery) (
 		}
 		out.Add(&wire.OriginLiability{Origin: originNames[l.Origin], CurrencyLiability: wire.CurrencyLiability{
 			Currency: coupon.Currency(l.Currency).String(), Opening: l.Opening, Issued: l.Issued, Added: l.Added, Removed: l.Removed,
-			Redeemed: l.Redeemed, Refunded: l.Refunded, Deleted: l.Deleted, Closing: l.Closing}})
+			Redeemed: l.Redeemed, Refunded: l.Refunded, Deleted: l.Deleted, Closing: l.Closing,
+			IssuedSold: l.IssuedSold, AddedSold: l.AddedSold, AddedGoodwill: l.AddedGoodwill, AddedReplaced: l.AddedReplaced,
+			RemovedCanceled: l.RemovedCanceled, RemovedReplaced: l.RemovedReplaced}})
 	}
 	return out, nil
 }

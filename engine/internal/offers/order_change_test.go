@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -192,4 +193,43 @@ func TestASecondRequestLeavesTheFreeGiftInTheOrder(t *testing.T) {
 	f("3 11200 5940")
 	w.due("1000 0", "1", cartOf("1", 6000, 1000))
 	f("3 8200 6940")
+}
+
+// Without it the timeline of a code shows what it took off first and another amount that went back, nobody finds the reason of a rollback,
+// and the costs of a month differ from what was given.
+func TestAChangeIsInTheTimelineAndInTheCosts(t *testing.T) {
+	w := newWorld(t, 1)
+	w.Campaign(`{"name":"Autumn","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}}`)
+	w.Add("Autumn", "TEN", `{}`)
+	w.Create("ALONE", `{"discount":{"type":"AMOUNT","amount_off":70}}`)
+	w.mustRedeem(naming("ALONE"), cartOf("2", 5000))
+	w.mustRedeem(naming("TEN"), cartOf("1", 5000, 5000))
+	changed, err := w.changeOrder("1", cartOf("1", 5000))
+	w.OK(err)
+	is := func(what string, got any, want string) {
+		t.Helper()
+		if fmt.Sprint(got) != want {
+			t.Errorf("%s: %v, want %s", what, got, want)
+		}
+	}
+	costs, err := w.Offers.DiscountCosts(t.Context(), w.Call, offers.ReportQuery{})
+	w.OK(err)
+	is("costs", []any{costs.Data[0].Campaign, costs.Data[0].Cost, costs.Data[1].Campaign, costs.Data[1].Cost, costs.Total.Cost}, "[Autumn 500  70 570]")
+	before, err := w.Offers.DiscountCosts(t.Context(), w.Call, offers.ReportQuery{From: "2026-12-01", To: "2026-12-31"})
+	w.OK(err)
+	is("costs of a month before", before.Data, "[]")
+	changes, err := w.Offers.OrderChanges(t.Context(), w.Call, "1")
+	w.OK(err)
+	is("changes", []int64{changes.Total, changes.Data[0].DifferenceDue}, "[1 -4500]")
+
+	_, err = w.Offers.Rollback(t.Context(), w.Call, changed.Redemptions[0].ID, &wire.RollbackRequest{Reason: "cancelled"})
+	w.OK(err)
+	life, err := w.Offers.Timeline(t.Context(), w.Call, "TEN", offers.Page{Limit: 10})
+	w.OK(err)
+	var steps []string
+	for _, e := range life.Data {
+		steps = append(steps, fmt.Sprint(e.Type, " ", e.Data.Amount.Value))
+	}
+	is("the timeline", steps[:3], "[redemption.rollback.succeeded 500 order.updated 500 redemption.succeeded 1000]")
+	is("the reason", life.Data[0].Why.Reason, "cancelled")
 }

@@ -98,19 +98,6 @@ func (e *Offers) VoucherRedemptions(ctx context.Context, c core.Call, code strin
 	return out, nil
 }
 
-// Timeline lists everything that happened to a code.
-func (e *Offers) Timeline(ctx context.Context, c core.Call, code string, p Page) (*wire.List[wire.Event], error) {
-	out, _, err := listOfCode(ctx, e, &c, code, views.Timeline, p, ShapeOf[wire.Event]("event", wire.ListData), func(g *core.ShardGroup, rec *shard.Record) (*wire.Event, error) {
-		ev, ok := e.EventOf(&c, g, rec)
-		if !ok {
-			return nil, nil
-		}
-		ev.Cursor = e.cursorAfter(g, rec)
-		return &ev, nil
-	})
-	return out, err
-}
-
 // listOfCode lists records of one code, linearizably: the view has first to see
 // what was acknowledged before the call, so the answer needs no AsOf. It returns
 // the code as it was found.

@@ -30,6 +30,11 @@ func (e *Offers) EventOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (w
 	if !ok {
 		return wire.Event{}, false
 	}
+	return e.eventAs(c, g, rec, kind)
+}
+
+// eventAs renders a record as an event of a type; false where its project is gone.
+func (e *Offers) eventAs(c *core.Call, g *core.ShardGroup, rec *shard.Record, kind string) (wire.Event, bool) {
 	v := e.core.Catalog.View()
 	p := v.Project(rec.Project)
 	if p == nil {

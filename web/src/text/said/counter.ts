@@ -1,5 +1,9 @@
 // What the server says at the till, to support and on the customers' page.
 export const counter: Record<string, string> = {
+  'There is no money on the card, so nothing has to be replaced': 'Auf der Karte ist kein Geld, also ist nichts zu ersetzen',
+  'A card is replaced by who may change both codes and balances': 'Eine Karte ersetzt, wer Codes und Guthaben ändern darf',
+  'A data directory with several logs moves no money between cards. A restore makes one log of them': 'Ein Datenverzeichnis mit mehreren Logs bucht kein Geld zwischen Karten um. Eine Wiederherstellung macht ein Log daraus',
+  'Only a gift card can be replaced': 'Nur eine Geschenkkarte lässt sich ersetzen',
   // Why a code does not go.
   'The credits are in {}, the voucher in {}': 'Das Guthaben ist in {1}, der Code in {2}',
   'The order is in {}, and the campaign counts what cards pay in {}': 'Die Bestellung ist in {1}, und die Kampagne zählt in {2}, was Karten zahlen',

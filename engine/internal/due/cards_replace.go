@@ -1,0 +1,169 @@
+package due
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A lost card is replaced in three steps: it is switched off, an empty card is made by a deed, and one command moves the money. After each
+// step all the money is on one of the two, and each may be done again. So who asks again, after whatever crash, goes on where the last one stopped.
+
+// successor is a card that was made to replace another.
+type successor struct {
+	*shard.CodeView
+	made int64
+}
+
+// isEmpty reports one that still waits for its money.
+func (s *successor) isEmpty() bool { return s.Updated == 0 && s.Issued == 0 }
+
+// ReplaceCard blocks a gift card, moves its money to a new one with the same terms, and returns that. For a card that is replaced and empty
+// it returns the same one again. Money that has come to it since, as by a refund, goes to a further card.
+func (e *Due) ReplaceCard(ctx context.Context, c core.Call, ref string, req *wire.CardReplacement) (*wire.Voucher, error) {
+	if err := e.mayReplace(ctx, &c); err != nil {
+		return nil, err
+	}
+	c.Key = "" // the steps need none, and an old receipt must not stand for a card that was switched on again
+	p := e.project(c.Caller.Project)
+	p.call = c // the ledgers say who has asked
+	lost, all, err := p.lostCard(ctx, ref)
+	if err != nil {
+		return nil, err
+	}
+	var next *successor
+	if n := len(all); n > 0 && !p.offers.Gone(all[n-1].CodeView) && (all[n-1].isEmpty() || lost.Balance == 0) {
+		next = &all[n-1]
+	}
+	if next == nil && lost.Balance == 0 {
+		return nil, core.Fail(&c, wire.KeyInvalidVoucher, "There is no money on the card, so nothing has to be replaced")
+	}
+	if err := p.block(ctx, lost); err != nil {
+		return nil, err
+	}
+	var pin *string
+	if next == nil {
+		if next, pin, err = p.makeSuccessor(ctx, lost, len(all)); err != nil {
+			return nil, err
+		}
+	}
+	if lost.Balance > 0 {
+		if err := p.offers.MoveMoney(ctx, &c, lost, next.CodeView, req.Reason); err != nil {
+			return nil, err
+		}
+	}
+	out, err := p.offers.Voucher(ctx, c, p.offers.VoucherID(next.Slot, next.Ordinal))
+	if err != nil {
+		return nil, err
+	}
+	out.PIN = pin
+	return out, nil
+}
+
+// mayReplace refuses before anything is changed.
+func (e *Due) mayReplace(ctx context.Context, c *core.Call) error {
+	if err := e.offers.MayEdit(ctx, c); err != nil {
+		return err
+	}
+	if !c.Caller.May(staff.Balances, staff.Change) || !c.Caller.May(staff.Codes, staff.Change) {
+		return core.Fail(c, wire.KeyForbidden, "A card is replaced by who may change both codes and balances")
+	}
+	if len(e.core.Shards) > 1 {
+		return core.Fail(c, wire.KeyNotSupported, "A data directory with several logs moves no money between cards. A restore makes one log of them")
+	}
+	if err := e.core.VersionFor(ctx, shard.TransferVersion); err != nil {
+		return core.Replication(c, err)
+	}
+	return e.offers.KnowsMessages(ctx, c)
+}
+
+// lostCard reads a gift card and its successors. The card is read last: if somebody else has just moved its money, it is seen to be empty.
+func (p *project) lostCard(ctx context.Context, ref string) (*shard.CodeView, []successor, error) {
+	_, l, err := p.offers.FindCode(ctx, &p.call, ref)
+	if err != nil {
+		return nil, nil, err
+	}
+	if !l.View.IsGift || l.View.InPoints() {
+		return nil, nil, core.Fail(&p.call, wire.KeyInvalidVoucher, "Only a gift card can be replaced")
+	}
+	all, err := p.successorsOf(&l.View)
+	if err != nil {
+		return nil, nil, offers.OrNil(&p.call, err)
+	}
+	if _, l, err = p.offers.FindCode(ctx, &p.call, ref); err != nil {
+		return nil, nil, err
+	}
+	return &l.View, all, nil
+}
+
+// block switches a card off, and frees what checkouts have reserved of it.
+func (p *project) block(ctx context.Context, card *shard.CodeView) error {
+	if !card.Disabled {
+		if _, err := p.offers.SetVoucherEnabled(ctx, p.call, p.offers.VoucherID(card.Slot, card.Ordinal), false); err != nil {
+			return err
+		}
+	}
+	return p.offers.ReleaseCard(ctx, &p.call, card)
+}
+
+// makeSuccessor makes the card with a number among those that replace one. pin is nil for a card without one.
+func (p *project) makeSuccessor(ctx context.Context, lost *shard.CodeView, number int) (next *successor, pin *string, err error) {
+	var made *wire.Voucher
+	err = p.change(p.successorName(lost, number), nil, shard.KindCreate, func(c core.Call) (err error) {
+		made, err = p.offers.CreateVoucher(ctx, c, "", p.offers.EmptyCopyOf(lost))
+		return err
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+	_, l, err := p.offers.FindCode(ctx, &p.call, made.ID)
+	if err != nil {
+		return nil, nil, err
+	}
+	return &successor{CodeView: &l.View}, made.PIN, nil
+}
+
+func (p *project) successorName(lost *shard.CodeView, number int) string {
+	return fmt.Sprintf("successor %d of %s", number, p.offers.VoucherID(lost.Slot, lost.Ordinal))
+}
+
+// successorsOf reads the cards that were made to replace one, from the first to the newest.
+func (p *project) successorsOf(lost *shard.CodeView) (all []successor, err error) {
+	for {
+		d, err := p.find(p.successorName(lost, len(all)))
+		if d == nil {
+			return all, err
+		}
+		code, err := p.offers.CodeOfDeed(&d.rec, &d.Deed)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, successor{code, d.rec.Stamp})
+	}
+}
+
+// moneyOf is the code that has the money of a sold card by now, as if all that was spent of it had been spent there. Without it a buyer
+// would keep a card that was replaced, though her order is cancelled. Its page and its mail go on showing the first code: who has found
+// those must not learn the new one.
+func (p *project) moneyOf(k *card) (*shard.CodeView, error) {
+	code, err := p.codeOf(k)
+	for err == nil && code.Found {
+		var all []successor
+		if all, err = p.successorsOf(code); err != nil {
+			break
+		}
+		i := slices.IndexFunc(all, func(s successor) bool { return s.made >= k.first.rec.Stamp && s.Found && !s.isEmpty() })
+		if i < 0 {
+			break
+		}
+		all[i].Issued += code.Issued - code.Balance
+		code = all[i].CodeView
+	}
+	return code, err
+}

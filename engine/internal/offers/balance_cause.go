@@ -1,0 +1,50 @@
+package offers
+
+import (
+	"context"
+	"errors"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// causeOf is why a request changes the money on a card. While a cluster has older nodes it stays unsaid: the money moves all the same.
+func (e *Offers) causeOf(ctx context.Context, c *core.Call, card *shard.CodeView, req *wire.BalanceChange, soldBy coupon.ID) (shard.Cause, error) {
+	var cause shard.Cause
+	switch role, adds := c.Caller.Staff, req.Amount.Value > 0; {
+	case card.InPoints():
+		return shard.CauseUnsaid, nil
+	case soldBy != coupon.ID{} && adds:
+		cause = shard.CauseSale
+	case soldBy != coupon.ID{}:
+		cause = shard.CauseSaleEnded
+	case adds && (req.Goodwill || role != 0 && !role.May(staff.Balances, staff.Change)):
+		cause = shard.CauseGoodwill
+	default:
+		return shard.CauseUnsaid, nil
+	}
+	switch err := e.core.VersionFor(ctx, shard.CauseVersion); {
+	case errors.Is(err, core.ErrOlderNodes):
+		return shard.CauseUnsaid, nil
+	case err != nil:
+		return shard.CauseUnsaid, core.Replication(c, err)
+	}
+	return cause, nil
+}
+
+var causeNames = map[shard.Cause]string{shard.CauseSale: wire.CauseSale, shard.CauseSaleEnded: wire.CauseSaleCanceled,
+	shard.CauseGoodwill: wire.CauseGoodwill, shard.CauseReplacement: wire.CauseReplacement}
+
+// nameCause says in an entry of a ledger why its money has moved.
+func (e *Offers) nameCause(rec *shard.Record, d *wire.TransactionDetails) {
+	cause, order := rec.Cause()
+	if d.Cause = causeNames[cause]; order != (coupon.ID{}) {
+		d.Order = &wire.OrderRef{ID: e.core.Secret.FormatID(coupon.PrefixOrder, order)}
+	}
+	if other, ok := rec.OtherCard(); ok {
+		d.OtherVoucher = &wire.IDRef{ID: e.VoucherID(other.Slot, other.Ordinal)}
+	}
+}

@@ -1,0 +1,67 @@
+package offers
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// What due/cards_replace.go needs of codes: an empty card with the terms of a lost one, and the step that moves the money.
+
+// EmptyCopyOf asks for a card without money that may be spent wherever and by whomever this one may.
+func (e *Offers) EmptyCopyOf(card *shard.CodeView) *wire.VoucherCreate {
+	v := e.core.Catalog.View()
+	p, shown := v.Project(card.Project), e.showVoucher(v, card)
+	w := &wire.VoucherCreate{Type: wire.VoucherGift, CampaignID: shown.CampaignID, DrawPIN: shown.HasPIN,
+		Gift:     &wire.Gift{Amount: wire.Some[int64](0), Currency: coupon.Currency(card.Currency).String(), Origin: originNames[card.Mask.Origin()]},
+		Category: string(card.Category), AdditionalInfo: string(card.Info), Metadata: card.Metadata,
+		HolderOnly: wire.Some(card.Mask&shard.SpecHolderOnly != 0)}
+	if card.From != shard.AlwaysFrom {
+		w.StartDate = wire.Time(card.From)
+	}
+	if card.Until != shard.AlwaysUntil {
+		w.ExpirationDate = wire.Time(card.Until)
+	}
+	if w.Redemption.Quantity = wire.Cleared[int64](); card.Limit != shard.Unlimited {
+		w.Redemption.Quantity = wire.Some(max(1, card.Limit-card.Used))
+	}
+	if card.PerCustomer != 0 {
+		w.Redemption.PerCustomer = wire.Some(card.PerCustomer)
+	}
+	if shown.HolderID != "" && e.FindCustomer(p, shown.HolderID, new(shard.CustomerView)) { // she may have been erased
+		w.HolderID = shown.HolderID
+	}
+	if d := e.TermsOf(v, p, card.Code); d != nil {
+		if own, ok := e.terms.of(d); ok {
+			if own.Rule != "" {
+				w.ValidationRules = []string{own.Rule}
+			}
+			if own.schedule != nil {
+				w.Schedule = shown.Schedule
+			}
+		}
+	}
+	return w
+}
+
+// MoveMoney moves all that is on a card which is switched off to another one, in one step. Asked again it finds nothing to move.
+func (e *Offers) MoveMoney(ctx context.Context, c *core.Call, from, to *shard.CodeView, reason string) error {
+	e.core.BeginAudit(ctx)
+	q := shard.Transfer{Project: to.Project, Ordinal: to.Ordinal, FromSlot: from.Slot, FromOrdinal: from.Ordinal, Replaces: true,
+		Details: e.appendActor(shard.AppendDetail(nil, shard.TagReason, []byte(reason)), c)}
+	reply, err := e.ProposeChange(ctx, c, e.core.ShardOf(to.Slot), nil, func(index uint64) []byte {
+		return shard.AppendTransfer(e.core.Command(c, shard.KindTransfer, to.Slot, core.Identity{}, index), &q)
+	})
+	switch {
+	case err != nil:
+		return err
+	case reply.Outcome == coupon.LookAgain: // somebody has switched it on
+		return core.ChangedMeanwhile(c)
+	case reply.Outcome != coupon.OK:
+		return core.Refused(c, reply.Outcome, "")
+	}
+	return nil
+}
