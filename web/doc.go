@@ -25,7 +25,7 @@
 //	                  translation.ts takes those of a language that a shop has added
 //	code-state.ts     whether a code works now; gives.ts what it gives
 //	formats.ts        amounts and dates; zone.ts, days.ts by whose clocks
-//	csv.ts            files for spreadsheets
+//	csv.ts            files for spreadsheets; sheet.ts those in the reader's language
 //
 // The folders of the console, in src/pages, whose other files are a page each:
 //
@@ -35,7 +35,7 @@
 //	rules             validation rules; conditions.ts has what can be asked
 //	products          products and collections
 //	segments          groups of customers; filter.ts has what can be asked of them
-//	service           for support: customers, orders, redemptions, gift cards, goodwill, the search
+//	service           for support and finance: customers, orders, redemptions, gift cards, goodwill, costs, the search
 //	jobs              imports, exports, changes of many codes
 //	requests          what waits for a second person: shown.tsx names a request, facts.tsx says what it does
 //	branches          branches, tills and the sums of a day

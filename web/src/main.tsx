@@ -56,6 +56,7 @@ const routes = top.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/customers/$id', component: lazyRouteComponent(() => import('./pages/service/customer'), 'Customer') }),
     createRoute({ getParentRoute: () => inside, path: '/gift-cards', component: lazyRouteComponent(() => import('./pages/service/gift-cards'), 'GiftCards'), validateSearch: texts('from', 'until', 'campaign') }),
     createRoute({ getParentRoute: () => inside, path: '/branches', component: lazyRouteComponent(() => import('./pages/branches/branches'), 'Branches'), validateSearch: texts('day') }),
+    createRoute({ getParentRoute: () => inside, path: '/discounts', component: lazyRouteComponent(() => import('./pages/service/discounts'), 'Discounts'), validateSearch: texts('from', 'until') }),
     createRoute({ getParentRoute: () => inside, path: '/orders', component: lazyRouteComponent(() => import('./pages/service/orders'), 'Orders'), validateSearch: texts('customer', 'status', 'cursor') }),
     createRoute({ getParentRoute: () => inside, path: '/orders/$id', component: lazyRouteComponent(() => import('./pages/service/order'), 'Order') }),
     createRoute({ getParentRoute: () => inside, path: '/sold-beyond-limit', component: lazyRouteComponent(() => import('./pages/service/beyond-limit'), 'BeyondLimit'), validateSearch: texts('show', 'cursor') }),

@@ -99,9 +99,9 @@ const shapes: Record<State | 'draft', ReactNode> = {
   ended: <path d="M1.5 1.5h7v7h-7z" fill="currentColor" />,
 }
 
-export function StateWord({ state }: { state: State | 'draft' }) {
+export function StateWord({ state, word }: { state: State | 'draft'; word?: string | undefined }) {
   const { t } = useText()
-  return <span className={`state ${state}`}><svg width="10" height="10" aria-hidden="true">{shapes[state]}</svg>{state === 'draft' ? t.o.draft : t[state]}</span>
+  return <span className={`state ${state}`}><svg width="10" height="10" aria-hidden="true">{shapes[state]}</svg>{word ?? (state === 'draft' ? t.o.draft : t[state])}</span>
 }
 
 /** Rows that keep the place of those to come, so that nothing jumps. */

@@ -2,13 +2,14 @@ import type { Voucher } from './api/client'
 import { useText } from './text'
 
 /** What redemptions and rollbacks have in common. */
-type Entry = { object: string; status?: string; result?: string; amount?: number; order?: { currency?: string | null; total_applied_discount_amount?: number } | null }
+type Entry = { object: string; status?: string; replaced_by?: string; result?: string; amount?: number; order?: { currency?: string | null; total_applied_discount_amount?: number } | null }
 
 /** What became of a redemption, in a word. */
 export function useWhat() {
   const { t } = useText()
   return (r: Entry) => {
-    if (r.object === 'redemption_rollback') return t.rollBack
+    if (r.object === 'redemption_rollback') return t.desk.givenBack
+    if (r.replaced_by) return t.desk.replaced
     if (r.status === 'ROLLED_BACK') return t.rolledBack
     return r.result === 'SUCCESS' ? t.redeemed : t.refused
   }

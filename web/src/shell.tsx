@@ -1,6 +1,6 @@
 import { ActionIcon, Drawer, Menu, useComputedColorScheme, useMantineColorScheme } from '@mantine/core'
 import { useDisclosure, useInterval } from '@mantine/hooks'
-import { IconHistory, IconMail, IconActivity, IconAlertTriangle, IconArrowsExchange, IconBolt, IconBuildingStore, IconCalendarRepeat, IconChevronDown, IconFileImport, IconFlask, IconListCheck, IconGift, IconHome, IconInbox, IconKey, IconLanguage, IconLogout, IconMapPin, IconMenu2, IconMoon, IconReceipt, IconServer, IconSettings, IconShieldCheck, IconShoppingBag, IconSpeakerphone, IconStack2, IconStackPush, IconSun, IconTicket, IconUser, IconUserHeart, IconUsers, IconWebhook } from '@tabler/icons-react'
+import { IconHistory, IconMail, IconActivity, IconAlertTriangle, IconArrowsExchange, IconBolt, IconBuildingStore, IconCalendarRepeat, IconChevronDown, IconFileImport, IconFlask, IconListCheck, IconGift, IconHome, IconInbox, IconKey, IconLanguage, IconLogout, IconMapPin, IconMenu2, IconMoon, IconPercentage, IconReceipt, IconServer, IconSettings, IconShieldCheck, IconShoppingBag, IconSpeakerphone, IconStack2, IconStackPush, IconSun, IconTicket, IconUser, IconUserHeart, IconUsers, IconWebhook } from '@tabler/icons-react'
 import { useQuery } from '@tanstack/react-query'
 import { Link, Outlet, useMatches, useRouterState } from '@tanstack/react-router'
 import { useEffect, useState, type MouseEvent, type ReactNode } from 'react'
@@ -39,6 +39,7 @@ const groups = [
     ['orders', '/orders', IconReceipt, 'redemptions'],
     ['redemptions', '/redemptions', IconArrowsExchange, 'redemptions'],
     ['beyondLimit', '/sold-beyond-limit', IconAlertTriangle, 'redemptions'],
+    ['discountCosts', '/discounts', IconPercentage, 'liability'],
     ['giftCards', '/gift-cards', IconGift, 'liability'],
     ['branches', '/branches', IconMapPin, 'liability'],
   ] },

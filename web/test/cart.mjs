@@ -135,6 +135,11 @@ async function tryACode(olga) {
   await olga.keyboard.press('Enter')
   await olga.getByRole('heading', { name: /^Valid: they take .*33\.40 off$/ }).waitFor()
   await examine(olga, 'try: valid')
+  // What is chosen counts, also if nobody has pressed "Add it".
+  await olga.getByRole('button', { name: 'Add a product or a sum' }).click()
+  await olga.getByLabel('Price of one').fill('7')
+  await olga.getByRole('button', { name: 'Try it again' }).click()
+  await olga.getByRole('button', { name: 'One more: Something else' }).waitFor()
 }
 
 async function check(olga) {

@@ -1,6 +1,6 @@
 // An accountant closes a day: the file by card has the sum of the page, and a card says in words what happened to it.
 import { readFile } from 'node:fs/promises'
-import { address, asks, examine, expect, owner, person, test } from './browser.mjs'
+import { address, asks, examine, expect, opened, owner, person, test } from './browser.mjs'
 
 await test(async () => {
   const olga = await owner()
@@ -12,10 +12,11 @@ await test(async () => {
   await asks(olga, 'POST', `/v1/vouchers/${card.code}/balance`, { amount: 500, reason: 'The parcel was late' })
 
   await olga.goto(`${address}/console/codes/${card.id}`)
-  await olga.getByRole('row', { name: /The parcel was late.*by olga@shop\.example.*\+US\$5\.00.*65\.00/ }).waitFor()
-  await olga.getByRole('listitem').filter({ hasText: /Money put on the card.*by olga@shop\.example.*\+US\$5\.00/ }).waitFor()
+  await olga.getByRole('row', { name: /The parcel was late.*by Olga.*\+US\$5\.00.*65\.00/ }).waitFor()
+  await olga.getByRole('listitem').filter({ hasText: /Money put on the card.*The parcel was late.*by Olga.*\+US\$5\.00/ }).waitFor()
   await olga.getByRole('listitem').filter({ hasText: /Redeemed.*−US\$64\.90/ }).waitFor()
   await olga.getByText('Refused 2 times').waitFor()
+  await olga.getByRole('listitem').filter({ hasText: /One pair of socks came back.*Order order-6490.*\+US\$24\.90/ }).waitFor()
   expect('a card speaks in names of events', !/voucher\.|redemption\./.test(await olga.getByRole('main').innerText()))
   await examine(olga, 'the life of a card')
 
@@ -34,4 +35,29 @@ await test(async () => {
   const sum = rows.reduce((cents, row) => cents + Number(row.split(',').at(-1).replace('.', '')), 0)
   const shown = await fritz.locator('.figs.owed dd').innerText()
   expect(`the page says ${shown}, and the file of ${rows.length} cards ${sum}`, rows.length > 1 && Number(shown.replace(/\D/g, '')) === sum)
+
+  // Below days that are no period stand no figures, and no files.
+  const until = fritz.getByLabel('To and including')
+  for (const [typed, why] of [['01012020', 'The last day is before the first.'], ['3', 'That is no day of the calendar.']]) {
+    await until.fill('')
+    await until.pressSequentially(typed)
+    await until.blur()
+    await fritz.getByText(why).waitFor()
+    await fritz.getByText('There are no figures until both days are right.').waitFor()
+    expect(`${typed} leaves figures or files`, (await fritz.getByRole('rowheader').or(fritz.getByRole('button', { name: 'File by card' })).count()) === 0)
+  }
+  await fritz.getByRole('button', { name: 'This month' }).click()
+  await fritz.getByRole('rowheader', { name: 'Closing' }).waitFor()
+
+  // A card is lost. Its money is on a new one, and each leads to the other.
+  await olga.getByRole('button', { name: 'Card is lost' }).click()
+  const lost = await opened(olga)
+  await lost.getByRole('textbox', { name: 'Reason' }).fill('Left on the train')
+  await lost.getByRole('button', { name: 'Block and replace' }).dblclick()
+  await lost.getByText('The old card is blocked. This one has US$65.00').waitFor()
+  await examine(olga, 'a card is replaced')
+  await lost.getByRole('link', { name: 'To the new card' }).click()
+  await olga.getByRole('link', { name: 'The lost card' }).click()
+  await olga.getByRole('heading', { name: /7KQM.*Switched off/ }).waitFor()
+  await olga.getByRole('row', { name: /^Lost: moved to a new card.*Left on the train.*65\.00.*0\.00/ }).waitFor()
 })

@@ -37,7 +37,7 @@ await test(async () => {
   await olga.keyboard.type('1010203') // half a year
   await olga.keyboard.press('Tab') // to the calendar
   await olga.keyboard.press('Tab')
-  await olga.getByText('That is half a date.').waitFor()
+  await olga.getByText('That is no day of the calendar.').waitFor()
   await ends.getByLabel('Last day', { exact: true }).focus()
   await olga.keyboard.type('10102031') // the tenth of October, whatever stands first
   await olga.getByText('a draft at').waitFor()
@@ -134,7 +134,7 @@ await test(async () => {
   await box.getByRole('textbox', { name: 'Code' }).fill('HELLO')
   await box.getByLabel('Last day').pressSequentially('1010')
   await box.getByRole('button', { name: 'Make the code' }).click()
-  await box.getByText('That is half a date.').waitFor()
+  await box.getByText('That is no day of the calendar.').waitFor()
   await examine(olga, 'new code')
   await box.getByLabel('Last day').fill('2031-10-10')
   await box.getByLabel('Orders from').fill('50')

@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
 import { further } from '../further'
-import { change, question, type Key } from './change'
+import { atOnce, change, question, type Key } from './change'
 import { api, ask, filled } from './client'
 import type { components, operations } from './schema'
 
@@ -26,11 +26,17 @@ export const list = (query: Query) => queryOptions({
   },
 })
 export const one = (code: string) => queryOptions({ queryKey: keys.one(code), queryFn: ({ signal }) => ask(api.GET('/v1/vouchers/{code}', { signal, ...at(code) })) })
-export const uses = (code: string) => queryOptions({ queryKey: keys.one(code, 'uses'), queryFn: ({ signal }) => ask(api.GET('/v1/vouchers/{code}/redemption', { signal, ...at(code) })) })
+/** The newest redemptions and rollbacks. */
+export const uses = (code: string) => queryOptions({ queryKey: keys.one(code, 'uses'), queryFn: ({ signal }) => ask(api.GET('/v1/vouchers/{code}/redemption', { signal, params: { path: { code }, query: { limit: 100 } } })) })
 /** All that happened to a code. */
 export const life = (code: string, cursor: string) => queryOptions({
   queryKey: keys.one(code, 'life', cursor),
   queryFn: ({ signal }) => ask(api.GET('/v1/vouchers/{code}/timeline', { signal, params: { path: { code }, query: filled({ limit: 50, cursor }) } })),
+})
+/** What a code is for, and what it needs. */
+export const terms = (id: string) => queryOptions({
+  queryKey: keys.one(id, 'terms'),
+  queryFn: async ({ signal }) => (await ask(api.POST('/v1/explain', { signal, body: { redeemables: [{ object: 'voucher', id, scanned: true }] } }))).terms ?? {},
 })
 /** Every change of a card's balance. */
 export const statement = (code: string, cursor: string) => queryOptions({
@@ -43,7 +49,9 @@ export const drawPIN = (code: string) => change(() => ask(api.PUT('/v1/vouchers/
 export const removePIN = (code: string) => change(() => ask(api.PUT('/v1/vouchers/{code}', { ...at(code), body: { pin: null } })), 'codes')
 export const endPINWait = (code: string) => change(() => ask(api.DELETE('/v1/vouchers/{code}/pin-wait', at(code))), 'codes')
 /** Puts money on a gift card. The key is that of all attempts: the money is given once. */
-export const give = (code: string) => change(({ key, ...body }: { key: string; amount: number; reason: string }) => ask(api.POST('/v1/vouchers/{code}/balance', { ...at(code), headers: { 'Idempotency-Key': key }, body })), 'codes', 'gift-cards', 'session')
+export const give = (code: string) => change(({ key, ...body }: { key: string; amount: number; reason: string }) => ask(api.POST('/v1/vouchers/{code}/balance', { ...at(code), headers: { 'Idempotency-Key': key }, body: { ...body, goodwill: true } })), 'codes', 'gift-cards', 'session')
+/** Blocks a lost card, and answers with the one that has its money. Asked again it makes no other. */
+export const replaceCard = (code: string) => atOnce((reason: string) => ask(api.POST('/v1/vouchers/{code}/replacement', { ...at(code), body: { reason } })), 'codes', 'gift-cards', 'campaigns')
 
 /** Counts the codes that a change would touch. */
 export const countMatching = question((body: Schemas['MatchingChange']) => ask(api.POST('/v1/vouchers/bulk/preview', { body })))

@@ -7,7 +7,7 @@ type Asked = { from: string; to: string; campaign: string }
 const keys = { owed: (asked: Asked): Key => ['gift-cards', asked], cards: (asked: object): Key => ['gift-cards', 'cards', asked] }
 
 /** What is owed on gift cards at two instants, and what has changed it between them. */
-export const owed = (asked: Asked) => queryOptions({ queryKey: keys.owed(asked), queryFn: ({ signal }) => ask(api.GET('/v1/liability', { signal, params: { query: filled(asked) } })), placeholderData: keepPreviousData })
+export const owed = (asked: Asked) => queryOptions({ queryKey: keys.owed(asked), queryFn: ({ signal }) => ask(api.GET('/v1/liability', { signal, params: { query: filled(asked) } })) })
 
 type Closing = Omit<Asked, 'from'>
 
@@ -16,3 +16,5 @@ export const cards = (asked: Closing & { cursor: string }) => queryOptions({ que
 
 /** The file of all of them. */
 export const file = (asked: Closing) => question(() => ask(api.GET('/v1/liability/cards.csv', { params: { query: { ...filled(asked), for: 'spreadsheet' } }, parseAs: 'blob' })))
+/** The same as text, of which a page makes a file in its language. */
+export const table = (asked: Closing) => question(() => ask(api.GET('/v1/liability/cards.csv', { params: { query: filled(asked) }, parseAs: 'text' })))

@@ -13,6 +13,8 @@ export const one = (orderId: string) => queryOptions({ queryKey: keys.one(orderI
 
 const at = (orderId: string) => ({ params: { path: { orderId } } })
 
+export const changes = (id: string) => queryOptions({ queryKey: [...keys.one(id), 'changes'] as Key, queryFn: ({ signal }) => ask(api.GET('/v1/orders/{orderId}/changes', { signal, ...at(id) })) })
+
 /** Says what a change of a redeemed order would cost. */
 export const due = (id: string) => question((body: Change) => ask(api.POST('/v1/orders/{orderId}/changes', { ...at(id), body: { ...body, dry: true } })))
 /** Changes the order, and what its codes and cards take off it. The key is that of all attempts. */
@@ -25,3 +27,5 @@ export const cards = (id: string) => queryOptions({
   refetchInterval: ({ state }) => (state.data?.data.some((card) => card.status === 'PENDING') ? 1000 : false),
 })
 export const sendCard = (orderId: string, cardNumber: number) => change(() => ask(api.POST('/v1/orders/{orderId}/gift-cards/{cardNumber}/send', { params: { path: { orderId, cardNumber } } })), 'orders', 'mails')
+/** Ends the gift cards that the order has sold, too. */
+export const cancel = (id: string) => change(() => ask(api.PUT('/v1/orders/{orderId}', { ...at(id), body: { status: 'CANCELED' } })), 'orders', 'codes', 'gift-cards', 'customers')

@@ -10,8 +10,8 @@ const keys = { list: (query: Query): Key => ['publications', query] }
 /** The codes that customers were given. */
 export const list = (query: Query) => queryOptions({ queryKey: keys.list(query), queryFn: ({ signal }) => ask(api.GET('/v1/publications', { signal, params: { query: filled(query) } })) })
 
-/** Gives a customer a code of a campaign. */
-export const give = (customer: string) => change((campaign: string) => ask(api.POST('/v1/publications', { body: { customer: { id: customer }, campaign: { id: campaign, count: 1 } } })), 'publications', 'codes', 'campaigns', 'customers')
+/** Gives a customer a code of a campaign. The key is that of all attempts in one dialog: she gets one code. */
+export const give = (customer: string, key: string) => change((campaign: string) => ask(api.POST('/v1/publications', { headers: { 'Idempotency-Key': `${key}-${campaign}` }, body: { customer: { id: customer }, campaign: { id: campaign, count: 1 } } })), 'publications', 'codes', 'campaigns', 'customers')
 
 /** The campaigns of discount codes that are switched on, and run or will. The server chooses them: there may be thousands that are over. */
 export const sources = (search: string) => queryOptions({

@@ -13,3 +13,6 @@ export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryF
 
 /** Takes a redemption back: the use, the money and what they were counted in. */
 export const rollBack = (id: string) => change((reason: string) => ask(api.POST('/v1/redemptions/{redemptionId}/rollback', { ...at(id), body: { reason } })), 'redemptions', 'campaigns', 'codes', 'customers', 'gift-cards', 'orders', 'promotions')
+
+/** What discounts have cost from one day to another, by campaign. */
+export const costs = (from: string, to: string) => queryOptions({ queryKey: ['redemptions', 'costs', from, to] as Key, queryFn: ({ signal }) => ask(api.GET('/v1/discount-costs', { signal, params: { query: { from, to } } })) })

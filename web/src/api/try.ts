@@ -6,7 +6,7 @@ type Schemas = components['schemas']
 export type Explanation = Schemas['ExplainResponse']
 export type Explained = Schemas['ExplainedRedeemable']
 export type Caller = { id: string; name: string }
-type Asked = { codes: string[]; pin: string; customer: string; order: Schemas['Order'] | undefined; now: string | undefined; /** The viewer may look for customers. */ finds: boolean }
+type Asked = { codes: string[]; pin: string; customer: string; order: Schemas['Order'] | undefined; now: string | undefined; branch: string; /** The viewer may look for customers. */ finds: boolean }
 export type Tried = { is: 'answer'; whole: Explanation; codes: Explained[]; caller: Caller | undefined } | { is: 'several customers' }
 
 const find = async (text: string) => (await ask(api.POST('/v1/find', { body: { text } }))).data
@@ -17,19 +17,19 @@ async function customersOf(text: string): Promise<{ id?: string; name?: string |
   return found.length > 0 ? found : (await ask(api.GET('/v1/customers', { params: { query: { limit: 2, search: text } } }))).customers
 }
 
+/** The id of the code that is read out so, or the text if there is none. Answers do not show codes whole to everybody, so they cannot tell it. */
+const meant = async (text: string) => (await find(text)).find((f) => f.object === 'voucher' && f.by === 'code')?.id ?? text
+
 /** What a customer would get, whose code and name are typed as she says them. */
-export const tryCodes = question(async ({ codes, pin, customer, order, now, finds }: Asked): Promise<Tried> => {
-  const people = customer && finds ? await customersOf(customer) : []
+export const tryCodes = question(async ({ codes, pin, customer, order, now, branch, finds }: Asked): Promise<Tried> => {
+  const [people, ids] = await Promise.all([customer && finds ? customersOf(customer) : [], Promise.all(codes.map(meant))])
   if (people.length > 1) return { is: 'several customers' }
   const caller = people[0]?.id ? { id: people[0].id, name: people[0].name ?? customer } : undefined
-  const explain = async (ids: string[]) => {
-    const redeemables = ids.map((id, i) => ({ object: 'voucher' as const, id, ...(pin && i === 0 ? { pin } : { scanned: true }) }))
-    const whole = await ask(api.POST('/v1/explain', { body: { redeemables, ...(customer && { customer: caller ? { id: caller.id } : { source_id: customer } }), ...(order && { order }), ...(now && { now }), ...(ids.length > 1 && { options: { application_mode: 'ALL' } }) } }))
-    const asTyped = (code: string) => codes[ids.indexOf(code)] ?? code
-    return { is: 'answer' as const, whole, caller, codes: (whole.redeemables ?? [whole]).map((one) => ({ ...one, code: asTyped(one.code) })) }
-  }
-  const first = await explain(codes)
-  const unknown = first.codes.find((one) => one.key === 'not_found')?.code
-  const meant = unknown && (await find(unknown)).find((f) => f.object === 'voucher' && f.by === 'code')?.id
-  return meant ? explain(codes.map((code) => (code === unknown ? meant : code))) : first
+  const redeemables = ids.map((id, i) => ({ object: 'voucher' as const, id, ...(pin && i === 0 ? { pin } : { scanned: true }) }))
+  const whole = await ask(api.POST('/v1/explain', {
+    headers: branch ? { 'X-Scrip-Branch': branch } : {},
+    body: { redeemables, ...(customer && { customer: caller ? { id: caller.id } : { source_id: customer } }), ...(order && { order }), ...(now && { now }), ...(ids.length > 1 && { options: { application_mode: 'ALL' } }) },
+  }))
+  const asTyped = (shown: string) => codes[ids.findIndex((id) => id === shown || (shown === '…' ? !id.startsWith('v_') : shown.startsWith('…') && id.endsWith(shown.slice(1))))] ?? shown
+  return { is: 'answer', whole, caller, codes: (whole.redeemables ?? [whole]).map((one) => ({ ...one, code: asTyped(one.code) })) }
 })

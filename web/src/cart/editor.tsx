@@ -2,7 +2,7 @@ import { ActionIcon, Button, Select, TextInput } from '@mantine/core'
 import { useDebouncedValue } from '@mantine/hooks'
 import { IconMinus, IconPlus } from '@tabler/icons-react'
 import { useQuery } from '@tanstack/react-query'
-import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react'
+import { useImperativeHandle, useRef, useState, type KeyboardEvent, type ReactNode, type Ref } from 'react'
 import * as collections from '../api/collections'
 import * as products from '../api/products'
 import { useFormat } from '../format'
@@ -11,12 +11,28 @@ import { useText } from '../text'
 import './cart.css'
 import { articlesOf, change, keyOf, named, ofCollection, other, totalOf, type Article, type Line } from './lines'
 
+type Priced = Article & { price: number }
+/** finish adds what was chosen and not added yet, and returns the lines; nothing while that has no price. */
+export type Editor = { finish: () => Line[] | undefined }
+type Adder = { take: () => Priced[] | undefined }
+
 /** A cart in the console. It may stand in a form of others, and submits none. children are further rows. */
-export function CartEditor({ lines, onChange, currency, children }: { lines: Line[]; onChange: (lines: Line[]) => void; currency: string; children?: ReactNode }) {
+export function CartEditor({ lines, onChange, currency, children, ref }: { lines: Line[]; onChange: (lines: Line[]) => void; currency: string; children?: ReactNode; ref?: Ref<Editor> }) {
   const { t } = useText()
   const f = useFormat()
   const [adding, setAdding] = useState(false)
   const opener = useRef<HTMLButtonElement>(null)
+  const adder = useRef<Adder>(null)
+  useImperativeHandle(ref, () => ({
+    finish: () => {
+      const taken = adder.current ? adder.current.take() : []
+      if (!taken?.[0]) return taken && lines
+      const all = change(lines, taken[0], 1)
+      onChange(all)
+      setAdding(false)
+      return all
+    },
+  }))
   const step = (l: Line, by: number) => {
     if (l.quantity + by === 0) opener.current?.focus() // its buttons go
     onChange(change(lines, l, by))
@@ -39,7 +55,7 @@ export function CartEditor({ lines, onChange, currency, children }: { lines: Lin
         <Button ref={opener} variant="subtle" size="compact-sm" leftSection={<IconPlus size={16} />} aria-expanded={adding} onClick={() => setAdding(!adding)}>{t.tried.add}</Button>
         {lines.length > 0 && <b className="num">{f.money(totalOf(lines), currency)}</b>}
       </div>
-      {adding && <Add currency={currency} onAdd={(article) => {
+      {adding && <Add ref={adder} currency={currency} onAdd={(article) => {
         onChange(change(lines, article, 1))
         setAdding(false)
         opener.current?.focus()
@@ -48,7 +64,7 @@ export function CartEditor({ lines, onChange, currency, children }: { lines: Lin
   )
 }
 
-function Add({ currency, onAdd }: { currency: string; onAdd: (article: Article & { price: number }) => void }) {
+function Add({ currency, onAdd, ref }: { currency: string; onAdd: (article: Priced) => void; ref: Ref<Adder> }) {
   const { t } = useText()
   const f = useFormat()
   const [search, setSearch] = useState('')
@@ -62,12 +78,16 @@ function Add({ currency, onAdd }: { currency: string; onAdd: (article: Article &
   const sets = useQuery(collections.all)
   const sums = [...(sets.data?.data ?? []).map((c) => ({ ...ofCollection(c), name: t.tried.something(c.name) })), other(t.tried.somethingElse)]
   const all = named([...articlesOf(found.data?.products ?? [], sets.data?.data ?? [], currency), ...sums.map((a) => ({ ...a, marks: [] }))], text)
-  const offered = new Map([...all, ...(chosen ? [chosen] : [])].map((a) => [keyOf(a), a]))
+  const once = all.filter((a, i) => all.findIndex((b) => b.name === a.name && b.price === a.price) === i) // a product whose one variant has its name
+  const offered = new Map([...once, ...(chosen ? [chosen] : [])].map((a) => [keyOf(a), a]))
   const price = f.amount(typed, currency)
-  const add = () => {
+  const priced = () => {
     setPressed(true)
-    if (price !== undefined) onAdd({ ...(chosen ?? other(t.tried.somethingElse)), price })
+    if (price === undefined) priceField.current?.focus()
+    return price === undefined ? undefined : [{ ...(chosen ?? other(t.tried.somethingElse)), price }]
   }
+  const add = () => priced()?.forEach(onAdd)
+  useImperativeHandle(ref, () => ({ take: () => (chosen || typed.trim() ? priced() : []) }))
   const pick = (key: string | null) => {
     const article = offered.get(key ?? '')
     setChosen(article)

@@ -1,90 +1,127 @@
+import { Button, Modal } from '@mantine/core'
+import { useDisclosure } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
-import { root } from '../api/client'
+import * as campaigns from '../api/campaigns'
+import { root, type Campaign, type Voucher } from '../api/client'
 import * as codes from '../api/codes'
+import { cartWords } from '../cart/words'
+import { useCodeState } from '../code-state'
 import { ActButton } from '../confirm'
 import { useFormat } from '../format'
 import { useGives } from '../gives'
-import { useCodeState } from '../code-state'
 import { Failed, PageHead, Section, StateWord } from '../parts'
-import { useMay } from '../session'
-import { currencyOf, tookOff, useWhat } from '../redemption'
+import { useMay, useSession } from '../session'
 import { useText } from '../text'
 import { endOf } from '../zone'
 import { useWhen } from './offers/sentence'
 import { Goodwill } from './service/goodwill'
 import { Life } from './service/life'
+import { LostCard } from './service/lost-card'
+import { useWhere } from './service/names'
 import { useNames } from './service/orders'
 import { CustomerLink } from './service/parts'
 import { PIN } from './service/pin'
-import { RollBack } from './service/redemption'
 import { Statement } from './service/statement'
 
 export function Code() {
+  const { id } = useParams({ from: '/in/codes/$id' })
+  const voucher = useQuery(codes.one(id))
+  if (voucher.error) return <Failed error={voucher.error} again={() => void voucher.refetch()} />
+  return voucher.data ? <One key={voucher.data.id} v={voucher.data} /> : null
+}
+
+function One({ v }: { v: Voucher }) {
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
-  const gives = useGives()
-  const what = useWhat()
-  const when = useWhen()
-  const { id: code } = useParams({ from: '/in/codes/$id' })
-  const voucher = useQuery(codes.one(code))
-  const uses = useQuery(codes.uses(code))
-  const v = voucher.data
-  const state = useCodeState(v ? [v] : [])
-  const holder = useNames([v?.holder_id ?? undefined])
-  if (voucher.error) return <Failed error={voucher.error} again={() => void voucher.refetch()} />
-  if (!v) return null
-  const entries = uses.data?.redemption_entries ?? []
+  const { sees_codes } = useSession()
+  const campaign = useQuery({ ...campaigns.one(v.campaign_id ?? ''), enabled: Boolean(v.campaign_id) && may('offers') }).data
+  const state = useCodeState([v])(v)
+  // Who looks over a shoulder could spend a card.
+  const title = v.gift ? t.story.card(v.code === '…' ? `#${v.id.slice(-4)}` : `•••• ${v.code.slice(-4)}`) : v.code !== '…' ? v.code : v.campaign ? t.story.codeOf(v.campaign) : t.story.shortCode
   return (
     <>
       <PageHead crumb={v.campaign_id ? (may('offers') ? <Link to="/campaigns/$id" params={{ id: v.campaign_id }}>{v.campaign}</Link> : v.campaign) : may('codes') ? <Link to="/codes">{t.codes}</Link> : t.codes}
-        title={v.code === '…' ? `… #${v.id.slice(-4)}` : v.code} state={<StateWord state={state(v)} />} lead={<>{gives(v)}{v.holder_id && <>. {t.closing.belongsTo} <CustomerLink customer={holder(v.holder_id)} /></>}</>}>
-        {v.gift && may('goodwill', 'change') && <Goodwill card={v.id} currency={v.gift.currency} />}
-        {may('codes', 'change') && <ActButton label={v.active === false ? t.switchOn : t.switchOff} change={codes.turn(code, v.active === false)} />}
+        title={title} state={<StateWord state={state} word={state === 'running' ? t.story.usable : state === 'paused' && v.active === false ? t.story.off : undefined} />} lead={<Lead v={v} campaign={campaign} />}>
+        {sees_codes && <Whole v={v} />}
+        {may('codes', 'change') && <ActButton label={v.active === false ? t.switchOn : t.switchOff} change={codes.turn(v.id, v.active === false)} />}
+        {v.gift && may('goodwill', 'change') && <LostCard card={v} />}
+        {v.gift && v.active !== false && may('goodwill', 'change') && <Goodwill card={v.id} currency={v.gift.currency} loud />}
       </PageHead>
-      <div className="cols">
-        <div>
-          <Life id={v.id} currency={v.gift?.currency ?? v.discount?.currency} holds={v.gift ? 'money' : v.loyalty_card && 'points'} />
-          <Section title={t.redemptions}>
-            {uses.error && <Failed error={uses.error} again={() => void uses.refetch()} />}
-            {uses.data && entries.length === 0 && <p className="dim pad">{t.noRedemptions}</p>}
-            <table className="stack"><tbody>
-              {entries.map((r) => (
-                <tr key={r.id}>
-                  <td className="a1">{f.time(r.date)}<span className="sub">{r.customer?.name || r.customer?.source_id}</span></td>
-                  <td className="a3">{what(r)}</td>
-                  <td className="a2 num">{f.money(tookOff(r), currencyOf(r, v))}</td>
-                  <td className="a4 num">{may('roll_back', 'change') && r.status === 'SUCCEEDED' && r.object === 'redemption' && (
-                    <RollBack id={r.id} />
-                  )}</td>
-                </tr>
-              ))}
-            </tbody></table>
-          </Section>
-        </div>
+      <div className={v.gift || v.loyalty_card ? 'cols of-card' : 'cols'}>
+        <div><Life code={v} /></div>
         <div>
           {(v.gift || v.loyalty_card) && (
             <Section title={may('balances') ? t.desk.statement : t.balance} aside={v.gift?.currency}>
               <p className="left">
                 <span className="hidden">{t.balance} </span>
-                <b>{v.gift ? f.money(v.gift.balance, v.gift.currency) : t.desk.points(v.loyalty_card?.balance ?? 0)}</b> {v.gift && t.closing.leftOf(f.money(v.gift.amount, v.gift.currency))}
+                <b>{v.gift ? f.money(v.gift.balance, v.gift.currency) : t.desk.points(v.loyalty_card?.balance ?? 0)}</b> {v.gift && v.gift.amount !== 0 && t.closing.leftOf(f.money(v.gift.amount, v.gift.currency))}
               </p>
               {may('balances') && <Statement id={v.id} currency={v.gift?.currency} points={!v.gift} />}
             </Section>
           )}
-          <Section title={t.limits}>
-            <dl className="sums">
-              <div><dt>{t.used}</dt><dd>{f.count(v.redemption?.redeemed_quantity)} / {v.redemption?.quantity == null ? t.unlimited : f.count(v.redemption.quantity)}</dd></div>
-              <div><dt>{t.starts}</dt><dd>{f.time(v.start_date) || '–'}</dd></div>
-              <div><dt>{t.ends}</dt><dd>{v.expiration_date ? when(endOf(v.expiration_date, f.zone)) : t.noEnd}</dd></div>
-              {v.has_pin && <div><dt>{t.pin.name}</dt><dd>{t.pin.has}</dd></div>}
-            </dl>
-            <PIN key={v.id} card={v} />
-            {v.assets?.qr?.url && <img className="qr" src={new URL(v.assets.qr.url.replace(/^\//, ''), root).href} alt={t.showQR} width={160} height={160} />}
-          </Section>
+          <Limits v={v} />
         </div>
       </div>
     </>
+  )
+}
+
+/** What it gives and for what, whose it is, and until when. */
+function Lead({ v, campaign }: { v: Voucher; campaign: Campaign | undefined }) {
+  const { t } = useText()
+  const f = useFormat()
+  const may = useMay()
+  const gives = useGives()
+  const where = useWhere()
+  const holder = useNames([v.holder_id])
+  const terms = useQuery({ ...codes.terms(v.id), enabled: may('try') && !v.gift && !v.loyalty_card })
+  const conditions = [...cartWords(t.cart, f).conditions({ for: terms.data?.for, not_for: terms.data?.not_for, needs: terms.data?.needs }), where(campaign)]
+  const [end] = [v.expiration_date, campaign?.expiration_date].filter(Boolean).sort()
+  const said = (...all: (string | false | undefined)[]) => all.filter(Boolean).map((one) => `${one}. `).join('')
+  return (
+    <>
+      {said(!v.gift && gives(v), ...conditions)}
+      {v.holder_id && <>{t.closing.belongsTo} <CustomerLink customer={holder(v.holder_id)} />. </>}
+      {end ? (Date.parse(end) > Date.now() ? t.story.until : t.story.wasUntil)(f.lastDay(end)) : (campaign || !v.campaign_id) && t.story.noEnd}
+    </>
+  )
+}
+
+/** The code to read out or to scan. */
+function Whole({ v }: { v: Voucher }) {
+  const { t } = useText()
+  const [open, box] = useDisclosure(false)
+  return (
+    <>
+      <Button variant="default" onClick={box.open}>{t.story.show}</Button>
+      <Modal opened={open} onClose={box.close} title={t.code} closeButtonProps={{ 'aria-label': t.close }}>
+        <p className="big mono">{v.code}</p>
+        {v.assets?.qr?.url && <img className="qr" src={new URL(v.assets.qr.url.replace(/^\//, ''), root).href} alt={t.showQR} width={160} height={160} />}
+      </Modal>
+    </>
+  )
+}
+
+/** Only what bounds the code: the uses of a card without a limit are in its statement. */
+function Limits({ v }: { v: Voucher }) {
+  const { t } = useText()
+  const f = useFormat()
+  const may = useMay()
+  const when = useWhen()
+  const { quantity, redeemed_quantity: used } = v.redemption ?? {}
+  const facts = [
+    [t.used, quantity != null ? `${f.count(used)} / ${f.count(quantity)}` : !v.gift && !v.loyalty_card && `${f.count(used)} / ${t.unlimited}`],
+    [t.starts, f.time(v.start_date)],
+    [t.ends, v.expiration_date && when(endOf(v.expiration_date, f.zone))],
+    [t.pin.name, v.has_pin && t.pin.has],
+  ].filter(([, value]) => value)
+  if (facts.length === 0 && !may('codes', 'change')) return null
+  return (
+    <Section title={facts.length > 0 ? t.limits : t.pin.name}>
+      {facts.length > 0 && <dl className="sums">{facts.map(([name, value]) => <div key={String(name)}><dt>{name}</dt><dd>{value}</dd></div>)}</dl>}
+      <PIN card={v} />
+    </Section>
   )
 }

@@ -37,7 +37,7 @@ export function Codes() {
   const which = { ...(q && { search: q }), ...(campaign && { campaign_id: campaign }), ...(active[0] && { filters: active[0] as never }), ...(!q && !campaign && !only && { all: true }) }
   return (
     <>
-      <PageHead title={t.codes} lead={<>{list.data && (q || campaign || only ? t.matching(total) : t.total(total))} {!sees_codes && t.lastFour} {!sees_codes && !campaign && may('offers', 'change') && t.rq.pickCampaign}</>}>
+      <PageHead title={t.codes} lead={<><span role="status">{list.data && (q || campaign || only ? t.matching(total) : t.total(total))}</span> {!sees_codes && t.lastFour} {!sees_codes && !campaign && may('offers', 'change') && t.rq.pickCampaign}</>}>
         <SavedFilters list="codes" />
         {filtered && <ExportAll of="voucher" campaign={campaign} filters={[...(q ? [{ $search: q }] : []), ...active]} />}
         {filtered && may('codes', 'change') && <Button variant="default" onClick={() => setChanging(true)}>{t.j.many.button}</Button>}
@@ -52,7 +52,10 @@ export function Codes() {
       {campaign && may('offers') && <Suspense><Files campaign={campaign} /></Suspense>}
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {list.data?.vouchers.length === 0 ? (
-        <Blank title={next ? t.notYetFound : campaign || only ? t.nothingFound : q ? t.going.noSuchCode : t.noCodes}>{(next || q) && <p role="status">{next ? t.notYetFoundWhy : t.going.noSuchCodeWhy}</p>}</Blank>
+        <Blank title={next ? t.notYetFound : campaign || only ? t.nothingFound : q ? t.going.noSuchCode : t.noCodes}>
+          {(next || q) && <p role="status">{next ? t.notYetFoundWhy : t.going.noSuchCodeWhy}</p>}
+          {!(next || q || campaign || only) && may('codes', 'change') && <p><Link to="/jobs/import" search={{ campaign: '' }}>{t.desk.bringCodes}</Link></p>}
+        </Blank>
       ) : (
         !list.error && (
           <table className="stack">

@@ -11,7 +11,7 @@ import { useProject, useSession } from '../../session'
 import { useText } from '../../text'
 
 /** Makes up for a mistake with money on a gift card. The server knows how much somebody may give today. */
-export function Goodwill({ card, currency }: { card: string; currency?: string | undefined }) {
+export function Goodwill({ card, currency, loud }: { card: string; currency?: string | undefined; /** It is the main thing of its page. */ loud?: boolean }) {
   const { t } = useText()
   const f = useFormat()
   const session = useSession()
@@ -44,15 +44,16 @@ export function Goodwill({ card, currency }: { card: string; currency?: string |
     e.preventDefault()
     if (amount && !wrong) give.mutate({ key: key.current, amount, reason })
   }
+  if (!project) return null // it says whether there is a limit
   if (!allowed) return <span className="dim">{t.desk.goodwillNotYet}</span>
   if (left === 0) return <span className="dim">{t.desk.goodwillNone}</span>
   return (
     <>
-      <Button variant="default" onClick={begin}>{t.desk.goodwill}</Button>
+      <Button variant={loud ? 'filled' : 'default'} onClick={begin}>{t.desk.goodwill}</Button>
       <Modal opened={open} onClose={box.close} title={t.desk.goodwill} closeButtonProps={{ 'aria-label': t.close }}>
         <form className="form" onSubmit={submit}>
           <TextInput label={t.amount} description={left === undefined ? undefined : t.desk.goodwillLeft(f.money(left))} value={sum} onChange={(e) => setSum(e.currentTarget.value)} error={wrong} inputMode="decimal" required data-autofocus autoComplete="off" />
-          <TextInput label={t.desk.reason} description={t.desk.reasonHelp} value={reason} onChange={(e) => setReason(e.currentTarget.value)} required autoComplete="off" />
+          <TextInput label={t.desk.reason} description={t.desk.goodwillReasonHelp} value={reason} onChange={(e) => setReason(e.currentTarget.value)} required autoComplete="off" />
           {give.error && <Failed error={give.error} />}
           {give.data?.replayed && <Note tone="ok">{t.desk.goodwillAlready}</Note>}
           <div className="acts end">

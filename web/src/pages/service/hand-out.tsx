@@ -1,34 +1,38 @@
 import { Button, Modal, Select } from '@mantine/core'
 import { useDebouncedValue, useDisclosure } from '@mantine/hooks'
 import { useMutation } from '@tanstack/react-query'
-import { useState, type FormEvent } from 'react'
+import { useId, useState, type FormEvent } from 'react'
 import * as publications from '../../api/publications'
 import { useGives } from '../../gives'
 import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
 import { useOffers, type Known, type Offer } from './may-get'
+import { useWhere } from './names'
 
 /** Gives a customer a code of a campaign, and shows it to who has to read it out. */
-export function HandOut({ customer }: { customer: Known }) {
+export function HandOut({ customer, offer, quiet }: { customer: Known; /** It is chosen at first. */ offer?: Offer | undefined; quiet?: boolean }) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
   return (
     <>
-      <Button onClick={box.open}>{t.desk.handOut}</Button>
-      <Modal opened={open} onClose={box.close} title={t.desk.handOut} closeButtonProps={{ 'aria-label': t.close }}><Give customer={customer} close={box.close} /></Modal>
+      <Button variant={quiet ? 'default' : 'filled'} onClick={box.open}>{offer ? t.tried.handItOut : t.desk.handOut}</Button>
+      <Modal opened={open} onClose={box.close} title={t.desk.handOut} closeButtonProps={{ 'aria-label': t.close }}><Give customer={customer} offer={offer} close={box.close} /></Modal>
     </>
   )
 }
 
-function Give({ customer, close }: { customer: Known; close: () => void }) {
+function Give({ customer, offer, close }: { customer: Known; offer: Offer | undefined; close: () => void }) {
   const { t } = useText()
   const gives = useGives()
-  const [picked, setPicked] = useState<Offer>()
+  const [picked, setPicked] = useState(offer)
+  const [key] = useState(() => crypto.randomUUID())
+  const where = useWhere()
+  const result = useId()
   const [typed, setTyped] = useState('')
   const [text] = useDebouncedValue(typed, 200)
   const { offers, error, loads } = useOffers(customer, text === picked?.campaign.name ? '' : text)
   const chosen = offers.find((o) => o.campaign.id === picked?.campaign.id) ?? picked
-  const give = useMutation(publications.give(customer.id))
+  const give = useMutation(publications.give(customer.id, key))
   const submit = (e: FormEvent) => {
     e.preventDefault()
     if (chosen && chosen.state !== 'spent') give.mutate(chosen.campaign.id)
@@ -37,9 +41,10 @@ function Give({ customer, close }: { customer: Known; close: () => void }) {
   if (code) {
     return (
       <>
-        <Note tone={give.data?.replayed ? 'warn' : 'ok'}><b>{give.data?.replayed ? t.rq.sameAgain : t.desk.handedOut}</b></Note>
-        <p className="big mono">{code}</p>
-        <div className="acts end"><Button ref={focus} onClick={close}>{t.desk.done}</Button></div>
+        <Note tone={give.data?.replayed ? 'warn' : 'ok'}>
+          <div id={result}><b>{give.data?.replayed ? t.rq.sameAgain : t.desk.handedOut}</b><p className="big mono">{code}</p>{where(chosen?.campaign)}</div>
+        </Note>
+        <div className="acts end"><Button ref={focus} data-autofocus aria-describedby={result} onClick={close}>{t.desk.done}</Button></div>
       </>
     )
   }

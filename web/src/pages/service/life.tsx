@@ -2,6 +2,7 @@ import { IconArrowBackUp, IconCheck, IconMail, IconMinus, IconPencil, IconPlus, 
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useState, type ReactNode } from 'react'
+import type { Voucher } from '../../api/client'
 import * as codes from '../../api/codes'
 import * as refusals from '../../api/refusals'
 import type { components } from '../../api/schema'
@@ -9,71 +10,89 @@ import { useFormat } from '../../format'
 import { Failed, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { cityOf } from '../offers/sentence'
 import './money.css'
+import { useWho } from './names'
 import { useNames } from './orders'
 import { CustomerLink, More } from './parts'
+import { RollBack } from './redemption'
+import { useCause, useOrderLink } from './statement'
 
 type Schemas = components['schemas']
-type Step = { key: string; at: string; Sign: Icon; title: string; why?: string; amount?: string; more: ReactNode[]; bad?: boolean }
-type Props = { id: string; currency?: string | undefined; holds?: 'money' | 'points' | undefined }
+type Step = { key: string; at: string; Sign: Icon; title: string; why?: string | undefined; amount?: string; more: ReactNode[]; action?: ReactNode; bad?: boolean }
 
 const signs: Record<string, Icon> = {
   'redemption.succeeded': IconCheck, 'redemption.rollback.succeeded': IconArrowBackUp, 'redemption.returned': IconArrowBackUp,
   'voucher.created': IconPlus, 'campaign.vouchers.generation.completed': IconPlus, 'voucher.published': IconMail, 'publication.succeeded': IconMail,
 }
 
-/** Who did something: by name where the viewer may know it. */
-export function useWho() {
-  const { t } = useText()
-  return (by: Schemas['Actor'] | undefined) => by && (by.name ? t.desk.by(by.name) : t.closing.by[by.type])
-}
-
 /** All that happened to a code, and every time that it was refused, the newest first. */
-export function Life({ id: code, currency, holds }: Props) {
+export function Life({ code }: { code: Voucher }) {
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
-  const did = useWho()
   const [cursor, setCursor] = useState('')
-  const life = useQuery(codes.life(code, cursor))
-  const refused = useQuery({ ...refusals.list({ code, limit: 50 }), enabled: may('redemptions') })
+  const life = useQuery(codes.life(code.id, cursor))
+  const uses = useQuery(codes.uses(code.id))
+  const refused = useQuery({ ...refusals.list({ code: code.id, limit: 50 }), enabled: may('redemptions') })
   const events = life.data?.data ?? []
   const who = useNames([...events.map((e) => e.data.customer_id), ...(refused.data?.data ?? []).map((r) => r.customer_id)])
   const customer = (id: string | undefined) => id && <CustomerLink customer={who(id)} />
-  const order = (id: string | undefined) => id && may('redemptions') && <Link to="/orders/$id" params={{ id }}>{t.closing.order(id)}</Link>
-  const worth = ({ type, data }: Schemas['Event']) => {
-    if (data.amount === undefined) return ''
-    const size = holds === 'points' ? t.desk.points(Math.abs(data.amount)) : f.money(Math.abs(data.amount), data.currency ?? currency)
-    return holds ? `${data.amount < 0 || type === 'redemption.succeeded' ? '−' : '+'}${size}` : size
-  }
-  const event = (e: Schemas['Event']): Step => {
-    const byHand = e.type === 'voucher.gift.transaction.created' && ((e.data.amount ?? 0) < 0 ? 'removed' : 'added')
-    return {
-      key: e.id, at: e.created_at, amount: worth(e), Sign: byHand ? { added: IconPlus, removed: IconMinus }[byHand] : (signs[e.type] ?? IconPencil),
-      title: byHand ? t.closing[byHand] : (t.desk.events[e.type] ?? t.events[e.type] ?? t.w.types[e.type] ?? t.closing.somethingElse),
-      more: [
-        did(e.by), customer(e.data.customer_id), order(e.data.order_id),
-        e.data.redemption_id && may('redemptions') && <Link to="/redemptions/$id" params={{ id: e.data.rollback_id ?? e.data.redemption_id }}>{t.desk.details}</Link>,
-        e.data.async_action_id && t.desk.byJob(e.data.async_action_id),
-      ],
-    }
-  }
+  const order = useOrderLink()
+  const event = useEventStep(code, uses.data?.redemption_entries ?? [], customer)
   const oldest = life.data?.next_cursor ? events.at(-1)?.created_at : undefined
+  const isOthers = (r: Schemas['Refusal']) => r.key === 'customer_rules_violated' && code.holder_id && !code.is_referral_code && r.customer_id && r.customer_id !== code.holder_id
   const refusal = ([r, times]: [Schemas['Refusal'], number], i: number): Step => ({
     key: `${r.created_at} ${i}`, at: r.created_at, bad: true, Sign: IconX, title: t.closing.refused(times),
-    why: [t.refusals[r.key]?.replace(/\.?$/, '.'), t.closing.nothingTaken].filter(Boolean).join(' '),
-    more: [customer(r.customer_id), order(r.order_source_id), r.request_id && <span className="mono">{r.request_id}</span>],
+    why: [(isOthers(r) ? t.tried.anothers : t.refusals[r.key])?.replace(/\.?$/, '.'), t.closing.nothingTaken].filter(Boolean).join(' '),
+    more: [
+      customer(r.customer_id), order({ source_id: r.order_source_id }),
+      r.request_id && <Link to="/redemptions" search={{ result: 'refused', campaign: '', customer: '', from: '', until: '', request: r.request_id, cursor: '' }}>{t.desk.requestId}</Link>,
+    ],
   })
   const shown = (cursor ? [] : (refused.data?.data ?? [])).filter((r) => !oldest || r.created_at >= oldest)
   const steps = [...events.map(event), ...together(shown, events).map(refusal)].sort((a, b) => b.at.localeCompare(a.at))
   return (
-    <Section title={t.life} aside={t.closing.newestFirst(f.zone)}>
-      {[life, refused].map((q, i) => q.error && <Failed key={i} error={q.error} again={() => void q.refetch()} />)}
+    <Section title={t.life} aside={t.closing.newestFirst(cityOf(f.zone))}>
+      {[life, uses, refused].map((q, i) => q.error && <Failed key={i} error={q.error} again={() => void q.refetch()} />)}
       <ol className="steps-of-life">{steps.map((s) => <Happened key={s.key} step={s} />)}</ol>
       <More cursor={cursor} next={life.data?.next_cursor} go={setCursor} />
-      {refused.data && <p className="sub">{t.desk.refusalsSince(f.time(refused.data.since))}</p>}
+      {refused.data && refused.data.since > code.created_at && <p className="sub">{t.desk.refusalsSince(f.time(refused.data.since))}</p>}
     </Section>
   )
+}
+
+/** An event in words. uses are the redemptions and rollbacks of the code: they know the orders, and what still stands. */
+function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemptions'], customer: (id: string | undefined) => ReactNode) {
+  const { t } = useText()
+  const f = useFormat()
+  const may = useMay()
+  const did = useWho()
+  const order = useOrderLink()
+  const cause = useCause()
+  const isCard = Boolean(code.gift ?? code.loyalty_card)
+  const size = (n: number, currency: string | undefined) => (code.loyalty_card ? t.desk.points(Math.abs(n)) : f.money(Math.abs(n), currency ?? code.gift?.currency ?? code.discount?.currency))
+  return ({ id, type, created_at, by, data, why }: Schemas['Event']): Step => {
+    const amount = type === 'voucher.created' ? data.balance || undefined : data.amount
+    const use = uses.find((u) => u.id === (data.rollback_id ?? data.redemption_id))
+    const byHand = type === 'voucher.gift.transaction.created' && ((amount ?? 0) < 0 ? 'removed' : 'added')
+    const changed = type === 'order.updated'
+    const told = byHand ? cause(why?.cause, amount ?? 0) : undefined
+    const stands = use?.object === 'redemption' && use.status === 'SUCCEEDED'
+    return {
+      key: id, at: created_at, Sign: byHand ? { added: IconPlus, removed: IconMinus }[byHand] : (signs[type] ?? IconPencil),
+      title: told ?? (byHand ? t.closing[byHand] : (t.desk.events[type] ?? t.events[type] ?? t.w.types[type] ?? t.closing.somethingElse)),
+      amount: amount === undefined || changed ? '' : `${!isCard ? '' : amount < 0 || type === 'redemption.succeeded' ? '−' : '+'}${size(amount, data.currency)}`,
+      why: changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : why?.reason, // that of a sale is the server's
+      more: [
+        did(by), customer(data.customer_id), order(use?.order ?? (why?.order_id ? { id: why.order_id } : { source_id: data.order_id })),
+        why?.other_voucher_id && <Link to="/codes/$id" params={{ id: why.other_voucher_id }}>{(amount ?? 0) < 0 ? t.lost.newCard : t.lost.oldCard}</Link>,
+        data.redemption_id && may('redemptions') && <Link to="/redemptions/$id" params={{ id: data.rollback_id ?? data.redemption_id }}>{t.desk.details}</Link>,
+        data.async_action_id && may('offers') && <Link to="/jobs/$id" params={{ id: data.async_action_id }}>{t.story.job}</Link>,
+      ],
+      action: stands && may('roll_back', 'change') && <RollBack id={use.id} small />,
+    }
+  }
 }
 
 /** Refusals of one customer and order for one reason, with nothing else between them, are one step: the newest, and how many. */
@@ -98,6 +117,7 @@ function Happened({ step: s }: { step: Step }) {
         <b>{s.title}</b>
         {s.why && <p>{s.why}</p>}
         <span className="sub links">{s.more.filter(Boolean).map((one, i) => <span key={i}>{one}</span>)}</span>
+        {s.action}
       </div>
       <b className="num">{s.amount}</b>
     </li>

@@ -9,6 +9,7 @@ import { useFormat } from '../../format'
 import { useGives } from '../../gives'
 import { Failed, Section, stateOf } from '../../parts'
 import { useText } from '../../text'
+import { useWhere } from './names'
 
 export type Known = { id: string; summary?: { orders?: { total_count?: number } } }
 
@@ -41,6 +42,7 @@ function isForFirstOrders(conditions: object | undefined) {
 export function useOffers(customer: Known, search = '') {
   const { t } = useText()
   const f = useFormat()
+  const where = useWhere()
   const found = useQuery(publications.sources(search))
   const held = useQuery(codes.list({ limit: 100, customer: customer.id }))
   const all = found.data ?? []
@@ -56,7 +58,7 @@ export function useOffers(customer: Known, search = '') {
     const again = hers && campaign.join_once
     if (!again && stock[counted.indexOf(campaign)]?.data?.free_count === 0) return []
     const refused = conditions.some((r) => r.data && rulesOf(campaign).includes(r.data.id) && isForFirstOrders(r.data.rules))
-    const notes = [hers && (again ? t.rq.has : t.rq.hasOne), refused && t.rq.firstOnly, stateOf(campaign) === 'scheduled' && t.rq.begins(f.time(campaign.start_date))]
+    const notes = [hers && (again ? t.rq.has : t.rq.hasOne), refused && t.rq.firstOnly, where(campaign)?.concat('.'), stateOf(campaign) === 'scheduled' && t.rq.begins(f.time(campaign.start_date))]
     return [{ campaign, state: refused ? 'refused' : again ? 'again' : 'open', notes: notes.flatMap((n) => n || []) }]
   })
   const asked = [found, held, ...stock, ...conditions]

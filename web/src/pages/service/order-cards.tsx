@@ -1,10 +1,12 @@
 import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
 import * as orders from '../../api/orders'
 import { ActButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { Failed, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { CodeName } from './parts'
 
 /** The gift cards that an order has sold; nothing for most orders. */
 export function SoldCards({ order }: { order: string }) {
@@ -21,7 +23,7 @@ export function SoldCards({ order }: { order: string }) {
         <tbody>
           {cards.data.data.map((card) => (
             <tr key={card.number}>
-              <td className="a1"><span className="mono">{card.code ?? card.number}</span><span className="sub">{[t.sold.channels[card.channel], f.time(card.deliver_at)].filter(Boolean).join(' · ')}</span></td>
+              <td className="a1">{card.voucher_id ? <Link to="/codes/$id" params={{ id: card.voucher_id }}><CodeName id={card.voucher_id} code={card.code} /></Link> : card.number}<span className="sub">{[t.sold.channels[card.channel], f.time(card.deliver_at)].filter(Boolean).join(' · ')}</span></td>
               <td className="a3">
                 {t.sold.states[card.status]}
                 <span className="sub">{card.taken_back === undefined ? card.error : t.sold.takenBack(f.money(card.taken_back, card.currency))}</span>
@@ -36,6 +38,11 @@ export function SoldCards({ order }: { order: string }) {
           ))}
         </tbody>
       </table>
+      {cards.data.data.some((card) => card.status === 'SCHEDULED' || card.status === 'DELIVERED') && (
+        <div className="pad">
+          {may('redemptions', 'change') ? <ActButton danger label={t.desk.cancelSale} question={t.desk.cancelSaleSure} change={orders.cancel(order)} /> : <span className="dim">{t.desk.cancelSaleWho}</span>}
+        </div>
+      )}
     </Section>
   )
 }

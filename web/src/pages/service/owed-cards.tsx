@@ -1,30 +1,16 @@
-import { Button } from '@mantine/core'
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import * as giftCards from '../../api/gift-cards'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { Failed, Section, Waiting } from '../../parts'
-import { saveFile } from '../../save'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import './money.css'
 import { CodeName, More } from './parts'
 
 type Asked = { to: string; campaign: string }
-
-/** Saves all cards that had money at the end of a day. The server writes the file. */
-export function FileByCard({ asked, day }: { asked: Asked; day: string }) {
-  const { t } = useText()
-  const file = useMutation({ ...giftCards.file(asked), onSuccess: (content) => saveFile(`gift-cards-by-card-${day}.csv`, content as unknown as Blob) })
-  return (
-    <>
-      <Button loading={file.isPending} onClick={() => file.mutate()}>{t.closing.file}</Button>
-      {file.error && <Failed error={file.error} />}
-    </>
-  )
-}
 
 /** The cards that had money at closing, below the server's sum of them all. */
 export function OwedCards({ asked, sums, final }: { asked: Asked; sums: components['schemas']['CurrencyLiability'][]; final: boolean }) {

@@ -14,9 +14,10 @@ export function CodeName({ id, code }: { id: string; code: string | undefined })
 
 /** The way to a customer, where the viewer may go. */
 export function CustomerLink({ customer }: { customer: { id?: string; name?: string | null; source_id?: string | null } | null | undefined }) {
+  const { t } = useText()
   const may = useMay()
   if (!customer?.id) return null
-  const name = customer.name || customer.source_id || customer.id
+  const name = customer.name || customer.source_id || t.desk.someCustomer(customer.id.slice(-4))
   return may('customers') ? <Link to="/customers/$id" params={{ id: customer.id }}>{name}</Link> : <span className="dim">{name}</span>
 }
 

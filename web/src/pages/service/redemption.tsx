@@ -10,6 +10,8 @@ import { Failed, PageHead, Section } from '../../parts'
 import { currencyOf, tookOff, useWhat } from '../../redemption'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { GivenBack } from './given-back'
+import { useOrderName } from './names'
 import { CodeName, CustomerLink } from './parts'
 
 /** A redemption, a rollback, or goods that came back: each has some of the fields. */
@@ -20,6 +22,7 @@ export function Redemption() {
   const f = useFormat()
   const may = useMay()
   const what = useWhat()
+  const nameOf = useOrderName()
   const { id: redemptionId } = useParams({ from: '/in/redemptions/$id' })
   const one = useQuery(redemptions.one(redemptionId))
   const r = one.data as Shown | undefined
@@ -37,12 +40,14 @@ export function Redemption() {
           <div><dt>{t.code}</dt><dd>{r.voucher ? (may('code') ? <Link to="/codes/$id" params={{ id: r.voucher.id }}><CodeName id={r.voucher.id} code={r.voucher.code} /></Link> : <CodeName id={r.voucher.id} code={r.voucher.code} />) : (r.promotion_tier?.name ?? t.desk.noCode)}</dd></div>
           {r.voucher?.campaign_id && <div><dt>{t.campaign}</dt><dd>{may('offers') ? <Link to="/campaigns/$id" params={{ id: r.voucher.campaign_id }}>{r.voucher.campaign}</Link> : r.voucher.campaign}</dd></div>}
           {r.customer && <div><dt>{t.customer}</dt><dd><CustomerLink customer={r.customer} /></dd></div>}
-          {r.order?.id && <div><dt>{t.desk.order}</dt><dd><Link to="/orders/$id" params={{ id: r.order.id }}>{r.order.source_id || r.order.id}</Link></dd></div>}
+          {r.order?.id && <div><dt>{t.desk.order}</dt><dd><Link to="/orders/$id" params={{ id: r.order.id }}>{nameOf(r.order)}</Link></dd></div>}
           {r.reason && <div><dt>{t.desk.reason}</dt><dd>{r.reason}</dd></div>}
-          {back && r.redemption && <div><dt>{t.desk.redemption}</dt><dd><Link to="/redemptions/$id" params={{ id: r.redemption }}>{r.redemption}</Link></dd></div>}
+          {back && r.redemption && <div><dt>{t.desk.redemption}</dt><dd><Link to="/redemptions/$id" params={{ id: r.redemption }}>{t.desk.details}</Link></dd></div>}
+          {r.replaced_by && <div><dt>{t.desk.sinceChange}</dt><dd><Link to="/redemptions/$id" params={{ id: r.replaced_by }}>{t.desk.inItsPlace}</Link></dd></div>}
           <div><dt>{t.desk.number}</dt><dd className="mono">{r.id}</dd></div>
         </dl>
       </Section>
+      {!back && !r.replaced_by && <GivenBack order={r.order?.id} code={r.voucher?.id} of={r.id} />}
     </>
   )
 }
@@ -50,7 +55,7 @@ export function Redemption() {
 const everything = { result: '', campaign: '', customer: '', from: '', until: '', request: '', cursor: '' }
 
 /** Takes a redemption back, and asks why: colleagues read it later. */
-export function RollBack({ id }: { id: string }) {
+export function RollBack({ id, small }: { id: string; small?: boolean }) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
   const [reason, setReason] = useState('')
@@ -65,7 +70,7 @@ export function RollBack({ id }: { id: string }) {
   }
   return (
     <>
-      <Button variant="default" onClick={begin}>{t.rollBack}</Button>
+      <Button variant="default" size={small ? 'compact-sm' : 'sm'} onClick={begin}>{t.rollBack}</Button>
       <Modal opened={open} onClose={box.close} title={t.rollBack} closeButtonProps={{ 'aria-label': t.close }}>
         <form className="form" onSubmit={submit}>
           <p>{t.desk.rollBackLead}</p>

@@ -24,6 +24,7 @@ export function Redemptions() {
   const asked = useSearch({ from: '/in/redemptions' })
   const navigate = useNavigate({ from: '/redemptions' })
   const set = (change: Partial<Asked>) => void navigate({ search: { ...asked, cursor: '', ...change } })
+  const backwards = asked.until !== '' && asked.from > asked.until
   const filtered = Object.values({ ...asked, cursor: '' }).some(Boolean)
   return (
     <>
@@ -32,12 +33,12 @@ export function Redemptions() {
         <Select label={t.result} value={asked.result} allowDeselect={false} onChange={(result) => set({ result: result ?? '', request: '' })}
           data={[{ value: '', label: t.desk.anyResult }, ...Object.entries(t.desk.results).map(([value, label]) => ({ value, label }))]} />
         {may('offers') && <CampaignPick value={asked.campaign} onPick={(campaign) => set({ campaign })} label={t.campaign} />}
-        <DayInput label={t.desk.from} value={asked.from} max={asked.until} onDay={(day) => set({ from: day })} />
-        <DayInput label={t.desk.until} value={asked.until} min={asked.from} onDay={(day) => set({ until: day })} />
+        <DayInput label={t.desk.from} value={asked.from} max="9999-12-31" onDay={(day) => set({ from: day })} />
+        <DayInput label={t.desk.until} value={asked.until} max="9999-12-31" onDay={(day) => set({ until: day })} error={backwards && t.desk.wrongDays} />
         {may('customers') && <Search value={asked.customer} label={t.desk.customerNumber} onSearch={(customer) => set({ customer })} />}
         {filtered && <Button variant="subtle" onClick={() => void navigate({ search: nothing })}>{t.desk.clear}</Button>}
       </div>
-      {asked.result === 'refused' ? <Refused asked={asked} go={(cursor) => set({ cursor })} /> : <Redeemed asked={asked} filtered={filtered} go={(cursor) => set({ cursor })} />}
+      {backwards ? null : asked.result === 'refused' ? <Refused asked={asked} go={(cursor) => set({ cursor })} /> : <Redeemed asked={asked} filtered={filtered} go={(cursor) => set({ cursor })} />}
     </>
   )
 }

@@ -5,6 +5,7 @@ import { useFormat } from '../../format'
 import { currencyOf, tookOff, useWhat } from '../../redemption'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useOrderName } from './names'
 import { CodeName, CustomerLink } from './parts'
 
 type Schemas = components['schemas']
@@ -13,11 +14,12 @@ type Entry = Schemas['RedemptionList']['redemptions'][number]
 export function OrderRows({ orders, who }: { orders: Schemas['OrderCalculated'][]; who?: (o: Schemas['OrderCalculated']) => ReactNode }) {
   const { t } = useText()
   const f = useFormat()
+  const nameOf = useOrderName()
   return (
     <tbody>
       {orders.map((o) => (
         <tr key={o.id}>
-          <td className="a1"><Link to="/orders/$id" params={{ id: o.id ?? '' }} className="row">{o.source_id || o.id}</Link>{who && <span className="sub">{who(o)}</span>}</td>
+          <td className="a1"><Link to="/orders/$id" params={{ id: o.id ?? '' }} className="row">{nameOf(o)}</Link>{who && <span className="sub">{who(o)}</span>}</td>
           <td className="nowrap a3">{f.time(o.created_at)}</td>
           <td className="a4">{t.desk.orderStatus[o.status ?? ''] ?? o.status}</td>
           <td className="num a2">{f.money(o.total_amount - (o.returned_amount ?? 0), o.currency)}</td>
@@ -42,8 +44,8 @@ export function RedemptionRows({ redemptions, who }: { redemptions: Entry[]; who
             <span className="sub">{r.voucher?.campaign}</span>
           </td>
           {who && <td className="a5"><CustomerLink customer={r.customer} /></td>}
-          <td className="a4">{what(r)}</td>
-          <td className="num a2">{r.voucher?.type === 'LOYALTY_CARD' ? t.desk.points(r.amount ?? 0) : f.money(tookOff(r), currencyOf(r, r.voucher))}</td>
+          <td className="a4">{what(r)}{'reason' in r && r.reason && <span className="sub">{r.reason}</span>}</td>
+          <td className="num a2">{r.voucher?.type === 'LOYALTY_CARD' ? t.desk.points(r.amount ?? 0) : f.money(r.object === 'redemption_rollback' ? 0 - Math.abs(tookOff(r)) : tookOff(r), currencyOf(r, r.voucher))}</td>
         </tr>
       ))}
     </tbody>

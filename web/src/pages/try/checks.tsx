@@ -13,7 +13,7 @@ type Check = components['schemas']['ExplainCheck']
 export function Checks({ codes, currency }: { codes: Explained[]; currency: string }) {
   const { t } = useText()
   const words = useCheckWords(currency)
-  const all = codes.flatMap((one) => one.checks ?? [])
+  const all = codes.flatMap(tellingOf)
   return (
     <details className="all-checks">
       <summary>{t.tried.allChecks} <span>{t.tried.tally(all.filter((c) => c.passed).length, all.filter((c) => c.passed === false).length)}</span></summary>
@@ -22,7 +22,7 @@ export function Checks({ codes, currency }: { codes: Explained[]; currency: stri
           {codes.length > 1 && <caption>{one.code}</caption>}
           <thead><tr><th><span className="hidden">{t.result}</span></th><th>{t.check}</th><th>{t.wanted}</th><th>{t.actual}</th></tr></thead>
           <tbody>
-            {one.checks.map((c, i) => (
+            {tellingOf(one).map((c, i) => (
               <tr key={i} className={c.passed === false ? 'fail' : undefined}>
                 <td>{c.passed === undefined ? <IconMinus size={16} aria-label={t.tried.notKnown} /> : c.passed ? <IconCheck size={16} aria-label={t.passed} /> : <IconX size={16} aria-label={t.notPassed} />}</td>
                 {words(c).map((cell, k) => <td key={k}>{cell}</td>)}
@@ -33,6 +33,16 @@ export function Checks({ codes, currency }: { codes: Explained[]; currency: stri
       ))}
     </details>
   )
+}
+
+/** The checks that say something: a discount has no balance, and a condition that fails is counted once, not again for its rule and its kind. */
+function tellingOf({ checks = [], terms }: Explained) {
+  const failed = checks.filter((c) => c.need && c.passed === false)
+  return checks.filter((c) => {
+    if (c.key === 'gift_amount_exceeded') return !terms?.discount
+    if (c.name.startsWith('validation_rule ')) return c.passed ? failed.length > 0 : failed.length === 0
+    return c.need || c.passed !== false || c.name !== c.key || !failed.some((one) => one.key === c.key)
+  })
 }
 
 /** What is checked, what is wanted and what there is. The server's own words have names of fields and minor units, and are not shown. */
@@ -62,6 +72,7 @@ function useCheckWords(currency: string) {
   const within = (words: Record<string, string>, name: string) => Object.entries(words).find(([part]) => name.includes(`_${part}`))?.[1]
   return (c: Check) => {
     if (c.name.startsWith('validation_rule ')) return [t.tried.rulesHold, '', '']
+    if (c.name === 'branch') return [t.tried.holdsHere, said(c.wanted), '']
     if (!c.need) return [t.reasons[c.name] ?? [t.reasons[c.key] ?? t.tried.subjects.other, [within(t.tried.scopes, c.name), within(t.tried.periods, c.name)].filter(Boolean).join(', ')].filter(Boolean).join(': '), fact(c, 'wanted'), fact(c, 'actual')]
     const subject = c.name.replace(/^rule \S+: /, '')
     const sort = /^(order|product|sku)\./.test(subject) ? 'order' : subject.startsWith('customer.') ? 'customer' : /^campaign\.|\.(count|gift)/.test(subject) ? 'limit' : 'other'

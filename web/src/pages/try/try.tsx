@@ -1,8 +1,10 @@
-import { ActionIcon, Button, TextInput } from '@mantine/core'
+import { ActionIcon, Button, NativeSelect, TextInput } from '@mantine/core'
 import { IconPlus, IconX } from '@tabler/icons-react'
-import { useMutation } from '@tanstack/react-query'
-import { useState, type FormEvent } from 'react'
-import { CartEditor } from '../../cart/editor'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useRouterState } from '@tanstack/react-router'
+import { useRef, useState, type FormEvent } from 'react'
+import * as branches from '../../api/branches'
+import { CartEditor, type Editor } from '../../cart/editor'
 import { orderOf, type Line } from '../../cart/lines'
 import { useFormat } from '../../format'
 import { Failed, PageHead } from '../../parts'
@@ -11,16 +13,34 @@ import { useText } from '../../text'
 import { instantOf } from '../../zone'
 import { cityOf } from '../offers/sentence'
 import { tryCodes } from '../../api/try'
-import { Verdict } from './verdict'
+import './try.css'
+import { Details, Headline } from './verdict'
 
-const blank = { code: '', others: [] as string[], customer: '', pin: '', time: '', currency: '', sum: '', lines: [] as Line[] }
+declare module '@tanstack/react-router' {
+  interface HistoryState {
+    /** What the page Try a code begins with. A code is in no address. */
+    tryCode?: string
+  }
+}
+
+const blank = { code: '', others: [] as string[], customer: '', branch: '', pin: '', time: '', currency: '', sum: '', lines: [] as Line[] }
 
 export function Try() {
+  const code = useRouterState({ select: (s) => s.location.state.tryCode }) ?? ''
+  return <Form key={code} code={code} />
+}
+
+function Form({ code: first }: { code: string }) {
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
-  const [form, setForm] = useState(blank)
-  const tried = useMutation(tryCodes)
+  const [form, setForm] = useState({ ...blank, code: first })
+  const cart = useRef<Editor>(null)
+  const result = useRef<HTMLDivElement>(null)
+  const open = useQuery(branches.all).data?.filter((b) => b.active) ?? []
+  // On a phone the answer is below the form.
+  const tried = useMutation({ ...tryCodes, onSettled: () => void requestAnimationFrame(() => matchMedia('(max-width: 900px)').matches && result.current?.scrollIntoView()) })
+  const answer = tried.data?.is === 'answer' ? tried.data : undefined
   const { others, lines } = form
   const currency = /^[A-Z]{3}$/.test(form.currency) ? form.currency : f.currency
   const amount = form.sum === '' ? undefined : f.amount(form.sum, currency)
@@ -34,8 +54,10 @@ export function Try() {
   const submit = (e: FormEvent) => {
     e.preventDefault()
     const [date = '', time = ''] = form.time.split('T')
-    const order = lines.length > 0 ? { ...orderOf(lines), currency } : amount === undefined ? undefined : { amount, currency }
-    if (!bad) tried.mutate({ codes: [form.code, ...others].map((code) => code.trim()).filter(Boolean), pin: form.pin, customer: form.customer.trim(), order, now: instantOf({ date, time }, f.zone), finds: may('customers') })
+    const all = cart.current?.finish()
+    if (!all) return
+    const order = all.length > 0 ? { ...orderOf(all), currency } : amount === undefined ? undefined : { amount, currency }
+    if (!bad || all.length > 0) tried.mutate({ codes: [form.code, ...others].map((code) => code.trim()).filter(Boolean), pin: form.pin, customer: form.customer.trim(), order, now: instantOf({ date, time }, f.zone), branch: form.branch, finds: may('customers') })
   }
   const mono = { classNames: { input: 'mono' }, spellCheck: false }
   return (
@@ -45,8 +67,11 @@ export function Try() {
         <form onSubmit={submit}>
           <TextInput label={t.code} description={t.tried.codeHelp} {...field('code')} {...mono} required autoFocus />
           <TextInput label={t.customer} description={may('customers') ? t.tried.customerHelp : t.customerHelp} {...field('customer')} error={tried.data?.is === 'several customers' && t.tried.severalCustomers} />
-          {lines.length === 0 && <TextInput label={t.orderAmount} {...field('sum')} inputMode="decimal" error={bad && f.notMoney(form.sum, t.badAmount, t.otherMoney, currency)} />}
-          <CartEditor lines={lines} onChange={(changed) => set({ lines: changed })} currency={currency}>
+          {open.length > 0 && (
+            <NativeSelect label={t.tried.where} value={form.branch} onChange={(e) => set({ branch: e.currentTarget.value })} data={[{ value: '', label: t.tried.noBranch }, ...open.map((b) => ({ value: b.id, label: b.name }))]} />
+          )}
+          {lines.length === 0 && <TextInput label={t.orderAmount} description={t.tried.sumHelp} {...field('sum')} inputMode="decimal" error={bad && f.notMoney(form.sum, t.badAmount, t.otherMoney, currency)} />}
+          <CartEditor ref={cart} lines={lines} onChange={(changed) => set({ lines: changed })} currency={currency}>
             {others.map((code, i) => (
               <li key={i}>
                 <TextInput aria-label={t.tried.otherCode} placeholder={t.tried.otherCode} value={code} onChange={(e) => set({ others: others.with(i, e.currentTarget.value) })} {...mono} autoComplete="off" autoFocus />
@@ -65,9 +90,10 @@ export function Try() {
           </details>
           <Button type="submit" fullWidth aria-busy={tried.isPending}>{tried.data ? t.tried.again : t.tryIt}</Button>
         </form>
-        <div aria-live="polite">
+        <div ref={result} className="tried">
           {tried.error && <Failed error={tried.error} />}
-          {tried.data?.is === 'answer' && <Verdict answer={tried.data} lines={lines} currency={currency} />}
+          <div role="status">{answer && <Headline answer={answer} currency={currency} />}</div>
+          {answer ? <Details answer={answer} lines={lines} currency={currency} /> : !tried.error && <p className="to-come">{t.tried.toCome}</p>}
         </div>
       </div>
     </>

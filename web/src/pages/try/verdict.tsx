@@ -1,48 +1,74 @@
-import { Button, CopyButton } from '@mantine/core'
-import { Link } from '@tanstack/react-router'
-import type { ReactNode } from 'react'
+import type { Explained, Tried } from '../../api/try'
 import type { Line } from '../../cart/lines'
 import { capital, cartWords, type Need } from '../../cart/words'
 import { useFormat } from '../../format'
 import { Section } from '../../parts'
-import { useMay, useSession } from '../../session'
+import { useSaid } from '../../said'
 import { useText } from '../../text'
-import type { Caller, Explained, Tried } from '../../api/try'
 import { Checks } from './checks'
+import { Remedies } from './remedies'
 
-type Answer = Tried & { is: 'answer' }
+type Props = { answer: Tried & { is: 'answer' }; currency: string }
 
-/** One sentence, then what is missing, then what one can do. */
-export function Verdict({ answer: { whole, codes, caller }, lines, currency }: { answer: Answer; lines: Line[]; currency: string }) {
+const refuses = (one: Explained) => one.checks?.some((c) => c.passed === false) === true && !one.valid
+const failed = (one: Explained, check: string) => one.checks?.find((c) => c.name === check && c.passed === false)
+
+/** The code that stands in the way, if one does, and what is said of it: to the viewer, and in tell to the customer. */
+function useVerdict({ answer: { whole: { order }, codes }, currency }: Props) {
   const { t } = useText()
   const f = useFormat()
+  const inWords = useSaid()
   const w = cartWords(t.cart, f, currency)
-  const refuses = (one: Explained) => one.checks?.some((c) => c.passed === false) === true && !one.valid
   const stops = codes.find((one) => refuses(one) && !one.lacks?.not_yet) ?? codes.find(refuses) ?? codes.find((one) => !one.valid)
   const { terms, gift } = stops ?? codes[0] ?? {}
+  const several = codes.length > 1
   const gives = gift ? t.giftCard(f.money(gift.balance, currency)) : w.gives(terms?.discount)
-  const until = terms?.expiration_date && (stops?.lacks?.not_yet || !stops) ? t.tried.until(f.lastDay(terms.expiration_date)) : ''
-  const conditions = terms ? w.conditions(terms) : []
-  const { order } = whole
-  const off = order ? (order.initial_amount ?? order.amount) - order.total_amount : 0
+  const until = terms?.expiration_date && t.tried.until(f.lastDay(terms.expiration_date))
   const needs = stops?.lacks?.not_yet ? stops.lacks.needs : undefined
-  const why = t.refusals[stops?.key ?? ''] ?? t.tried.subjects.other
-  const [tone, title, sentence] = !stops ? ['ok', off > 0 ? (codes.length > 1 ? t.tried.takeOff : t.tried.takesOff)(f.money(off, currency)) : gives ? t.tried.gives(gives) : t.validAnswer, order && t.toPay(f.money(order.total_amount, currency), f.money(order.total_amount + off, currency))]
-    : needs ? ['warn', codes.length > 1 ? t.tried.notYetOf(stops.code, w.lacks(needs)) : t.tried.notYet(w.lacks(needs)), gives && t.tried.after(terms?.campaign ? `“${terms.campaign}”` : t.tried.theCode, gives)]
-    : codes.length > 1 && stops.key === 'no_effect' ? ['warn', t.tried.takesNothing(stops.code)]
-    : codes.length > 1 && !refuses(stops) ? ['warn', t.tried.notTogether(stops.code), t.tried.notTogetherWhy]
-    : ['bad', `${t.refusedAnswer}: ${why}`, [codes.length > 1 && t.tried.codeLine(stops.code), terms?.campaign && `“${terms.campaign}”`, gives].filter(Boolean).join(' · ')]
+  const said = (tone: 'ok' | 'warn' | 'bad', title: string, more: (string | false | undefined)[], tell?: string) => ({ stops, terms, needs, tone, title, sentence: more.filter(Boolean).join(' '), tell })
+  if (!stops) {
+    const off = order ? (order.initial_amount ?? order.amount) - order.total_amount : 0
+    const title = off > 0 ? (several ? t.tried.takeOff : t.tried.takesOff)(f.money(off, currency)) : gives ? t.tried.gives(gives) : t.validAnswer
+    return said('ok', title, [order && t.toPay(f.money(order.total_amount, currency), f.money(order.total_amount + off, currency)), until])
+  }
+  const name = terms?.campaign ? `“${terms.campaign}”` : t.tried.theCode
+  if (needs) {
+    const lacks = w.lacks(needs)
+    return said('warn', several ? t.tried.notYetOf(stops.code, lacks) : t.tried.notYet(lacks), [gives && t.tried.after(name, gives), until], `${t.tried.tellNeeds(lacks)}${gives && ` ${t.tried.tellGives(gives)}`}`)
+  }
+  const about = [several && t.tried.codeLine(stops.code), terms?.campaign && name, gives].filter(Boolean).join(' · ')
+  const where = inWords(failed(stops, 'branch')?.wanted)
+  if (where && (stops.key === 'redemption_rules_violated' || stops.lacks)) return said('warn', where, [about], t.tried.tellRefusedHere(where))
+  if (several && stops.key === 'no_effect') return said('warn', t.tried.takesNothing(stops.code), [])
+  if (several && !refuses(stops)) return said('warn', t.tried.notTogether(stops.code), [t.tried.notTogetherWhy])
+  if (stops.key === 'not_found') return said('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [about, t.tried.readAgain], t.tried.tellUnknown)
+  const why = stops.key === 'customer_rules_violated' && failed(stops, 'not_the_holder') ? t.tried.anothers : (t.refusals[stops.key ?? ''] ?? t.tried.subjects.other)
+  return said('bad', `${t.refusedAnswer}: ${why}`, [about], t.tried.tellRefused(why))
+}
+
+/** One sentence is the verdict. */
+export function Headline(props: Props) {
+  const { tone, title, sentence } = useVerdict(props)
+  return <div className={`answer ${tone}`}><div><h2>{title}</h2><p>{sentence}</p></div></div>
+}
+
+/** What is missing, then what one can do. */
+export function Details({ lines, ...props }: Props & { lines: Line[] }) {
+  const { t } = useText()
+  const f = useFormat()
+  const { answer: { whole: { order }, codes, caller }, currency } = props
+  const { stops, terms, needs, tell } = useVerdict(props)
+  const conditions = terms ? cartWords(t.cart, f, currency).conditions(terms) : []
   const taken = [
     ...lines.flatMap((l, i) => (order?.items?.[i]?.discount_amount ? [[l.name, order.items[i].discount_amount] as const] : [])),
     ...(codes.length > 1 ? codes.map((one) => [t.tried.codeLine(one.code), one.amount ?? 0] as const) : []),
   ]
   return (
     <>
-      <div className={`answer ${tone}`} role="status"><div><h2>{title}</h2><p>{[sentence, until].filter(Boolean).join(' ')}</p></div></div>
       {needs && <Section title={t.tried.missing}><ul className="facts">{needs.map((n, i) => <Missing key={i} need={n} currency={currency} />)}</ul></Section>}
       {!stops && taken.length > 0 && <Section title={t.tried.takes}><ul className="facts">{taken.map(([name, much], i) => <li key={i}>{name}<span className="num">{f.money(-much, currency)}</span></li>)}</ul></Section>}
       {!needs && conditions.length > 0 && (stops || codes.length === 1) && <Section title={t.tried.isFor}><ul className="facts"><li>{conditions.join(' · ')}</li></ul></Section>}
-      {stops && <CanDo caller={caller} sentence={needs ? `${t.tried.tellNeeds(w.lacks(needs))}${gives && ` ${t.tried.tellGives(gives)}`}` : tone === 'bad' ? t.tried.tellRefused(why) : undefined} />}
+      {stops && <Remedies caller={caller} sentence={tell} makesUp={stops.key !== 'not_found'} beside={terms?.campaign} />}
       <Checks codes={codes} currency={currency} />
     </>
   )
@@ -59,24 +85,5 @@ function Missing({ need, currency }: { need: Need; currency: string }) {
         {missing && least ? <><div className="gauge" aria-hidden="true"><span style={{ width: `${(100 * (actual ?? 0)) / least}%` }} /></div>{t.cart.has(w.measure(need, actual ?? 0), w.measure(need, least))}</> : (need.message ?? w.need(need))}
       </div>
     </li>
-  )
-}
-
-/** Only what the viewer's role may do is offered. */
-function CanDo({ caller, sentence }: { caller: Caller | undefined; sentence: string | undefined }) {
-  const { t } = useText()
-  const f = useFormat()
-  const may = useMay()
-  const left = useSession().goodwill_left
-  const toCustomer = (words: string) => caller && <Button variant="default" renderRoot={(props) => <Link to="/customers/$id" params={{ id: caller.id }} {...props} />}>{words}</Button>
-  const way = (title: string, text: string, action: ReactNode) => <li><div><b>{title}</b><p>{text}</p></div>{action}</li>
-  return (
-    <Section title={caller ? t.tried.canDoFor(caller.name) : t.tried.canDo}>
-      <ul className="facts">
-        {sentence && way(t.tried.tell, `“${sentence}”`, isSecureContext && <CopyButton value={sentence}>{({ copied, copy }) => <Button variant="default" onClick={copy}>{copied ? t.tried.copied : t.tried.copy}</Button>}</CopyButton>)}
-        {may('hand_out', 'change') && way(t.tried.another, caller ? t.tried.anotherWhy : t.tried.anotherWho, toCustomer(t.desk.handOut))}
-        {caller && may('goodwill', 'change') && left !== 0 && way(t.tried.goodwill, [left !== undefined && t.tried.goodwillLeft(f.money(left)), t.tried.goodwillWhere].filter(Boolean).join(' '), toCustomer(t.tried.toCustomer))}
-      </ul>
-    </Section>
   )
 }

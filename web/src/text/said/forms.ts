@@ -39,6 +39,11 @@ export const forms: Record<string, string> = {
   'must be there, with at most 255 bytes and no control characters': 'muss dastehen, mit höchstens 255 Bytes und ohne Steuerzeichen',
   'cannot change: {}': 'kann sich nicht ändern: {1}',
   'cannot change here: {}': 'kann sich hier nicht ändern: {1}',
+  'Cannot find order with id {}': 'Eine Bestellung mit der Nummer {1} gibt es nicht',
+  'Cannot find customer with id {}': 'Einen Kunden mit der Nummer {1} gibt es nicht',
+  'Cannot find voucher with id {}': 'Den Code {1} gibt es nicht',
+  'Cannot find campaign with id {}': 'Die Kampagne {1} gibt es nicht',
+  'Cannot find redemption with id {}': 'Eine Einlösung mit der Nummer {1} gibt es nicht',
   'Cannot find {} with id {}': '{1} mit der Nummer {2} gibt es nicht',
   'A number or a text of the request is outside what can be kept': 'Eine Zahl oder ein Text lässt sich nicht aufbewahren',
 

@@ -1,0 +1,57 @@
+import { Button } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { Link, useNavigate, useSearch } from '@tanstack/react-router'
+import * as redemptions from '../../api/redemptions'
+import type { components } from '../../api/schema'
+import { useFormat } from '../../format'
+import { Failed, PageHead, Section } from '../../parts'
+import { saveSheet } from '../../sheet'
+import { useText } from '../../text'
+import './money.css'
+import { usePeriod } from './period'
+
+type Schemas = components['schemas']
+
+const amountsOf = (r: Schemas['DiscountSums']) => [r.discount_amount, 0 - r.discount_returned_amount, r.cost_amount]
+
+/** What discounts have cost in a period, by campaign. */
+export function Discounts() {
+  const { t, locale } = useText()
+  const f = useFormat()
+  const navigate = useNavigate({ from: '/discounts' })
+  const { period, fields } = usePeriod(useSearch({ from: '/in/discounts' }), (search) => void navigate({ search }))
+  const costs = useQuery({ ...redemptions.costs(period?.from ?? '', period?.until ?? ''), enabled: period !== undefined })
+  const data = period && costs.data
+  const heads = [t.costs.given, t.costs.back, t.costs.cost]
+  const save = ({ data: rows, total, currency, from, to, time_zone, as_of }: Schemas['DiscountCosts']) => {
+    const line = (name: string, r: Schemas['DiscountSums']) => [name, ...amountsOf(r).map((minor) => ({ minor, currency })), currency]
+    saveSheet(`${t.costs.fileName}-${from}-${to}.csv`, [[t.campaign, ...heads, t.currency], ...rows.map((r) => line(r.campaign ?? t.costs.others, r)),
+      [], line(t.desk.sum, total), [t.desk.from, from], [t.desk.until, to], [t.closing.zone, time_zone], [t.closing.asOf, f.time(as_of)]], locale)
+  }
+  const cells = (r: Schemas['DiscountSums']) => amountsOf(r).map((minor, i) => <td key={i} className={i < 2 ? 'num hide-s' : 'num'}>{f.money(minor, data?.currency)}</td>)
+  return (
+    <>
+      <PageHead title={t.discountCosts} lead={t.costs.lead}>{data && <Button onClick={() => save(data)}>{t.costs.file}</Button>}</PageHead>
+      {fields}
+      <p className="in-short" role="status">{period ? data && t.costs.inShort(period.name, f.money(data.total.cost_amount, data.currency)) : t.closing.noPeriod}</p>
+      {costs.error && <Failed error={costs.error} again={() => void costs.refetch()} />}
+      {period && data && data.data.length > 0 && (
+        <Section title={t.costs.byCampaign} aside={t.asOf(f.time(data.as_of))}>
+          <table className="movements">
+            <thead><tr><th>{t.campaign}</th>{heads.map((name, i) => <th key={name} className={i < 2 ? 'num hide-s' : 'num'}>{name}</th>)}</tr></thead>
+            <tbody>
+              {data.data.map((r) => (
+                <tr key={r.campaign_id ?? ''}>
+                  <th scope="row">{r.campaign_id ? <Link to="/redemptions" search={{ result: '', campaign: r.campaign_id, customer: '', from: period.from, until: period.until, request: '', cursor: '' }}>{r.campaign}</Link> : t.costs.others}</th>
+                  {cells(r)}
+                </tr>
+              ))}
+            </tbody>
+            <tfoot><tr><th scope="row">{t.desk.sum}</th>{cells(data.total)}</tr></tfoot>
+          </table>
+          <p className="sub pad">{t.costs.how(data.currency)}</p>
+        </Section>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,112 @@
+import { IconAddressBook, IconArrowRight, IconArrowsExchange, IconBolt, IconBuildingStore, IconFlask, IconGift, IconReceipt, IconSearch, IconSpeakerphone, IconTicket, IconX, type Icon } from '@tabler/icons-react'
+import { useQueries, useQuery } from '@tanstack/react-query'
+import { useNavigate } from '@tanstack/react-router'
+import { root } from '../../api/client'
+import * as codes from '../../api/codes'
+import * as customers from '../../api/customers'
+import * as find from '../../api/find'
+import type { components } from '../../api/schema'
+import { useFormat } from '../../format'
+import { useMay, useSession } from '../../session'
+import { useText } from '../../text'
+import { unhandled } from '../../unhandled'
+import { useOrderName } from './names'
+
+type Found = components['schemas']['Found'] & { /** How it belongs to something else that was found. */ related?: string }
+export type Choice = { key: string; group: string; kind?: string | undefined; Sign: Icon; title: string; more?: string | undefined; go: () => unknown }
+export type Page = { name: string; to: string }
+
+/** Of so many codes the holder and the last order are looked up. */
+const relatedMost = 2
+/** Fewer characters are in too many codes and names. */
+const partLeast = 3
+
+const words = (...all: (string | null | undefined | false)[]) => all.filter(Boolean).join(' · ')
+
+/** What a text leads to, the most certain first, and what one can do next. settled: nothing more is looked for. */
+export function useChoices(text: string, pages: Page[]) {
+  const { t } = useText()
+  const may = useMay()
+  const navigate = useNavigate()
+  const { sees_codes } = useSession()
+  const exact = useQuery(find.found(text))
+  const hits = text && !exact.isPlaceholderData ? exact.data?.data : undefined
+  const looksOn = hits !== undefined && text.length >= partLeast && hits.every((o) => o.by === 'name' || o.by === 'last_four')
+  const named = useQuery({ ...find.named(text), enabled: looksOn && may('customers') })
+  const inPart = useQuery({ ...find.inPart(text), enabled: looksOn && sees_codes && may('codes') })
+  const found: Found[] = [
+    ...(hits ?? []),
+    ...(named.data?.customers ?? []).map((c) => ({ object: 'customer' as const, by: 'name' as const, id: c.id, name: c.name, email: c.email, source_id: c.source_id })),
+    ...(inPart.data?.vouchers ?? []).map((v) => ({ object: 'voucher' as const, by: 'name' as const, id: v.id, code: v.code, campaign: v.campaign, type: v.type, amount: v.gift?.balance, currency: v.gift?.currency })),
+  ]
+  const { related, holderOf } = useRelated(found)
+  const things = [...found, ...related].filter((o, i, all) => o.object === 'refusal' || all.findIndex((one) => one.id === o.id) === i).map(useThing(text, holderOf))
+  const has = (name: string) => name.toLowerCase().includes(text.toLowerCase())
+  const results = [...things, ...pages.filter((p) => hits && has(p.name)).map((p): Choice => ({ key: p.to, group: t.desk.findPages, Sign: IconArrowRight, title: p.name, go: () => navigate({ to: p.to }) }))]
+
+  const deed = (Sign: Icon, title: string, go: () => unknown, more?: string): Choice => ({ key: title, group: t.desk.findDo, Sign, title, more, go })
+  const code = found.find((o) => o.object === 'voucher' && (o.by === 'code' || sees_codes))
+  const always = [
+    may('offers', 'change') && deed(IconBolt, t.desk.findCreate, () => navigate({ to: '/campaigns/new', search: { step: 1, draft: '', from: '' } })),
+    may('redeem', 'change') && deed(IconBuildingStore, t.desk.findTill, () => location.assign(`${root}till/`)),
+  ]
+  const deeds = [
+    code && may('try') && deed(IconFlask, t.desk.findTry, () => navigate({ to: '/try', state: { tryCode: sees_codes ? code.code : text } }), t.desk.findTryWhy),
+    named.data?.has_more && deed(IconSearch, t.desk.findByName(text), () => navigate({ to: '/customers', search: { q: text, cursor: '' } })),
+    inPart.data?.has_more && deed(IconSearch, t.desk.findInCodes(text), () => navigate({ to: '/codes', search: { q: text.replace(/\s+/g, '-'), campaign: '', state: '', cursor: '' } })),
+    ...always.filter((one) => one && (results.length > 0 || has(one.title))), // Enter after a miss leads nowhere
+  ].flatMap((one) => one || [])
+  const asked = [exact, named, inPart]
+  return { results, deeds, settled: hits !== undefined && !asked.some((q) => q.isFetching || q.error), failed: asked.find((q) => q.error) }
+}
+
+/** Who has the first codes that were found, and the order that each was last used on. What cannot be read is left out: their pages say why. */
+function useRelated(found: Found[]) {
+  const { t } = useText()
+  const may = useMay()
+  const some = found.filter((o) => o.object === 'voucher' && o.by !== 'customer').slice(0, relatedMost)
+  const whole = useQueries({ queries: some.map((o) => codes.one(o.id ?? '')) })
+  const uses = useQueries({ queries: may('redemptions') ? some.map((o) => codes.uses(o.id ?? '')) : [] })
+  const holders = useQueries({ queries: may('customers') ? [...new Set(whole.flatMap((v) => v.data?.holder_id ?? []))].map(customers.one) : [] })
+  const holderOf = (code: string | undefined) => holders.find((c) => c.data && c.data.id === whole.find((v) => v.data?.id === code)?.data?.holder_id)?.data
+  const related = some.flatMap((o, i): Found[] => {
+    const end = `•••• ${(o.code ?? '').slice(-4)}`
+    const holder = holderOf(o.id)
+    const last = uses[i]?.data?.redemption_entries?.find((r) => r.object === 'redemption' && r.order?.id)
+    return [
+      ...(holder ? [{ object: 'customer' as const, by: 'code' as const, id: holder.id, name: holder.name, source_id: holder.source_id, related: t.desk.findHolds(end) }] : []),
+      ...(last?.order ? [{ object: 'order' as const, by: 'code' as const, id: last.order.id, source_id: last.order.source_id, created_at: last.date, related: t.desk.findUsed(end) }] : []),
+    ]
+  })
+  return { related, holderOf: (code: string | undefined) => holderOf(code)?.name }
+}
+
+/** How something that was found looks, and where it leads. */
+function useThing(asked: string, holderOf: (code: string | undefined) => string | undefined) {
+  const { t } = useText()
+  const f = useFormat()
+  const navigate = useNavigate()
+  const nameOf = useOrderName()
+  return (o: Found, i: number): Choice => {
+    const id = o.id ?? ''
+    const one = { key: `${o.object} ${id} ${i}`, kind: t.desk.foundKinds[o.object] ?? o.object }
+    const money = o.amount !== undefined && f.money(o.amount, o.currency)
+    switch (o.object) {
+      case 'voucher':
+        return { ...one, group: t.codes, Sign: money ? IconGift : IconTicket, title: o.code === '…' ? `#${id.slice(-4)}` : (o.code ?? ''), more: words(money ? t.desk.findCard(money) : o.campaign, holderOf(id)), go: () => navigate({ to: '/codes/$id', params: { id } }) }
+      case 'customer':
+        return { ...one, group: t.customers, Sign: IconAddressBook, title: o.name || o.source_id || t.desk.nameless, more: o.related ?? words(o.email, o.source_id), go: () => navigate({ to: '/customers/$id', params: { id } }) }
+      case 'order':
+        return { ...one, group: t.orders, Sign: IconReceipt, title: nameOf(o), more: words(o.related, money, t.desk.orderStatus[o.status ?? ''], f.time(o.created_at)), go: () => navigate({ to: '/orders/$id', params: { id } }) }
+      case 'campaign':
+        return { ...one, group: t.campaigns, Sign: IconSpeakerphone, title: o.name ?? id, go: () => navigate({ to: '/campaigns/$id', params: { id } }) }
+      case 'refusal':
+        return { ...one, group: t.redemptions, Sign: IconX, title: t.refusals[o.key ?? ''] ?? t.going.otherReason, more: words(o.source_id, f.time(o.created_at)), go: () => navigate({ to: '/redemptions', search: { result: 'refused', campaign: '', customer: '', from: '', until: '', request: asked, cursor: '' } }) }
+      case 'redemption':
+      case 'redemption_rollback':
+        return { ...one, group: t.redemptions, Sign: IconArrowsExchange, title: f.time(o.created_at), more: id, go: () => navigate({ to: '/redemptions/$id', params: { id } }) }
+      default:
+        return unhandled(o.object, { ...one, group: one.kind, Sign: IconSearch, title: id, go: () => undefined })
+    }
+  }
+}

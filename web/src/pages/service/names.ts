@@ -1,0 +1,37 @@
+import { useQuery } from '@tanstack/react-query'
+import * as branches from '../../api/branches'
+import type { Campaign } from '../../api/client'
+import type { components } from '../../api/schema'
+import * as team from '../../api/team'
+import { useMay, useSession } from '../../session'
+import { useText } from '../../text'
+
+// What people call things that the server knows by ids.
+
+/** Who did something: by name where the viewer may know it. */
+export function useWho() {
+  const { t } = useText()
+  const { member } = useSession()
+  const all = useQuery({ ...team.all, enabled: useMay()('access'), staleTime: 60_000 })
+  return (by: components['schemas']['Actor'] | undefined) => {
+    const name = [member, ...(all.data?.data ?? [])].find((m) => m.id === by?.id)?.name || by?.name
+    return by && (name ? t.desk.by(name) : t.closing.by[by.type])
+  }
+}
+
+/** The shop's number of an order. That of a card which a till has sold is made of ids, and a sale without a number has only its id. */
+export function useOrderName() {
+  const { t } = useText()
+  return ({ id, source_id }: { id?: string | undefined; source_id?: string | null | undefined }) =>
+    source_id && !/^v_\w+\//.test(source_id) ? source_id : (source_id ? t.desk.cardSale : t.desk.sale)((id ?? '').slice(-4))
+}
+
+/** Says where the codes of a campaign hold, if that is not everywhere. */
+export function useWhere() {
+  const { t, locale } = useText()
+  const all = useQuery({ ...branches.all, staleTime: 60_000 })
+  return (campaign: Campaign | undefined) => {
+    const named = (all.data ?? []).filter((b) => campaign?.branch_ids?.includes(b.id))
+    return named.length > 0 ? t.desk.onlyIn(new Intl.ListFormat(locale).format(named.map((b) => b.name))) : undefined
+  }
+}

@@ -1,0 +1,74 @@
+import { Button, CopyButton } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import type { ReactNode } from 'react'
+import type { Campaign } from '../../api/client'
+import * as codes from '../../api/codes'
+import * as customers from '../../api/customers'
+import type { Caller } from '../../api/try'
+import { useFormat } from '../../format'
+import { useGives } from '../../gives'
+import { Failed, Section, stateOf } from '../../parts'
+import { useMay, useSession } from '../../session'
+import { useText } from '../../text'
+import { Goodwill } from '../service/goodwill'
+import { HandOut } from '../service/hand-out'
+import { useOffers } from '../service/may-get'
+
+type Props = { caller: Caller | undefined; sentence: string | undefined; /** For a code that is mistyped nothing is given. */ makesUp: boolean; /** The campaign that was tried. */ beside: string | undefined }
+
+/** What one can do for the caller, as far as the viewer's role may. */
+export function Remedies({ caller, sentence, makesUp, beside }: Props) {
+  const { t } = useText()
+  const may = useMay()
+  const handsOut = makesUp && may('hand_out', 'change')
+  if (!sentence && !handsOut) return null
+  return (
+    <Section title={caller ? t.tried.canDoFor(caller.name) : t.tried.canDo}>
+      <ul className="facts">
+        {sentence && (
+          <Way title={t.tried.tell} text={`“${sentence}”`}>
+            {isSecureContext && <CopyButton value={sentence}>{({ copied, copy }) => <Button variant="default" onClick={copy}>{copied ? t.tried.copied : t.tried.copy}</Button>}</CopyButton>}
+          </Way>
+        )}
+        {handsOut && (caller ? <AnotherCode caller={caller} beside={beside} /> : <Way title={t.tried.anotherOrGoodwill} text={t.tried.anotherWho} />)}
+        {makesUp && caller && may('goodwill', 'change') && <OnCards caller={caller} />}
+      </ul>
+    </Section>
+  )
+}
+
+const Way = ({ title, text, children }: { title: string; text: ReactNode; children?: ReactNode }) => <li><div><b>{title}</b><p>{text}</p></div>{children}</li>
+
+/** Its code takes something off whatever is in the cart. */
+function fitsAnyCart({ validation_rules_assignments: rules, voucher }: Campaign) {
+  const d = voucher?.discount
+  return !rules?.data?.length && (d?.type === 'AMOUNT' || d?.type === 'PERCENT') && !d.applicable_to?.length && !d.buy
+}
+
+function AnotherCode({ caller, beside }: { caller: Caller; beside: string | undefined }) {
+  const { t } = useText()
+  const gives = useGives()
+  const customer = useQuery(customers.one(caller.id)).data ?? caller
+  const { offers, loads, error } = useOffers(customer)
+  const fits = offers.find((o) => o.state === 'open' && o.notes.length === 0 && o.campaign.name !== beside && fitsAnyCart(o.campaign))
+  const text = loads ? '…' : fits ? t.tried.anotherFits(`“${fits.campaign.name}”`, gives(fits.campaign.voucher)) : t.tried.anotherWhy
+  return <Way title={t.tried.another} text={text}>{error && <Failed error={error} />}<HandOut customer={customer} offer={loads ? undefined : fits} quiet /></Way>
+}
+
+/** Of more cards the customer's page has the rest. */
+const cardsShown = 2
+
+function OnCards({ caller }: { caller: Caller }) {
+  const { t } = useText()
+  const f = useFormat()
+  const left = useSession().goodwill_left
+  const held = useQuery(codes.list({ limit: 100, customer: caller.id }))
+  if (held.error) return <li><Failed error={held.error} again={() => void held.refetch()} /></li>
+  const cards = held.data?.vouchers.filter((v) => v.gift && (v.gift.currency ?? f.currency) === f.currency && stateOf(v) === 'running')
+  if (cards?.length === 0) return <Way title={t.tried.goodwill} text={t.tried.noCard} />
+  return cards?.slice(0, cardsShown).map((v) => (
+    <Way key={v.id} title={t.tried.goodwillOn(`•••• ${v.code.slice(-4)}`)} text={[t.tried.cardHas(f.money(v.gift?.balance)), left && t.tried.goodwillLeft(f.money(left))].filter(Boolean).join(' ')}>
+      <Goodwill card={v.id} />
+    </Way>
+  ))
+}

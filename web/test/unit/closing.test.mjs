@@ -1,0 +1,26 @@
+// Without it the lines of a closing do not add up, or a German spreadsheet reads 12.50 as a date and a name as a formula.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { runnerImport } from 'vite'
+
+const load = async (path) => (await runnerImport(path, { logLevel: 'error' })).module
+const { linesOf, movementsOf } = await load('./src/pages/service/movements.ts')
+const { cellsOf, sheetOf } = await load('./src/sheet.ts')
+
+test('sales, their cancellations and goodwill have their own lines, and all add up', () => {
+  const plain = { currency: 'EUR', opening: 100, issued: 5001, added: 12123, removed: 17004, redeemed: 50, refunded: 20, deleted: 7, closing: 183 }
+  const told = { ...plain, issued_sold: 5000, added_sold: 2000, added_goodwill: 120, added_replaced: 10000, removed_canceled: 7000, removed_replaced: 10000 }
+  assert.deepEqual(movementsOf(told), { sold: 7000, canceled: -7000, goodwill: 120, issued: 1, added: 3, redeemed: -50, refunded: 20, removed: -4, lost: -10000, replaced: 10000, deleted: -7 })
+  for (const row of [plain, told]) assert.equal(linesOf([row]).reduce((sum, line) => sum + movementsOf(row)[line], row.opening), row.closing)
+  assert.ok(!linesOf([plain]).includes('lost'))
+})
+
+test('a sheet is written as its language reads it', () => {
+  const rows = [['Köln; Süd', '=1+1', { minor: -1250, currency: 'EUR' }, { decimal: '3.40' }]]
+  assert.equal(sheetOf(rows, 'de'), '\uFEFF"Köln; Süd";\'=1+1;-12,50;3,40\r\n')
+  assert.equal(sheetOf(rows, 'en-GB'), '\uFEFF"Köln; Süd",\'=1+1,-12.50,3.40\r\n')
+})
+
+test('a file of the server is read cell by cell', () => {
+  assert.deepEqual(cellsOf('Code,Campaign,Owed\n\'=A,"a, ""b""\nc",1.00\nB,,2.00\n'), [['Code', 'Campaign', 'Owed'], ['=A', 'a, "b"\nc', '1.00'], ['B', '', '2.00']])
+})
