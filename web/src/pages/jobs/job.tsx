@@ -88,7 +88,7 @@ export function OneJob() {
         <Section title={t.j.notDone} aside={r.failed_truncated && t.j.notDoneFirst}>
           <table className="stack">
             <thead><tr><th className="num">{t.j.row}</th><th>{t.code}</th><th>{t.j.why}</th></tr></thead>
-            <tbody>{r.failed.map((one, i) => <tr key={i}><td className="num a2">{one.row != null && f.count(one.row)}</td><td className="mono a1">{one.code}</td><td className="a5">{(['invalid_payload', 'left_out'].includes(one.reason) && said(reasons.data?.[one.row ?? 0])) || (t.refusals[one.reason] ?? t.errors[one.reason] ?? (one.reason === 'left_out' ? t.j.leftOut : one.reason))}</td></tr>)}</tbody>
+            <tbody>{r.failed.toSorted((a, b) => (a.row ?? 0) - (b.row ?? 0)).map((one, i) => <tr key={i}><td className="num a2">{one.row != null && f.count(one.row)}</td><td className="mono a1">{one.code}</td><td className="a5">{said(reasons.data?.[one.row ?? 0]) || (t.refusals[one.reason] ?? t.errors[one.reason] ?? (one.reason === 'left_out' ? t.j.leftOut : one.reason))}</td></tr>)}</tbody>
           </table>
           {may('exports') && <footer className="more"><Button variant="default" loading={rejects.isPending} onClick={() => rejects.mutate()}>{t.j.rejects}</Button></footer>}
           {rejects.error && <Failed error={rejects.error} />}
