@@ -92,6 +92,7 @@ await test(async () => {
   await change.getByText('The order is changed.').waitFor()
   await change.getByRole('button', { name: 'Close' }).last().click()
   await sam.getByRole('cell', { name: 'bell-of-brass' }).waitFor()
+  await sam.getByRole('cell', { name: /^The customer had to pay US\$[\d.]+ more\.$/ }).waitFor()
 
   // Of two codes each has taken its own part off, and of an order that came back nothing is left to pay.
   for (const [code, discount] of [['SADDLE-TEN', { type: 'PERCENT', percent_off: 10 }], ['SADDLE-FIVE', { type: 'AMOUNT', amount_off: 500 }]])

@@ -18,6 +18,8 @@ export const page = (search: string, cursor: string) => queryOptions({
   placeholderData: keepPreviousData,
 })
 
+export const one = (id: string) => queryOptions({ queryKey: ['products', 'one', id] as Key, queryFn: ({ signal }) => ask(api.GET('/v1/products/{productId}', { signal, ...at(id) })) })
+
 /** Products to choose from, by a part of their names. */
 export const found = (search: string) => queryOptions({
   queryKey: keys.found(search),

@@ -12,7 +12,7 @@ export const list = (query: Query) => queryOptions({ queryKey: keys.list(query),
 export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => ask(api.GET('/v1/redemptions/{redemptionId}', { signal, ...at(id) })) })
 
 /** Takes a redemption back: the use, the money and what they were counted in. */
-export const rollBack = (id: string) => change((reason: string) => ask(api.POST('/v1/redemptions/{redemptionId}/rollback', { ...at(id), body: { reason } })), 'redemptions', 'campaigns', 'codes', 'customers', 'gift-cards', 'orders', 'promotions')
+export const rollBack = (id: string, several = false) => change(async (reason: string) => void await (several ? ask(api.POST('/v1/redemptions/{redemptionId}/rollbacks', { ...at(id), body: { reason } })) : ask(api.POST('/v1/redemptions/{redemptionId}/rollback', { ...at(id), body: { reason } }))), 'redemptions', 'campaigns', 'codes', 'customers', 'gift-cards', 'orders', 'promotions')
 
 /** What discounts have cost from one day to another, by campaign. */
 export const costs = (from: string, to: string) => queryOptions({ queryKey: ['redemptions', 'costs', from, to] as Key, queryFn: ({ signal }) => ask(api.GET('/v1/discount-costs', { signal, params: { query: { from, to } } })) })

@@ -1,16 +1,22 @@
 import { useQueries, useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import * as orders from '../../api/orders'
+import * as products from '../../api/products'
 import * as redemptions from '../../api/redemptions'
+import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
-import { Failed, PageHead, Section } from '../../parts'
+import { Failed, Note, PageHead, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { GivenBack } from './given-back'
+import { useOrderName } from './names'
 import { SoldCards } from './order-cards'
 import { ChangeOrder } from './order-change'
+import { OrderChanges } from './order-changes'
 import { nameOf, priceOf } from './order-lines'
 import { useNames } from './orders'
 import { CustomerLink } from './parts'
+import { RollBack } from './redemption'
 import { RedemptionRows } from './rows'
 
 export function Order() {
@@ -20,6 +26,7 @@ export function Order() {
   const { id: orderId } = useParams({ from: '/in/orders/$id' })
   const order = useQuery(orders.one(orderId))
   const o = order.data
+  const orderName = useOrderName()
   const who = useNames([o?.customer_id])
   const uses = useQueries({
     queries: Object.values(o?.redemptions ?? {}).flatMap((r) => r.stacked ?? [r.related_object_id]).map(redemptions.one),
@@ -27,13 +34,16 @@ export function Order() {
   if (order.error) return <Failed error={order.error} again={() => void order.refetch()} />
   if (!o) return null
   const off = o.total_discount_amount
-  const stands = Object.values(o.redemptions ?? {}).some((r) => (r.stacked ? (r.rollback_stacked?.length ?? 0) < r.stacked.length : !r.rollback_date))
+  const standing = Object.values(o.redemptions ?? {}).filter((r) => (r.stacked ? (r.rollback_stacked?.length ?? 0) < r.stacked.length : !r.rollback_date))
   return (
     <>
-      <PageHead crumb={<Link to="/orders" search={{ customer: '', status: '', cursor: '' }}>{t.orders}</Link>} title={o.source_id || (o.id ?? '')}
+      <PageHead crumb={<Link to="/orders" search={{ customer: '', status: '', cursor: '' }}>{t.orders}</Link>} title={orderName(o)}
         lead={<>{[t.desk.orderStatus[o.status ?? ''] ?? o.status, f.time(o.created_at)].filter(Boolean).join(' · ')} {o.customer_id && <>· <CustomerLink customer={who(o.customer_id)} /></>}</>}>
-        {may('roll_back', 'change') && o.status !== 'CANCELED' && stands && <ChangeOrder order={o} />}
+        {may('roll_back', 'change') && o.status !== 'CANCELED' && standing.length > 0 && <ChangeOrder order={o} />}
       </PageHead>
+      {o.status === 'CANCELED' && standing.length > 0 && (
+        <Note tone="warn" action={may('roll_back', 'change') && standing[0] && <RollBack id={standing[0].related_object_id} several={Boolean(standing[0].stacked)} />}>{t.desk.stillUsed}</Note>
+      )}
       <div className="cols">
         <div>
           <Section title={t.desk.item}>
@@ -44,7 +54,7 @@ export function Order() {
                 <tbody>
                   {o.items.map((i, n) => (
                     <tr key={n}>
-                      <td className="a1">{nameOf(i, t.desk.shipping)}<span className="sub">{i.product?.source_id}</span></td>
+                      <td className="a1"><ItemName line={i} /><span className="sub">{i.product?.source_id}</span></td>
                       <td className="num a3">{f.count(i.quantity)}</td>
                       <td className="num hide-s">{priceOf(i) !== undefined && f.money(priceOf(i), o.currency)}</td>
                       <td className="num a2">{f.money(i.amount, o.currency)}</td>
@@ -60,6 +70,8 @@ export function Order() {
             {uses.map((u, i) => u.error && <Failed key={i} error={u.error} again={() => void u.refetch()} />)}
             <table className="stack" aria-busy={uses.some((u) => u.isPending)}><RedemptionRows redemptions={uses.flatMap((u) => (u.data ? [u.data as never] : []))} /></table>
           </Section>
+          <GivenBack order={orderId} />
+          <OrderChanges order={orderId} currency={o.currency} />
         </div>
         <Section title={t.desk.sum}>
           <dl className="sums">
@@ -72,4 +84,13 @@ export function Order() {
       </div>
     </>
   )
+}
+
+/** A line may name its product by the id alone, as that of a card which a till has sold. */
+function ItemName({ line }: { line: components['schemas']['OrderItemCalculated'] }) {
+  const { t } = useText()
+  const may = useMay()
+  const name = nameOf(line, t.desk.shipping)
+  const id = name === line.product_id && name?.startsWith('prod_') ? name : ''
+  return useQuery({ ...products.one(id), enabled: id !== '' && may('products') }).data?.name ?? name
 }

@@ -55,11 +55,11 @@ export function Redemption() {
 const everything = { result: '', campaign: '', customer: '', from: '', until: '', request: '', cursor: '' }
 
 /** Takes a redemption back, and asks why: colleagues read it later. */
-export function RollBack({ id, small }: { id: string; small?: boolean }) {
+export function RollBack({ id, small, several }: { id: string; small?: boolean; /** It stands for the codes of an order. */ several?: boolean }) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
   const [reason, setReason] = useState('')
-  const act = useMutation({ ...redemptions.rollBack(id), onSuccess: box.close })
+  const act = useMutation({ ...redemptions.rollBack(id, several), onSuccess: box.close })
   const begin = () => {
     act.reset()
     box.open()
