@@ -37,18 +37,20 @@ export function Discounts() {
       {costs.error && <Failed error={costs.error} again={() => void costs.refetch()} />}
       {period && data && data.data.length > 0 && (
         <Section title={t.costs.byCampaign} aside={t.asOf(f.time(data.as_of))}>
-          <table className="movements">
-            <thead><tr><th>{t.campaign}</th>{heads.map((name, i) => <th key={name} className={i < 2 ? 'num hide-s' : 'num'}>{name}</th>)}</tr></thead>
-            <tbody>
-              {data.data.map((r) => (
-                <tr key={r.campaign_id ?? ''}>
-                  <th scope="row">{r.campaign_id ? <Link to="/redemptions" search={{ result: '', campaign: r.campaign_id, customer: '', from: period.from, until: period.until, request: '', cursor: '' }}>{r.campaign}</Link> : t.costs.others}</th>
-                  {cells(r)}
-                </tr>
-              ))}
-            </tbody>
-            <tfoot><tr><th scope="row">{t.desk.sum}</th>{cells(data.total)}</tr></tfoot>
-          </table>
+          <div className="scroll">
+            <table className="movements">
+              <thead><tr><th>{t.campaign}</th>{heads.map((name, i) => <th key={name} className={i < 2 ? 'num hide-s' : 'num'}>{name}</th>)}</tr></thead>
+              <tbody>
+                {data.data.map((r) => (
+                  <tr key={r.campaign_id ?? ''}>
+                    <th scope="row">{r.campaign_id ? <Link to="/redemptions" search={{ result: '', campaign: r.campaign_id, customer: '', from: period.from, until: period.until, request: '', cursor: '' }}>{r.campaign}</Link> : t.costs.others}</th>
+                    {cells(r)}
+                  </tr>
+                ))}
+              </tbody>
+              <tfoot><tr><th scope="row">{t.desk.sum}</th>{cells(data.total)}</tr></tfoot>
+            </table>
+          </div>
           <p className="sub pad">{t.costs.how(data.currency)}</p>
         </Section>
       )}

@@ -25,7 +25,7 @@ export function GiftCards() {
   const named = useQuery({ ...one(campaign), enabled: campaign !== '' && may('offers') })
   const owed = useQuery({ ...giftCards.owed({ from: period?.begin ?? '', to: period?.end ?? '', campaign }), enabled: period !== undefined })
   const of = period && owed.data && { period, owed: owed.data }
-  const sums = of?.owed.data ?? []
+  const sums = of ? of.owed.data : []
   const final = of !== undefined && Date.parse(of.owed.as_of) >= Date.parse(of.period.end)
   return (
     <>
