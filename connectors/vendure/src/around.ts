@@ -23,8 +23,8 @@ export interface Step {
   frozen?: boolean
   /** Codes that staff add to a placed order. If one is refused, the edit ends. */
   added?: readonly string[]
-  /** Staff add goods to a placed order. Without an answer of Scrip, the edit ends. */
-  grows?: boolean
+  /** Staff edit a placed order. If Scrip is asked and gives no answer, the edit ends: nothing would correct the discount later. */
+  editing?: boolean
 }
 
 const steps = new AsyncLocalStorage<{ step?: Step }>()

@@ -109,10 +109,8 @@ export class Codes {
     // A new address or a surcharge must not move a discount.
     const sameCodes = wanted.length === order.couponCodes.length && wanted.every((code) => hasCode(order.couponCodes, code))
     const frozen = sameCodes && !input.addItems?.length && !input.adjustOrderLines?.length && !input.shippingMethodIds?.length
-    const quantityOf = (id: ID) => order.lines.find((line) => String(line.id) === String(id))?.quantity ?? 0
-    const grows = Boolean(input.addItems?.length || input.adjustOrderLines?.some((line) => line.quantity > quantityOf(line.orderLineId)))
     try {
-      return await within({ vouched: [...had, ...added], added, frozen, grows }, () => original(ctx, input))
+      return await within({ vouched: [...had, ...added], added, frozen, editing: true }, () => original(ctx, input))
     } catch (error) {
       if (error instanceof RefusedInEdit) return errorOf(error.refusal)
       throw error

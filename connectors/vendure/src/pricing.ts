@@ -21,7 +21,7 @@ export class RefusedInEdit extends Error {
   }
 }
 
-const UNANSWERED = 'Scrip does not answer, so the new goods would get no discount. Nothing was changed. Try again later.'
+const UNANSWERED = 'Scrip does not answer, so the discount cannot be computed anew. Nothing was changed. Try again later.'
 
 /** What Vendure's calculation needs of an order. */
 const PRICED = ['lines', 'lines.productVariant', 'lines.productVariant.productVariantPrices', 'shippingLines', 'surcharges', 'customer'] as const
@@ -91,7 +91,7 @@ export class Pricing {
     const quote = frozen ? undefined : await this.quote(ctx, cart, state)
     const refusal = quote?.refused.find(({ code }) => hasCode(step().added ?? [], code))
     if (refusal) throw new RefusedInEdit(refusal)
-    if (quote?.unanswered && step().grows && cart.codes.length > 0) throw new RefusedInEdit({ code: cart.codes[0], message: UNANSWERED })
+    if (quote?.unanswered && step().editing && cart.codes.length > 0) throw new RefusedInEdit({ code: cart.codes[0], message: UNANSWERED })
     this.baskets.write(order, quote?.discounts ?? frozen?.filter(({ code }) => cart.codes.includes(code)) ?? [])
     this.calculator.calculateOrderTotals(order)
     return quote

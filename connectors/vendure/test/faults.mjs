@@ -53,10 +53,10 @@ export function faults() {
     assert.equal((await staff.ask('{ scripOutbox { waiting } }')).waiting, 3)
     assert.equal((await staff.ask('{ scripConnection { ok } }')).ok, false)
     await staff.move(exchanged, 'Modifying')
-    assert.match((await staff.modify(exchanged, { addItems: [{ productVariantId: VARIANTS.MUG, quantity: 8 }] })).message, /new goods would get no discount/)
+    assert.match((await staff.modify(exchanged, { addItems: [{ productVariantId: VARIANTS.MUG, quantity: 8 }] })).message, /Scrip does not answer/)
     assert.equal((await staff.order(exchanged)).totalWithTax, exchanged.totalWithTax)
     await staff.move(exchanged, 'PaymentSettled')
-    assert.deepEqual(offOf(await staff.edit(exchanged, { adjustOrderLines: unitsOf(exchanged, 'POT', 1) })), { HELLO: 200 })
+    assert.deepEqual(offOf(await staff.cancel(exchanged, unitsOf(exchanged, 'POT', 2))), { HELLO: 200 })
 
     await scrip.begin()
     assert.deepEqual([await merchant.uses('AWAY'), await merchant.uses('CONTESTED'), await merchant.balance('CARD-AWAY')], [1, 1, 500])

@@ -1,7 +1,7 @@
 // What happens to an order after the sale.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { askedAgain, cartWith, merchant, offOf, ONCE, orderWith, staff, TEN_EUROS, TEN_PERCENT, unitsOf, VARIANTS } from './rig/people.mjs'
+import { askedAgain, cartWith, merchant, offOf, ONCE, orderWith, staff, SURCHARGE, TEN_EUROS, TEN_PERCENT, unitsOf, VARIANTS } from './rig/people.mjs'
 import { scrip, webhook } from './rig/world.mjs'
 
 export function orders() {
@@ -43,6 +43,34 @@ export function orders() {
     await staff.move(order, 'PaymentSettled')
     await staff.edit(order, { couponCodes: ['AFTER'] })
     assert.deepEqual([await merchant.uses('BEFORE'), await merchant.uses('AFTER')], [0, 1])
+  })
+
+  it('while Scrip is away, an edit is refused if its discount would have to be computed anew', async () => {
+    await merchant.code('WAITS', TEN_EUROS)
+    const order = await orderWith({ POT: 2, LAMP: 1 }, 'WAITS', 'HELLO')
+    const plain = await orderWith({ POT: 2 }, 'WAITS')
+    assert.equal(await merchant.uses('WAITS'), 2)
+    const less = { adjustOrderLines: unitsOf(order, 'LAMP', 0) }
+    scrip.away = true
+    try {
+      await staff.move(order, 'Modifying')
+      for (const input of [less, { adjustOrderLines: unitsOf(order, 'POT', 3) }, { couponCodes: ['HELLO'] }, { shippingMethodIds: [1] }]) {
+        const { message } = await staff.modify(order, { ...input, refunds: [{ paymentId: order.payments[0].id }] })
+        assert.match(message, /^Scrip does not answer.*Nothing was changed/, JSON.stringify(input))
+      }
+      await staff.move(order, 'PaymentSettled')
+      const same = await staff.order(order)
+      assert.deepEqual([same.totalWithTax, offOf(same), same.payments[0].refunds], [order.totalWithTax, offOf(order), []])
+
+      const moved = await staff.edit(plain, { updateShippingAddress: { city: 'Kiel' }, surcharges: [SURCHARGE] })
+      assert.deepEqual([moved.totalWithTax, offOf(moved)], [plain.totalWithTax + SURCHARGE.price, { WAITS: 1000 }])
+      // Without a code there is nothing to ask.
+      assert.equal((await staff.edit(moved, { couponCodes: [] })).totalWithTax, moved.totalWithTax + 1000)
+    } finally {
+      scrip.away = false
+    }
+    await askedAgain()
+    assert.deepEqual(offOf(await staff.edit(order, less)), { WAITS: 1000, HELLO: 300 })
   })
 
   it('15: items leave the order when they are cancelled, each with what she paid for it, and not when they are refunded', async () => {
