@@ -105,7 +105,13 @@ export class Codes {
       const own = await this.promotions.validateCouponCode(ctx, code)
       if (isGraphQlErrorResult(own) && isUnknown(own)) added.push(code)
     }
-    if (added.length) await this.store.changeCart(ctx, order, (state) => state.codes.push(...added))
+    if (added.length) {
+      await this.store.changeCart(ctx, order, (state) => {
+        state.codes.push(...added)
+        // A code that comes back finds its gift anew: the order may have other goods by now.
+        state.gifts = state.gifts.filter(({ code }) => !hasCode(added, code))
+      })
+    }
     // A new address or a surcharge must not move a discount.
     const sameCodes = wanted.length === order.couponCodes.length && wanted.every((code) => hasCode(order.couponCodes, code))
     const frozen = sameCodes && !input.addItems?.length && !input.adjustOrderLines?.length && !input.shippingMethodIds?.length

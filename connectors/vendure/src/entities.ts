@@ -3,7 +3,7 @@ import type { RequestContext } from '@vendure/core'
 import { Column, Entity, Index, PrimaryColumn } from 'typeorm'
 import type { CardPayment, Quote, Row } from './connector'
 
-/** Units of a variant that the plugin has put into the cart for a code. */
+/** Units of a variant that are the gift of a code. The plugin has put them into the cart, or staff into the order. */
 export interface AddedGift {
   code: string
   /** As the discount names it. */

@@ -1,16 +1,33 @@
 // Puts into the cart what codes give, and takes it out when they no longer do. A gift that the shopper removes stays away.
+// Into a placed order staff put the goods themselves: it may be packed already.
 import { Injectable } from '@nestjs/common'
 import {
   idsAreEqual, Logger, type Order, OrderLine, OrderModifier, OrderService, ProductVariant, type RequestContext, TransactionalConnection,
 } from '@vendure/core'
 import { IsNull } from 'typeorm'
 import { around, step } from './around'
-import type { Gift } from './connector'
+import { sum } from './basket'
+import type { Cart, Gift, Line } from './connector'
 import type { AddedGift } from './entities'
 import { LOG } from './options'
 import { ScripStore } from './store'
 
 const same = (a: Gift, b: Gift) => a.code === b.code && a.id === b.id && a.quantity === b.quantity
+const isOf = (line: Line, gift: Gift) => line.skuId === gift.id || line.productId === gift.id
+
+/** Those of the gifts that are not yet in `had`, and for which the order has bought units. */
+export function giftsAmongBought(order: Order, cart: Cart, gifts: readonly Gift[], had: readonly AddedGift[]): AddedGift[] {
+  return gifts.filter(({ code, id }) => !had.some((has) => has.code === code && has.id === id)).flatMap((gift) => {
+    const bought = cart.lines.filter((line) => !line.giftOf && isOf(line, gift))
+    const { id } = bought.find(({ skuId }) => skuId === gift.id) ?? bought[0] ?? {}
+    const line = order.lines.find((one) => String(one.id) === id)
+    return line ? [{ ...gift, variantId: String(line.productVariant.id) }] : []
+  })
+}
+
+export function lacks(cart: Cart, gift: Gift): boolean {
+  return sum(cart.lines.filter((line) => line.giftOf === gift.code && isOf(line, gift)).map((line) => line.quantity)) < gift.quantity
+}
 
 @Injectable()
 export class Gifts {

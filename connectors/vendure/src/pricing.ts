@@ -3,8 +3,9 @@ import { Injectable } from '@nestjs/common'
 import { type ID, type Order, OrderCalculator, OrderService, type RequestContext } from '@vendure/core'
 import { around, step, within } from './around'
 import { Baskets, codesOf, hasCode } from './basket'
-import type { Cart, Discount, Quote, Refusal } from './connector'
+import type { Cart, Discount, Gift, Quote, Refusal } from './connector'
 import type { CartState } from './entities'
+import { giftsAmongBought, lacks } from './gifts'
 import { Link } from './link'
 import { askingOf } from './options'
 import { ScripStore } from './store'
@@ -22,6 +23,9 @@ export class RefusedInEdit extends Error {
 }
 
 const UNANSWERED = 'Scrip does not answer, so the discount cannot be computed anew. Nothing was changed. Try again later.'
+const withoutGift = ({ code, id, quantity }: Gift) => (
+  `${code} gives ${quantity} × "${id}", which the order lacks. Nothing was changed. Add the gift together with the code, and it is free.`
+)
 
 /** What Vendure's calculation needs of an order. */
 const PRICED = ['lines', 'lines.productVariant', 'lines.productVariant.productVariantPrices', 'shippingLines', 'surcharges', 'customer'] as const
@@ -54,7 +58,8 @@ export class Pricing {
       await original(ctx, order, ...rest).finally(() => this.calculating.delete(order))
       // Only now is the price of shipping known. If it is the same, this is the same question, and Scrip is not asked again.
       const quote = await discount()
-      if (quote) await this.store.changeCart(ctx, order, (newest) => Object.assign(newest, { quote, codes: codesOf(order, newest) }))
+      const gifts = step().editing ? { gifts: state.gifts } : {}
+      if (quote) await this.store.changeCart(ctx, order, (newest) => Object.assign(newest, { quote, codes: codesOf(order, newest) }, gifts))
       return order
     })
   }
@@ -87,13 +92,30 @@ export class Pricing {
   }
 
   private async discount(ctx: RequestContext, order: Order, state: CartState, frozen?: Discount[]): Promise<Quote | undefined> {
-    const cart = this.cart(order, state)
-    const quote = frozen ? undefined : await this.quote(ctx, cart, state)
-    const refusal = quote?.refused.find(({ code }) => hasCode(step().added ?? [], code))
-    if (refusal) throw new RefusedInEdit(refusal)
-    if (quote?.unanswered && step().editing && cart.codes.length > 0) throw new RefusedInEdit({ code: cart.codes[0], message: UNANSWERED })
-    this.baskets.write(order, quote?.discounts ?? frozen?.filter(({ code }) => cart.codes.includes(code)) ?? [])
+    const quote = frozen ? undefined : await (step().editing ? this.quoteEdit(ctx, order, state) : this.quote(ctx, this.cart(order, state), state))
+    const codes = codesOf(order, state)
+    this.baskets.write(order, quote?.discounts ?? frozen?.filter(({ code }) => codes.includes(code)) ?? [])
     this.calculator.calculateOrderTotals(order)
+    return quote
+  }
+
+  /** Throws what staff must know. Units of the order that a new code gives are added to the gifts of `state`. */
+  private async quoteEdit(ctx: RequestContext, order: Order, state: CartState): Promise<Quote> {
+    const isNew = ({ code }: { code: string }) => hasCode(step().added ?? [], code)
+    const cart = this.cart(order, state)
+    const quote = await this.quote(ctx, cart, state)
+    const refusal = quote.refused.find(isNew)
+    if (refusal) throw new RefusedInEdit(refusal)
+    if (quote.unanswered && cart.codes.length > 0) throw new RefusedInEdit({ code: cart.codes[0], message: UNANSWERED })
+    const gifts = quote.gifts.filter(isNew)
+    const found = giftsAmongBought(order, cart, gifts, state.gifts)
+    if (found.length > 0) {
+      state.gifts.push(...found)
+      // A gift counts for no minimum and gets no share of other codes, so the question is now another.
+      return this.quoteEdit(ctx, order, state)
+    }
+    const missing = gifts.find((gift) => lacks(cart, gift))
+    if (missing) throw new RefusedInEdit({ code: missing.code, message: withoutGift(missing) })
     return quote
   }
 }

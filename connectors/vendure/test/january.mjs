@@ -2,13 +2,12 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { assertEqual, cardsOf, COMPARED, paidBy, sum, withStatus } from './rig/comparison.mjs'
-import { askedAgain, cartWith, FREE_SHIPPING, literal, merchant, staff, TEN_EUROS, TEN_PERCENT, VARIANTS } from './rig/people.mjs'
+import { A_MUG, askedAgain, cartWith, FREE_SHIPPING, literal, merchant, staff, TEN_EUROS, TEN_PERCENT, VARIANTS } from './rig/people.mjs'
 import { scrip, settled } from './rig/world.mjs'
 
 const ORDERS = 6
 const STEPS = 6
 const CARD_AMOUNTS = [700, 4000, 100_000]
-const A_MUG = { type: 'UNIT', unit_off: 1, unit_type: 'MUG', effect: 'ADD_NEW_ITEMS' }
 const CODES = {
   'JAN-PERCENT': TEN_PERCENT, 'JAN-ODD': { type: 'PERCENT', percent_off: 33 }, 'JAN-EUROS': TEN_EUROS, 'JAN-SHIPPING': FREE_SHIPPING, 'JAN-GIFT': A_MUG,
 }
@@ -135,7 +134,7 @@ async function edit(unsettled, dice) {
     { updateShippingAddress: { city: 'Kiel' } },
   ])
   await staff.move(order, 'Modifying')
-  // While Scrip is away, or where a code would take nothing off, the edit is refused.
+  // While Scrip is away, or where a code would take nothing off or lacks its gift, the edit is refused.
   const tried = await staff.modify(order, { ...input, dryRun: true })
   if (tried.totalWithTax >= 0) {
     const refunds = sharesOf(order, Math.max(order.totalWithTax - tried.totalWithTax, 0), dice).map(({ payment, amount }) => ({ paymentId: payment.id, amount }))

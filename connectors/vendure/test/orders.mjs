@@ -1,7 +1,7 @@
 // What happens to an order after the sale.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { askedAgain, cartWith, merchant, offOf, ONCE, orderWith, staff, SURCHARGE, TEN_EUROS, TEN_PERCENT, unitsOf, VARIANTS } from './rig/people.mjs'
+import { A_MUG, askedAgain, cartWith, merchant, offOf, ONCE, orderWith, staff, SURCHARGE, TEN_EUROS, TEN_PERCENT, unitsOf, VARIANTS } from './rig/people.mjs'
 import { scrip, webhook } from './rig/world.mjs'
 
 export function orders() {
@@ -43,6 +43,35 @@ export function orders() {
     await staff.move(order, 'PaymentSettled')
     await staff.edit(order, { couponCodes: ['AFTER'] })
     assert.deepEqual([await merchant.uses('BEFORE'), await merchant.uses('AFTER')], [0, 1])
+  })
+
+  it('staff add a gift code: it is refused without its gift, and makes it free with it', async () => {
+    await merchant.code('LATE-MUG', A_MUG, ONCE)
+    await merchant.code('TWO-MUGS', { ...A_MUG, unit_off: 2, effect: 'ADD_MISSING_ITEMS' })
+    const order = await orderWith({ POT: 2 }, 'HELLO')
+    await merchant.order(order)
+    const [couponCodes, addItems] = [['HELLO', 'LATE-MUG'], [{ productVariantId: VARIANTS.MUG, quantity: 1 }]]
+    await staff.move(order, 'Modifying')
+    assert.match((await staff.modify(order, { couponCodes })).message, /^LATE-MUG gives 1 × "MUG", which the order lacks/)
+    assert.match((await staff.modify(order, { couponCodes: ['TWO-MUGS'], addItems })).message, /^TWO-MUGS gives 2 × "MUG"/)
+    await staff.move(order, 'PaymentSettled')
+    assert.deepEqual([(await staff.order(order)).couponCodes, await merchant.uses('LATE-MUG')], [['HELLO'], 0])
+
+    const given = await staff.edit(order, { couponCodes, addItems })
+    assert.deepEqual([given.totalWithTax, offOf(given), await merchant.uses('LATE-MUG')], [order.totalWithTax, { 'HELLO': 400, 'LATE-MUG': 700 }, 1])
+    assert.equal((await merchant.order(order)).total_discount_amount, 1100)
+    const more = await staff.edit(given, { addItems })
+    assert.deepEqual(offOf(more), { 'HELLO': 470, 'LATE-MUG': 700 })
+  })
+
+  it('staff remove a gift code: its gift stays and has its price, until the code comes back', async () => {
+    await merchant.code('MUG-GOES', A_MUG, ONCE)
+    const order = await orderWith({ POT: 1 }, 'MUG-GOES')
+    assert.equal(await merchant.uses('MUG-GOES'), 1)
+    const charged = await staff.edit(order, { couponCodes: [] })
+    assert.deepEqual([charged.totalWithTax, await merchant.uses('MUG-GOES')], [order.totalWithTax + 700, 0])
+    const free = await staff.edit(charged, { couponCodes: ['MUG-GOES'], refunds: [{ paymentId: order.payments[0].id, amount: 700 }] })
+    assert.deepEqual([free.totalWithTax, await merchant.uses('MUG-GOES')], [order.totalWithTax, 1])
   })
 
   it('while Scrip is away, an edit is refused if its discount would have to be computed anew', async () => {

@@ -193,6 +193,7 @@ export const offOf = (order) => Object.fromEntries(order.discounts.map((discount
 export const TEN_PERCENT = { type: 'PERCENT', percent_off: 10 }
 export const TEN_EUROS = { type: 'AMOUNT', amount_off: 1000 }
 export const FREE_SHIPPING = { type: 'UNIT', unit_off: 1, unit_type: 'prod_5h1pp1ng', effect: 'ADD_MISSING_ITEMS' }
+export const A_MUG = { type: 'UNIT', unit_off: 1, unit_type: 'MUG', effect: 'ADD_NEW_ITEMS' }
 export const SURCHARGE = { description: 'Wrapping', price: 499, priceIncludesTax: true, taxRate: 19 }
 export const ONCE = { redemption: { quantity: 1 } }
 
