@@ -17,11 +17,14 @@ const WHOLE = { type: Not(OrderType.Seller) }
 const after = (cursor?: string) => (cursor ? { id: MoreThan<ID>(cursor) } : {})
 const nextOf = (rows: { id: ID }[]) => (rows.length === PAGE ? String(rows[PAGE - 1].id) : undefined)
 
-/** Vendure calls an order cancelled when its last item has come back, also if the shop keeps the shipping. That may have been free. */
+/**
+ * Vendure calls an order cancelled when its last item has come back, also if the shop keeps the shipping. That may have been free.
+ * A surcharge says nothing of what staff mean: Vendure leaves it in every order that it cancels.
+ */
 function keepsShipping(order: Order): boolean {
   const sent = order.fulfillments.some(({ state }) => state === 'Shipped' || state === 'Delivered')
   const kept = order.shippingLines.some(({ adjustments }) => !adjustments.some(({ adjustmentSource }) => adjustmentSource === 'CANCEL_ORDER'))
-  return sent && (kept || order.totalWithTax > 0) && order.lines.every((line) => line.quantity === 0)
+  return sent && kept && order.lines.every((line) => line.quantity === 0)
 }
 
 function statusOf(order: Order): library.Order['status'] {

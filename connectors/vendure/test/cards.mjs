@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { cartWith, FREE_SHIPPING, merchant, ONCE, staff, unitsOf } from './rig/people.mjs'
+import { cartWith, FREE_SHIPPING, merchant, ONCE, staff, SURCHARGE, TEN_PERCENT, unitsOf } from './rig/people.mjs'
 import { scrip, webhook } from './rig/world.mjs'
 
 export function cards() {
@@ -83,6 +83,20 @@ export function cards() {
     assert.deepEqual([await merchant.balance('CARD-FREE'), await merchant.uses('SENT-FREE')], [5000 - order.totalWithTax, 1])
     await staff.refund(order.payments[0], order.totalWithTax)
     assert.deepEqual([await merchant.balance('CARD-FREE'), await merchant.uses('SENT-FREE')], [5000, 1])
+  })
+
+  it('a shipped order with a surcharge is cancelled with its shipping: the code is free, and the card is refilled once', async () => {
+    await merchant.card('CARD-WRAP', 3000)
+    await merchant.code('WRAPPED', TEN_PERCENT, ONCE)
+    const order = await (await cartWith({ POT: 3 }, 'WRAPPED')).checkOut('CARD-WRAP')
+    const card = order.payments.find(({ method }) => method === 'gift-card')
+    await staff.ship(await staff.edit(order, { surcharges: [SURCHARGE] }))
+    await staff.refund(card, 500)
+    assert.equal(await merchant.balance('CARD-WRAP'), 500)
+    assert.equal((await staff.cancel(order)).totalWithTax, SURCHARGE.price)
+    assert.deepEqual([(await merchant.order(order)).status, await merchant.uses('WRAPPED'), await merchant.balance('CARD-WRAP')], ['CANCELED', 0, 3000])
+    await staff.refund(card, 2500)
+    assert.equal(await merchant.balance('CARD-WRAP'), 3000)
   })
 
   it('5: cancelled by staff, by the provider and in Scrip, and refunded: the card is credited once', async () => {

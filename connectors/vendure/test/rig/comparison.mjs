@@ -14,7 +14,7 @@ export async function withStatus(order) {
   const [{ net, shippingCancelled }] = await world.database.sql(`SELECT
     EXISTS (SELECT 1 FROM order_line WHERE "orderId" = $1 AND NOT "listPriceIncludesTax") AS net,
     EXISTS (SELECT 1 FROM shipping_line WHERE "orderId" = $1 AND adjustments LIKE '%CANCEL_ORDER%') AS "shippingCancelled"`, [order.id])
-  const cameBack = order.fulfillments.length > 0 && (!shippingCancelled || order.totalWithTax > 0)
+  const cameBack = order.fulfillments.length > 0 && !shippingCancelled
   const statuses = { PaymentAuthorized: 'CREATED', Shipped: 'FULFILLED', Delivered: 'FULFILLED', Cancelled: cameBack ? 'FULFILLED' : 'CANCELED' }
   return { ...order, net, status: statuses[order.state] ?? 'PAID' }
 }
