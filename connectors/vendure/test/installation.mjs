@@ -46,6 +46,7 @@ export function installation() {
   it('the page says that the connection works, to staff only', async () => {
     const connection = await staff.ask(CONNECTION)
     assert.deepEqual([connection.ok, connection.project], [true, { currency: 'EUR' }], JSON.stringify(connection.findings))
+    assert.match(connection.findings.find(({ key }) => key === 'currency').text, /counts in EUR, and the shop sells in USD, JPY/)
     await assert.rejects(Object.assign(new Shopper(), { path: 'admin-api' }).ask(CONNECTION), /not currently authorized/)
   })
 

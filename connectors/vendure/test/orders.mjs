@@ -117,6 +117,16 @@ export function orders() {
     assert.equal(await merchant.uses('RETURNED'), 1)
   })
 
+  it('an edit after a return computes the discount anew: a fixed amount comes back in full', async () => {
+    await merchant.code('ANEW', TEN_EUROS)
+    const order = await orderWith({ POT: 2, LAMP: 1 }, 'ANEW')
+    const left = await staff.cancel(order, unitsOf(order, 'LAMP', 1))
+    assert.deepEqual(offOf(left), { ANEW: 545 })
+    await staff.refund(order.payments[0], order.totalWithTax - left.totalWithTax)
+    await merchant.order(order)
+    assert.deepEqual(offOf(await staff.edit(left, { adjustOrderLines: unitsOf(order, 'POT', 1) })), { ANEW: 1000 })
+  })
+
   it('a card has all its money back, and equal refunds go to the other payment: each pot that is cancelled leaves once', async () => {
     await merchant.card('CARD-EQUAL', 1799)
     const order = await (await cartWith({ POT: 4 }, 'HELLO')).checkOut('CARD-EQUAL')
