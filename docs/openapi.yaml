@@ -1232,7 +1232,6 @@ paths:
         - {name: state, in: query, schema: {type: string, enum: [running, scheduled, paused, draft, ended, open]}, description: 'open is all but ended.'}
         - {name: campaign_type, in: query, schema: {type: string, enum: [DISCOUNT_COUPONS, GIFT_VOUCHERS, LOYALTY_PROGRAM, PROMOTION, REFERRAL_PROGRAM]}}
         - {name: search, in: query, schema: {type: string}, description: 'The id, or a part of the name, the description or the category. For who may list codes, a whole code of the campaign, too.'}
-        - {name: month, in: query, schema: {type: string}, description: 'A month by the clocks of the project, as 2027-01. Each campaign then has its sums of that month.'}
       responses:
         '200':
           description: Done.
@@ -9803,16 +9802,6 @@ components:
         last_week: {type: integer, description: 'Those of the last week, until the same minute.'}
         refused: {type: integer, description: 'Refused redemptions and validations of the last seven days.'}
         refused_key: {type: string, description: 'Their most frequent reason.'}
-        month: {$ref: '#/components/schemas/MonthSums'}
-    MonthSums:
-      description: 'MonthSums are counts, and sums in minor units, of the month that was asked for, as a report has them.'
-      type: object
-      required: [discount_amount, discount_returned_amount, redeemed_count, rolled_back_count]
-      properties:
-        redeemed_count: {type: integer}
-        rolled_back_count: {type: integer}
-        discount_amount: {type: integer}
-        discount_returned_amount: {type: integer, description: 'What was given back in the month, whenever it was redeemed.'}
     Allowance:
       description: 'Allowance is a limit of a whole campaign, in uses or minor units, and how much of it is taken.'
       type: object

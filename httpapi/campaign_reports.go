@@ -20,7 +20,6 @@ func campaignOverview(x *exchange) error {
 		State:        q.oneOf("state", wire.StateRunning, wire.StateScheduled, wire.StatePaused, wire.StateDraft, wire.StateEnded, wire.StateOpen),
 		CampaignType: q.campaignType(),
 		Search:       q.text("search"),
-		Month:        q.text("month"),
 		Limit:        int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault)),
 		Number:       int(q.number("page", 1, pageNumberMax, 1)),
 	}

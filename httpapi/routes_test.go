@@ -106,7 +106,7 @@ var calls = map[string]struct {
 	"campaigns.enable":       {"/v1/campaigns/spring/enable", "", "SetCampaignEnabled spring true", 200},
 	"campaigns.disable":      {"/v1/campaigns/spring/disable", "", "SetCampaignEnabled spring false", 200},
 	"campaigns.live":         {"/v1/campaigns/spring/live", "", "CampaignLive spring", 200},
-	"overview.campaigns":     {"/v1/overview/campaigns?state=open&search=boots&page=2&month=2027-01", "", "CampaignOverview {State:open CampaignType: Search:boots Month:2027-01 Limit:10 Number:2}", 200},
+	"overview.campaigns":     {"/v1/overview/campaigns?state=open&search=boots&page=2", "", "CampaignOverview {State:open CampaignType: Search:boots Limit:10 Number:2}", 200},
 	"overview.week":          {"/v1/overview/week", "", "WeekOverview", 200},
 	"campaigns.report":       {"/v1/campaigns/spring/report?from=2027-01-01&to=2027-01-31", "", "CampaignReport spring 2027-01-01 2027-01-31", 200},
 	"campaigns.preflight":    {"/v1/campaigns/spring/preflight", `{"vouchers_count":30}`, "Preflight spring 30", 200},

@@ -64,16 +64,6 @@ type CampaignProgress struct {
 	// Refused are the refusals of the last seven days, and RefusedKey is their most frequent reason.
 	Refused    int64  `json:"refused"`
 	RefusedKey string `json:"refused_key,omitempty"`
-	// Month has the sums of the month that was asked for.
-	Month *MonthSums `json:"month,omitempty"`
-}
-
-// MonthSums are counts and sums of a month, as ReportSums has them.
-type MonthSums struct {
-	Redeemed         int64 `json:"redeemed_count"`
-	RolledBack       int64 `json:"rolled_back_count"`
-	DiscountAmount   int64 `json:"discount_amount"`
-	DiscountReturned int64 `json:"discount_returned_amount"`
 }
 
 // Allowance is a limit of a whole campaign, and how much of it is taken.

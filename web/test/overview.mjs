@@ -43,9 +43,6 @@ await test(async () => {
   const [winter] = (await asks(olga, 'GET', '/v1/overview/campaigns?search=winter-wear')).data
   expect(`winter-wear has ${JSON.stringify(winter.budget)}`, !winter.attention && winter.uses.limit === 500)
 
-  await olga.goto(`${address}/console/campaigns/costs`)
-  await olga.getByRole('row', { name: /^Schlittenstunde.* 1 \S*5\.00 \S*0\.00 \S*5\.00$/ }).waitFor()
-  await examine(olga, 'costs of a month')
   for (const page of ['campaigns', 'live']) {
     await olga.goto(`${address}/console/${page}/${made.id}`)
     await olga.getByRole('heading', { name: long }).waitFor()

@@ -9,7 +9,6 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,7 +18,6 @@ type OverviewQuery struct {
 	State        string // one of wire's, or wire.StateOpen
 	CampaignType string
 	Search       string // an id; a part of the name, the description or the category; a whole code
-	Month        string // as 2027-01: each campaign gets its sums of it
 	Limit        int    // 1–100; 0 is coupon.ListLimitDefault
 	Number       int    // of the page, from 1
 }
@@ -45,9 +43,6 @@ func (e *Offers) CampaignOverview(ctx context.Context, c core.Call, q OverviewQu
 		return nil, err
 	}
 	s := &survey{e: e, c: &c, p: p, now: e.core.Clock.UnixMilli()}
-	if s.month, err = e.monthNamed(&c, p, q.Month); err != nil {
-		return nil, err
-	}
 	out := &wire.CampaignOverview{Object: "campaign_overview", Data: []wire.CampaignProgress{}}
 	if out.RefusalsIncomplete, err = s.countRefusals(ctx); err != nil {
 		return nil, err
@@ -101,20 +96,6 @@ func (e *Offers) overviewFilter(c *core.Call, v catalog.View, p *catalog.Project
 		return (q.CampaignType == "" || q.CampaignType == m.CampaignType) && (text == "" || text == m.ID || has(m.Name) || has(m.Description) || has(m.Category) ||
 			slices.ContainsFunc(codes, func(o wire.Voucher) bool { return o.CampaignID == m.ID }))
 	}, nil
-}
-
-// monthNamed returns when a month begins and ends by the clocks of the project; nothing for no name.
-func (e *Offers) monthNamed(c *core.Call, p *catalog.Project, name string) ([]int64, error) {
-	if name == "" {
-		return nil, nil
-	}
-	zone := e.ZoneOf(p, new(catalog.Campaign))
-	day, err := e.dayNamed(c, "month", name+"-15", zone, 0)
-	if err != nil {
-		return nil, core.Field(c, wire.KeyInvalidQueryParams, "month", "must be a month, as 2027-01")
-	}
-	month, _ := promo.Month.At(day.From, zone)
-	return []int64{month.From, month.Until}, nil
 }
 
 func stateOfCampaign(m *catalog.Campaign, now int64) string {

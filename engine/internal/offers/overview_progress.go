@@ -38,7 +38,6 @@ type survey struct {
 	c       *core.Call
 	p       *catalog.Project
 	now     int64
-	month   []int64                     // its two ends, if one was asked for
 	refused map[uint32]map[string]int64 // of the last seven days, by campaign and reason
 }
 
@@ -216,13 +215,5 @@ func (s *survey) complete(ctx context.Context, r *progress) error {
 		return ViewError(s.c, err)
 	}
 	r.LastWeek, r.ThisWeek = sums[0].Redemptions, sums[2].Redemptions
-	if s.month == nil {
-		return nil
-	}
-	if sums, _, err = s.e.Views.Spans(r.of.Project, r.of.Ordinal, s.month); err != nil {
-		return ViewError(s.c, err)
-	}
-	b := &sums[0]
-	r.Month = &wire.MonthSums{Redeemed: b.Redemptions, RolledBack: b.RolledBack, DiscountAmount: b.Discount, DiscountReturned: b.DiscountBack}
 	return nil
 }

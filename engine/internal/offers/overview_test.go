@@ -162,15 +162,6 @@ func TestWeeksEndAtTheSameMinute(t *testing.T) {
 	if r := rows.Data[0]; r.ThisWeek != 3 || r.LastWeek != 2 {
 		t.Errorf("%+v", r)
 	}
-	to("2027-04-01 00:00")
-	w.Redeem("sale", anOrder)
-	for month, want := range map[string]wire.MonthSums{"2027-02": {}, "2027-03": {Redeemed: 8, DiscountAmount: 800}, "2027-04": {Redeemed: 1, DiscountAmount: 100}} {
-		if rows, _ := w.overview(offers.OverviewQuery{Month: month}); *rows.Data[0].Month != want {
-			t.Errorf("%s: %+v", month, rows.Data[0].Month)
-		}
-	}
-	_, err = w.Offers.CampaignOverview(t.Context(), w.Call, offers.OverviewQuery{Month: "2027-13"})
-	w.Wants(err, wire.KeyInvalidQueryParams)
 	want := `[{"date":"2027-03-29","this_week":1,"last_week":1},{"date":"2027-03-30","this_week":0,"last_week":0},` +
 		`{"date":"2027-03-31","this_week":2,"last_week":2,"last_week_so_far":1},{"date":"2027-04-01","last_week":0},` +
 		`{"date":"2027-04-02","last_week":0},{"date":"2027-04-03","last_week":0},{"date":"2027-04-04","last_week":1}]`

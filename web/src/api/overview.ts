@@ -20,17 +20,3 @@ export const campaigns = (query: Query) => queryOptions({
 
 /** This week beside the last one. */
 export const week = queryOptions({ queryKey: ['campaigns', 'week'], queryFn: ({ signal }) => ask(api.GET('/v1/overview/week', { signal })), refetchInterval: every })
-
-/** All campaigns, each with its sums of a month. */
-export const ofMonth = (month: string) => queryOptions({
-  queryKey: ['campaigns', 'month', month],
-  queryFn: async ({ signal }) => {
-    const found = new Map<string, Progress>() // one may move to the next page meanwhile
-    for (let page = 1, more = true; more; page++) {
-      const list = await ask(api.GET('/v1/overview/campaigns', { signal, params: { query: { month, limit: 100, page } } }))
-      for (const p of list.data) found.set(p.campaign.id, p)
-      more = list.has_more
-    }
-    return [...found.values()]
-  },
-})

@@ -44,7 +44,6 @@ export function Campaigns() {
         <div className={more ? 'rarer' : 'rarer hide-s'}>
           <SavedFilters list="campaigns" />
           <Button variant="default" renderRoot={(props) => <Link to="/campaigns/calendar" search={{ month: '' }} {...props} />}>{t.o.calendar}</Button>
-          <Button variant="default" renderRoot={(props) => <Link to="/campaigns/costs" search={{ month: '' }} {...props} />}>{t.o.costs}</Button>
           <NewCode />
         </div>
         {may('offers', 'change') && <Button renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 1, draft: '', from: '' }} {...props} />}>{t.o.newCampaign}</Button>}

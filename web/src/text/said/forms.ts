@@ -143,7 +143,6 @@ export const forms: Record<string, string> = {
   'cannot change: {} campaigns have this category, such as {}': 'kann sich nicht ändern: {1} Kampagnen haben diese Kategorie, etwa {2}',
   'is outside what a campaign can have': 'ist mehr, als eine Kampagne haben kann',
   'must be a day, as 2027-01-31': 'muss ein Tag wie 2027-01-31 sein',
-  'must be a month, as 2027-01': 'muss ein Monat wie 2027-01 sein',
   'must not be after to': 'darf nicht nach dem Ende liegen',
   'must not be before from': 'darf nicht vor dem Anfang liegen',
   'A report has at most 400 days: ask for a shorter time': 'Ein Bericht hat höchstens 400 Tage: Wählen Sie weniger',
