@@ -7,10 +7,10 @@ import { DayInput } from '../../day-input'
 import { beginOf, dayOf, isDay } from '../../days'
 import { useFormat } from '../../format'
 import { Failed, PageHead, Section } from '../../parts'
-import { saveFile } from '../../save'
+import { saveSheet } from '../../sheet'
 import { useText } from '../../text'
 import './branches.css'
-import { dayFile } from './day-file'
+import { dayRows } from './day-file'
 import { Places } from './places'
 
 type Schemas = components['schemas']
@@ -26,7 +26,7 @@ export function Branches() {
   const show = (other: string) => void navigate({ search: { day: other } })
   const sums = useQuery(branches.day(day))
   const data = sums.data
-  const save = () => data && saveFile(`day-sums-${data.date}.csv`, new Blob(['\uFEFF', dayFile(data, t.br, locale)], { type: 'text/csv' })) // by the mark a spreadsheet knows UTF-8
+  const save = () => data && saveSheet(`day-sums-${data.date}.csv`, dayRows(data, t.br), locale)
   return (
     <>
       <PageHead title={t.branches} lead={t.br.lead}><Button disabled={!data || sums.isPlaceholderData} onClick={save}>{t.br.file}</Button></PageHead>
