@@ -5,6 +5,7 @@ export const en = {
   costs: {
     lead: 'What codes and promotions have taken off orders, by campaign.',
     inShort: (period: string, sum: string) => `${period}: discounts have cost ${sum}.`,
+    tooLong: (days: string) => `Choose ${days} days at most. For several years, take one at a time.`,
     byCampaign: 'By campaign, the dearest first',
     given: 'Taken off',
     back: 'Came back',
@@ -94,6 +95,7 @@ export const de: typeof en = {
   costs: {
     lead: 'Was Codes und Aktionen von Bestellungen abgezogen haben, nach Kampagne.',
     inShort: (period, sum) => `${period}: Rabatte haben ${sum} gekostet.`,
+    tooLong: (days) => `Wählen Sie höchstens ${days} Tage. Mehrere Jahre gehen nacheinander.`,
     byCampaign: 'Nach Kampagne, die teuerste zuerst',
     given: 'Abgezogen',
     back: 'Kam zurück',

@@ -12,6 +12,10 @@ import { usePeriod } from './period'
 
 type Schemas = components['schemas']
 
+/** ReportDaysMax of the server. */
+const daysMax = 400
+const dayMillis = 86_400_000
+
 const amountsOf = (r: Schemas['DiscountSums']) => [r.discount_amount, 0 - r.discount_returned_amount, r.cost_amount]
 
 /** What discounts have cost in a period, by campaign. */
@@ -19,7 +23,8 @@ export function Discounts() {
   const { t, locale } = useText()
   const f = useFormat()
   const navigate = useNavigate({ from: '/discounts' })
-  const { period, fields } = usePeriod(useSearch({ from: '/in/discounts' }), (search) => void navigate({ search }))
+  const { period: asked, fields } = usePeriod(useSearch({ from: '/in/discounts' }), (search) => void navigate({ search }))
+  const period = asked && Date.parse(asked.until) - Date.parse(asked.from) < daysMax * dayMillis ? asked : undefined
   const costs = useQuery({ ...redemptions.costs(period?.from ?? '', period?.until ?? ''), enabled: period !== undefined })
   const data = period && costs.data
   const heads = [t.costs.given, t.costs.back, t.costs.cost]
@@ -33,7 +38,7 @@ export function Discounts() {
     <>
       <PageHead title={t.discountCosts} lead={t.costs.lead}>{data && <Button onClick={() => save(data)}>{t.costs.file}</Button>}</PageHead>
       {fields}
-      <p className="in-short" role="status">{period ? data && t.costs.inShort(period.name, f.money(data.total.cost_amount, data.currency)) : t.closing.noPeriod}</p>
+      <p className="in-short" role="status">{period ? data && t.costs.inShort(period.name, f.money(data.total.cost_amount, data.currency)) : asked ? t.costs.tooLong(f.count(daysMax)) : t.closing.noPeriod}</p>
       {costs.error && <Failed error={costs.error} again={() => void costs.refetch()} />}
       {period && data && data.data.length > 0 && (
         <Section title={t.costs.byCampaign} aside={t.asOf(f.time(data.as_of))}>
