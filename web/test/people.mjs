@@ -35,7 +35,7 @@ await test(async () => {
   await lost.getByRole('button', { name: 'Send me a link' }).click()
   await lost.getByText('a mail with a link is on its way').waitFor()
   await examine(lost, 'forgotten password')
-  await olga.getByText('Your new password for Scrip').waitFor() // the page asks again by itself
+  await olga.getByText('Your new password for Bicicleta').waitFor() // the page asks again by itself
 
   // A key is made, seen once, used and revoked.
   await olga.goto(`${address}/console/keys`)
