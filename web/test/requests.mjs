@@ -85,8 +85,12 @@ await test(async () => {
   await olga.getByText(/30\.00$/).waitFor() // the most that the file can cost
   await shot(olga, 'requests')
   await examine(olga, 'requests')
+  // What came of a decision takes the focus: a key that is pressed just then goes there.
+  const told = (what) => olga.locator(':focus').filter({ hasText: what }).waitFor()
   await olga.getByRole('button', { name: 'Give Ivo the file' }).press('Enter')
+  await told(/^Released: File of codes/)
   await olga.getByRole('button', { name: /^Release .*4,000\.00 more/ }).press('Enter')
+  await told(/^Released: Budget/)
   await olga.getByRole('heading', { name: 'One request waits for you' }).waitFor()
   await olga.getByRole('button', { name: 'Release', exact: true }).press('Enter')
   await olga.getByText('Released: Start of Spring draft').waitFor()

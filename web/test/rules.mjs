@@ -75,7 +75,7 @@ await test(async () => {
   await olga.getByRole('dialog').getByRole('button', { name: 'Pause' }).click()
   await olga.getByText('Paused', { exact: true }).waitFor()
   await olga.getByRole('tab', { name: 'History' }).click()
-  await olga.getByRole('cell', { name: 'olga@shop.example' }).first().waitFor()
+  await olga.getByRole('cell', { name: 'Olga', exact: true }).first().waitFor()
   await examine(olga, 'history')
   await olga.goBack()
   await olga.goto(`${address}/console/campaigns/calendar`)
