@@ -10297,6 +10297,7 @@ components:
       properties:
         line: {type: integer}
         code: {type: string}
+        doubt: {type: string, description: 'Why the code may be worth something else than the list means.'}
         remark: {type: string}
         rejected: {type: string, description: 'Why it would not become a code.'}
         as: {$ref: '#/components/schemas/VoucherCreate'}
@@ -10312,7 +10313,7 @@ components:
       required: [answers, id, kind, text]
       properties:
         id: {type: string, description: 'Four digits. They follow from the column and the answers, and stay when the counts change.'}
-        kind: {type: string, enum: [column, worth, secret, state, filled, person, day, number, limit, type, remarks, common, amounts, dates, balance, twice, gives, kind, zero]}
+        kind: {type: string, enum: [column, worth, secret, state, filled, person, day, number, limit, type, remarks, common, amounts, dates, balance, twice, gives, kind, zero, limited]}
         column: {type: string}
         text: {type: string}
         values: {type: array, items: {$ref: '#/components/schemas/ImportValue'}, description: 'All that the column has, or some samples. Those of a secret are never told.'}
@@ -10346,6 +10347,7 @@ components:
         several: {type: boolean, description: 'It can be given together with others that say so.'}
         rows: {type: integer, description: 'Those whose codes work by it.'}
         money: {type: string, description: 'What is left on their gift cards, where that is known.'}
+        spendable: {type: array, items: {type: string}, description: 'What all gift cards of the list could pay by it and the answers so far; one sum for each unit while that of money is open. A dry run of a short list tells it, where the answers differ in that.'}
     Given:
       description: 'Given is what a shop has taken off an order for one code, in minor units.'
       type: object
@@ -10433,6 +10435,7 @@ components:
         name: {type: string}
         field: {type: string, description: 'What it says of a code. Absent for a column that says nothing.'}
         form: {type: string, description: 'How its cells are read, where they could be read in several ways.'}
+        example: {type: string, description: 'One of its first cells, in a dry run of a table of codes. Secrets, and columns that are left out, have none.'}
     ImportMoney:
       description: 'ImportMoney sums up amounts of one kind in one currency, written like 12.50 EUR.'
       type: object

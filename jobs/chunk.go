@@ -40,6 +40,7 @@ func (c *cut) isReleased() bool { return c.Version == cutVersionFirst || c.Versi
 // turns out to be valid or not.
 type placed struct {
 	row    int64               // from 1, in the file
+	line   int                 // of a table; 0 in a list in JSON
 	item   *wire.VoucherImport // nil for a code and nothing else
 	issued string
 	hash   coupon.Hash

@@ -75,6 +75,7 @@
 //	study_tally.go  what would come of it; study_notes.go what is worth a remark, study_rejects.go what would fail
 //	study_rows.go   rows that somebody should look at, and codes that stand twice
 //	study_questions.go  what is asked about it, and what the answers make of it
+//	study_foresee.go    what each answer would mean in money
 //	origin_rows.go  files of other shop systems
 //	words.go        says errors in the words of the file's columns
 //	digest.go       whether two files say the same

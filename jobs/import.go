@@ -138,14 +138,22 @@ func (w *work) place(rec record) (p placed, s int, err error) {
 	}
 	code, err := w.rules.ParseNew(rec.item.Code)
 	if err != nil {
-		return p, -1, w.fail(Reject{Row: rec.row, Code: rec.item.Code, Reason: wire.KeyInvalidCode, Details: err.Error()})
+		return p, -1, w.fail(Reject{Row: rec.row, Code: rec.item.Code, Reason: wire.KeyInvalidCode, Details: inLine(rec.line, err.Error())})
 	}
 	hash, s := w.r.cfg.Host.Place(w.job.Project, []byte(code.Folded))
-	p = placed{row: rec.row, issued: code.Issued, hash: hash, campaign: w.file.CampaignOf(rec.item)}
+	p = placed{row: rec.row, line: rec.line, issued: code.Issued, hash: hash, campaign: w.file.CampaignOf(rec.item)}
 	if !rec.bare {
 		p.item = rec.item
 	}
 	return p, s, nil
+}
+
+// inLine begins a reason with its line, as those of the reader do. People find a row by that, and not by its number among the codes.
+func inLine(line int, reason string) string {
+	if line == 0 {
+		return reason
+	}
+	return wire.FixOfLine(line) + " " + reason
 }
 
 func (w *work) fail(r Reject) error {
@@ -215,7 +223,7 @@ func (w *work) packRows(ctx context.Context, c chunk, spare *[]shard.NewCode) (*
 			return nil, is.err
 		}
 		if is.bad != nil {
-			if err := w.fail(Reject{Row: p.row, Code: p.issued, Reason: is.bad.Key, Details: inColumns(is.bad, w.src.header)}); err != nil {
+			if err := w.fail(Reject{Row: p.row, Code: p.issued, Reason: is.bad.Key, Details: inLine(p.line, inColumns(is.bad, w.src.header))}); err != nil {
 				return nil, err
 			}
 			continue
@@ -267,7 +275,7 @@ func (w *work) refused(sent []placed, rows []shard.FailedRow) error {
 			return failf(wire.KeyInternalError, "a shard refused row %d of a chunk of %d", f.Row+1, len(sent))
 		}
 		p := sent[f.Row]
-		err := w.fail(Reject{Row: p.row, Code: p.issued, Reason: outcomeKey(f.Outcome), Details: f.Outcome.Message(), Sent: true})
+		err := w.fail(Reject{Row: p.row, Code: p.issued, Reason: outcomeKey(f.Outcome), Details: inLine(p.line, f.Outcome.Message()), Sent: true})
 		if err != nil {
 			return err
 		}

@@ -16,6 +16,21 @@ const nobodys = "none"
 // namesCodes reports the header of a table of codes.
 func namesCodes(cells []string) bool { return wire.NamesCodes(cells) || origin.Recognise(cells) != nil }
 
+// headersSeen remembers that of the first rows of one file, for all its readings: where no row names codes, looking for one takes
+// most of their time.
+type headersSeen map[string]bool
+
+func (h headersSeen) namesCodes(cells []string) bool {
+	key := strings.Join(cells, "\x00")
+	is, seen := h[key]
+	if !seen {
+		if is = namesCodes(cells); h != nil {
+			h[key] = is
+		}
+	}
+	return is
+}
+
 // translated are the rows of another shop system's file, under the columns that Scrip has.
 type translated struct {
 	rows   wire.Rows

@@ -21,13 +21,15 @@ import (
 
 // source is the file of an import.
 type source struct {
-	ctx    context.Context
-	fs     vfs.FS
-	path   string
-	format string
-	zone   *time.Location // in which a date is a day
-	body   []byte         // of a JSON file, whole
-	from   *translated    // the rows of another system's file, else nil
+	ctx         context.Context
+	fs          vfs.FS
+	path        string
+	format      string
+	zone        *time.Location // in which a date is a day
+	body        []byte         // of a JSON file, whole
+	from        *translated    // the rows of another system's file, else nil
+	seen        headersSeen    // nil where the file is read once
+	collections []string       // that corrections name
 	// how the file is read; nil for a job that an earlier version began.
 	how *wire.ImportReading
 	// key finds the column that names the objects of a job by rows; -1 for none. It is nil for
@@ -59,6 +61,7 @@ type record struct {
 	line      int
 	remark    string
 	corrected bool
+	doubt     string // why its code may be worth something else than the list means
 }
 
 // openSource reads the file through once: its digest must be the one that was

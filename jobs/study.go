@@ -52,14 +52,27 @@ type Studied struct {
 	CommandBytes, Customers int64
 	// LargestCard is the most that one new gift card has, and OnCards what all have, in minor units.
 	LargestCard, OnCards int64
+	// Collections are those that corrections name.
+	Collections []string
 	// NoRoom: the report has a refusal, since there is no room for them.
 	NoRoom bool
+
+	spendable []string // what the gift cards can pay, in each currency
 }
 
 // Study reads a spooled file once, before there is a job: how its cells are meant, and whether
 // nobody can say so.
 func (r *Runner) Study(ctx context.Context, name string, q *Asked) (*Studied, error) {
-	s := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name)}
+	asked, seen := *q, headersSeen{} // a study writes what it finds into q
+	out, err := r.study(ctx, name, q, seen)
+	if err != nil || q.Check == nil {
+		return out, err
+	}
+	return out, r.foresee(ctx, name, asked, seen, out)
+}
+
+func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersSeen) (*Studied, error) {
+	s := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), seen: seen}
 	var err error
 	if q.Format, err = s.kind(q.Format); err != nil {
 		return nil, err
@@ -91,10 +104,11 @@ func (r *Runner) Study(ctx context.Context, name string, q *Asked) (*Studied, er
 		t.report.Refused = append(t.report.Refused, fmt.Sprintf("the rows name more than %d campaigns. To let the codes stand alone, say --drop campaign", CampaignsNamedMax))
 	}
 	p.Rows, p.Named, p.There = t.report.Rows, len(t.campaigns.all) > 0, t.there
-	out := &Studied{Params: p, Report: t.done(&p), Campaigns: t.campaigns.all, Learned: learned, CommandBytes: t.commandBytes, Customers: t.customers}
+	out := &Studied{Params: p, Report: t.done(&p), Campaigns: t.campaigns.all, Learned: learned, CommandBytes: t.commandBytes, Customers: t.customers, Collections: s.collections}
 	for kind, s := range t.money {
 		if kind.of == "gift_cards" {
 			out.LargestCard, out.OnCards = max(out.LargestCard, s.largest), out.OnCards+s.total
+			out.spendable = append(out.spendable, wire.Money(s.spendable, kind.currency))
 		}
 	}
 	return out, nil
@@ -201,6 +215,7 @@ func (s *source) studyTable(p *ImportParams, t *tally, add func(record) error) e
 			t.report.Notes, t.report.Columns = append(append([]string{}, rows.Notes()...), found...), codes.Columns()
 			t.report.MetadataColumns, t.report.Refused = append([]string{}, codes.Metadata()...), append(t.report.Refused, refused...)
 			s.from.tell(&t.report)
+			s.collections = codes.Collections()
 			return nil
 		})
 		if open, _ := s.talk.Questions(); err != nil || !again || len(t.report.Refused) > 0 && len(open) == 0 { // questions tell sums
@@ -246,7 +261,7 @@ func (s *source) lendTable(o table.Options, read func(open func() (*table.Table,
 
 // openTable opens a file of codes as rows of cells.
 func (s *source) openTable(read func(*table.Table) error) error {
-	return s.lendTable(table.Options{IsHeader: namesCodes}, func(open func() (*table.Table, error)) error {
+	return s.lendTable(table.Options{IsHeader: s.seen.namesCodes}, func(open func() (*table.Table, error)) error {
 		rows, err := open()
 		if err != nil {
 			return err
@@ -258,7 +273,7 @@ func (s *source) openTable(read func(*table.Table) error) error {
 // table opens the file as rows of codes.
 func (s *source) table(how *wire.ImportReading, study bool, read func(*table.Table, *wire.VoucherCSV) error) error {
 	return s.openTable(func(rows *table.Table) (err error) {
-		s.watched.Rows = rows
+		s.watched.Rows, s.watched.header = rows, slices.Clone(rows.Header())
 		header, in := rows.Header(), wire.Rows(&s.watched)
 		if s.from, err = translate(header, rows, how); err != nil {
 			return err
@@ -272,6 +287,7 @@ func (s *source) table(how *wire.ImportReading, study bool, read func(*table.Tab
 		}
 		if s.header = codes.Header; s.from != nil {
 			codes.Digits(s.from.from.Digits())
+			s.from.from.Corrected(func(code, columns string) bool { return codes.Corrects(code, rows.Line(), columns) })
 			s.header = func(column string) string { return s.from.from.Header(codes.Header(column)) }
 		}
 		return read(rows, codes)
@@ -296,7 +312,7 @@ func (s *source) eachRow(codes *wire.VoucherCSV, yield func(record) error) error
 	for row := int64(1); ; row++ {
 		item, err := codes.Read()
 		var bad *wire.CSVError
-		rec := record{row: row, item: item, bare: codes.Bare(), unseen: codes.UnseenBytes()}
+		rec := record{row: row, line: codes.Line(), item: item, bare: codes.Bare(), unseen: codes.UnseenBytes()}
 		switch {
 		case errors.Is(err, io.EOF):
 			return nil

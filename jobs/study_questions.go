@@ -42,6 +42,7 @@ func (s *source) studyAsking(p *ImportParams, t *tally, add func(record) error, 
 		t.report.Notes = append(t.report.Notes, "left out, since whoever sees a code would read its PIN: "+strings.Join(leftOut, ", "))
 	}
 	TellQuestions(s.talk, &t.report)
+	s.watched.tellExamples(&t.report)
 	return s.talk.Learned(), nil
 }
 
@@ -50,12 +51,12 @@ func TellQuestions(talk *questions.Talk, r *wire.ImportReport) {
 	r.Questions, r.Answered = talk.Questions()
 	var before []string
 	for _, q := range r.Answered {
-		if q.Remembered {
-			before = append(before, cmp.Or(q.Column, questions.Chosen(&q).Column))
+		if column := cmp.Or(q.Column, questions.Chosen(&q).Column); q.Remembered && column != "" && !slices.Contains(before, column) {
+			before = append(before, column)
 		}
 	}
-	if before = slices.DeleteFunc(before, func(column string) bool { return column == "" }); len(before) > 0 {
-		r.Notes = append(r.Notes, "read by the answers about earlier lists: "+strings.Join(slices.Compact(before), ", "))
+	if len(before) > 0 {
+		r.Notes = append(r.Notes, "read by the answers about earlier lists: "+strings.Join(before, ", "))
 	}
 	if wrong := talk.Wrong(); len(wrong) > 0 {
 		r.Refused = slices.Insert(r.Refused, 0, "these answers are for other questions, or no answers at all: "+strings.Join(wrong[:min(len(wrong), firstRows)], ", ")+". A dry run shows those of this file")
@@ -98,7 +99,38 @@ func (s *source) survey(q *Asked, pace func(record) error) (talk *questions.Talk
 // watched are rows of which somebody needs the cells besides the code that they become.
 type watched struct {
 	wire.Rows
-	cells []string // of the row that was read last
+	cells    []string // of the row that was read last
+	header   []string
+	examples map[string]string // by the names in header
+}
+
+// exampleRowsMax is in how many rows an example of each column is looked for, and exampleBytesMax how long one is.
+const (
+	exampleRowsMax  = 50
+	exampleBytesMax = 40
+)
+
+// noteExamples keeps the cells of the last row for the columns that have none yet.
+func (w *watched) noteExamples() {
+	if w.examples == nil {
+		w.examples = map[string]string{}
+	}
+	for i, cell := range w.cells[:min(len(w.cells), len(w.header))] {
+		if name := strings.TrimSpace(w.header[i]); w.examples[name] == "" {
+			w.examples[name] = strings.Clone(cutText(strings.TrimSpace(wire.FromSheet(cell)), exampleBytesMax))
+		}
+	}
+}
+
+// tellExamples gives them to the columns that are read, and are no secret (Q4).
+func (w *watched) tellExamples(r *wire.ImportReport) {
+	for i := range r.Columns {
+		c := &r.Columns[i]
+		secret := slices.ContainsFunc(slices.Concat(r.Questions, r.Answered), func(q wire.ImportQuestion) bool { return q.Kind == wire.QuestionSecret && q.Column == c.Name })
+		if c.Field != "" && c.Field != wire.MeansPIN && !secret && !questions.IsSecret(c.Name) {
+			c.Example = w.examples[c.Name]
+		}
+	}
 }
 
 // Read satisfies wire.Rows.
@@ -113,7 +145,13 @@ func (s *source) watching(t *tally, codes *wire.VoucherCSV, add func(record) err
 	s.talk.BeginMoney()
 	s.twice = newTwice()
 	return func(rec record) error {
-		rec.line, rec.corrected = codes.Line(), codes.Corrected() || codes.Freed()
+		rec.corrected = codes.Corrected() || codes.Freed()
+		if t.check != nil && rec.row <= exampleRowsMax {
+			s.watched.noteExamples()
+		}
+		if t.check != nil && rec.item != nil && !rec.bare {
+			rec.doubt = s.doubtOf(rec.item, codes)
+		}
 		if s.from != nil || rec.bare {
 			return add(rec)
 		}
@@ -133,4 +171,18 @@ func (s *source) watching(t *tally, codes *wire.VoucherCSV, add func(record) err
 		s.twice.add(code, &rec, s.watched.cells, how.Currency)
 		return add(rec)
 	}
+}
+
+// doubtOf says why the row that was read last may be worth something else than the list means; "" for nothing. An answer about single
+// rows was given at the sight of other ones, if an earlier list has it.
+func (s *source) doubtOf(code *wire.VoucherImport, codes *wire.VoucherCSV) string {
+	switch rests := codes.RestsOn(); {
+	case s.from != nil:
+		return s.from.from.Losing()
+	case rests == "" || !s.talk.Remembered(rests):
+		return codes.Unread(code, s.watched.cells)
+	case rests == wire.QuestionLimit:
+		return "it has no limit by the answer about an earlier list"
+	}
+	return "what it gives follows from the answer about an earlier list"
 }

@@ -25,7 +25,7 @@ const (
 
 // review adds a row of a dry run to those that can be corrected. no is why it would be rejected.
 func (t *tally) review(rec *record, no string) {
-	if t.check == nil || rec.line == 0 || no == "" && rec.remark == "" && !rec.corrected {
+	if t.check == nil || rec.line == 0 || no == "" && rec.remark+rec.doubt == "" && !rec.corrected {
 		return
 	}
 	if len(t.report.Review) == reviewMax {
@@ -33,7 +33,7 @@ func (t *tally) review(rec *record, no string) {
 			return
 		}
 	}
-	row := wire.ImportRow{Line: rec.line, Code: rec.code, Remark: rec.remark, Rejected: no}
+	row := wire.ImportRow{Line: rec.line, Code: rec.code, Remark: rec.remark, Rejected: no, Doubt: rec.doubt}
 	if rec.item != nil {
 		row.Code = rec.item.Code
 	}
@@ -71,7 +71,9 @@ func writeTerms(row *wire.ImportRow, currency string) {
 		row.Money, row.Most = written(v.Discount.AmountOff, v.Discount.Currency), written(v.Discount.AmountLimit, v.Discount.Currency)
 	}
 	if c := row.As.Conditions; c != nil {
-		row.Least, row.FirstOrder = written(c.MinimumAmount, ""), c.FirstOrder
+		if row.FirstOrder = c.FirstOrder; c.MinimumAmount.Or(0) > 0 {
+			row.Least = written(c.MinimumAmount, "")
+		}
 	}
 }
 

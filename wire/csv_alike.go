@@ -27,8 +27,10 @@ type verdict struct {
 	zero     bool // its limit is 0
 	supposed bool // it is money off for its minus alone
 	strange  strange
-	leftOut  bool   // by an answer
-	no       string // why the row is no code, if it is one at all and does not stand below the table
+	rests    string   // as in csvRow
+	spent    csvAside // words beside a card's balance that say what was used
+	leftOut  bool     // by an answer
+	no       string   // why the row is no code, if it is one at all and does not stand below the table
 }
 
 // alikeRows remembers what rows said.

@@ -346,6 +346,9 @@ func csvQuantity(row *csvRow, cell string) *FieldError {
 	if !plain && (row.usedOf(cell) || row.how != nil && row.usesInWords(cell)) {
 		return nil
 	}
+	if row.how != nil && !strings.ContainsAny(cell, digits) {
+		return says(cell, "is no number of uses: write one, or unlimited")
+	}
 	v, err := row.count(cell)
 	if err == nil && v == 0 && row.how != nil {
 		row.zero = row.column

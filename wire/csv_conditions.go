@@ -61,7 +61,7 @@ func (row *csvRow) conditions() *Conditions {
 // finishTargets says which products the discount of the row is for, and that nobody knows who used
 // the code where that is accepted.
 func (row *csvRow) finishTargets() *FieldError {
-	if used := &row.out.Redemption; used.RedeemedQuantity.Or(0) > 0 && used.RedeemedBy == nil && row.how.mayLose(usersColumn) {
+	if used := &row.out.Redemption; used.RedeemedQuantity.Or(0) > 0 && used.RedeemedBy == nil && (row.byNobody || row.forEach || row.how.mayLose(usersColumn)) {
 		used.RedeemedBy = &Users{}
 	}
 	if row.applicableTo == nil && row.collections == nil {

@@ -10,9 +10,6 @@ func (row *csvRow) finish() *FieldError {
 	if bad := row.finishMetadata(); bad != nil {
 		return bad
 	}
-	if bad := row.settleSpent(); bad != nil {
-		return bad
-	}
 	if bad := row.settleUses(); bad != nil {
 		return bad
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // Corrections of single rows, which a request brings beside the file (ImportHints.Fix). What they say is read by itself:
-// money as people write it, and a day only where it can be no other. They tell nothing about the cells of the file.
+// money as people write it, and a day where it can be no other, or in the order of the file's days. They tell nothing about the cells of the file.
 
 // What a correction says in place of a column and its cell.
 const (
@@ -38,7 +38,8 @@ type fix struct {
 	at     int       // the column of the file into which it is written instead; -1 for none
 	cell   string
 	met    bool
-	place  int // among those of the request
+	holds  bool // no later one has replaced it
+	place  int  // among those of the request
 }
 
 // fixes are those of a file.
@@ -106,8 +107,7 @@ func (v *VoucherCSV) corrected(cells []string) []string {
 	if v.fixes.byRow == nil {
 		return cells
 	}
-	code := strings.ToLower(strings.TrimSpace(FromSheet(v.codeText)))
-	if v.fixes.now = holding(slices.Concat(v.fixes.byRow[code+":"], v.fixes.byRow[FixOfLine(v.rows.Line())])); len(v.fixes.now) == 0 {
+	if v.fixes.now = v.fixes.of(v.codeText, v.rows.Line()); len(v.fixes.now) == 0 {
 		return cells
 	}
 	v.noteStrangeAsWritten(cells)
@@ -128,8 +128,12 @@ func (v *VoucherCSV) corrected(cells []string) []string {
 	return own
 }
 
-// holding returns those of a row's corrections that no later one has replaced, whether they name its code or its line.
-func holding(all []*fix) (now []*fix) {
+// of returns those of a row's corrections that no later one has replaced, whether they name its code or its line.
+func (s *fixes) of(code string, line int) (now []*fix) {
+	if s.byRow == nil {
+		return nil
+	}
+	all := slices.Concat(s.byRow[strings.ToLower(strings.TrimSpace(FromSheet(code)))+":"], s.byRow[FixOfLine(line)])
 	slices.SortFunc(all, func(a, b *fix) int { return a.place - b.place })
 	for _, f := range all {
 		f.met = true
@@ -140,7 +144,29 @@ func holding(all []*fix) (now []*fix) {
 			now = append(now, f)
 		}
 	}
+	for _, f := range now {
+		f.holds = true
+	}
 	return now
+}
+
+// Corrects reports a row that a correction leaves out, or gives one of some columns, which have blanks between them.
+func (v *VoucherCSV) Corrects(code string, line int, columns string) bool {
+	return slices.ContainsFunc(v.fixes.of(code, line), func(f *fix) bool {
+		return f.does == FixSkip || f.cell != "" && slices.Contains(strings.Fields(columns), f.column.name)
+	})
+}
+
+// Collections are those that the corrections name, after the last row.
+func (v *VoucherCSV) Collections() (names []string) {
+	for _, f := range v.fixes.all {
+		for name := range strings.SplitSeq(f.cell, "|") {
+			if name = strings.TrimSpace(name); f.holds && f.column.name == "collections" && name != "" && !slices.Contains(names, name) {
+				names = append(names, name)
+			}
+		}
+	}
+	return names
 }
 
 // topic is what a correction is about.
@@ -227,9 +253,17 @@ func (v *VoucherCSV) strayFixes() (unclear []string) {
 // fixedDate reads the day of a correction.
 func (u *understanding) fixedDate(cell string, end bool) (t Time, wrong string) {
 	w, none, wrong := parseDate(cell)
+	order := orderOf(u.Dates)
+	for _, f := range u.Forms {
+		if f.Sign[0] == w.sign {
+			order |= orderOf(f.Order)
+		}
+	}
 	switch {
 	case none || wrong != "":
 		return 0, wrong
+	case w.several() && !w.turned && order&(order-1) == 0 && order&w.orders != 0:
+		return w.at(order, u.zone, end), ""
 	case w.several() || w.turned:
 		return 0, twoDays
 	}

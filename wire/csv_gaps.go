@@ -15,12 +15,13 @@ import (
 type gap uint8
 
 const (
-	noGap      gap = iota
-	gapOfLimit     // how often a discount can be used
-	gapOfMoney     // what a card has left
-	gapOfKind      // the same, of a row that may be a discount, too
-	gapOfValue     // whether its money is on a card or off an order
-	gapOfUnit      // the same, of a number that may be per cent, too
+	noGap        gap = iota
+	gapOfLimit       // how often a discount can be used
+	gapOfMoney       // what a card has left
+	gapOfKind        // the same, of a row that may be a discount, too
+	gapOfValue       // whether its money is on a card or off an order
+	gapOfUnit        // the same, of a number that may be per cent, too
+	gapOfLimited     // the same as gapOfValue, of money that has a limit of uses beside it
 )
 
 const (
@@ -49,6 +50,8 @@ func (v *VoucherCSV) noteGap(g gap) {
 		s = &v.how.noLimit
 	case gapOfValue, gapOfUnit:
 		s = &v.how.noKind
+	case gapOfLimited:
+		s = &v.how.limited
 	}
 	s.add(v)
 	s.unsure = s.unsure || g == gapOfKind || g == gapOfUnit
@@ -71,6 +74,9 @@ func (v *VoucherCSV) gapDoubts() (all []Doubt) {
 			ways = append(ways, ImportChoice{Means: MeansPercent})
 		}
 		all = append(all, Doubt{Kind: QuestionGives, Column: v.Header("value"), Rows: s.rows, Values: s.first, Ways: ways})
+	}
+	if s := &v.how.limited; s.rows > 0 {
+		all = append(all, Doubt{Kind: QuestionLimited, Column: v.Header("value"), Rows: s.rows, Values: s.first, Ways: []ImportChoice{{Means: MeansCard}, {Means: MeansDiscount}}})
 	}
 	if s := &v.how.noBalance; s.rows > 0 {
 		ways := []ImportChoice{{Means: MeansFull}, {Means: MeansSpent}, {Means: MeansSkip}}
@@ -136,8 +142,18 @@ func (v *VoucherCSV) fillKind(row *csvRow) gap {
 	}
 	_, card := row.calledCard(v.columns)
 	off, money := row.calledDiscount(), f.currency+row.valued.unit+row.unit != ""
-	switch answer := row.how.NoKind; {
+	answer, limited := row.how.NoKind, money && !card && !row.how.ofCards && !v.has(" gift_balance ") && row.isOnlyLimited()
+	switch {
+	case limited:
+		answer, row.rests = row.how.Limited, QuestionLimited
 	case money && (off || card || row.how.ofCards):
+		return noGap
+	default:
+		row.rests = QuestionGives
+	}
+	switch {
+	case answer == "" && limited:
+		return gapOfLimited
 	case answer == "" && money:
 		return gapOfValue
 	case answer == "":
@@ -150,6 +166,14 @@ func (v *VoucherCSV) fillKind(row *csvRow) gap {
 		row.out.Type, row.discountType, row.inWords = VoucherDiscount, DiscountAmount, true
 	}
 	return noGap
+}
+
+// isOnlyLimited reports a row that a limit of uses alone calls a discount. Tills give cards one, too, and as a discount their money
+// would be there anew for each use. Of one use it makes no difference.
+func (row *csvRow) isOnlyLimited() bool {
+	uses := &row.out.Redemption.Quantity
+	several := uses.Set && (uses.Null || uses.Value > 1) || row.most.Set && row.most != Some[int64](1) || row.usesLeft.Or(0) > 1 || row.single.Set && !row.single.Value
+	return several && !row.saysDiscount()
 }
 
 // settleWithGap is settle for a row that may lack its balance.
@@ -165,6 +189,11 @@ func (row *csvRow) settleWithGap(g gap) *FieldError {
 		return row.settle()
 	}
 	row.out.Type = VoucherGift
+	if answer == MeansFull && row.spent != "" && row.usedUp == "" {
+		if bad := row.takeSpent(); bad != nil {
+			return cmp.Or(row.settle(), bad)
+		}
+	}
 	if bad := row.settle(); bad != nil {
 		return bad
 	}
@@ -178,14 +207,20 @@ func (row *csvRow) settleWithGap(g gap) *FieldError {
 	return nil
 }
 
+// takeSpent reads what was used of a card that has no balance. Beside one that cell is a note.
+func (row *csvRow) takeSpent() *FieldError {
+	if f, wrong := parseFigure(row.spent); wrong != "" || f.percent || currenciesOf(f.currency) == "" && (f.currency != "" || !f.marked) {
+		return under(row.spentIn.header, says(row.spent, "does not say how much was spent: correct what the card has left"))
+	}
+	row.column = row.spentIn
+	return csvMoneyIn(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.RedeemedAmount })(row, row.spent)
+}
+
 // fillLimit finds a discount of which nothing says how often it can be used, and gives it the limit that was answered.
 func (row *csvRow) fillLimit() gap {
 	r := &row.out.Redemption
 	if row.how == nil {
 		return noGap
-	}
-	if row.forEach && r.RedeemedQuantity.Or(0) > 0 && r.RedeemedBy == nil {
-		r.RedeemedBy = &Users{} // whoever corrects a row knows that the file does not say who has used it
 	}
 	kind := cmp.Or(row.out.Type, row.how.Type)
 	if r.Quantity.Set || row.how.Quantity.Set || row.most.Set || row.usesLeft.Set || row.single.Set || row.out.Campaign != "" ||
@@ -209,9 +244,10 @@ func (row *csvRow) fillLimit() gap {
 		if r.Quantity = Cleared[int64](); !r.PerCustomer.Set && !row.once.Set {
 			r.PerCustomer = Some[int64](1)
 		}
-		if r.RedeemedQuantity.Or(0) > 0 && r.RedeemedBy == nil {
-			r.RedeemedBy = &Users{}
-		}
+		row.byNobody = true
+	}
+	if r.Quantity.Null && row.rests == "" {
+		row.rests = QuestionLimit
 	}
 	return gapOfLimit
 }

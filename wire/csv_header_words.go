@@ -173,7 +173,7 @@ func csvSpentOf(told bool) func(*csvRow, string) *FieldError {
 			return nil
 		}
 		if told {
-			row.spent = cell
+			row.spent, row.spentIn = cell, row.column
 			row.metadata = append(row.metadata, csvMember{row.column.key, cell})
 			return nil
 		}

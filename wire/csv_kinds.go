@@ -171,9 +171,13 @@ func (row *csvRow) calledCard(columns []csvColumn) (note csvMember, is bool) {
 // calledDiscount reports a row that says that it takes something off: by £5 off, by Coupon in any column, or by a limit or a
 // condition, which lists give to no cards.
 func (row *csvRow) calledDiscount() bool {
-	limits := &row.out.Redemption
-	return row.negative != "" || row.valued.isDiscount() || row.valued.plain == MeansAmount || limits.Quantity.Set || limits.PerCustomer.Set || row.most.Set ||
-		row.usesLeft.Set || row.single.Set || row.once.Set || !row.out.Conditions.Empty() ||
+	return row.out.Redemption.Quantity.Set || row.most.Set || row.usesLeft.Set || row.single.Set || row.saysDiscount()
+}
+
+// saysDiscount is calledDiscount without the limit of all uses.
+func (row *csvRow) saysDiscount() bool {
+	return row.negative != "" || row.valued.isDiscount() || row.valued.plain == MeansAmount || row.out.Redemption.PerCustomer.Set ||
+		row.once.Set || !row.out.Conditions.Empty() ||
 		slices.ContainsFunc(words(row.value), func(word string) bool { return hasWord(vocabulary.OffWords, word) }) ||
 		slices.ContainsFunc(row.metadata, func(m csvMember) bool { return kindOfCode(m.value) == VoucherDiscount })
 }

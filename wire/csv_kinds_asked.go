@@ -164,11 +164,11 @@ func (v *VoucherCSV) asAnswered(row *csvRow) {
 	if row.out.Type == VoucherDiscount || row.out.Type == "" && row.value != "" && (row.valued.isDiscount() || row.valued.unit == "%") {
 		row.withoutCard()
 	}
-	if r := &row.out.Redemption; (r.PerCustomer.Set || row.once.Value) && r.RedeemedQuantity.Or(0) > 0 && r.RedeemedBy == nil &&
+	if r := &row.out.Redemption; (r.PerCustomer.Set || row.once.Value) &&
 		slices.ContainsFunc(v.columns, func(c csvColumn) bool {
 			return c.meant && hasWord(" redemption_quantity redemption_per_customer once_per_customer ", c.name)
 		}) {
-		r.RedeemedBy = &Users{} // whoever named the column knows that the file does not say who has used a code
+		row.byNobody = true // whoever named the column knows that the file does not say who has used a code
 	}
 }
 

@@ -151,6 +151,7 @@ const notedRowsMin = 3
 const (
 	sumOfRows   = "is the sum of the rows above, and no code"
 	countOfRows = "is the number and the sum of the rows above, and no code"
+	heading     = "is a heading or a note, and no code: to make it one, fill another cell of its row"
 )
 
 // isSum reports a row that has words for a sum, numbers and nothing else, and is no code by its cells: it is refused, or takes
@@ -165,7 +166,7 @@ func (v *VoucherCSV) isSum(cells []string, row *VoucherImport, refused bool) (su
 		if cell = strings.TrimSpace(cell); isPlaceholder(cell) || cell == "" {
 			continue
 		}
-		if said, only := saysSum(cell, false); said && (only || i == v.code && strings.Contains(cell, " ") && isCaption(cell, row)) {
+		if said, only := saysSum(cell, false); said && (only || (i == v.code || strings.TrimSpace(v.codeText) == "") && strings.Contains(cell, " ") && isCaption(cell, row)) {
 			sum = true
 		} else if form := FormOf(cell); i == v.code || !form.Number || form.Percent {
 			return false
@@ -199,10 +200,10 @@ func (v *VoucherCSV) besideTable(row *VoucherImport, bare bool) string {
 		return sumOfRows
 	case same && above.summed > 1 && (blank && only || code == strconv.FormatInt(above.rows, 10)):
 		return countOfRows
+	case below && (sum && only || blank && only), below && blank && !above.blanks && above.rows >= notedRowsMin:
+		return heading
 	case blank && !above.blanks && above.rows > 0 && dated.MatchString(code), blank && !has && above.summed > 0 && above.summed == above.rows:
 		return "is a note below the table, and no code"
-	case below && (sum && only || blank && only), below && blank && !above.blanks && above.rows >= notedRowsMin:
-		return "is a note below the table, and no code: to make it one, fill another cell of its row"
 	case strings.EqualFold(code, v.columns[v.code].header):
 		return "repeats the header row"
 	}

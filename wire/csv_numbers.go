@@ -94,6 +94,9 @@ func parseFigure(cell string) (f numeral, wrong string) {
 			return numeral{point: d, comma: d, marked: true}, ""
 		}
 	}
+	if cents, cut := strings.CutPrefix(text, "."); cut && len(cents) == 2 && strings.Trim(cents, digits) == "" { // as a till writes 0.75
+		text = "0" + text
+	}
 	text, f.currency, f.percent, f.price = withoutUnit(text)
 	if strings.HasPrefix(text, "-") || strings.HasSuffix(text, "-") || strings.HasPrefix(text, "−") || strings.HasPrefix(text, "(") {
 		return f, notNegative

@@ -64,7 +64,9 @@ func csvAnyHolder(row *csvRow, cell string) *FieldError {
 	case strings.HasPrefix(cell, "+") && strings.Trim(cell, "+ -()/."+digits) == "":
 		name = "holder_phone"
 	}
-	row.out.Holder, row.out.HolderID = nil, ""
+	if row.out.Holder, row.out.HolderID = nil, ""; cell == "0" || limitsNothing(cell) { // a till's number for somebody who walks in
+		return nil
+	}
 	return setterOf(name)(row, cell)
 }
 
@@ -122,4 +124,4 @@ func isInWords(cell string, f *numeral, wrong string) bool {
 		wrong == "" && slices.ContainsFunc(words(cell), func(word string) bool { return isName(vocabulary.FreeWords, word) }) && currenciesOf(f.currency) == ""
 }
 
-const noAmount = "is no number. Correct the row to a free item, to one free of several (2 for 1), or to the money that it takes off. Stamps over several visits are a loyalty program"
+const noAmount = "is no number. Correct the row to a free item, to one free of several (2 for 1), or to the money or the per cent that it takes off. Stamps over several visits are a loyalty program"

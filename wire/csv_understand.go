@@ -26,6 +26,7 @@ type understanding struct {
 	lost                                  []loss // in the order in which they were seen
 	doubts                                []Doubt
 	noLimit, noBalance, noKind, zeroLimit gapSeen
+	limited                               gapSeen
 	morning                               place // the first end that is the beginning of a day
 	asked                                 struct {
 		currency string
@@ -200,7 +201,7 @@ func (u *understanding) date(column, cell string, line int, end bool) (t Time, w
 	if !as.known || as.order != order {
 		as.order, as.time, as.known = order, w.at(order, u.zone, end), true
 	}
-	if end && (as.time == 0 || w.instant.IsZero() && as.time > 0 && as.time < firstDays) { // an export of ours has instants, and no 0
+	if end && (as.time == 0 || w.instant.IsZero() && as.time < firstDays) { // an export of ours has instants, and no 0
 		return 0, "is what programs write where there is no date: leave the cell empty for a code that does not end"
 	}
 	return as.time, ""
@@ -208,7 +209,7 @@ func (u *understanding) date(column, cell string, line int, end bool) (t Time, w
 
 const twoDays = "may be two days: write it like 2026-11-23"
 
-// firstDays are those of 1970 that a program writes of a date that it does not have, in any time zone.
+// firstDays are those of 1970, in any time zone. A program writes them, or 1900, of a date that it does not have.
 const firstDays = Time(48 * time.Hour / time.Millisecond)
 
 // settleDates finds the order of each column. One whose rows leave it open has that of another

@@ -54,7 +54,8 @@ type VoucherCSV struct {
 	bare                   bool          // it has a code and nothing else
 	fixes                  fixes
 	strange                []strangeSeen
-	freed                  bool // the row that was read last is as Freed says
+	says                   verdict // of the row that was read last
+	freed                  bool    // the row that was read last is as Freed says
 }
 
 type csvColumn struct {
@@ -94,6 +95,7 @@ type csvRow struct {
 	usedUp       string     // the status that says that nothing is left
 	usedPart     string     // and one that says that something is
 	spent        string     // what was used of it, in a list of cards
+	spentIn      *csvColumn // of spent
 	usedAt       string     // the day on which the code was used
 	value        string
 	valued       *csvColumn // of value
@@ -122,6 +124,8 @@ type csvRow struct {
 	most         Opt[int64] // the limit that stands beside the uses: 3/100
 	single, once Opt[bool]  // one use, in all or for each customer
 	forEach      bool       // a correction limits it for each customer
+	byNobody     bool       // somebody has accepted that its uses so far count for no customer
+	rests        string     // the kind of the question by whose answer it is worth more or less
 	began        bool       // it says what the card began with
 	kind         string     // what somebody has said that it is
 	leftOut      string     // or why it is left out
@@ -199,6 +203,7 @@ func (v *VoucherCSV) Read() (*VoucherImport, error) {
 	if v.isSum(cells, out, no != "" || says.no != "") {
 		return nil, v.onPurpose(sumOfRows)
 	}
+	v.says = says
 	v.noteGap(says.gap)
 	if says.zero {
 		v.how.zeroLimit.add(v)
@@ -216,7 +221,7 @@ func (v *VoucherCSV) Read() (*VoucherImport, error) {
 	switch no {
 	case "":
 		return out, nil
-	case sumOfRows, countOfRows:
+	case sumOfRows, countOfRows, heading:
 		return nil, v.onPurpose(no)
 	}
 	return nil, v.bad(no)
@@ -267,6 +272,9 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	if v.unlimited && !out.Redemption.Quantity.Set {
 		out.Redemption.Quantity = Cleared[int64]()
 	}
+	if bad := row.settleSpent(); bad != nil {
+		return says, cmp.Or(card, bad.Error())
+	}
 	if says.gap == noGap {
 		says.gap = row.fillLimit()
 	} else if row.out.Type == VoucherDiscount { // by an answer
@@ -279,6 +287,7 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 		return says, bad.Error()
 	}
 	says.bare, says.no = filled == 1 && !v.Corrected(), cmp.Or(card, v.noBalance(row, cells), v.overfull(row))
+	says.rests, says.spent = row.rests, row.spentInWords()
 	v.remember(row, says)
 	if out != &v.studied {
 		v.keep(row)
@@ -289,10 +298,6 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 // Bare reports that the row which was read last has a code that isPlainCode, and nothing else. A list
 // of codes may have millions of such rows, and all of them mean the same.
 func (v *VoucherCSV) Bare() bool { return v.bare }
-
-// Freed reports that the row which was read last is worth a look: it was used before and has no limit since its cells tell none,
-// or it is money off for its minus alone.
-func (v *VoucherCSV) Freed() bool { return v.freed }
 
 // fill reads the cells of a row. failed is the first that cannot be read; refused are the columns
 // that say something which is not carried out.
@@ -349,10 +354,11 @@ func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, refused [
 
 // read returns the cells of the next row.
 func (v *VoucherCSV) read() (cells []string, err error) {
-	v.codeText, v.bare, v.freed, v.fixes.now = "", false, false, nil
+	v.codeText, v.bare, v.freed, v.fixes.now, v.says = "", false, false, nil, verdict{}
 	cells, err = v.rows.Read()
 	var bad *csvrows.Error
 	if errors.As(err, &bad) {
+		v.fixes.of(bad.Code, bad.Line) // they name a row, though they cannot mend it
 		return nil, &CSVError{Line: bad.Line, Message: bad.Message, Code: bad.Code}
 	}
 	if v.code < len(cells) {

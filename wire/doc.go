@@ -150,7 +150,7 @@
 //	csv_sheet.go          cells that a spreadsheet (Excel) would run as a formula, or change
 //	import_reading.go     what a request can say of its file, and what the report says
 //	import_questions.go   what is asked about a list, and the answers
-//	csv_gaps.go           an empty limit or balance; csv_fixes.go corrections of single rows
+//	csv_gaps.go           an empty limit or balance; csv_fixes.go corrections of single rows; csv_looks.go rows to look at
 //	csv_offers.go         -10%, a free item, two for one; csv_when.go days of the week and hours in words
 //	csv_sense.go          what is understood without asking; csv_meanings.go what an answer makes of a column
 //	import_conditions.go  columns that become a validation rule

@@ -14,6 +14,7 @@ const (
 	QuestionZero    = "zero"    // whether a limit of 0 is none, or no use is left
 	QuestionBalance = "balance" // what cards have left whose cell is empty
 	QuestionGives   = "gives"   // whether a value is on a card, money off or per cent
+	QuestionLimited = "limited" // whether money beside a limit of uses is on a card, or off each order
 	QuestionTwice   = "twice"   // which row holds of a code that has several
 	QuestionType    = "type"    // words that may say which codes are gift cards
 	QuestionKind    = "kind"    // what the codes are that have one word there
@@ -52,7 +53,7 @@ const (
 type ImportQuestion struct {
 	// ID has four digits. They follow from the column and the answers, and stay when the counts change.
 	ID     string `json:"id"`
-	Kind   string `json:"kind" enum:"column,worth,secret,state,filled,person,day,number,limit,type,remarks,common,amounts,dates,balance,twice,gives,kind,zero"`
+	Kind   string `json:"kind" enum:"column,worth,secret,state,filled,person,day,number,limit,type,remarks,common,amounts,dates,balance,twice,gives,kind,zero,limited"`
 	Column string `json:"column,omitempty"`
 	Text   string `json:"text"`
 	// Values are all that the column has, or some samples. Those of a secret are never told.
@@ -93,6 +94,9 @@ type ImportChoice struct {
 	// Rows are those whose codes work by it, and Money is what is left on their gift cards, where that is known.
 	Rows  int64  `json:"rows,omitempty"`
 	Money string `json:"money,omitempty"`
+	// Spendable is what all gift cards of the list could pay by it and the answers so far. While the unit of money is open it has
+	// one sum for each. A dry run of a short list tells it, where the answers differ in that.
+	Spendable []string `json:"spendable,omitempty"`
 }
 
 // ColumnMeaning is what somebody has said of a column. It holds whatever the column is called.

@@ -63,13 +63,15 @@ type ImportReading struct {
 	NoKind    string `json:"no_kind,omitempty"`
 	ZeroLimit string `json:"zero_limit,omitempty"`
 	Outdated  []int  `json:"outdated,omitempty"`
+	// Limited is NoKind for money that has a limit of uses beside it.
+	Limited string `json:"limited,omitempty"`
 	// Kinds are what was answered about words for kinds of codes, each of which stands in Works.
 	Kinds []ColumnMeaning `json:"kinds,omitempty"`
 }
 
 // Answered reports that somebody has said more of the file than the first releases could be told.
 func (r *ImportReading) Answered() bool {
-	return len(r.Meanings)+len(r.Kinds)+len(r.Fix)+len(r.Outdated) > 0 || r.NoLimit+r.NoBalance+r.NoKind+r.ZeroLimit != ""
+	return len(r.Meanings)+len(r.Kinds)+len(r.Fix)+len(r.Outdated) > 0 || r.NoLimit+r.NoBalance+r.NoKind+r.ZeroLimit+r.Limited != ""
 }
 
 // DateForm is the order of dates in one column, where their numbers have this sign between them.
@@ -136,6 +138,8 @@ type ImportRow struct {
 	// FirstDay and LastDay are those on which it works, in the time zone of its campaign or project: 2027-01-31.
 	FirstDay string `json:"first_day,omitempty"`
 	LastDay  string `json:"last_day,omitempty"`
+	// Doubt says why the code may be worth something else than the list means.
+	Doubt string `json:"doubt,omitempty"`
 }
 
 // ImportCampaign is a campaign that codes of a file go to.
@@ -154,6 +158,8 @@ type ImportColumn struct {
 	Field string `json:"field,omitempty"`
 	// Form is how its cells were read, where they could be read in several ways.
 	Form string `json:"form,omitempty"`
+	// Example is one of its first cells, in a dry run of a table of codes. Secrets, and columns that are left out, have none.
+	Example string `json:"example,omitempty"`
 }
 
 // ImportMoney sums up amounts of one kind in one currency. They are written as people write

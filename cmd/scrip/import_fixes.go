@@ -27,19 +27,21 @@ var corrections = []correction{
 	{text: "once for each customer", says: "redemption_per_customer=1"},
 	{text: "first order only", says: "first_order=yes"},
 	{"first day", "start_date", "Its first day, as 2027-01-31"},
-	{"last day", "expiration_date", "Its last day, as 2027-01-31"},
+	{"last day", "expiration_date", "Its last day, as 2027-01-31; nothing for no end"},
 	{"money left", "gift_balance", "What the card has left, as 12.50"},
-	{"what it gives", "value", "What it gives, as 10% or 5.00 EUR"},
+	{"what it gives", "value", "What it gives, as 10%, or 5.00 with your currency"},
 	{"only some products", "applicable_to", "The ids that they have in your orders, with | between them"},
 	{"another cell", "", "A column of the file and what belongs there, as Status=active; nothing behind = empties it"},
 	{text: "free shipping", says: wire.FixShipping},
 	{"a free item", "free_item", "The product, by the id that it has in your orders"},
-	{"one free of several", "one_free_of", "Of how many items in one order the cheapest is free: 2 for 2x1, 6 for buy 5 get the 6th"},
+	{"one free of several", "one_free_of", "Of how many items in one order the cheapest is free, once an order: 2 for 2x1, 6 for buy 5 get the 6th"},
 	{"days of the week", "validity_day_of_week", "On which days, as Tuesday, Mon-Fri or weekends"},
 	{"hours", "validity_hours", "At which hours, as 15:00-17:30"},
 	{"only one customer", "holder", "The e-mail address, the phone with +, or the id that the customer has in your orders"},
-	{"only some collections", "collections", "Their names in Scrip, with | between them. The code takes nothing off until they are there"},
+	{"only some collections", "collections", "Their names in Scrip, with | between them. For all but some products, make one that leaves these out"},
 	{text: "take corrections back", says: wire.FixUndo},
+	{"only with a product", "with_products", "The order must have one of these: their ids in your orders, with | between them"},
+	{"not with a product", "without_products", "The order must have none of these: their ids in your orders, with | between them"},
 }
 
 // correct goes through rows, and returns the corrections that somebody has typed.
@@ -94,7 +96,7 @@ func (a *app) correctOne(which string) (fixes []string, err error) {
 func (a *app) askCorrections(which string) (said []string, last bool, err error) {
 	letters := ""
 	for letters == "" || strings.ContainsFunc(letters, func(c rune) bool { return c < 'a' || int(c-'a') >= len(corrections) }) {
-		line, ok := a.prompt(fmt.Sprintf("%s (a to %c, or z): ", which, 'a'+len(corrections)-1))
+		line, ok := a.prompt(fmt.Sprintf("%s (a to %c, or z to stop): ", which, 'a'+len(corrections)-1))
 		if !ok {
 			return nil, true, errUnanswered
 		}
@@ -143,7 +145,10 @@ func rowWords(row *wire.ImportRow) string {
 	if row.As == nil {
 		return text + "  → no code: " + reasonOf(row)
 	}
-	return text + "  → " + worthWords(row)
+	if text += "  → " + worthWords(row); row.Doubt != "" {
+		text += " (" + row.Doubt + ")"
+	}
+	return text
 }
 
 // worthWords says what a code gives, how often and when.
@@ -163,7 +168,7 @@ func worthWords(row *wire.ImportRow) string {
 		add(d.PercentOff.Set && !oneFree, "%g %% off", float64(d.PercentOff.Value)/100)
 		add(oneFree, "the cheapest item is free")
 		if d.Buy != nil {
-			add(true, "in an order of %d or more", d.Buy.Quantity.Value)
+			add(true, "in an order of %d or more, once an order", d.Buy.Quantity.Value)
 		}
 		add(d.UnitType == promo.ShippingUnit, "free shipping")
 		add(d.UnitType != promo.ShippingUnit && d.UnitOff.Set, "%d free of the product %q", d.UnitOff.Value, d.UnitType)
@@ -188,6 +193,10 @@ func worthWords(row *wire.ImportRow) string {
 	add(r.Quantity.Null && v.Discount != nil, "no limit in all")
 	add(r.PerCustomer.Set, "%d for each customer", r.PerCustomer.Value)
 	add(row.Least != "", "for orders from %s", row.Least)
+	if c := v.Conditions; c != nil {
+		add(c.WithProducts != nil, "with %s", strings.Join(c.WithProducts, " or "))
+		add(c.WithoutProducts != nil, "without %s", strings.Join(c.WithoutProducts, " and "))
+	}
 	add(row.FirstOrder, "for a first order")
 	add(row.Most != "", "at most %s", row.Most)
 	add(row.FirstDay != "", "first day %s", row.FirstDay)

@@ -84,10 +84,10 @@ func (a *app) interview(try trial, answers string, codes *importCmd) (string, er
 
 var errNotAgreed = errors.New("nothing was imported")
 
-// isWorthALook reports rows that somebody may want to correct in a list that has brought no question: new ones with a remark, or
+// isWorthALook reports rows that somebody may want to correct in a list that has brought no question: new ones with a remark or a doubt, or
 // rejected ones where the project remembers its answers.
 func isWorthALook(r *wire.ImportReport) bool {
-	return slices.ContainsFunc(r.Review, func(row wire.ImportRow) bool { return row.Remark != "" && row.As != nil }) ||
+	return slices.ContainsFunc(r.Review, func(row wire.ImportRow) bool { return row.Remark+row.Doubt != "" && row.As != nil }) ||
 		len(r.Answered) > 0 && slices.ContainsFunc(r.Rejects, func(no wire.ImportReject) bool {
 			return no.Reason != wire.ReasonLeftOut && no.Reason != wire.KeyDuplicateFound
 		})
@@ -109,6 +109,9 @@ func (a *app) agreesTo(r *wire.ImportReport, codes *importCmd) (again bool, err 
 	a.say("")
 	for _, note := range r.Notes {
 		a.say("%s", oneLine(note))
+	}
+	if at := slices.IndexFunc(r.Columns, func(c wire.ImportColumn) bool { return c.Field == "expiration_date" && c.Form != "" }); at >= 0 {
+		a.say("%s", oneLine(r.Columns[at].Name+": "+r.Columns[at].Form))
 	}
 	for _, no := range r.Rejects {
 		if no.Reason == wire.KeyDuplicateFound {
@@ -242,6 +245,9 @@ func (a *app) sayQuestion(q *wire.ImportQuestion) {
 			samples = append(samples, v.Value)
 		}
 	}
+	if more := q.Rows - int64(len(q.Values)); more > 0 && q.Kind != wire.QuestionTwice {
+		a.say("      and %d more", more)
+	}
 	if samples != nil {
 		a.say("      such as %s", oneLine(strings.Join(samples, ", ")))
 	}
@@ -252,6 +258,9 @@ func (a *app) sayQuestion(q *wire.ImportQuestion) {
 		}
 		if one.Samples != nil {
 			text += " (" + strings.Join(one.Samples, ", ") + ")"
+		}
+		if one.Spendable != nil && one.Money == "" {
+			text += ". Cards can then pay " + strings.Join(one.Spendable, " or ")
 		}
 		a.say("    %s %s  %s", mark, one.ID, oneLine(text))
 	}

@@ -36,6 +36,8 @@ type Origin struct {
 	seen    string   // for row.differs
 	row     row
 	ours    []string
+
+	corrected func(code, columns string) bool // nil where nobody has said
 }
 
 // Loss is a column with content that cannot be carried over.
@@ -294,6 +296,7 @@ func (o *Origin) Row(cells []string) (ours []string, refused string) {
 			return nil, refused
 		}
 	}
+	r.mend()
 	if refused = r.skipped(); refused != "" {
 		return nil, refused
 	}

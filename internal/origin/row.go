@@ -2,6 +2,7 @@ package origin
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -112,11 +113,40 @@ func (r *row) lose(name, reason string) {
 
 func (r *row) loseAt(i int, reason string) { r.losses = append(r.losses, loss{i, reason}) }
 
+// mendedBy are the columns of ours in which a correction says what a column of theirs does not.
+var mendedBy = map[string]string{
+	"discountclass": ofProducts, "productskus": ofProducts, "appliesto": ofProducts, "actionsserialized": ofProducts,
+	"customerselection": "holder holder_email holder_phone holder_source_id only_emails", "minimumpurchaserequirements": "minimum_order_amount",
+}
+
+const ofProducts = "applicable_to collections"
+
+// Corrected says who knows whether the row with a code has a correction in one of some columns of ours. It loses nothing that these say.
+func (o *Origin) Corrected(has func(code, columns string) bool) { o.corrected = has }
+
+func (r *row) mend() {
+	r.losses = slices.DeleteFunc(r.losses, func(one loss) bool {
+		return r.o.corrected != nil && r.o.corrected(r.code(), mendedBy[fold(r.o.header[one.column])])
+	})
+}
+
+// Losing says what the row that was read last loses; "" for nothing.
+func (o *Origin) Losing() string {
+	if len(o.row.losses) == 0 {
+		return ""
+	}
+	return o.row.inWords(o.row.losses[0])
+}
+
+func (r *row) inWords(one loss) string {
+	return fmt.Sprintf("%s cannot be carried over (%s): %s", strings.TrimSpace(r.o.header[one.column]), r.code(), withoutMarks(one.reason))
+}
+
 // skipped is why the row is left out; "" if it loses nothing of the columns that say so.
 func (r *row) skipped() string {
 	for _, one := range r.losses {
 		if r.o.skipped[one.column] {
-			return fmt.Sprintf("%s cannot be carried over (%s): %s", strings.TrimSpace(r.o.header[one.column]), r.code(), withoutMarks(one.reason))
+			return r.inWords(one)
 		}
 	}
 	return ""

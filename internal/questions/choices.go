@@ -142,7 +142,7 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		q.kind = wire.QuestionType
 		q.add(wire.MeansNote)
 		q.add("voucher_type")
-	case c.most(isDay):
+	case l.hasDays(c):
 		q.kind = wire.QuestionDay
 		q.add(wire.MeansNote)
 		l.addFields(q, "expiration_date", "start_date")
@@ -182,11 +182,11 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 // meanings are all that a column can be given, whatever the rule takes it for. The last ones may find no letter.
 var meanings = []string{"redemption_quantity", "redeemed_quantity", wire.MeansPercent, wire.MeansAmount, "value", "gift_balance", "gift_amount", "minimum_order_amount",
 	"once_per_customer", "start_date", "expiration_date", "voucher_type", "status", "uses_left", "redemption_per_customer", "single_use", "redeemed_amount",
-	"discount_amount_limit", "first_order", "validity_day_of_week", "loyalty_balance", "applicable_to", "validity_hours", "maximum_order_amount"}
+	"discount_amount_limit", "first_order", "holder_source_id", "validity_day_of_week", "loyalty_balance", "applicable_to", "validity_hours", "maximum_order_amount"}
 
 func (q *question) addMore() {
 	for _, means := range meanings {
-		if !q.offers(means) && (means != "status" || q.kind != wire.QuestionState) {
+		if !q.offers(means) && (means != "status" || q.kind != wire.QuestionState) && (means != "holder_source_id" || q.kind != wire.QuestionPerson) {
 			q.add(means).more = true
 		}
 	}
@@ -235,6 +235,9 @@ func (l *Codes) aboutNumbers(q *question, kind gives) {
 		q.add("value")
 	} else if c.any(isPercent) || strings.Contains(c.header, "%") {
 		q.add(wire.MeansPercent)
+	}
+	if slices.Contains(l.passed, c) && !q.offers(wire.MeansPercent) && !q.offers("value") {
+		l.addFields(q, wire.MeansPercent, wire.MeansAmount)
 	}
 	whole := c.most(func(v *value) bool { return !isFraction(v) }) // 1.000 may be a thousand
 	ofCards := []string{"gift_balance", "gift_amount", "redeemed_amount", "minimum_order_amount"}

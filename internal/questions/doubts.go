@@ -10,7 +10,7 @@ import (
 )
 
 // doubtKinds are the questions that a reading brings up. Their ids follow from the header.
-var doubtKinds = [...]string{wire.QuestionAmounts, wire.QuestionDates, wire.QuestionBalance, wire.QuestionLimit, wire.QuestionTwice, wire.QuestionGives, wire.QuestionZero}
+var doubtKinds = [...]string{wire.QuestionAmounts, wire.QuestionDates, wire.QuestionBalance, wire.QuestionLimit, wire.QuestionTwice, wire.QuestionGives, wire.QuestionZero, wire.QuestionLimited}
 
 // doubtLetters are the same whichever cell is asked about (Q2).
 var doubtLetters = map[string]string{
@@ -62,6 +62,8 @@ func (t *Talk) Doubts(doubts []wire.Doubt, how *wire.ImportReading) (again bool)
 			how.ZeroLimit = means
 		case wire.QuestionGives:
 			how.NoKind = means
+		case wire.QuestionLimited:
+			how.Limited = means
 		case wire.QuestionTwice:
 			how.Outdated = d.Lines[means]
 		}
@@ -80,6 +82,8 @@ func (t *Talk) waitsFor(kind string) bool {
 			return (kind == wire.QuestionLimit || kind == wire.QuestionGives) && slices.ContainsFunc(q.choices[1:], func(one *choice) bool { return !one.hidden && one.of.most(isNumber) })
 		case kind == wire.QuestionZero:
 			return false
+		case kind == wire.QuestionLimited:
+			return q.kind == wire.QuestionType || q.offers("gift_balance")
 		case kind == wire.QuestionGives:
 			return q.kind == wire.QuestionType || q.offers("gift_balance") || q.offers("redemption_quantity")
 		case kind == wire.QuestionLimit:
@@ -98,6 +102,8 @@ func gapText(d *wire.Doubt) string {
 		return fmt.Sprintf("%s: empty in %s. What do these cards have left?", d.Column, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionGives:
 		return fmt.Sprintf("%s: nothing says what it is in %s. What do these codes give?", d.Column, counted(d.Rows, "row"))
+	case d.Kind == wire.QuestionLimited:
+		return fmt.Sprintf("%s: money beside a limit of uses in %s. What do these codes give?", d.Column, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionZero:
 		return fmt.Sprintf("%s: 0 in %s. How often can these codes be used?", d.Column, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionTwice:
@@ -130,11 +136,21 @@ func (t *Talk) Remark(cells []string) string {
 	const bytesMax = 200
 	var said []string
 	for _, c := range t.remarks {
-		if c.keyOf(cells) != "" {
+		if c.keyOf(cells) != "" && !t.isRead(c) {
 			said = append(said, strings.TrimSpace(wire.FromSheet(cells[c.at])))
 		}
 	}
 	return strings.Clone(cut(strings.Join(said, "; "), bytesMax))
+}
+
+// isRead reports a column that an answer has made one of the docs.
+func (t *Talk) isRead(c *column) bool {
+	return slices.ContainsFunc(t.meanings, func(m wire.ColumnMeaning) bool { return m.Column == c.header && fields[m.Means] != "" })
+}
+
+// Remembered reports that the answer to the question of a kind is that of an earlier list.
+func (t *Talk) Remembered(kind string) bool {
+	return slices.ContainsFunc(t.put, func(q *question) bool { return q.doubt != nil && q.kind == kind && q.remembered })
 }
 
 // hasRemarks reports a column of text that may say something of single codes. Greetings and people do not.

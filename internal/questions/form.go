@@ -166,3 +166,6 @@ func (c *column) hasLimitsInWords() bool {
 func (c *column) isOffers() bool {
 	return c.any(isPercent) && 3*c.count(isNumber) >= len(c.values) && c.any(func(v *value) bool { return !isPercent(v) && (isFraction(v) || !isNumber(v)) })
 }
+
+// IsSecret reports the name of a column whose cells nobody is shown (Q4).
+func IsSecret(header string) bool { return (&column{header: header}).says(vocabulary.Secret) }

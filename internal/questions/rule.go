@@ -37,6 +37,8 @@ type Codes struct {
 	sense    *wire.HeaderSense
 	campaign bool // one says what the codes give
 	now      wire.Time
+	// passed could have said what codes are worth, and another column was chosen. They have money in some rows, and none in others.
+	passed []*column
 }
 
 // doubted are the fields of columns that the reader knows, and whose cells may leave something open.
@@ -188,13 +190,23 @@ func (l *Codes) askWorth(t *Talk, all []*column, kind *gives) (rest []*column, o
 	if len(among) == 0 {
 		return all, false
 	}
+	if rest := slices.DeleteFunc(slices.Clone(among), (*column).looksLikePINs); len(rest) > 0 && l.rows >= formRowsMin {
+		among = rest
+	}
 	chosen := t.putChoice(whichWorth(among, kind.cards))
+	if chosen == nil && kind.cards && len(among) == 1 && !among[0].any(isPercent) { // money or points: the other questions are the same
+		kind.balance = true
+		return without(all, among), false
+	}
 	if chosen == nil {
 		return all, true
 	}
 	if chosen.Means == "gift_balance" || chosen.Means == "loyalty_balance" {
 		*kind = gives{cards: true, balance: true}
 	}
+	l.passed = slices.DeleteFunc(among, func(c *column) bool {
+		return !c.any(isFraction) || c.all(isNeutral) || !c.partly() && !c.any(isNeutral)
+	})
 	return without(all, []*column{chosen.of}), false
 }
 
@@ -207,11 +219,13 @@ func (l *Codes) weigh(c *column, asks string, kind gives) weight {
 		return besides
 	case l.hasCodes(c):
 		return own
+	case asks == wire.QuestionDay && (l.comes(c) && !c.isHarmless() || c.most(l.isAhead)):
+		return always // as a note it lets codes work for ever
 	case c.isHarmless():
 		return note
 	case asks == wire.QuestionNumber && l.sense.Mixed && !kind.balance && c.says(vocabulary.LeftNames) && c.any(isFraction):
 		return besides // as a note it makes cards full again
-	case c.most(isWeekdays):
+	case c.most(isWeekdays), asks == wire.QuestionNumber && slices.Contains(l.passed, c) && c.any(isNeutral): // a till has a column for each kind of code, and 0 in the others
 		return besides
 	case l.sense.Reads(c.at), c.isMark():
 		return own
@@ -244,15 +258,20 @@ func (l *Codes) byForm() weight {
 }
 
 func (l *Codes) weighDays(c *column) weight {
-	if c.partly() || c.says(vocabulary.End) || c.says(vocabulary.State) && l.refuses(c) || l.comes(c) {
+	if c.partly() || c.says(vocabulary.End) || c.says(vocabulary.State) && l.refuses(c) {
 		return own
 	}
 	return l.byForm()
 }
 
 // comes reports a column with a day in the future.
-func (l *Codes) comes(c *column) bool {
-	return c.any(func(v *value) bool { return wire.FormOf(v.text).Day > l.now })
+func (l *Codes) comes(c *column) bool { return c.any(l.isAhead) }
+
+func (l *Codes) isAhead(v *value) bool { return wire.FormOf(v.text).Day > l.now }
+
+// hasDays reports a column of days. Among those of the future people write much else: never, 12 months.
+func (l *Codes) hasDays(c *column) bool {
+	return c.most(isDay) || c.any(func(v *value) bool { return l.isAhead(v) && !isNumber(v) }) && 3*c.count(isDay) >= len(c.values)
 }
 
 // weighPeople lets those be whom a card was sent to: whoever has a card can spend it.
@@ -286,7 +305,7 @@ func (l *Codes) weighNumbers(c *column, kind gives) weight {
 	switch {
 	case c.says(vocabulary.Limit), c.any(isPercent), strings.Contains(c.header, "%"), c.hasLimitsInWords(), money && !kind.cards, kind.cards && !kind.balance && (money || !c.differs()):
 		return own
-	case money && l.sense.Mixed && (c.partly() || !l.has(" value ")):
+	case money && l.sense.Mixed && (c.partly() || !l.has(" value ")), slices.Contains(l.passed, c):
 		return common // it may be a condition of the discounts, or what they take off
 	case money:
 		return note // what a card had at first, or what was spent

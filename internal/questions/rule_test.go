@@ -201,16 +201,16 @@ func becameOf(name string, known bool, open, answered []wire.ImportQuestion) str
 
 // Without this a change of the rule or of its words makes notes of columns that matter, or asks people about everything.
 func TestTheRuleOnFormsOfLists(t *testing.T) {
-	f := func(file string, rows, lostMax, harmlessAskedMax int) {
+	f := func(file string, rows, lostMax, harmlessAskedMax, questionsMax int) {
 		t.Helper()
-		if g := measure(t, file, rows); len(g.lost) > lostMax || g.harmless["own"] > harmlessAskedMax || g.most > ownMax+2 {
+		if g := measure(t, file, rows); len(g.lost) > lostMax || g.harmless["own"] > harmlessAskedMax || g.most > questionsMax {
 			t.Errorf("%s, %d rows: more is lost or asked than before", file, rows)
 		}
 	}
-	f("lists.txt", 200, 1, 4)
-	f("lists.txt", 2, 3, 4)
-	f("later.txt", 200, 2, 4)
-	f("later.txt", 2, 1, 4)
+	f("lists.txt", 200, 1, 4, ownMax+2)
+	f("lists.txt", 2, 3, 4, ownMax+2)
+	f("later.txt", 200, 2, 4, ownMax+3) // an airline has three columns with days of the future, and each is asked about
+	f("later.txt", 2, 1, 4, ownMax+3)
 }
 
 // Without this people are asked a question with one answer, or the numbers of customers become cards.

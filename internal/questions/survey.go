@@ -66,7 +66,7 @@ func (s *Survey) watch(at int, header, field string) {
 
 // Add notes a row.
 func (s *Survey) Add(cells []string, line int) {
-	if s.isSum(cells) {
+	if s.isSum(cells) || s.isCaption(cells) {
 		return
 	}
 	s.rows++
@@ -107,6 +107,12 @@ func (s *Survey) isSum(cells []string) bool {
 		key := c.keyOf(cells)
 		return c.at != s.code && key != "" && !wire.FormOf(key).Number
 	})
+}
+
+// isCaption reports a row of a wider table that has some words in its first cell, and nothing else: a heading, or the foot of a report.
+func (s *Survey) isCaption(cells []string) bool {
+	return s.rows > 2 && len(s.columns) > 2 && len(cells) > 0 && strings.Contains(strings.TrimSpace(cells[0]), " ") &&
+		!slices.ContainsFunc(cells[1:], func(cell string) bool { return strings.TrimSpace(cell) != "" })
 }
 
 func (c *column) keyOf(cells []string) string {

@@ -58,7 +58,8 @@ func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 			out.Column = q.of.header
 		case q.doubt != nil:
 			out.Column, out.Rows = q.doubt.Column, q.doubt.Rows
-			out.Stops = q.kind != wire.QuestionLimit && q.kind != wire.QuestionGives && q.kind != wire.QuestionKind && q.kind != wire.QuestionZero // one use, and a discount, give nothing away
+			// One use, and a discount, give nothing away.
+			out.Stops = !slices.Contains([]string{wire.QuestionLimit, wire.QuestionGives, wire.QuestionLimited, wire.QuestionKind, wire.QuestionZero}, q.kind)
 		}
 		for _, one := range q.choices {
 			switch {
@@ -203,6 +204,8 @@ func (t *Talk) worded(q *question, one *choice, priced bool) wire.ImportChoice {
 
 func (q *question) answerText(one *choice) string {
 	switch {
+	case one.more && fields[one.Means] == holder:
+		return "whose code it is. An order must name the customer just so"
 	case one.more:
 		return fields[one.Means]
 	case q.kind == wire.QuestionKind:

@@ -3,6 +3,7 @@ package vocabulary
 import (
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
 // Column is one of a list: its name in the docs, and what else it is called. A list of names has each as spelling.Fold writes it,
@@ -73,7 +74,20 @@ func Words(name string) []string {
 
 // IsName is Has for names of columns, which people also write without the accents of their language.
 func IsName(list, folded string) bool {
-	return Has(list, folded) || Has(withoutAccents.Replace(list), withoutAccents.Replace(folded)) || Has(umlauts.Replace(list), folded)
+	plain := withoutAccents.Replace(folded)
+	if Has(list, folded) || plain != folded && Has(list, plain) {
+		return true
+	}
+	if plain == "" {
+		return false
+	}
+	for name := range strings.SplitSeq(list, " ") { // to write the whole list anew would take most of the time of a header
+		mayBe := name != "" && (name[0] == plain[0] || name[0] >= utf8.RuneSelf) && len(name) >= len(plain) && utf8.RuneCountInString(name) < len(name)
+		if mayBe && (withoutAccents.Replace(name) == plain || umlauts.Replace(name) == folded) {
+			return true
+		}
+	}
+	return false
 }
 
 var (

@@ -274,7 +274,7 @@ const UnlimitedCells = " unlimited nolimit infinite unbegrenzt unbeschränkt ill
 const NoneCells = " no nominimum nomin nomaximum nomax nocap any kein keine keiner ohne aucun aucune sans ninguno ninguna sinmínimo nessuna nessuno nessunminimo senzaminimo geen brak nenhum nenhuma "
 
 // OnceCells: It can be used once.
-const OnceCells = " once onetime onetimeuse oneuse singleuse single einmal einmalig einmalverwendung usageunique unefois unavez usoúnico "
+const OnceCells = " once onetime onetimeuse oneuse singleuse single einmal einmalig einmalverwendung usageunique unefois unavez usoúnico monouso usosingolo unavolta "
 
 // OneWords: This section and the next three read limits like "once per customer" and "5 times". These words are 1.
 const OneWords = " one once einmal "

@@ -98,6 +98,7 @@ func (e *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 		return nil, nil, studyError(&c, err)
 	}
 	e.stopAtQuestions(&c, studied.Report)
+	e.refuseMissingCollections(&c, studied)
 	i := &fileImport{req: req, found: found, put: put, Studied: studied, size: size}
 	if err := e.roomForFile(ctx, &c, i); err != nil {
 		e.Jobs.Runner.Discard(name)

@@ -33,7 +33,7 @@ func TestEmptyCellsAndCodesThatStandTwiceAreAskedAbout(t *testing.T) {
 		codes{"FULL-1": {`"balance":2500`}, "FULL-2": {`"balance":1500`}, "FULL-3": {`"balance":0`}, "FULL-4": {`"balance":900`}})
 	f(cards+"GONE-1,$25.00,$10.00,,\nGONE-2,$9.00,,$9.00,\n", wire.MeansSpent, codes{"GONE-1": {`"balance":0`}, "GONE-2": {`"balance":900`}})
 	f("Voucher,Value\nPAPER-1,$25.00\n", wire.MeansCard, codes{"PAPER-1": {`"balance":2500`}})
-	f("Code,Value,Max uses\nBARE-1,25,3\nBARE-2,$5.00,3\n", wire.MeansPercent, codes{"BARE-1": {`"percent_off":25`}, "BARE-2": {`"amount_off":500`}})
+	f("Code,Value,Max uses\nBARE-1,25,3\nBARE-2,$5.00,1\n", wire.MeansPercent, codes{"BARE-1": {`"percent_off":25`}, "BARE-2": {`"amount_off":500`}})
 	f("Code;Gutscheinart;Betrag;Nutzungslimit\nPROZENT25;Prozentualer Rabatt;25;9\nFEST10;Fester Rabatt;10;9\n", wire.AmountsMajor, codes{"PROZENT25": {`"percent_off":25`}, "FEST10": {`"amount_off":1000`}})
 	const uses = "Code,Discount,Max uses,Times used,Status\n"
 	f(uses+"OPEN10,10%,,57,active\nOPEN20,20%,9,3,active\nOPEN30,5%,,,used\nOPEN40,5%,,4,used\n", wire.MeansUnlimited, codes{"OPEN10": {`"quantity":null`, `"redeemed_quantity":57`},

@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -41,6 +42,15 @@ func (e *Bulk) checkRowRule(c *core.Call, row *wire.VoucherImport) error {
 			", and no rule here has this id: make the same rule on this server, and write its id")
 	}
 	return err
+}
+
+// refuseMissingCollections refuses a file whose corrections name a collection that is not there: its codes would take nothing off.
+func (e *Bulk) refuseMissingCollections(c *core.Call, found *jobs.Studied) {
+	for _, name := range found.Collections {
+		if _, there := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentCollection, name); !there {
+			found.Report.Refused = append(found.Report.Refused, fmt.Sprintf("the correction names the collection %q, which is not there: make it first, or write its name as it stands in Scrip", name))
+		}
+	}
 }
 
 // conditionsRule returns a row of an import with the validation rule that its conditions ask for.

@@ -105,9 +105,9 @@ func TestImportsMisreadNothing(t *testing.T) {
 	left("CENTS-2", 1250)
 	says("cards", "code,gift amount\nSUM-1,5000\nSUM-2,2500\nTotal,7500\n", "2 created", "is the sum of the rows above")
 	for _, line := range []string{"Total,", "Summe,", "Subtotal,", "2 codes,"} {
-		says("offers", "Code,Channel\nNOTED"+line+"a\nNOTED-2"+line+"a\n"+line+"\n", "2 created", "is a note below the table")
+		says("offers", "Code,Channel\nNOTED"+line+"a\nNOTED-2"+line+"a\n"+line+"\n", "2 created", "a note")
 	}
-	says("offers", "Code,Channel\nR-1,a\nR-2,a\nR-3,b\nEnd of list,\nR-4,\n", "4 created", "is a note below the table")
+	says("offers", "Code,Channel\nR-1,a\nR-2,a\nR-3,b\nEnd of list,\nR-4,\n", "4 created", "is a heading or a note")
 	says("offers", "Code,Channel\nFREE SHIPPING,\nWELCOME BACK,\nTOTAL,mail\n", "3 created")
 	says("cards", `[{"code":"ITEM-1","gift":{"amount":5000,"balance":1000}},{"code":"ITEM-2","redemption":{"quantity":null,"redeemed_quantity":1}},
 		{"code":"ITEM-3","expires_at":"2199-01-01"},{"code":"ITEM-4","status":"DISABLED"},{"validation_rules_assignments":{"total":1},"code":"ITEM-5"},

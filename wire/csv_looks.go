@@ -1,0 +1,43 @@
+package wire
+
+import (
+	"fmt"
+	"strings"
+	"unicode"
+)
+
+// Rows that become a code, and that somebody should look at before.
+
+// Freed reports that the row which was read last is worth a look: it was used before and has no limit since its cells tell none,
+// or it is money off for its minus alone.
+func (v *VoucherCSV) Freed() bool { return v.freed }
+
+// RestsOn is the kind of the question whose answer has said what the row that was read last gives, or that it has no limit; "" for none.
+func (v *VoucherCSV) RestsOn() string { return v.says.rests }
+
+// Unread names a cell of the row that was read last which is a note, and may say that the code is worth less; "" for none.
+func (v *VoucherCSV) Unread(code *VoucherImport, cells []string) string {
+	if spent := v.says.spent; spent.column != nil {
+		return fmt.Sprintf("%s says %q, and the card keeps its balance", spent.column.header, shown(spent.cell))
+	}
+	if code.Discount == nil || code.HasHolder() {
+		return ""
+	}
+	for i, cell := range cells[:min(len(cells), len(v.columns))] {
+		if c := &v.columns[i]; c.meant && c.set == nil && c.state == nil && CellValue(cell) != "" && (c.somebody || strings.Contains(cell, "@")) {
+			return fmt.Sprintf("%s names somebody, and anybody can use the code", c.header)
+		}
+	}
+	return ""
+}
+
+// spentInWords finds what a full card says of its use, where that is no amount and no day: refunded.
+func (row *csvRow) spentInWords() csvAside {
+	if row.out.Gift == nil || row.gift.Balance.Or(0) < max(1, row.gift.Amount.Or(0)) || !strings.ContainsFunc(row.spent, unicode.IsLetter) {
+		return csvAside{}
+	}
+	if form := FormOf(row.spent); form.Number || form.Day != 0 {
+		return csvAside{}
+	}
+	return csvAside{row.spentIn, strings.Clone(row.spent)}
+}
