@@ -31,15 +31,21 @@ await test(async () => {
   // A code for some products would be one for everything. She reads that, and leaves it out.
   await choose('discounts.csv', 'Name,Value,Value Type,Type,Discount Class,Times Used In Total,Usage Limit Per Code,Status,Start,End\n' +
     ['TEA15,-15.0,percentage,Amount Off,order', 'BOOTS20,-20.0,percentage,Amount Off,product'].map((line) => `${line},0,100,Active,2026-03-01 00:00:00 +0100,`).join('\n'))
-  await olga.getByText(/^Taken so, BOOTS20 gives 20/).waitFor()
+  await olga.getByText(/^Taken so, BOOTS20 gives 20.* on the whole order/).waitFor()
   await olga.getByRole('button', { name: 'Leave these codes out' }).click()
   await olga.getByRole('button', { name: 'Create 1 code', exact: true }).waitFor()
   await olga.getByRole('listitem').filter({ has: olga.getByRole('button', { name: 'Correct BOOTS20' }) }).locator('.state.bad').waitFor() // it is the one that is left out
+  await olga.getByRole('button', { name: 'Correct BOOTS20' }).click()
+  await olga.getByLabel('What it should be').fill('boot-1')
+  await olga.getByRole('button', { name: 'Apply' }).click()
+  await olga.getByText(/^Only: boot-1/).waitFor()
+  await olga.getByRole('button', { name: 'Create 2 codes' }).waitFor()
   await olga.getByRole('button', { name: 'Another file' }).click()
 
-  // Whole amounts are read in the smallest unit. She sees the card of 50 cents, and says that it has fifty.
+  // Programs write whole amounts in the smallest unit. She is asked, and says that the card has fifty.
   await choose('cards.csv', 'Code,Gift balance\nWHOLE-1,50\n')
-  await olga.getByRole('button', { name: 'Create 1 code' }).waitFor()
+  await olga.getByRole('button', { name: 'Answer 1 question' }).waitFor()
+  expect('a card of 50 cents can be created unasked', (await olga.getByRole('button', { name: /^Create/ }).count()) === 0)
   await olga.getByRole('button', { name: /50\.00$/ }).click()
   await olga.getByText('In which unit is the money?').waitFor({ state: 'detached' })
   await olga.locator('dl.figs').getByText(/50\.00$/).waitFor()
@@ -65,6 +71,8 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Create 3 codes' }).focus()
   await olga.keyboard.press('Enter')
   await olga.getByText('Partly done').waitFor()
+  await olga.getByRole('columnheader', { name: 'Line', exact: true }).waitFor()
+  await olga.getByRole('cell', { name: /stands further up in the file/ }).waitFor()
   await examine(olga, 'job')
   const [file] = await Promise.all([olga.waitForEvent('download'), olga.getByRole('button', { name: 'Download all that was left out' }).click()])
   expect('the rejected row is not in the file', readFileSync(await file.path(), 'utf8').includes('OLD-TEN'))

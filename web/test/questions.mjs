@@ -16,10 +16,11 @@ await test(async () => {
   await examine(olga, 'questions about columns')
 
   // The sums follow the answer, and an answer can be changed.
-  await sold.getByRole('button', { name: /^no 1 code, .*50\.00$/ }).click()
+  await sold.getByRole('button', { name: /^Only “no” 1 code Cards can pay .*50\.00$/ }).click()
   await olga.getByText(/32\.50 of it switched off/).waitFor()
-  await sold.getByRole('button', { name: /^yes 2 codes, .*32\.50$/ }).press('Enter')
+  await sold.getByRole('button', { name: /^Only “yes” 2 codes Cards can pay .*32\.50$/ }).press('Enter')
   await olga.getByText(/50\.00 of it switched off/).waitFor()
+  expect('an answer has lost the focus', await sold.getByRole('button', { pressed: true }).evaluate((one) => one === document.activeElement))
   await olga.getByLabel('Occasion (Wedding, Birthday)').check()
   await olga.getByRole('button', { name: 'Take the ticked ones' }).click()
   await olga.getByRole('group', { name: /^“Occasion”/ }).getByRole('button', { name: 'All; it is only a note' }).click()
@@ -39,6 +40,15 @@ await test(async () => {
   await choose(stock('FEB'))
   await sold.waitFor()
   expect('a forgotten answer still holds', (await olga.getByRole('button', { name: /^Create/ }).count()) === 0)
+
+  // While the unit of money is open no sum is stated, and each answer says what would follow.
+  await choose('Kartennummer;Betrag\n20994410381;25\n20994410388;50')
+  await olga.getByRole('group', { name: 'What is 25 in “Betrag”?' }).getByRole('button', { name: /^Money on a gift card Cards can pay .*75\.00 or .*0\.75/ }).click()
+  const major = olga.getByRole('button', { name: /25\.00 Cards can pay .*75\.00$/ })
+  await major.waitFor()
+  expect('a sum is stated in a unit that nobody has chosen', (await olga.locator('dl.figs, dl.sums').count()) === 0)
+  await major.click()
+  await olga.getByText(/You will owe .*75\.00 on cards/).waitFor()
 
   // A list that somebody keeps by hand: empty cells, a code in two rows, and remarks that matter.
   await choose(['Code,Value,Balance,Remarks', 'HAND-1,$25.00,,', 'HAND-2,$20.00,$16.00,', 'HAND-2,$20.00,$9.00,came again', 'FIVER,$5 off,,min spend 20', 'COFFEE,free coffee,,'].join('\n'))
@@ -87,7 +97,7 @@ await test(async () => {
   await olga.getByRole('button', { name: /^Once The first order/ }).click()
   await olga.getByRole('button', { name: /^Once The first order/, pressed: true }).waitFor()
   await olga.getByRole('cell', { name: 'Free shipping', exact: true }).waitFor()
-  await olga.getByLabel('Another row: its code').fill('TILL-3')
+  await olga.getByLabel('Any row: its code').fill('TILL-3')
   await examine(olga, 'kinds of codes')
   await olga.getByRole('button', { name: 'Apply' }).click()
   await olga.getByRole('button', { name: 'Take back: TILL-3: Switched off' }).waitFor()

@@ -4,7 +4,7 @@ import { api, ask } from './client'
 import type { components } from './schema'
 
 /** What somebody has said of a file beside its content. */
-export type Hints = { amounts?: 'major' | 'minor'; answers?: string[]; drop: string[]; skip: string[]; fix: string[] }
+export type Hints = { amounts?: 'major' | 'minor' | undefined; answers?: string[]; drop: string[]; skip: string[]; fix: string[] }
 
 export const lists = ['codes', 'customers', 'products', 'orders'] as const
 export type List = (typeof lists)[number]

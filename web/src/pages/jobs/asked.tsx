@@ -6,7 +6,9 @@ import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { moneyFormat } from '../../formats'
 import { Failed, Section } from '../../parts'
+import { useSaid } from '../../said'
 import { useText } from '../../text'
+import { questionOf, usersColumn } from './questions'
 
 type Question = components['schemas']['ImportQuestion']
 type Choice = components['schemas']['ImportChoice']
@@ -18,6 +20,22 @@ export function useWritten() {
     const [, digits, currency] = /^(-?\d+(?:\.\d+)?) ([A-Z]{3})$/.exec(amount ?? '') ?? []
     return digits && currency ? moneyFormat(locale, currency).format(digits as Intl.StringNumericLiteral) : (amount ?? '')
   }
+}
+
+/** Why a row is left out, in the viewer's language and without the words of the command line. */
+export function useReason() {
+  const { t } = useText()
+  const said = useSaid()
+  return (text: string | undefined) => {
+    const q = questionOf(text ?? '')
+    return q.about === 'drop' && q.column === usersColumn ? `${t.j.l.users}.` : said(q.details)
+  }
+}
+
+/** The column of a question about worth that has only one to choose from. */
+function onlyColumn(q: Question) {
+  const [first, ...others] = q.kind === 'worth' ? q.answers.filter((a) => a.column) : []
+  return others.every((a) => a.column === first?.column) ? first : undefined
 }
 
 /** A day in words, where its numbers are what is asked about. */
@@ -36,8 +54,9 @@ function useWorded() {
   const title = (q: Question) => {
     const column = q.column ?? ''
     const which = q.answers[0]?.means ?? ''
+    const only = onlyColumn(q)
     return {
-      column: which === 'code' ? w.code : `${field(which)}?`, worth: w.worth, common: w.common, amounts: t.j.howMoney, dates: t.j.howDates, secret: w.secret(column),
+      column: which === 'code' ? w.code : `${field(which)}?`, worth: only?.samples?.[0] ? w.whatIs(only.samples[0], only.column ?? '') : w.worth, limited: t.j.l.limited(column), common: w.common, amounts: t.j.howMoney, dates: t.j.howDates, secret: w.secret(column),
       state: w.redeemed(column), filled: w.redeemed(column), person: w.redeemed(column), day: w.what(column), number: w.what(column), limit: q.rows ? t.j.l.limit : w.limit(column),
       type: w.what(column), remarks: w.remarks(column), balance: t.j.l.balance(column), twice: t.j.l.twice, zero: t.j.l.zero(column), gives: t.j.l.gives(column), kind: t.j.l.kind(column, q.answers[0]?.value ?? ''),
     }[q.kind]
@@ -46,7 +65,7 @@ function useWorded() {
     const offers = (means: string) => q.answers.some((a) => a.means === means)
     if (q.kind === 'common' || q.kind === 'remarks') return w.notes[q.kind]
     if (offers('expiration_date')) return w.notes.end
-    if (q.kind === 'day' || q.kind === 'number' || q.kind === 'secret' || q.kind === 'type') return field('note')
+    if (q.kind === 'day' || q.kind === 'number' || q.kind === 'type') return field('note')
     if (q.answers.some((a) => a.means === 'values' && !a.rows)) return w.notes.status
     return offers('applicable_to') ? w.notes.everything : w.notes.all
   }
@@ -55,15 +74,23 @@ function useWorded() {
     if (q.rows) return t.j.l.gaps[a.means]?.[0] ?? a.text
     if (q.kind === 'amounts') return written(a.value)
     if (q.kind === 'dates') return dayInWords(locale, a.value ?? '')
-    if (a.means === 'note') return note(q)
+    if (a.means === 'note' && q.kind !== 'secret') return note(q)
     if (q.kind === 'remarks' && a.means === 'empty') return w.lookAt
-    if (a.means === 'nothing') return field(q.kind === 'secret' ? 'secret' : 'nothing')
+    if (onlyColumn(q)) return w.worths[a.means] ?? field(a.means)
+    if (q.kind === 'secret') return w.pins[a.means]?.[0] ?? field(a.means)
+    if (a.means === 'nothing') return field('nothing')
     if (a.column && !q.column) return `${a.column}${a.samples ? ` (${a.samples.join(', ')})` : ''}${q.kind === 'worth' ? `: ${field(a.means)}` : ''}`
     if (!['values', 'filled', 'empty'].includes(a.means)) return field(a.means)
     if (!a.rows) return field('none')
-    return a.means === 'values' ? a.value || w.empty : field(a.means)
+    return a.means !== 'values' ? field(a.means) : !a.value ? field('empty') : w.onlyWith(a.value)
   }
-  const follows = (q: Question, a: Choice) => (q.kind === 'kind' ? undefined : q.rows ? t.j.l.gaps[a.means]?.[1] : a.rows ? `${w.cards(a.rows)}${a.money ? `, ${written(a.money)}` : ''}${q.kind === 'state' ? '' : `. ${w.others}`}` : undefined)
+  const concerns = (q: Question, a: Choice) => {
+    if (q.kind === 'secret') return w.pins[a.means]?.[1]
+    if (q.rows) return q.kind === 'kind' ? undefined : t.j.l.gaps[a.means]?.[1]
+    return a.rows && `${w.cards(a.rows)}${a.money && !a.spendable ? `, ${written(a.money)}` : ''}${q.kind === 'state' ? '' : `. ${w.others}`}`
+  }
+  const money = ({ spendable: [one, other] = [] }: Choice) => one && (other ? w.payEither(written(one), written(other)) : /[1-9]/.test(one) ? w.pay(written(one)) : w.payNothing)
+  const follows = (q: Question, a: Choice) => [concerns(q, a), money(a)].flatMap((text) => text || [])
   const seen = (q: Question) => q.kind === 'amounts' || q.kind === 'dates'
     ? `${q.column}: ${q.values?.[0]?.value ?? ''}`
     : (q.values ?? []).map((v) => `${v.code ? `${v.code}: ` : ''}${v.value || w.empty} (${f.count(v.rows)}${v.new ? `, ${w.fresh}` : ''})`).join(' · ')
@@ -80,49 +107,64 @@ export function Asks({ q, answer }: { q: Question; answer: (letters: string) => 
   const given = q.answer?.slice(q.id.length) ?? ''
   const several = q.answers.filter((a) => a.several)
   const ticks = several.length > 2 || q.kind === 'common' ? several : []
-  const [ticked, setTicked] = useState(ticks.map((a) => a.id).filter((id) => given.includes(id)))
-  const values = q.values?.slice(0, q.kind === 'state' ? undefined : cellsMax) ?? []
+  const only = onlyColumn(q)
+  const values = q.values?.slice(0, q.kind === 'state' ? undefined : cellsMax) ?? only?.samples?.map((value) => ({ value, rows: 1 })) ?? []
+  const column = q.column ?? only?.column
   return (
-    <li className="asks">
-      <div>{values.length > 0 && <Cells q={q} values={values} />}</div>
+    <li className={column || values.length > 0 ? 'asks' : 'asks whole'} data-open={!q.answer}>
+      {(column || values.length > 0) && <Cells q={q} column={column} values={values} />}
       <div role="group" aria-label={title(q)}>
         <b>{title(q)}</b>
         {q.rows && <span className="sub">{t.j.l.concerns(q.rows)}</span>}
         {q.kind === 'state' && <span className="sub">{t.j.q.others}</span>}
         {q.remembered && <span className="sub">{t.j.q.before}</span>}
-        {ticks.length > 0 && <Checkbox.Group value={ticked} onChange={setTicked} aria-label={title(q)}>{ticks.map((a) => <Checkbox key={a.id} my={8} value={a.id} label={[label(q, a), follows(q, a)].filter(Boolean).join(': ')} />)}</Checkbox.Group>}
-        {ticks.length > 0 && <Button variant="default" disabled={ticked.length === 0} onClick={() => answer(ticked.toSorted().join(''))}>{t.j.q.ticked}</Button>}
+        {ticks.length > 0 && <Ticks key={given} label={title(q)} given={given} answer={answer} ticks={ticks.map((a) => ({ value: a.id, label: [label(q, a), follows(q, a).join('. ')].filter(Boolean).join(': ') }))} />}
         <div className="ways">
           {q.answers.filter((a) => !ticks.includes(a)).map((a) => (
-            <button key={a.id} type="button" className="way" aria-pressed={given.includes(a.id)} onClick={() => answer(a.id)}>{label(q, a)} <span className="sub">{follows(q, a)}</span></button>
+            <button key={a.id} type="button" className="way" aria-pressed={given.includes(a.id)} onClick={() => answer(a.id)}>{label(q, a)} {follows(q, a).map((text) => <span key={text} className="sub">{text} </span>)}</button>
           ))}
         </div>
-        {q.more && <Other meanings={q.more.map((a) => ({ value: a.id, label: field(a.means) }))} answer={answer} />}
+        {q.more && <Other key={`other ${given}`} meanings={q.more.map((a) => ({ value: a.id, label: field(a.means === 'holder_source_id' ? 'whose' : a.means) }))} answer={answer} />}
       </div>
     </li>
   )
 }
 
+type Option = { value: string; label: string }
+
+/** Answers of which several can be given. */
+function Ticks({ label, ticks, given, answer }: { label: string; ticks: Option[]; given: string; answer: (letters: string) => void }) {
+  const { t } = useText()
+  const [ticked, setTicked] = useState(ticks.map((a) => a.value).filter((id) => given.includes(id)))
+  return (
+    <>
+      <Checkbox.Group value={ticked} onChange={setTicked} aria-label={label}>{ticks.map((a) => <Checkbox key={a.value} my={8} {...a} />)}</Checkbox.Group>
+      <Button variant="default" disabled={ticked.length === 0} onClick={() => answer(ticked.toSorted().join(''))}>{t.j.q.ticked}</Button>
+    </>
+  )
+}
+
 /** The meanings that the rule has not guessed. Arrow keys go through them without answering. */
-function Other({ meanings, answer }: { meanings: { value: string; label: string }[]; answer: (letters: string) => void }) {
+function Other({ meanings, answer }: { meanings: Option[]; answer: (letters: string) => void }) {
   const { t } = useText()
   const [chosen, setChosen] = useState('')
   return (
     <form className="other" onSubmit={(e) => { e.preventDefault(); answer(chosen) }}>
-      <NativeSelect label={t.j.q.more} value={chosen} onChange={(e) => setChosen(e.currentTarget.value)} data={[{ value: '', label: t.j.q.choose }, ...meanings]} />
+      <NativeSelect aria-label={t.j.q.more} value={chosen} onChange={(e) => setChosen(e.currentTarget.value)} data={[{ value: '', label: `${t.j.q.more}…` }, ...meanings]} />
       {chosen && <Button type="submit" variant="default">{t.j.l.apply}</Button>}
     </form>
   )
 }
 
 /** A piece of the column that a question is about, or the rows that it concerns. */
-function Cells({ q, values }: { q: Question; values: NonNullable<Question['values']> }) {
+function Cells({ q, column, values }: { q: Question; column: string | undefined; values: NonNullable<Question['values']> }) {
   const { t } = useText()
   const f = useFormat()
   const written = useWritten()
   return (
     <dl className="cells">
-      <dt className="mono">{q.rows ? t.code : q.column}</dt>
+      <dt className="mono">{q.rows ? t.code : column}</dt>
+      {values.length === 0 && <dd className="dim">{t.j.q.unshown}</dd>}
       {values.map((v) => (
         <dd key={`${v.line} ${v.value}`}>
           {q.rows ? <span className="mono">{v.code}</span> : <span className={v.value ? 'mono' : 'dim'}>{v.value || t.j.q.empty}</span>}
@@ -161,7 +203,7 @@ export function Remembered() {
       <ul className="asked">
         {all.data.map((a) => (
           <li key={a.id}>
-            <div>{a.column || (a.kind === 'twice' ? t.j.l.twice : a.kind === 'limit' ? t.j.l.limit : '')}<span className="sub">{a.kind === 'kind' ? `${a.works?.join(', ')}: ${t.j.l.kinds[a.means]}` : ['balance', 'twice', 'limit', 'gives', 'zero'].includes(a.kind) ? t.j.l.gaps[a.means]?.[0] : a.means !== 'values' ? field(a.means) : a.works ? t.j.q.works(a.works.map((v) => v || t.j.q.empty).join(', ')) : field('none')}</span></div>
+            <div>{a.column || (a.kind === 'twice' ? t.j.l.twice : a.kind === 'limit' ? t.j.l.limit : '')}<span className="sub">{a.kind === 'kind' ? `${a.works?.join(', ')}: ${t.j.l.kinds[a.means]}` : ['balance', 'twice', 'limit', 'gives', 'limited', 'zero'].includes(a.kind) ? t.j.l.gaps[a.means]?.[0] : a.means !== 'values' ? field(a.means) : a.works ? t.j.q.works(a.works.map((v) => v || t.j.q.empty).join(', ')) : field('none')}</span></div>
             <Button variant="subtle" aria-label={t.j.q.forgetOf(a.column)} onClick={() => forget.mutate(a.id ?? '')}>{t.j.q.forget}</Button>
           </li>
         ))}

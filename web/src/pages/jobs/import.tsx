@@ -2,16 +2,17 @@ import { Button, CopyButton, Loader, SegmentedControl } from '@mantine/core'
 import { IconFileImport } from '@tabler/icons-react'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router'
-import { useEffect, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import * as imports from '../../api/imports'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { Failed, PageHead } from '../../parts'
 import { useText } from '../../text'
 import { CampaignPick } from '../service/parts'
-import { Remembered } from './asked'
-import { commandOf } from './questions'
-import { Understood } from './understood'
+import { Remembered, useWritten } from './asked'
+import { Questions } from './open'
+import { commandOf, openCount } from './questions'
+import { Figures, Understood } from './understood'
 import './jobs.css'
 
 const route = getRouteApi('/in/jobs/import')
@@ -21,10 +22,14 @@ const none: imports.Hints = { drop: [], skip: [], fix: [] }
 
 const drawn = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (b) => b.toString(16).padStart(2, '0')).join('')
 
+const firstOpen = () => document.querySelector<HTMLElement>('[data-open="true"] :is(button:enabled, input)')
+
 /** Lists of another system move in: drop the file, see what it would become, import it. */
 export function MoveIn() {
   const { t } = useText()
   const f = useFormat()
+  const written = useWritten()
+  const main = useRef<HTMLButtonElement>(null)
   const { campaign } = route.useSearch()
   const navigate = useNavigate({ from: '/jobs/import' })
   const [dropped, setDropped] = useState<Pick<imports.Import, 'file' | 'id'>>()
@@ -44,30 +49,42 @@ export function MoveIn() {
   // While an answer is tried, the page keeps what it showed of the same file.
   const report = dropped && (tried.isPlaceholderData ? shown : tried.data)
   const count = report ? report.rows_count - report.rejected_count : 0
-  const ready = report && !tried.isFetching && report.refused.length === 0 && !report.questions && count > 0
+  const open = report ? openCount(report, hints.skip) : 0
+  const ready = report && !tried.isFetching && report.refused.length === 0 && open === 0 && count > 0
+  const asked = report && (open > 0 || report.answered !== undefined)
+  const owed = ready ? report.money.flatMap((m) => (m.sum ? [written(m.sum)] : [])).join(', ') : ''
+  // An answer that takes its question away takes the focus with it. The main button leads on.
+  useEffect(() => {
+    if (shown && !tried.isFetching && document.activeElement === document.body) (firstOpen() ?? main.current)?.focus({ preventScroll: true })
+  }, [shown, tried.isFetching])
   const say = (more: Partial<imports.Hints>) => {
     setShown(report)
     setDropped(dropped && { ...dropped, id: drawn() })
     setHints({ ...hints, ...more })
     begin.reset()
   }
+  // An answer builds on the report, and waits for it. A correction does not.
+  const told = report && { report, hints, say: tried.isFetching ? () => undefined : say }
   const size = `${f.count(Math.ceil((dropped?.file.size ?? 0) / 1000))} kB`
   return (
     <>
-      <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={report?.questions ? t.j.l.open(report.questions.length) : dropped ? t.j.checkTitle : t.j.moveIn}
-        lead={dropped ? `${dropped.file.name}, ${report ? t.j.rows(report.rows_count) : size}. ${t.j.nothingYet}` : list === 'codes' ? t.j.moveInLead : t.j.l.leads[list]}>
+      <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={open > 0 ? t.j.l.open(open) : dropped ? t.j.checkTitle : t.j.moveIn}
+        lead={dropped ? `${dropped.file.name}, ${report ? t.j.rows(report.rows_count) : size}. ${t.j.nothingYet}${asked && owed ? ` ${t.j.l.willOwe(owed)}` : ''}` : list === 'codes' ? t.j.moveInLead : t.j.l.leads[list]}>
         {dropped && <Button variant="default" onClick={() => setDropped(undefined)}>{t.j.otherFile}</Button>}
         {whole && report && <CopyButton value={commandOf(whole)}>{({ copied, copy }) => <Button variant="default" onClick={copy}>{copied ? t.j.l.copied : t.j.l.command}</Button>}</CopyButton>}
-        {whole && ready && <Button loading={begin.isPending} onClick={() => begin.mutate(whole)}>{list === 'codes' ? t.j.create(count) : t.j.l.bring(count)}</Button>}
+        {open > 0 && <Button onClick={() => firstOpen()?.focus()}>{t.j.l.answer(open)}</Button>}
+        {whole && ready && <Button ref={main} loading={begin.isPending} onClick={() => begin.mutate(whole)}>{list === 'codes' ? t.j.create(count) : t.j.l.bring(count)}</Button>}
       </PageHead>
       {begin.error && <Failed error={begin.error} />}
       {!dropped && <SegmentedControl className="kinds" aria-label={t.j.l.what} value={list} onChange={setList} data={imports.lists.map((value) => ({ value, label: t.j.l.lists[value] }))} />}
       {!dropped && <Drop onFile={choose} help={list === 'codes' ? t.j.dropHelp : t.j.l.dropHelp} />}
+      <p className="hidden" role="status">{report && !tried.isFetching && (ready ? t.j.l.ready(count) : open > 0 && t.j.l.stillOpen(open))}</p>
+      {told && <div className="tried" aria-busy={tried.isFetching}>{!asked && <Figures list={list} report={told.report} open={false} />}<Questions {...told} />{asked && <Figures list={list} report={told.report} open={open > 0} />}</div>}
       {list === 'codes' && <div className="into"><CampaignPick label={t.j.into} value={campaign} onPick={(id) => { setHints({ ...hints, answers: [] }); void navigate({ search: { campaign: id } }) }} /><p className="sub">{t.j.intoHelp}</p></div>}
       {!dropped && <Remembered />}
       {tried.error && <Failed error={tried.error} again={() => void tried.refetch()} />}
       {dropped && !report && tried.isFetching && <p className="reading" role="status"><Loader size="sm" /> {t.j.reading(dropped.file.name)}</p>}
-      {report && <div className="tried" aria-busy={tried.isFetching}><Understood list={list} report={report} hints={hints} say={tried.isFetching ? () => undefined : say} /></div>}
+      {told && <div className="tried" aria-busy={tried.isFetching}><Understood list={list} {...told} say={say} /></div>}
     </>
   )
 }

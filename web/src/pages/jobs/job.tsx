@@ -11,7 +11,8 @@ import { useSaid } from '../../said'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
-import { Unanswered } from './asked'
+import { Unanswered, useReason } from './asked'
+import { lineOf } from './questions'
 import './jobs.css'
 
 type Job = components['schemas']['AsyncAction']
@@ -42,6 +43,7 @@ export function OneJob() {
   const f = useFormat()
   const may = useMay()
   const said = useSaid()
+  const reason = useReason()
   const navigate = useNavigate()
   const { id } = useParams({ from: '/in/jobs/$id' })
   const { undoes } = useSearch({ from: '/in/jobs/$id' })
@@ -57,6 +59,14 @@ export function OneJob() {
   if (job.error) return <Failed error={job.error} again={() => void job.refetch()} />
   if (!j) return null
   const r = j.result
+  const imported = j.type.includes('IMPORT')
+  // People find a row of a table by its line, which is not its number among the rows.
+  const lines = r?.failed.some((one) => lineOf(reasons.data?.[one.row ?? 0]).line)
+  const left = r?.failed.toSorted((a, b) => (a.row ?? 0) - (b.row ?? 0)).map((one) => {
+    const { line, rest } = lineOf(reasons.data?.[one.row ?? 0])
+    const told = imported && one.reason === 'duplicate_found' && j.type.includes('VOUCHERS') ? t.j.l.thereOrTwice : reason(rest)
+    return { code: one.code, at: lines ? line : one.row, why: told || (t.refusals[one.reason] ?? t.errors[one.reason] ?? (one.reason === 'left_out' ? t.j.leftOut : one.reason)) }
+  })
   return (
     <>
       <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={t.j.types[j.type] ?? j.type} state={<JobState job={j} />} lead={f.time(j.created_at)}>
@@ -87,8 +97,8 @@ export function OneJob() {
       {r && r.failed.length > 0 && (
         <Section title={t.j.notDone} aside={r.failed_truncated && t.j.notDoneFirst}>
           <table className="stack">
-            <thead><tr><th className="num">{t.j.row}</th><th>{t.code}</th><th>{t.j.why}</th></tr></thead>
-            <tbody>{r.failed.toSorted((a, b) => (a.row ?? 0) - (b.row ?? 0)).map((one, i) => <tr key={i}><td className="num a2">{one.row != null && f.count(one.row)}</td><td className="mono a1">{one.code}</td><td className="a5">{said(reasons.data?.[one.row ?? 0]) || (t.refusals[one.reason] ?? t.errors[one.reason] ?? (one.reason === 'left_out' ? t.j.leftOut : one.reason))}</td></tr>)}</tbody>
+            <thead><tr><th className="num">{lines ? t.j.l.lineOfFile : t.j.row}</th><th>{t.code}</th><th>{t.j.why}</th></tr></thead>
+            <tbody>{left?.map((one, i) => <tr key={i}><td className="num a2">{one.at ? f.count(one.at) : ''}</td><td className="mono a1">{one.code}</td><td className="a5">{one.why}</td></tr>)}</tbody>
           </table>
           {may('exports') && <footer className="more"><Button variant="default" loading={rejects.isPending} onClick={() => rejects.mutate()}>{t.j.rejects}</Button></footer>}
           {rejects.error && <Failed error={rejects.error} />}

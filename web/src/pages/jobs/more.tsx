@@ -54,7 +54,7 @@ export default function More({ campaign: c, onClose }: { campaign: Campaign; onC
       {report ? (
         <form className="form" onSubmit={(e) => { e.preventDefault(); make.mutate({ key: key.current, codes: listed }) }}>
           {report.codes_count === 0 && <p className="strong" role="status">{t.j.more.none}</p>}
-          {report.rejects.length > 0 && <Rejects report={report} help={false} />}
+          {report.rejects.length > 0 && <Rejects report={report} />}
           {report.codes_count > 0 && <p className="dim">{t.j.more.made}</p>}
           {make.error && <Failed error={make.error} />}
           <div className="acts end">

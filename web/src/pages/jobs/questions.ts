@@ -40,10 +40,30 @@ export function questionsOf(report: Report, skip: string[]): Question[] {
   return all
 }
 
+/** How many questions keep a file from being imported. What refuses one with open questions, their answers may settle. */
+export function openCount(report: Report, skip: string[]) {
+  return report.questions?.length ?? questionsOf(report, skip).filter((q) => q.about !== 'file' && !(q.about === 'drop' && report.refused.length === 0)).length
+}
+
+/** Reports that no figure of a report can be trusted yet: the unit of its money is open, or where its codes or their worth stand. */
+export function isUnread(report: Report) {
+  return report.questions?.some((q) => ['column', 'worth', 'amounts', 'dates'].includes(q.kind)) || [...report.refused, ...report.notes].some(isAsked)
+}
+
+/** What the server calls the customers who have used a code. No file needs to have such a column. */
+export const usersColumn = 'Redeemed By'
+
+/** The line with which a reason begins, and the rest. */
+export function lineOf(reason: string | undefined) {
+  const [, line, rest = reason] = /^line (\d+): (.*)$/s.exec(reason ?? '') ?? []
+  return { line: line && Number(line), rest }
+}
+
 /** The answers of a report, and one more. Other questions follow from the code and its worth, and go when those are changed. */
 export function answersWith(report: Report, q: components['schemas']['ImportQuestion'], letters: string) {
   const given = (report.answered ?? []).filter((other) => !other.remembered)
-  const first = q.answer !== undefined && (q.kind === 'column' || q.kind === 'worth')
+  const none = q.answers.some((a) => a.id === letters && a.means === 'nothing')
+  const first = (q.answer !== undefined || none) && (q.kind === 'column' || q.kind === 'worth')
   const follows = (other: typeof q) => other.kind === 'kind' && q.kind !== 'kind' && other.column === q.column
   return [...given.filter((other) => other.id !== q.id && !follows(other) && (!first || other.kind === 'column')).map((other) => other.answer ?? ''), q.id + letters]
 }
@@ -75,6 +95,6 @@ export function commandOf({ file, list, campaign, hints }: Import) {
 
 /** Questions stay where they are when they get an answer: by the columns of the file, and those about single rows behind them. */
 export function inOrder(all: components['schemas']['ImportQuestion'][], { columns }: Report) {
-  const place = (q: (typeof all)[number]) => (q.rows || q.kind === 'common' ? columns.length : columns.findIndex((c) => c.name === q.column))
+  const place = (q: (typeof all)[number]) => (q.rows || q.kind === 'common' ? columns.length : q.kind === 'worth' ? -1 : columns.findIndex((c) => c.name === q.column))
   return all.toSorted((a, b) => place(a) - place(b) || a.kind.localeCompare(b.kind) || a.id.localeCompare(b.id))
 }

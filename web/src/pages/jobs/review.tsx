@@ -1,14 +1,14 @@
 import { Button, Checkbox, NativeSelect, TextInput } from '@mantine/core'
 import { IconX } from '@tabler/icons-react'
-import { useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { shippingUnit, useGives } from '../../gives'
 import { Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
-import { useWritten } from './asked'
-import { fixesWith } from './questions'
+import { useReason, useWritten } from './asked'
+import { fixesWith, lineOf } from './questions'
 
 type Report = components['schemas']['ImportReport']
 type Row = components['schemas']['ImportRow']
@@ -16,12 +16,13 @@ type Row = components['schemas']['ImportRow']
 /** Corrections that say all by their name. The others take a cell. */
 const isWhole = (what: string) => ['off', 'on', 'skip', 'free_shipping'].includes(what) || what.includes('=')
 const ofLine = (row: Row) => `line ${row.line}:`
-const reasonOf = (row: Row) => row.rejected?.replace(`${ofLine(row)} `, '')
+const reasonOf = (row: Row) => lineOf(row.rejected).rest
 
 /** The rows that have a remark or would be left out, each with what it will be and the way to correct it. */
 export function Review({ report, fixes, say }: { report: Report; fixes: string[]; say: (fixes: string[]) => void }) {
   const { t } = useText()
   const w = t.j.l
+  const said = useSaid()
   const [open, setOpen] = useState<number>()
   const [another, setAnother] = useState('')
   const worded = (fix: string) => {
@@ -35,29 +36,30 @@ export function Review({ report, fixes, say }: { report: Report; fixes: string[]
   )
   const take = (what: string, rows: string[]) => {
     setAnother('')
+    document.getElementById(`correct-${open}`)?.focus() // the form goes away
     setOpen(undefined)
     say(fixesWith(fixes, rows, what))
   }
   return (
-    <Section title={w.review} aside={t.j.rows(report.review?.length ?? 0)}>
-      <p className="dim pad">{w.reviewHelp}</p>
+    <Section title={report.review ? w.review : w.single} aside={report.review && t.j.rows(report.review.length)}>
+      <p className="dim pad">{report.review?.some((row) => row.remark) ? w.reviewHelp : w.singleHelp}</p>
       <ul className="review">
         {report.review?.map((row) => (
           <li key={row.line}>
             <div><span className="mono">{row.code}</span><span className="sub">{w.line(row.line)}</span></div>
-            <div>{row.remark && <q>{row.remark}</q>}</div>
+            <div>{row.remark && <q>{row.remark}</q>}{row.doubt && <p className="loses">{said(row.doubt)}</p>}</div>
             <div>
               <Becomes row={row} />
               {fixes.filter((fix) => fix.startsWith(ofLine(row))).map((fix) => back(fix, worded(fix)))}
             </div>
-            <Button variant="subtle" aria-label={w.correctOf(row.code || w.line(row.line))} aria-expanded={open === row.line} onClick={() => setOpen(open === row.line ? undefined : row.line)}>{w.correct}</Button>
-            {open === row.line && <Correct report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
+            <Button id={`correct-${row.line}`} variant="subtle" aria-label={w.correctOf(row.code || w.line(row.line))} aria-expanded={open === row.line} onClick={() => setOpen(open === row.line ? undefined : row.line)}>{w.correct}</Button>
+            {open === row.line && <Correct focused first={/products/.test(row.doubt ?? row.rejected ?? '') ? 'applicable_to' : 'off'} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
           </li>
         ))}
       </ul>
       <div className="another">
         <TextInput label={w.another} placeholder={w.anotherHelp} value={another} onChange={(e) => setAnother(e.currentTarget.value)} />
-        {another.trim() && <Correct report={report} others={0} take={(what) => take(what, [`${another.trim()}:`])} />}
+        {another.trim() && <Correct focused={false} first="off" report={report} others={0} take={(what) => take(what, [`${another.trim()}:`])} />}
         <div>{fixes.filter((fix) => !report.review?.some((row) => fix.startsWith(ofLine(row)))).map((fix) => back(fix, `${fix.slice(0, fix.indexOf(':'))}: ${worded(fix)}`))}</div>
       </div>
     </Section>
@@ -72,10 +74,10 @@ function Becomes({ row }: { row: Row }) {
   const f = useFormat()
   const gives = useGives()
   const written = useWritten()
-  const said = useSaid()
+  const reason = useReason()
   const w = t.j.l
   const v = row.as
-  if (!v) return <div><span className="state bad">{t.j.leftOut}</span><span className="sub">{said(reasonOf(row))}</span></div>
+  if (!v) return <div><span className="state bad">{t.j.leftOut}</span><span className="sub">{reason(reasonOf(row))}</span></div>
   const { quantity = 1, redeemed_quantity: used = 0, per_customer: each } = v.redemption ?? {}
   const only = [
     v.discount?.applicable_to?.map((target) => target.source_id ?? target.id), v.validity_day_of_week?.map((day) => weekday(language, day)),
@@ -84,24 +86,28 @@ function Becomes({ row }: { row: Row }) {
   const terms = [
     v.discount?.unit_type !== shippingUnit && v.discount?.unit_type, ...only.map((some) => some && w.only(some.join(', '))),
     v.discount && (quantity === null ? w.noLimit : w.usesLeft(quantity - used)), each && w.each(each), row.least && w.least(written(row.least)), row.first_order && w.fixes['first_order=yes'],
+    v.discount?.buy && w.onceAnOrder,
     v.start_date && w.from(f.day(v.start_date)), v.expiration_date && w.until(f.lastDay(v.expiration_date)),
   ]
   return <div>{gives(v as Parameters<typeof gives>[0])} {v.active === false && <span className="state warn">{w.off}</span>}<span className="sub">{terms.filter(Boolean).join(' · ')}</span></div>
 }
 
-function Correct({ report, others, take }: { report: Report; others: number; take: (what: string, all: boolean) => void }) {
+function Correct({ report, first, focused, others, take }: { report: Report; first: string; focused: boolean; others: number; take: (what: string, all: boolean) => void }) {
   const { t } = useText()
   const w = t.j.l
-  const [what, setWhat] = useState('off')
+  const [what, setWhat] = useState(first)
   const [column, setColumn] = useState(report.columns[0]?.name ?? '')
   const [cell, setCell] = useState('')
   const [all, setAll] = useState(false)
-  const isDay = what.endsWith('_date')
+  const how = useRef<HTMLSelectElement>(null)
+  useEffect(() => {
+    if (focused) how.current?.focus()
+  }, [focused])
   return (
     <form className="correct" onSubmit={(e) => { e.preventDefault(); take(isWhole(what) ? what : `${what === 'other' ? column.replace(/[:=]/g, ' ') : what}=${cell}`, all) }}>
-      <NativeSelect label={w.how} value={what} onChange={(e) => { setWhat(e.currentTarget.value); setCell('') }} data={Object.entries(w.fixes).map(([value, label]) => ({ value, label }))} />
+      <NativeSelect ref={how} label={w.how} value={what} onChange={(e) => { setWhat(e.currentTarget.value); setCell('') }} data={Object.entries(w.fixes).map(([value, label]) => ({ value, label }))} />
       {what === 'other' && <NativeSelect label={w.column} value={column} onChange={(e) => setColumn(e.currentTarget.value)} data={[...new Set(report.columns.map((c) => c.name))]} />}
-      {!isWhole(what) && <TextInput label={w.cell} type={isDay ? 'date' : 'text'} description={isDay ? undefined : (w.forms[what] ?? w.forms['money'])} value={cell} onChange={(e) => setCell(e.currentTarget.value)} />}
+      {!isWhole(what) && <TextInput label={w.cell} description={w.forms[what.endsWith('_date') ? 'day' : what] ?? w.forms['money']} value={cell} onChange={(e) => setCell(e.currentTarget.value)} />}
       {others > 0 && <Checkbox mb={8} label={w.alike(others)} checked={all} onChange={(e) => setAll(e.currentTarget.checked)} />}
       <Button type="submit" variant="default">{w.apply}</Button>
     </form>

@@ -1,47 +1,57 @@
-import { Button } from '@mantine/core'
-import { IconX } from '@tabler/icons-react'
-import type { Hints, List } from '../../api/imports'
+import type { List } from '../../api/imports'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { useGives } from '../../gives'
 import { Note, Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
-import { Asks, useWritten } from './asked'
-import { answersWith, inOrder, isAsked, questionOf, questionsOf, type Question } from './questions'
+import { useReason, useWritten } from './asked'
+import type { Shown } from './open'
+import { isAsked, isUnread } from './questions'
 import { Review } from './review'
 
 type Report = components['schemas']['ImportReport']
-type Shown = { report: Report; hints: Hints; say: (more: Partial<Hints>) => void }
 
-/** What a dry run says of a file: the figures that would hurt first, then what is open, then how it was read. */
+/** The figures that would hurt. open says that answers may still change them. */
+export function Figures({ list, report: r, open }: { list: List; report: Report; open: boolean }) {
+  const { t } = useText()
+  const f = useFormat()
+  const written = useWritten()
+  const count = list === 'codes' || r.refused.length > 0 ? r.codes_count : r.rows_count - r.rejected_count
+  if (isUnread(r) || (open && count === 0)) return null
+  return (
+    <>
+      {count === 0 && r.refused.length === 0 && <Note tone="warn"><b>{list === 'codes' ? t.j.empty : t.j.l.none}.</b> {t.j.emptyHelp}</Note>}
+      <dl className="figs">
+        <div><dt>{list === 'codes' ? t.j.codes : t.j.l.taken}</dt><dd>{f.count(count)}</dd></div>
+        {r.money.filter((m) => m.of === 'gift_cards').map((m) => <div key={m.sum}><dt>{open ? t.j.l.oweSoFar : t.j.owe}</dt><dd>{written(m.sum)}{m.inactive && <small>{t.j.q.ofThat(written(m.inactive))}</small>}</dd></div>)}
+        {r.inactive_count && <div><dt>{t.j.q.off}</dt><dd>{f.count(r.inactive_count)}</dd></div>}
+        {r.points > 0 && <div><dt>{t.j.points}</dt><dd>{f.count(r.points)}</dd></div>}
+        <div><dt>{open ? t.j.l.leftOutSoFar : t.j.leftOut}</dt><dd>{f.count(r.rejected_count)}<small>{t.j.rows(r.rejected_count).replace(/^\S+ /, '')}</small></dd></div>
+      </dl>
+    </>
+  )
+}
+
+/** How a dry run has read a file. While its figures cannot be trusted, only the columns are told. */
 export function Understood({ list, report: r, hints, say }: Shown & { list: List }) {
   const { t } = useText()
   const said = useSaid()
   const f = useFormat()
   const written = useWritten()
   const notes = r.notes.filter((note) => !isAsked(note))
-  const count = list === 'codes' || r.refused.length > 0 ? r.codes_count : r.rows_count - r.rejected_count
-  const cards = r.money.filter((m) => m.of === 'gift_cards')
+  const columns = <Columns report={r} kept={list === 'codes' ? t.j.keptAs : t.j.l.keptAs} />
+  if (isUnread(r)) return columns
   return (
     <>
-      {count === 0 && r.refused.length === 0 && !r.questions && <Note tone="warn"><b>{list === 'codes' ? t.j.empty : t.j.l.none}.</b> {t.j.emptyHelp}</Note>}
-      <dl className="figs">
-        <div><dt>{list === 'codes' ? t.j.codes : t.j.l.taken}</dt><dd>{f.count(count)}</dd></div>
-        {cards.map((m) => <div key={m.sum}><dt>{t.j.owe}</dt><dd>{written(m.sum)}{m.inactive && <small>{t.j.q.ofThat(written(m.inactive))}</small>}</dd></div>)}
-        {r.inactive_count && <div><dt>{t.j.q.off}</dt><dd>{f.count(r.inactive_count)}</dd></div>}
-        {r.points > 0 && <div><dt>{t.j.points}</dt><dd>{f.count(r.points)}</dd></div>}
-        <div><dt>{t.j.leftOut}</dt><dd>{f.count(r.rejected_count)}<small>{t.j.rows(r.rejected_count).replace(/^\S+ /, '')}</small></dd></div>
-      </dl>
-      <Questions report={r} hints={hints} say={say} />
-      {(r.review || hints.fix.length > 0 || (r.answered && r.first.length > 0)) && !r.questions?.some((q) => q.kind === 'column' || q.kind === 'worth') && <Review report={r} fixes={hints.fix} say={(fix) => say({ fix })} />}
+      {(r.review || hints.fix.length > 0 || (r.answered && !r.questions && r.first.length > 0)) && <Review report={r} fixes={hints.fix} say={(fix) => say({ fix })} />}
       <div className="cols">
         <div>
-          {r.columns.length > 0 && <Columns report={r} kept={list === 'codes' ? t.j.keptAs : t.j.l.keptAs} />}
+          {columns}
           {r.first.length > 0 && <First report={r} />}
         </div>
         <div>
-          {r.rejects.length > 0 && <Rejects report={r} />}
+          {r.rejects.length > 0 && !r.questions && <Rejects report={r} help={list === 'codes' ? t.j.rejectHelp : t.j.l.rejectHelp} />}
           {r.money.length > 0 && (
             <Section title={t.j.money}>
               {r.money.map((m) => (
@@ -66,69 +76,27 @@ export function Understood({ list, report: r, hints, say }: Shown & { list: List
   )
 }
 
-function Questions({ report, hints, say }: Shown) {
-  const { t } = useText()
-  const said = useSaid()
-  const gives = useGives()
-  // What refuses a file with open questions, their answers may settle.
-  const all = report.questions ? [] : questionsOf(report, hints.skip)
-  const asked = inOrder([...(report.questions ?? []), ...(report.answered ?? []).filter((q) => q.kind !== 'common')], report)
-  const open = all.filter((q) => q.about !== 'file')
-  const wrong = all.filter((q) => q.about === 'file')
-  /** What a code gives that would lose something, if the report has it. */
-  const worthOf = (q: Question) => {
-    const code = q.about === 'drop' && report.first.find((v) => v.code === q.code)
-    return code ? t.j.worthWithout(code.code ?? '', gives(code as Parameters<typeof gives>[0]), q.column) : undefined
-  }
-  if (asked.length + all.length + hints.drop.length + hints.skip.length === 0) return null
-  return (
-    <Section title={t.j.questions} aside={open.length + asked.length > 0 && t.j.questionsAside}>
-      {wrong.length > 0 && <Note tone="bad"><b>{t.j.mustChange}</b>{wrong.map((q) => <p key={q.details}>{said(q.details)}</p>)}</Note>}
-      <ul className="asked">
-        {asked.map((q) => <Asks key={`${q.id} ${q.answer}`} q={q} answer={(letters) => say({ answers: answersWith(report, q, letters) })} />)}
-        {open.map((q) => <Asked key={q.about === 'drop' ? `drop ${q.column}` : q.about} q={q} worth={worthOf(q)} hints={hints} say={say} />)}
-        {(['drop', 'skip'] as const).flatMap((how) => hints[how].map((column) => (
-          <li key={`${how} ${column}`}>
-            <div>{column}<span className="sub">{t.j.answered[how]}</span></div>
-            <Button variant="subtle" leftSection={<IconX size={14} aria-hidden="true" />} aria-label={t.j.takeBack(column)} onClick={() => say({ answers: [], [how]: hints[how].filter((c) => c !== column) })}>{t.cancel}</Button>
-          </li>
-        )))}
-      </ul>
-    </Section>
-  )
-}
-
-function Asked({ q, worth, hints, say }: { q: Question; worth: string | undefined } & Omit<Shown, 'report'>) {
-  const { t } = useText()
-  const said = useSaid()
-  const written = useWritten()
-  if (q.about === 'file') return null
-  return (
-    <li>
-      <div><b>{q.about === 'drop' ? t.j.lose(q.column) : t.j.howMoney}</b><span className="sub">{said(q.details)}</span>{worth && <span className="sub">{worth}</span>}</div>
-      <div className="acts">
-        {q.about === 'drop'
-          ? <><Button variant="default" onClick={() => say({ answers: [], drop: [...hints.drop, q.column] })}>{t.j.loseIt}</Button>{!hints.skip.includes(q.column) && <Button variant="default" onClick={() => say({ answers: [], skip: [...hints.skip, q.column] })}>{t.j.skipThem}</Button>}</>
-          : q.answers.map((a) => <Button key={a.value} variant="default" onClick={() => say({ amounts: a.value })}>{written(a.means)}</Button>)}
-      </div>
-    </li>
-  )
-}
-
+/** The columns about which nothing is open. */
 function Columns({ report, kept }: { report: Report; kept: string }) {
   const { t } = useText()
   const said = useSaid()
+  const open = (report.questions ?? []).flatMap((q) => (q.rows ? [] : [q.column, ...q.answers.map((a) => a.column)]))
+  const columns = report.columns.filter((c) => !open.includes(c.name))
+  const examples = columns.some((c) => c.example)
+  const unread = isUnread(report)
+  if (columns.length === 0) return null
   return (
-    <Section title={t.j.columns}>
+    <Section title={columns.length < report.columns.length ? t.j.l.otherColumns : t.j.columns}>
       <table className="stack">
-        <thead><tr><th>{t.j.inFile}</th><th>{t.j.becomes}</th></tr></thead>
+        <thead><tr><th>{t.j.inFile}</th>{examples && <th>{t.j.example}</th>}<th>{t.j.becomes}</th></tr></thead>
         <tbody>
-          {report.columns.map((c) => (
+          {columns.map((c) => (
             <tr key={c.name}>
-              <td className="mono wide">{c.name}</td>
+              <td className="wide">{c.name}</td>
+              {examples && <td className="mono dim wide">{c.example}</td>}
               <td className="wide">
                 {!c.field ? <span className="dim">{t.j.nothing}</span> : c.field.startsWith('metadata.') ? kept : (t.j.fields[c.field] ?? t.j.l.fields[c.field] ?? said(c.field))}
-                {c.form && <span className="sub">{said(c.form)}</span>}
+                {c.form && !(unread && c.form.startsWith('money')) && <span className="sub">{said(c.form)}</span>}
               </td>
             </tr>
           ))}
@@ -161,20 +129,20 @@ function First({ report }: { report: Report }) {
 }
 
 /** What a dry run leaves out, and why. */
-export function Rejects({ report, help = true }: { report: Report; help?: boolean }) {
+export function Rejects({ report, help }: { report: Report; help?: string }) {
   const { t } = useText()
-  const said = useSaid()
+  const reason = useReason()
   return (
     <Section title={t.j.leftOut} aside={t.j.rows(report.rejected_count)}>
       <ul className="plain-list">
         {report.rejects.map((r) => (
           <li key={`${r.row} ${r.reason}`}>
-            {said(questionOf(r.details).details)}
-            <span className="sub">{t.j.rows(r.count)}{r.code && <>. {t.j.example} <span className="mono">{r.code}</span></>}</span>
+            {reason(r.details)}
+            <span className="sub">{t.j.rows(r.count)}{!r.code && !r.details.startsWith('line ') && `. ${t.j.l.nthRow(r.row)}`}{r.code && <>. {t.j.example} <span className="mono">{r.code}</span></>}</span>
           </li>
         ))}
       </ul>
-      {help && report.refused.length === 0 && <p className="dim pad">{t.j.rejectHelp}</p>}
+      {help && report.refused.length === 0 && <p className="dim pad">{help}</p>}
     </Section>
   )
 }

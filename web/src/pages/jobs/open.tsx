@@ -1,0 +1,80 @@
+import { Button } from '@mantine/core'
+import { IconX } from '@tabler/icons-react'
+import type { Hints } from '../../api/imports'
+import type { components } from '../../api/schema'
+import { useGives } from '../../gives'
+import { Note, Section } from '../../parts'
+import { useSaid } from '../../said'
+import { useText } from '../../text'
+import { Asks, useReason, useWritten } from './asked'
+import { answersWith, inOrder, questionsOf, usersColumn, type Question } from './questions'
+
+type Report = components['schemas']['ImportReport']
+export type Shown = { report: Report; hints: Hints; say: (more: Partial<Hints>) => void }
+
+/** All that is asked about a file, and what was answered. */
+export function Questions({ report, hints, say }: Shown) {
+  const { t } = useText()
+  const said = useSaid()
+  const all = report.questions ? [] : questionsOf(report, hints.skip)
+  const asked = inOrder([...(report.questions ?? []), ...(report.answered ?? []).filter((q) => q.kind !== 'common')], report)
+  const open = all.filter((q) => q.about !== 'file')
+  const wrong = all.filter((q) => q.about === 'file')
+  const settled = [
+    ...(hints.amounts ? [{ what: t.j.l.unit, is: t.j.q.means[hints.amounts], back: () => say({ amounts: undefined }) }] : []),
+    ...(['drop', 'skip'] as const).flatMap((how) => hints[how].map((column) => (
+      { what: column === usersColumn ? t.j.l.users : column, is: t.j.answered[how], back: () => say({ answers: [], [how]: hints[how].filter((c) => c !== column) }) }
+    ))),
+  ]
+  if (asked.length + all.length + settled.length === 0) return null
+  return (
+    <Section title={t.j.questions} aside={open.length + asked.length > 0 && (asked.some((q) => q.answers.some((a) => a.spendable)) ? t.j.l.sumsSoFar : t.j.questionsAside)}>
+      {wrong.length > 0 && <Note tone="bad"><b>{wrong.every((q) => q.details.startsWith('the correction ')) ? t.j.l.wrongFix : t.j.mustChange}</b>{wrong.map((q) => <p key={q.details}>{said(q.details)}</p>)}</Note>}
+      <ul className="asked">
+        {asked.map((q) => <Asks key={q.id} q={q} answer={(letters) => say({ answers: answersWith(report, q, letters) })} />)}
+        {open.map((q) => <Asked key={q.about === 'drop' ? `drop ${q.column}` : q.about} q={q} report={report} hints={hints} say={say} />)}
+        {settled.map(({ what, is, back }) => (
+          <li key={`${what} ${is}`}>
+            <div>{what}<span className="sub">{is}</span></div>
+            <Button variant="subtle" leftSection={<IconX size={14} aria-hidden="true" />} aria-label={t.j.takeBack(what)} onClick={back}>{t.cancel}</Button>
+          </li>
+        ))}
+      </ul>
+    </Section>
+  )
+}
+
+/** What codes would lose, or a unit that was only supposed. */
+function Asked({ q, report, hints, say }: Shown & { q: Exclude<Question, { about: 'file' }> }) {
+  const { t } = useText()
+  const reason = useReason()
+  const gives = useGives()
+  const written = useWritten()
+  if (q.about === 'amounts') {
+    return (
+      <li data-open>
+        <div><b>{t.j.howMoney}</b><span className="sub">{reason(q.details)}</span></div>
+        <div className="acts" role="group" aria-label={t.j.howMoney}>{q.answers.map((a) => <Button key={a.value} variant="default" onClick={() => say({ amounts: a.value })}>{written(a.means)}</Button>)}</div>
+      </li>
+    )
+  }
+  const row = report.review?.find((one) => one.code === q.code)
+  const code = q.code ? (row?.as ?? report.first.find((v) => v.code === q.code)) : undefined
+  const whole = code?.discount && !code.discount.applicable_to && ['PERCENT', 'AMOUNT'].includes(code.discount.type)
+  const title = q.column === usersColumn ? t.j.l.users : t.j.lose(q.column)
+  const correct = () => document.getElementById(`correct-${row?.line}`)?.click()
+  return (
+    <li data-open>
+      <div>
+        <b>{title}</b>
+        <span className="sub">{q.column === usersColumn ? t.j.l.usersHelp : reason(q.details)}</span>
+        {code && <p className="loses">{(whole ? t.j.l.wholeWithout : t.j.worthWithout)(code.code ?? '', gives(code as Parameters<typeof gives>[0]), q.column)}</p>}
+      </div>
+      <div className="acts" role="group" aria-label={title}>
+        {row && <Button variant="default" onClick={correct}>{t.j.l.sayFor(row.code ?? '')}</Button>}
+        {!hints.skip.includes(q.column) && <Button variant="default" onClick={() => say({ answers: [], skip: [...hints.skip, q.column] })}>{t.j.skipThem}</Button>}
+        <Button variant="default" onClick={() => say({ answers: [], drop: [...hints.drop, q.column] })}>{t.j.loseIt}</Button>
+      </div>
+    </li>
+  )
+}
