@@ -10118,12 +10118,6 @@ components:
         birthday: {type: [string, 'null']}
         address: {oneOf: [{$ref: '#/components/schemas/Address'}, {type: 'null'}]}
         metadata: {type: [object, 'null']}
-        issued_sold: {type: integer, minimum: 0}
-        added_sold: {type: integer, minimum: 0}
-        added_goodwill: {type: integer, minimum: 0}
-        added_replaced: {type: integer, minimum: 0}
-        removed_canceled: {type: integer, minimum: 0}
-        removed_replaced: {type: integer, minimum: 0}
     DiscountCosts:
       description: 'What discounts have taken off orders on some days, in minor units. What came back counts on the day on which it did.'
       type: object
@@ -12824,6 +12818,12 @@ components:
         refunded: {type: integer, minimum: 0}
         deleted: {type: integer, minimum: 0}
         closing: {type: integer}
+        issued_sold: {type: integer, minimum: 0}
+        added_sold: {type: integer, minimum: 0}
+        added_goodwill: {type: integer, minimum: 0}
+        added_replaced: {type: integer, minimum: 0}
+        removed_canceled: {type: integer, minimum: 0}
+        removed_replaced: {type: integer, minimum: 0}
     APIKeyList:
       description: One page of a list.
       type: object
