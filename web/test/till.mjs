@@ -193,7 +193,11 @@ await test(async () => {
   await tim.getByRole('button', { name: 'Show what it gives' }).click()
   await tim.getByRole('button', { name: /^Redeem .*5\.00$/ }).click()
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
-  for (const text of ['FIRST-5', 'NEW@customer.example']) await scan(tim, text)
+  await scan(tim, 'FIRST-5')
+  await tim.getByText('For the first order.').waitFor()
+  // The focus goes to the sum in the middle of a scan, as when the answer to the one before comes just then: nothing stays there.
+  await tim.getByLabel('Article, code or customer').focus()
+  await scan(tim, 'NEW@customer.example', 0, () => tim.getByLabel('Sum of the sale').focus())
   await tim.getByText('Not for this customer').waitFor()
   await tim.getByRole('button', { name: 'Next code' }).click()
 

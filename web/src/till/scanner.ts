@@ -19,7 +19,8 @@ export function listenToScanner(onScan: (text: string) => void, codeField: () =>
   let pauses = 0
   let last = 0
   let ended = -Infinity
-  let before: { field: HTMLInputElement; value: string } | undefined
+  // What the fields held that a scan has typed into. They are several if the answer to the scan before moves the focus meanwhile.
+  const before = new Map<HTMLInputElement, string>()
   const onKey = (e: KeyboardEvent) => {
     if ((e.ctrlKey || e.altKey || e.metaKey) && !e.getModifierState('AltGraph')) return
     const since = e.timeStamp - last
@@ -34,7 +35,7 @@ export function listenToScanner(onScan: (text: string) => void, codeField: () =>
         e.preventDefault()
         e.stopPropagation()
         ended = e.timeStamp
-        if (before) write(before.field, before.value)
+        for (const [field, value] of before) write(field, value)
         onScan(code)
       } else if (e.timeStamp - ended < restMax) {
         e.preventDefault()
@@ -48,7 +49,8 @@ export function listenToScanner(onScan: (text: string) => void, codeField: () =>
       field = codeField() ?? undefined
       field?.select()
     }
-    if (text === '') before = field && { field, value: e.target === field ? field.value : '' }
+    if (text === '') before.clear()
+    if (field && !before.has(field)) before.set(field, e.target === field ? field.value : '')
     text += e.key
     last = e.timeStamp
   }
