@@ -24,11 +24,18 @@ func (v *VoucherCSV) Unread(code *VoucherImport, cells []string) string {
 		return ""
 	}
 	for i, cell := range cells[:min(len(cells), len(v.columns))] {
-		if c := &v.columns[i]; c.meant && c.set == nil && c.state == nil && CellValue(cell) != "" && (c.somebody || strings.Contains(cell, "@")) {
+		if c := &v.columns[i]; c.set == nil && c.state == nil && (isAddress(cell) || c.meant && c.somebody && CellValue(cell) != "") {
 			return fmt.Sprintf("%s names somebody, and anybody can use the code", c.header)
 		}
 	}
 	return ""
+}
+
+// isAddress reports a cell with an e-mail address, whatever its column is called.
+func isAddress(cell string) bool {
+	_, host, found := strings.Cut(cell, "@")
+	host, _, _ = strings.Cut(host, " ")
+	return found && strings.Contains(strings.Trim(host, "."), ".")
 }
 
 // spentInWords finds what a full card says of its use, where that is no amount and no day: refunded.

@@ -198,6 +198,7 @@ func TestUnitsAndLimitsInWords(t *testing.T) {
 	shopList(t, "Coupon,Coupon type,Amount\nA,Percentage discount,10\n", "A-10%")
 	shopList(t, "Card,Balance,Art\nA,12.50,Plastik\n", `A=1250{"Art":"Plastik"}`)
 	shopList(t, "Code,Discount,Usage limit\nA,10%,one time\nB,10%,Single use\nC,10%,5x\nD,10%,1 per customer\nE,10%,100 uses\n", "A-10% 0/1 B-10% 0/1 C-10% 0/5 D-10% 0/∞ each1 E-10% 0/100")
+	shopList(t, "Code,Discount,Usage limit\nA,10%,1 each\nB,10%,1x per klant\nC,10%,eenmalig\nD,10%,onbeperkt\n", "A-10% 0/∞ each1 B-10% 0/∞ each1 C-10% 0/1 D-10% 0/∞")
 	shopList(t, "Code,Discount,Usage limit\nA,10%,several\n", `(Usage limit is "several", which is no number…`)
 	for _, name := range []string{"Max. Redemptions per Coupon", "Maximum number of uses", "Number of times this code can be used in total, max"} {
 		shopList(t, "Code,Discount,\""+name+"\"\nA,10%,100\n", "A-10% 0/100")

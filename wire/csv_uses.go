@@ -102,6 +102,9 @@ func (row *csvRow) usesInWords(cell string) bool {
 			text, each = strings.TrimSpace(before), true
 		}
 	}
+	if at := strings.LastIndexByte(text, ' '); at > 0 && hasWord(vocabulary.EachWords, text[at+1:]) {
+		text, each = strings.TrimSpace(text[:at]), true
+	}
 	for _, times := range slices.Concat([]string{"x"}, vocabulary.Each(vocabulary.TimesEnds, "-", ""), vocabulary.Each(vocabulary.TimesWords, " ", "")) {
 		text = strings.TrimSuffix(strings.TrimSuffix(text, "."), times)
 	}

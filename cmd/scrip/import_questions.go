@@ -45,7 +45,7 @@ func (a *app) interview(try trial, answers string, codes *importCmd) (string, er
 			return "", err
 		}
 		if sound >= 0 && len(r.Refused) > 0 && len(r.Questions) == 0 && len(codes.Fix) > sound {
-			a.say("\n%s. The last corrections are forgotten.", oneLine(strings.Join(r.Refused, ". ")))
+			a.say("\n%s. What you have corrected just now is not taken. Earlier corrections stay.", oneLine(strings.Join(r.Refused, ". ")))
 			codes.Fix = codes.Fix[:sound]
 			continue
 		}
@@ -219,6 +219,7 @@ func (a *app) ask(q *wire.ImportQuestion) (string, error) {
 			for _, one := range q.More {
 				a.say("      %s  %s", one.ID, oneLine(one.Text))
 			}
+			prompt = fmt.Sprintf("Answer (%s to %s", q.Answers[0].ID, q.More[len(q.More)-1].ID)
 			continue
 		}
 		typed := strings.NewReplacer(" ", "", ",", "", "+", "").Replace(line)
@@ -260,7 +261,7 @@ func (a *app) sayQuestion(q *wire.ImportQuestion) {
 			text += " (" + strings.Join(one.Samples, ", ") + ")"
 		}
 		if one.Spendable != nil && one.Money == "" {
-			text += ". Cards can then pay " + strings.Join(one.Spendable, " or ")
+			text += ". By the answers so far, cards can pay " + strings.Join(one.Spendable, " or ")
 		}
 		a.say("    %s %s  %s", mark, one.ID, oneLine(text))
 	}

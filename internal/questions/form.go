@@ -157,9 +157,11 @@ func (c *column) isForeign() bool {
 	return strings.ContainsFunc(c.header, func(r rune) bool { return unicode.IsLetter(r) && !unicode.Is(unicode.Latin, r) })
 }
 
-// hasLimitsInWords reports cells like once and unlimited among numbers.
+// hasLimitsInWords reports cells like once and unlimited among numbers. Who writes several of them also writes "first 50".
 func (c *column) hasLimitsInWords() bool {
-	return c.most(func(v *value) bool { return wire.IsLimit(v.text) }) && c.any(func(v *value) bool { return !isNumber(v) && wire.IsLimit(v.text) })
+	isLimit := func(v *value) bool { return wire.IsLimit(v.text) }
+	inWords := c.count(func(v *value) bool { return !isNumber(v) && isLimit(v) })
+	return inWords > 0 && c.most(isLimit) || inWords > 2 && 2*c.count(isLimit) >= len(c.values)
 }
 
 // isOffers reports per cent beside money or words, as in 10%, €5 and free coffee.

@@ -268,22 +268,28 @@ const WithoutWords = " not without ohne sans sin senza "
 const WithoutBegins = " exclu exce ausge "
 
 // UnlimitedCells: A code can be used without a limit.
-const UnlimitedCells = " unlimited nolimit infinite unbegrenzt unbeschränkt illimité ilimitado illimitato illimitati illimitata illimitate senzalimite senzalimiti nessunlimite sınırsız limitsiz korlátlan "
+const UnlimitedCells = " unlimited nolimit infinite unbegrenzt unbeschränkt illimité ilimitado illimitato illimitati illimitata illimitate senzalimite senzalimiti nessunlimite onbeperkt sınırsız limitsiz korlátlan "
 
 // NoneCells: Under the least or the most of an order, or the most that a code takes off: there is none.
 const NoneCells = " no nominimum nomin nomaximum nomax nocap any kein keine keiner ohne aucun aucune sans ninguno ninguna sinmínimo nessuna nessuno nessunminimo senzaminimo geen brak nenhum nenhuma "
 
-// OnceCells: It can be used once.
-const OnceCells = " once onetime onetimeuse oneuse singleuse single einmal einmalig einmalverwendung usageunique unefois unavez usoúnico monouso usosingolo unavolta "
+// NothingLeftCells: Under a balance: it is 0.
+const NothingLeftCells = " nil zero nothing nichts rien zéro nada cero niente op niets "
 
-// OneWords: This section and the next three read limits like "once per customer" and "5 times". These words are 1.
+// OnceCells: It can be used once.
+const OnceCells = " once onetime onetimeuse oneuse singleuse single einmal einmalig einmalverwendung usageunique unefois unavez usoúnico monouso usosingolo unavolta eenmalig "
+
+// OneWords: This section and the next four read limits like "once per customer" and "5 times". These words are 1.
 const OneWords = " one once einmal "
 
 // PerWords: These stand before the person.
 const PerWords = " per pro par por "
 
 // CustomerWords: These are the person.
-const CustomerWords = " customer user person kunde client cliente "
+const CustomerWords = " customer user person kunde client cliente klant "
+
+// EachWords: These stand for both: 1 each.
+const EachWords = " each "
 
 // TimesWords: These stand behind the number.
 const TimesWords = " times time uses use pcs mal stk fois veces volte keer razy szt vezes kez kere krát ks gånger gange ganger alkalommal alkalom db "
@@ -331,7 +337,7 @@ const FreeWords = " free gratis kostenlos gratuit gratuite offert offerte omaggi
 const MostWords = " max maximum up to capped at höchstens maximal bis zu máx máximo hasta massimo "
 
 // LeastWords: They stand before the least that an order must cost: over £60.
-const LeastWords = " over from min minimum ab mindestens dès desde mín mínimo da minimo "
+const LeastWords = " over from min minimum ab mindestens dès desde mín mínimo da minimo vanaf "
 
 // ShippingWords: A cell with one of them may say free shipping, which is then asked.
 const ShippingWords = " shipping postage delivery versand versandkostenfrei gratisversand portofrei livraison envío spedizione verzending dostawa frete portes "

@@ -93,6 +93,9 @@ func TestNewRowsThatRestOnAnEarlierAnswerAreShown(t *testing.T) {
 	w.hasAll(w.dry("", file+"NEW-1,50,\nNEW-2,5%,\n", "").Review, "!OLD-", "what it gives follows from the answer about an earlier list", "it has no limit by the answer")
 	const personal = "Code,Discount,Max uses,Customer\nHIS-1,5%,1,luca@shop.example\nANY-1,5%,1,\n"
 	w.hasAll(w.dry("", personal, w.answerAll(personal, nil)).Review, "HIS-1", "Customer names somebody, and anybody can use the code", "!ANY-1")
+	// Beside cards nobody is asked about addresses. None may be 0, so no answer fills that card.
+	const mixed = "Code,Discount,Value,Balance,Max uses,CustEmail\nHERS-1,5%,,,1,meg@shop.example\nNONE-1,,$25.00,none,,\nFULL-1,,$25.00,,,\nCARD-1,,$9.00,$9.00,,\n"
+	w.hasAll(w.dry("", mixed, w.answerAll(mixed, map[string]string{wire.QuestionBalance: wire.MeansFull})).Review, "HERS-1", "CustEmail names somebody", "NONE-1", "!FULL-1")
 }
 
 // Without this a used code that is once for each customer is refused for not naming them, or an answer that calls codes cards is lost.
@@ -100,6 +103,10 @@ func TestAnswersHoldInAnyOrder(t *testing.T) {
 	w := newWorld(t, 1)
 	const used = "Code,Discount,Goes,Times used\nEACH-1,10%,1 per customer,14\nMANY-1,10%,50,3\n"
 	w.hasAll(w.dry("", used, w.answerAll(used, map[string]string{"Goes": "redemption_quantity"})), `"rejected_count":0`, `"per_customer":1`, `"redeemed_quantity":14`)
+	const inWords = "Code,Discount,Goes\nA-1,5%,unlimited\nA-2,5%,one use\nA-3,5%,1 each\nA-4,5%,first 50\nA-5,5%,lots\n"
+	if asked := w.dry("", inWords, "").Questions; !slices.ContainsFunc(asked, func(q wire.ImportQuestion) bool { return q.Column == "Goes" && q.Kind == wire.QuestionNumber }) {
+		t.Errorf("limits in words are not asked about as limits: %+v", asked)
+	}
 	const cards = "Code,Value,Max x\nCARD-1,$25.50,3\nCARD-2,$10.00,5\n"
 	answers := w.answerAll(cards, map[string]string{"Max x": "redemption_quantity", wire.QuestionGives: wire.MeansCard, wire.QuestionLimited: wire.MeansCard})
 	w.hasAll(w.dry("", cards, answers), `"sum":"35.50 USD"`, "!amount_off\":")

@@ -31,6 +31,7 @@ func TestEmptyCellsAndCodesThatStandTwiceAreAskedAbout(t *testing.T) {
 	const cards = "Code,Value,Amount used,Balance,Status\n"
 	f(cards+"FULL-1,$25.00,,,\nFULL-2,$25.00,$10.00,-,\nFULL-3,$25.00,,,used\nFULL-4,$9.00,,$9.00,\n", wire.MeansFull,
 		codes{"FULL-1": {`"balance":2500`}, "FULL-2": {`"balance":1500`}, "FULL-3": {`"balance":0`}, "FULL-4": {`"balance":900`}})
+	f(cards+"NIL-1,$25.00,,nil,\nNIL-2,$25.00,,,\n", wire.MeansFull, codes{"NIL-1": {`"balance":0`}, "NIL-2": {`"balance":2500`}})
 	f(cards+"GONE-1,$25.00,$10.00,,\nGONE-2,$9.00,,$9.00,\n", wire.MeansSpent, codes{"GONE-1": {`"balance":0`}, "GONE-2": {`"balance":900`}})
 	f("Voucher,Value\nPAPER-1,$25.00\n", wire.MeansCard, codes{"PAPER-1": {`"balance":2500`}})
 	f("Code,Value,Max uses\nBARE-1,25,3\nBARE-2,$5.00,1\n", wire.MeansPercent, codes{"BARE-1": {`"percent_off":25`}, "BARE-2": {`"amount_off":500`}})
