@@ -63,17 +63,21 @@ async function pressAll(buttons, pressed, place, then) {
   }
 }
 
+/** Presses the buttons of a dialog, if one is open, and closes it. */
+async function throughDialog(page, settled) {
+  const box = page.getByRole('dialog')
+  if (!(await box.count())) return
+  await pressAll(box.locator('button:not([aria-haspopup], [aria-label=Close])'), new Set(), 'dialog', settled)
+  for (let n = 0; n < 3 && (await box.count()); n++) await page.keyboard.press('Escape')
+  await box.waitFor({ state: 'detached' })
+}
+
 /** Dialogs open, and their buttons are pressed, too. */
 async function press(page, settled, pressed, place) {
   const before = page.url()
-  const box = page.getByRole('dialog')
   await pressAll(page.locator('main button:not([role=switch], [aria-haspopup], [type=submit])'), pressed, place, async () => {
     await settled()
-    if (await box.count()) {
-      await pressAll(box.locator('button:not([aria-haspopup], [aria-label=Close])'), new Set(), 'dialog', settled)
-      for (let n = 0; n < 3 && (await box.count()); n++) await page.keyboard.press('Escape')
-      await box.waitFor({ state: 'detached' })
-    }
+    await throughDialog(page, settled)
     if (page.url() === before) return
     await go(page, before.replace(address, ''))
     await settled()
@@ -102,6 +106,7 @@ async function walk(page, role, others) {
       led.add(kind(link))
       if (!places.has(kind(link))) places.set(kind(link), link)
     }
+    await throughDialog(page, settled) // which some addresses open
     for (const tab of await page.getByRole('tab').all()) {
       await tab.click()
       await settled()

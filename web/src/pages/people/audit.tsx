@@ -25,7 +25,7 @@ export function Audit() {
   const list = useQuery(audit.page(search))
   const who = useWho()
   const subjects = useSubjects()
-  const asked = useQuery(requests.all).data?.data
+  const asked = useQuery({ ...requests.all, enabled: may('offers') }).data?.data
   const nameOf = (a: AuditEntry) => {
     const request = asked?.find((r) => r.id === a.resource_id)
     return request ? subjects(request) : nameIn(a) || t.auditUnnamed

@@ -1,1 +1,0 @@
-import{on as e,zt as t}from"./index-DNX5-dwe.js";import{t as n}from"./day-field-DO0_J4I1.js";import{E as r}from"./unhandled-CSwLrcpr.js";var i=r();function a({value:r,onDay:a,error:o,...s}){let{t:c}=t(),{field:l,half:u}=n(r,a);return i.jsx(e,{...s,...l,error:u?c.halfDay:o})}export{a as t};

@@ -1,1 +1,0 @@
-async function e(e,t,n){let r=Date.now();for(;;){let i=await t(e);if(n(i)>0||!i.next_cursor||Date.now()-r>700)return i;e=i.next_cursor}}export{e as t};

@@ -1,1 +1,0 @@
-import{nn as e}from"./index-DNX5-dwe.js";import{_ as t,g as n}from"./unhandled-CSwLrcpr.js";var r=e({queryKey:{all:[`nodes`]}.all,queryFn:({signal:e})=>t(n.GET(`/staff/v1/nodes`,{signal:e})),refetchInterval:5e3}),i=e=>!e.reached||!e.ready||!!e.refuses||!!e.disk_low;export{i as n,r as t};

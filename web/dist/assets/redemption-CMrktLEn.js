@@ -1,1 +1,0 @@
-import{zt as e}from"./index-DNX5-dwe.js";function t(){let{t}=e();return e=>e.object===`redemption_rollback`?t.rollBack:e.status===`ROLLED_BACK`?t.rolledBack:e.result===`SUCCESS`?t.redeemed:t.refused}var n=(e,t)=>e.order?.currency??t?.gift?.currency??t?.discount?.currency,r=e=>e.amount??e.order?.total_applied_discount_amount??0;export{r as n,t as r,n as t};
