@@ -54,7 +54,14 @@ func (e *Offers) tellHolder(c *core.Call, g *core.ShardGroup, rec *shard.Record,
 			return nil
 		}
 	}
-	if order, ok := orderHead(paid); ok {
+	sale := paid
+	if paid.Flags&shard.RecordChild != 0 { // one of several codes: their order has a record of its own
+		sale = new(shard.Record)
+		if _, err := Event(g, paid.Ref, sale); err != nil {
+			return HistoryError(c, err)
+		}
+	}
+	if order, ok := orderHead(sale); ok {
 		out.Order = &wire.OrderRef{ID: order.ID, SourceID: wire.Nullable(order.SourceID)}
 	}
 	if _, reward := rewardFor(v, paid); reward != nil {

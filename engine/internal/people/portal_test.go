@@ -293,6 +293,9 @@ func TestHerPageSaysWhereAndForWhat(t *testing.T) {
 	w.OK(err)
 	_, err = w.Offers.Rollback(w.Context(), w.Call, paid.ID, new(wire.RollbackRequest))
 	w.OK(err)
+	w.Create("FIVE", `{"discount":{"type":"AMOUNT","amount_off":500}}`)
+	both := `{"redeemables":[{"object":"voucher","id":"FIVE"},{"object":"voucher","id":"HERS"}],"customer":{"source_id":"ann"},"order":{"source_id":"B-18","amount":700}}`
+	w.OK(w.Offers.Redeem(w.Context(), w.Call, basetest.Decode[wire.RedeemRequest](w, both), new(wire.RedeemResponse)))
 	list, err := w.people.PortalHistory(ann.ctx, ann.call(), Shopper{}, card.ID, offers.Page{})
 	w.OK(err)
 	got := ""
@@ -301,7 +304,7 @@ func TestHerPageSaysWhereAndForWhat(t *testing.T) {
 			got += fmt.Sprintf("%d %s %s;", d.Balance.Amount, d.Order.SourceID, d.Branch)
 		}
 	}
-	if want := "300 B-17 ;-300 B-17 Harbour;"; got != want {
+	if want := "-200 B-18 ;300 B-17 ;-300 B-17 Harbour;"; got != want {
 		t.Errorf("her statement is %q, want %q", got, want)
 	}
 	if session, err := w.people.PortalSession(ann.ctx, ann.call(), Shopper{}); err != nil || session.Shop == offers.DefaultProject {
