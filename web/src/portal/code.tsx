@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import type { Code } from './entry'
-import { isOver } from './sorted'
+import { isBlocked, isOver } from './sorted'
 import { Statement } from './statement'
 import { useText } from './text'
 import { useWords, type Format } from './words'
@@ -32,9 +32,9 @@ export function CodePage({ code, format }: Seen) {
       </div>
       {(over || refusal) && <p className="offline" role="status">{v.gift?.balance === 0 ? t.reasons['gift_amount_exceeded'] : words.why(refusal)}</p>}
       <Rewards code={code} format={format} />
-      {over ? <p className="dim mono">{v.code}</p> : covered ? <button type="button" className="big" onClick={() => setCovered(false)}>{t.payWithIt}</button> : <Ticket code={code} />}
+      {over || isBlocked(code) ? <p className="dim mono">{v.code}</p> : covered ? <button type="button" className="big" onClick={() => setCovered(false)}>{t.payWithIt}</button> : <Ticket code={code} />}
       {card && <Statement card={v} format={format} />}
-      {!over && <GoodToKnow code={code} />}
+      {!over && !isBlocked(code) && <GoodToKnow code={code} />}
     </>
   )
 }

@@ -12,6 +12,9 @@ const endOf = (c: Code) => (c.voucher.expiration_date ? Date.parse(c.voucher.exp
 const balanceOf = (c: Code) => c.voucher.gift?.balance ?? 0
 export const isOver = (c: Code) => over.includes(c.refusal?.key ?? '') || c.voucher.gift?.balance === 0
 
+/** The shop has switched it off, as it does with a card that is lost. */
+export const isBlocked = (c: Code) => c.refusal?.key === 'voucher_disabled'
+
 const endsSoon = (c: Code, now: number) => endOf(c) - now <= (c.voucher.gift ? cardSoonDays : soonDays) * day
 
 /** Her codes by what she comes for. What ends soon is first, then the cards with the most money. A card that ends soon is in both lists. */

@@ -17,15 +17,16 @@ export function Statement({ card: { id, gift, loyalty_card: points }, format }: 
     let wanted = true
     ask(api.GET('/portal/v1/codes/{voucherId}/transactions', { params: { path: { voucherId: id }, query: { limit: 50 } } })).then((list) => {
       if (!wanted) return
-      setEntries(list.data)
+      setEntries(list.data.filter((e) => e.details.balance.amount !== 0)) // a card that began empty
       setFailed(false)
     }, () => wanted && setFailed(true))
     return () => void (wanted = false)
   }, [id, balance])
   const sum = (n: number) => (gift ? format.money(n, gift.currency) : format.count(n))
-  const what = ({ type, details: { balance: change, reward } }: Entry) => {
+  const what = ({ type, details: { balance: change, reward, cause } }: Entry) => {
     if (type.endsWith('REDEMPTION')) return reward ?? t.paid
     if (type.endsWith('REFUND')) return t.givenBack
+    if (cause === 'REPLACEMENT') return change.amount < 0 ? t.movedAway : t.movedHere
     if (type === 'POINTS_EXPIRATION') return t.pointsEnded
     return change.amount < 0 ? t.takenOff : type === 'POINTS_ACCRUAL' ? t.earned : t.issued
   }

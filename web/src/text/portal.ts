@@ -68,6 +68,8 @@ export const en = {
   earned: 'Earned',
   pointsEnded: 'Ended',
   takenOff: 'Taken off',
+  movedAway: 'Moved to the card that replaces it',
+  movedHere: 'From the card that it replaces',
   paid: 'Paid',
   givenBack: 'Given back',
 
@@ -197,6 +199,8 @@ export const de: typeof en = {
   earned: 'Gesammelt',
   pointsEnded: 'Verfallen',
   takenOff: 'Abgezogen',
+  movedAway: 'Auf die Ersatzkarte übertragen',
+  movedHere: 'Von der ersetzten Karte übertragen',
   paid: 'Bezahlt',
   givenBack: 'Zurückgegeben',
 
@@ -241,7 +245,7 @@ export const de: typeof en = {
   noNetwork: 'Kein Netz',
 
   reasons: {
-    voucher_disabled: 'Der Laden hat ihn abgeschaltet',
+    voucher_disabled: 'Vom Laden gesperrt',
     campaign_disabled: 'Der Laden hat ihn angehalten',
     voucher_not_active: 'Er hat noch nicht begonnen',
     voucher_expired: 'Er ist abgelaufen',
