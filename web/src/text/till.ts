@@ -58,6 +58,7 @@ export const en = {
   leaveCode: 'Leave the code out',
   leaveCard: 'Leave the card out',
   takeOut: (what: string) => `Take out: ${what}`,
+  stillBlank: (code: string) => `The card ${code} was not activated, and is worth nothing. To sell it, scan it again.`,
   setAside: (codes: string) => `Only looked at a while ago, and not in this sale: ${codes}. Scan again what belongs to it.`,
   goOnWithout: 'Go on without it',
   takeBack: 'Take one article back',
@@ -72,7 +73,7 @@ export const en = {
   looking: 'One moment',
 
   blank: 'Blank gift card',
-  blankWhy: 'It is worth nothing yet. To sell it, type the amount and take the money.',
+  blankWhy: 'It is worth nothing yet. To sell it, type the amount, take the money and press Activate.',
   blankAmount: 'Amount on the card',
   soldFor: (amounts: string) => `It is sold for ${amounts}.`,
   span: (least: string, most: string) => `${least} to ${most}`,
@@ -277,6 +278,7 @@ export const de: typeof en = {
   leaveCode: 'Code weglassen',
   leaveCard: 'Karte weglassen',
   takeOut: (what) => `Herausnehmen: ${what}`,
+  stillBlank: (code) => `Die Karte ${code} wurde nicht aktiviert und ist nichts wert. Zum Verkaufen scannen Sie sie noch einmal.`,
   setAside: (codes) => `Vor einer Weile nur angesehen und nicht in diesem Einkauf: ${codes}. Scannen Sie noch einmal, was dazugehört.`,
   goOnWithout: 'Ohne ihn weiter',
   takeBack: 'Einen Artikel zurücknehmen',
@@ -291,7 +293,7 @@ export const de: typeof en = {
   looking: 'Einen Moment',
 
   blank: 'Leere Geschenkkarte',
-  blankWhy: 'Sie ist noch nichts wert. Zum Verkaufen geben Sie den Betrag ein und kassieren ihn.',
+  blankWhy: 'Sie ist noch nichts wert. Zum Verkaufen geben Sie den Betrag ein, kassieren ihn und aktivieren sie.',
   blankAmount: 'Betrag auf der Karte',
   soldFor: (amounts) => `Mögliche Beträge: ${amounts}.`,
   span: (least, most) => `${least} bis ${most}`,

@@ -18,7 +18,7 @@ type Step = { at: 'amount'; refused?: Trouble } | { at: 'asking' | 'unknown' | '
 const answerMax = 15_000
 
 /** A blank gift card: it is sold for the amount that is typed. */
-export function Blank({ card, format, goesOn, next }: { card: Voucher; format: Format; /** Other things are on the counter. */ goesOn: boolean; next: () => void }) {
+export function Blank({ card, format, goesOn, sells, next }: { card: Voucher; format: Format; /** Other things are on the counter. */ goesOn: boolean; sells: (code: string | undefined) => void; next: () => void }) {
   const { t } = useText()
   const [text, setText] = useState('')
   const [step, setStep] = useState<Step>({ at: 'amount' })
@@ -29,6 +29,7 @@ export function Blank({ card, format, goesOn, next }: { card: Voucher; format: F
   const sum = readSum(text, (typed) => format.amount(typed, currency))
   const sell = async (sale: Sale) => {
     setStep({ at: 'asking', sale })
+    sells(code)
     try {
       await ask(api.POST('/v1/vouchers/{code}/activation', { params: { path: { code } }, body: sale, signal: AbortSignal.timeout(answerMax) }))
       play('done')
@@ -36,6 +37,7 @@ export function Blank({ card, format, goesOn, next }: { card: Voucher; format: F
     } catch (e) {
       const refused = e instanceof Refused && (isFinal(e) || e.status === 401)
       play(refused ? 'refused' : 'wait')
+      if (refused) sells(undefined)
       setStep(refused ? { at: 'amount', refused: e } : { at: 'unknown', sale })
     }
   }

@@ -94,6 +94,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
       </div>
       <RestsAfterTaps className="verdict">
         {sale.aside.length > 0 && <p className="aside" role="status">{t.setAside(sale.aside.map(tail).join(', '))}</p>}
+        {sale.unsold && <p className="aside" role="status">{t.stillBlank(tail(sale.unsold))}</p>}
         <Screen sale={sale} format={format} toField={toField} />
         {sale.left.map((a) => <p key={a.key} className="small" role="status">{t.takingBack(tail(a.code))}</p>)}
         {sale.free.map((code) => <p key={code} className="small" role="status">{t.isFree(tail(code))}</p>)}

@@ -49,6 +49,8 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const [last, setLast] = useState<Last | undefined>(() => JSON.parse(localStorage.getItem(storedLast) ?? 'null') ?? undefined)
   const { left, free, lookAgain, forgetFree } = useLeft()
   const [aside, setAside] = useState<string[]>([]) // codes that were left over when this sale began
+  const [unsold, setUnsold] = useState<string>() // a blank card whose place the next scan has taken
+  const selling = useRef<string>(undefined) // the blank card that is activated, or may be
   const [pricing, setPricing] = useState<Article>()
   const [choices, setChoices] = useState<Article[]>([])
   const turn = useRef(0) // an answer to an earlier question is not shown
@@ -205,6 +207,8 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     const now = stepNow.current
     if (now.at === 'acting' || text === '') return
     setChoices([])
+    if (now.at === 'answer' && now.answer.is === 'blank' && selling.current !== now.answer.code) setUnsold(now.answer.code)
+    if (isOver(now)) setUnsold(undefined)
     if (now.at === 'answer') setStep({ ...now, fresh: false })
     scans.current.waiting++
     scans.current.done = scans.current.done.then(() => read(text, scanned)).catch((e: unknown) => {
@@ -236,11 +240,18 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     setPricing(undefined)
     setChoices([])
     setAside([])
+    setUnsold(undefined)
     void show(empty)
   }
   return {
     step, basket, last, left, free, pricing, choices, next, scan, add, setChoices,
     aside: aside.filter((code) => !basket.codes.some((c) => c.code === code)),
+    unsold: basket.codes.some((c) => c.code === unsold) ? undefined : unsold,
+    /** Notes that a blank card is being activated, or with undefined that this was refused. */
+    sells: (code: string | undefined) => {
+      selling.current = code
+      setUnsold((was) => (was === code ? undefined : was))
+    },
     /** Whether it was sold for the project that this till sells for now. */
     isHere: (one: Last) => one.place?.project === place.project,
     stopPricing: () => setPricing(undefined),

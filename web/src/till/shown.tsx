@@ -60,7 +60,7 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
         <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code)}>{goesOn ? t.goOnWithout : t.next}</button></div>, basket.sum ? field : null)
     }
     case 'blank':
-      return <Blank key={code} card={answer.voucher} format={format} goesOn={goesOn} next={() => sale.drop(code)} />
+      return <Blank key={code} card={answer.voucher} format={format} goesOn={goesOn} sells={sale.sells} next={() => sale.drop(code)} />
     case 'pin':
       return <PIN code={code} wrong={answer.wrong} give={sale.again} leave={leave} />
     case 'points':
