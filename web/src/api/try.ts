@@ -11,10 +11,13 @@ export type Tried = { is: 'answer'; whole: Explanation; codes: Explained[]; call
 
 const find = async (text: string) => (await ask(api.POST('/v1/find', { body: { text } }))).data
 
-/** Who has this address or number; else who is called so. */
+/** Who has this address or number; else who is called just so; else who has it in her name. */
 async function customersOf(text: string): Promise<{ id?: string; name?: string | null }[]> {
   const found = (await find(text)).filter((f) => f.object === 'customer')
-  return found.length > 0 ? found : (await ask(api.GET('/v1/customers', { params: { query: { limit: 2, search: text } } }))).customers
+  if (found.length > 0) return found
+  const { customers, has_more } = await ask(api.GET('/v1/customers', { params: { query: { limit: 100, search: text } } }))
+  const same = customers.filter((c) => c.name?.toLowerCase() === text.trim().toLowerCase())
+  return same.length > 0 && !has_more ? same : customers
 }
 
 /** The id of the code that is read out so, or the text if there is none. Answers do not show codes whole to everybody, so they cannot tell it. */
