@@ -109,7 +109,7 @@ export async function test(steps, args = []) {
   }
   await browser.close()
   for (const line of wrong) console.log(line)
-  process.exitCode = wrong.length > 0 ? 1 : 0
+  process.exit(wrong.length > 0 ? 1 : 0) // after a failure other people of the test may still wait for their pages
 }
 
 /** The test has caused one answer with this status, of which the browser has complained. */
