@@ -29,14 +29,9 @@ func csvMoneyIn(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError 
 			return early(row, cell)
 		}
 		zero := isZeroAsDash(cell) || isZeroInCurrency(cell)
-		if row.column.name == "gift_balance" {
-			switch word := foldName(cell); {
-			case zero || hasWord(vocabulary.NothingLeftCells, word):
-				*at(row), row.dashed = Some[int64](0), true
-				return nil
-			case word == "none": // a person means 0, and Python an empty cell: no answer about empty cells fills the card
-				row.unread = true
-			}
+		if row.column.name == "gift_balance" && (zero || row.hasNothingLeft(cell)) {
+			*at(row), row.dashed = Some[int64](0), true
+			return nil
 		}
 		if zero || isPlaceholder(cell) || hasWord(bounds, row.column.name) && isNoBound(cell) {
 			return nil

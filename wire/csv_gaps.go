@@ -98,6 +98,14 @@ func (v *VoucherCSV) gapDoubts() (all []Doubt) {
 	return all
 }
 
+// hasNothingLeft reports a word for 0 under a balance. By "none" a person means that, and Python an empty cell: such a row is no
+// gap, so that no answer fills its card.
+func (row *csvRow) hasNothingLeft(cell string) bool {
+	word := foldName(cell)
+	row.unread = row.unread || word == "none"
+	return hasWord(vocabulary.NothingLeftCells, word)
+}
+
 // lacksMoney finds a card that says what it had at first, and has nothing in the column of what is left. The amounts of the row
 // are not settled yet.
 func (v *VoucherCSV) lacksMoney(row *csvRow) gap {
