@@ -90,7 +90,7 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Give Ivo the file' }).press('Enter')
   await told(/^Released: File of codes/)
   await olga.getByRole('button', { name: /^Release .*4,000\.00 more/ }).press('Enter')
-  await told(/^Released: Budget/)
+  await told(/^Released: More budget/)
   await olga.getByRole('heading', { name: 'One request waits for you' }).waitFor()
   await olga.getByRole('button', { name: 'Release', exact: true }).press('Enter')
   await olga.getByText('Released: Start of Spring draft').waitFor()
