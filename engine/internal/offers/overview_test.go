@@ -207,7 +207,7 @@ func TestCodesAreFoundAsTheyAreReadOut(t *testing.T) {
 		_, err := w.TryAs(w.Call, "ride dc28 36ek", anOrder)
 		w.Wants(err, wire.KeyNotFound)
 		person := w.Call
-		for role, want := range map[staff.Role]string{staff.Support: "voucher code", staff.Till: "", staff.Analyst: ""} {
+		for role, want := range map[staff.Role]string{staff.Support: "voucher code", staff.Till: "voucher code", staff.Analyst: ""} {
 			person.Caller.Staff = role
 			if got := w.found(person, "ride dc28 36ek"); got != want {
 				t.Errorf("a %s finds %q, want %q", role, got, want)
