@@ -13,7 +13,7 @@ import (
 )
 
 // asksNobody are the methods that have a Call and are for everybody: the ways in, and what is no secret.
-var asksNobody = map[string]bool{"EnterStaff": true, "ResetStaffPassword": true, "SendPortalCode": true, "OwnProject": true, "Zone": true}
+var asksNobody = map[string]bool{"EnterStaff": true, "ResetStaffPassword": true, "SendPortalCode": true, "OwnProject": true, "Zone": true, "Defaults": true}
 
 // Without it a new method forgets to ask who calls, and whoever has any key of the project reads or changes what is not hers.
 func TestEveryMethodAsksWhoCalls(t *testing.T) {
