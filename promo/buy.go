@@ -14,8 +14,9 @@ type Buy struct {
 	Of       []Target // what counts; none: every product
 	Quantity int64    // units that must be paid for; 0: no condition
 
-	// Repeat is how often free units are due at most: once for every Quantity
-	// units. 0 without a condition, and 1 for whatever gives no units.
+	// Repeat is how often free units are due at most, or the units of
+	// AggregatedQuantityLimit: once for every Quantity units. 0 without a
+	// condition, and 1 for whatever counts no units.
 	Repeat int64
 }
 
@@ -29,8 +30,10 @@ func (d *Discount) validateBuy() error {
 		return invalid("discount.buy.quantity", amountRange)
 	case b.Repeat < 1 || b.Repeat > coupon.AmountMax:
 		return invalid("discount.buy.repeat", amountRange)
-	case b.Repeat != 1 && d.Kind != Unit:
-		return invalid("discount.buy.repeat", "is for free units: type "+d.Kind.String()+" applies once")
+	case b.Repeat != 1 && d.Kind != Unit && d.AggregatedQuantityLimit == 0:
+		return invalid("discount.buy.repeat", "is for free units, and for those of aggregated_quantity_limit: without it type "+d.Kind.String()+" applies once")
+	case b.Repeat != 1 && d.Kind != Unit && !d.OfGoods:
+		return invalid("discount.buy.repeat", "needs evaluation 2 with type "+d.Kind.String()+": set it in the project first")
 	}
 	return validateTargets("discount.buy.of", b.Of)
 }
@@ -44,6 +47,18 @@ func (d *Discount) mustBuy(it *Item) bool {
 func (d *Discount) isBought(o *Order, r *Result) bool {
 	times, _ := d.due(o, r, nil)
 	return times > 0
+}
+
+// unitsLimit is how many units are discounted at most in this order; 0 for all.
+func (d *Discount) unitsLimit(o *Order, r *Result) int64 {
+	if d.Buy.Repeat <= 1 {
+		return d.AggregatedQuantityLimit
+	}
+	times, _ := d.due(o, r, nil)
+	if units, ok := coupon.MulAmount(d.AggregatedQuantityLimit, times); ok {
+		return units
+	}
+	return coupon.AmountMax
 }
 
 // due says how often units are free, and how many of the units that count as

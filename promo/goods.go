@@ -198,7 +198,7 @@ func (d *Discount) pick(o *Order, r *Result) {
 			r.parts = r.parts[:same]
 		}
 	}
-	r.limitUnits(d.AggregatedQuantityLimit)
+	r.limitUnits(d.unitsLimit(o, r))
 }
 
 func (r *Result) sortByLeft(dearest bool) {

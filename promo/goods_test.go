@@ -96,6 +96,11 @@ func TestDiscountsMeanGoods(t *testing.T) {
 		f(o, "5000 5000: 15000", half, third)
 		f(o, "5000 4000: 16000", half, dearest)
 	}
+	every := third
+	every.Buy.Repeat = 2
+	f(cart(priced("x", 1, 1000), priced("y", 4, 2000)), "1000: 8000", every)
+	f(cart(priced("x", 1, 1000), priced("y", 5, 2000)), "3000: 8000", every)
+	f(cart(priced("x", 1, 1000), priced("y", 8, 2000)), "3000: 14000", every)
 	f(cart(priced("x", 5, 1299), priced("y", 3, 1999)), "1699: 10793", six)
 	f(cart(priced("y", 3, 1999), priced("x", 5, 1299)), "1699: 10793", six)
 

@@ -166,6 +166,7 @@ func TestFromRequestRefuses(t *testing.T) {
 	bad(`{"type":"AMOUNT","amount_off":5,"buy":{"quantity":0}}`, ".buy.quantity")
 	unread(`{"type":"AMOUNT","amount_off":5,"buy":{"quantity":1.5}}`, ".buy.quantity")
 	bad(`{"type":"AMOUNT","amount_off":5,"buy":{"quantity":2,"repeat":2}}`, ".buy.repeat")
+	bad(`{"type":"PERCENT","percent_off":100,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":1,"buy":{"quantity":3,"repeat":2}}`, ".buy.repeat")
 	bad(`{"type":"UNIT","unit_off":1,"unit_type":"a","buy":{"quantity":2,"repeat":0}}`, ".buy.repeat")
 	bad(`{"type":"UNIT","unit_off":1,"unit_type":"a","buy":{"quantity":2,"of":[{}]}}`, ".buy.of[0].id")
 	bad(`{"type":"AMOUNT","amount_off":5,"applicable_to":[{"object":"products_collection","source_id":"a"}]}`, ".applicable_to[0].id")

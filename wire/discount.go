@@ -104,7 +104,7 @@ type DiscountTarget struct {
 }
 
 // DiscountBuy is what must be bought: Quantity units of what Of names, or of
-// anything. Free units are given for each such purchase, Repeat times at most.
+// anything. Free units, and those of AggregatedQuantityLimit, are due for each such purchase, Repeat times at most.
 type DiscountBuy struct {
 	Quantity Opt[int64]       `json:"quantity,omitzero"`
 	Repeat   Opt[int64]       `json:"repeat,omitzero"`

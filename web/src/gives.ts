@@ -19,7 +19,7 @@ export function useGives() {
     if (!d) return ''
     switch (d.type) {
       case 'PERCENT': {
-        if (d.percent_off === 100 && d.effect === 'APPLY_TO_CHEAPEST' && d.aggregated_quantity_limit === 1 && !d.amount_limit) return d.buy?.quantity ? t.oneFreeOf(d.buy.quantity) : t.oneFree
+        if (d.percent_off === 100 && d.effect === 'APPLY_TO_CHEAPEST' && d.aggregated_quantity_limit === 1 && !d.amount_limit) return d.buy?.quantity ? ((d.buy.repeat ?? 1) > 1 ? t.oneFreeInEvery : t.oneFreeOf)(d.buy.quantity) : t.oneFree
         const [each, all] = [d.amount_limit, d.aggregated_amount_limit].map((most) => most && money(most, d.currency))
         return [t.off(percent(d.percent_off ?? 0)), each && t.atMost(each), all && t.o.s.cap(all)].filter(Boolean).join(', ')
       }

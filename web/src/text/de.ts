@@ -147,6 +147,7 @@ export const de: Text = {
   freeUnits: 'Gratisartikel',
   freeShipping: 'Kostenloser Versand',
   oneFree: 'Der günstigste Artikel ist gratis',
+  oneFreeInEvery: (items) => `Von je ${items} Artikeln ist einer gratis, die günstigsten`,
   oneFreeOf: (items) => `Der günstigste von ${items} Artikeln ist gratis`,
   price: (what) => `Für ${what}`,
 

@@ -146,6 +146,7 @@ export const en = {
   freeUnits: 'Free items',
   freeShipping: 'Free shipping',
   oneFree: 'The cheapest item is free',
+  oneFreeInEvery: (items: number) => `One in every ${items} items is free, the cheapest`,
   oneFreeOf: (items: number) => `The cheapest of ${items} items is free`,
   price: (what: string) => `For ${what}`,
 
