@@ -8285,7 +8285,7 @@ components:
       type: object
       properties:
         quantity: {type: integer, minimum: 0, description: 'Units that must be bought. With type UNIT the free ones come on top. An effect on items counts those that it makes free, too: buy three, and the fourth is free, is 4.'}
-        repeat: {type: integer, minimum: 0, default: 1, description: 'For how many such purchases in one order free units are given.'}
+        repeat: {type: integer, minimum: 0, default: 1, description: 'For how many such purchases in one order free units are given, or, with evaluation 2, the units of aggregated_quantity_limit are discounted.'}
         of: {type: [array, 'null'], items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'What counts as bought; absent means every product.'}
     Gift:
       description: 'Gift is a gift card''s money. balance is what is left of amount after all changes; in a create only amount counts.'
@@ -10299,6 +10299,9 @@ components:
         least: {type: string, description: 'The least that an order must cost.'}
         most: {type: string, description: 'The most that the discount takes off.'}
         first_order: {type: boolean}
+        with: {type: array, items: {type: string}, description: 'Products of which an order must have one.'}
+        without: {type: array, items: {type: string}, description: 'Products that an order must not have.'}
+        except: {type: array, items: {type: string}, description: 'Products and collections that the discount is not for.'}
         first_day: {type: string, description: 'In the time zone of its campaign or project: 2027-01-31.'}
         last_day: {type: string}
     ImportQuestion:

@@ -52,7 +52,7 @@ type Studied struct {
 	CommandBytes, Customers int64
 	// LargestCard is the most that one new gift card has, and OnCards what all have, in minor units.
 	LargestCard, OnCards int64
-	// Collections are those that corrections name.
+	// Collections are those that rows name.
 	Collections []string
 	// NoRoom: the report has a refusal, since there is no room for them.
 	NoRoom bool

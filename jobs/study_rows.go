@@ -71,6 +71,7 @@ func writeTerms(row *wire.ImportRow, currency string) {
 		row.Money, row.Most = written(v.Discount.AmountOff, v.Discount.Currency), written(v.Discount.AmountLimit, v.Discount.Currency)
 	}
 	if c := row.As.Conditions; c != nil {
+		row.With, row.Without, row.Except = c.WithProducts, c.WithoutProducts, slices.Concat(c.ExceptProducts, c.ExceptCollections)
 		if row.FirstOrder = c.FirstOrder; c.MinimumAmount.Or(0) > 0 {
 			row.Least = written(c.MinimumAmount, "")
 		}

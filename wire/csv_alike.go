@@ -25,7 +25,7 @@ type verdict struct {
 	bare     bool // nothing stands beside the code
 	gap      gap
 	zero     bool // its limit is 0
-	supposed bool // it is money off for its minus alone
+	supposed bool // it is money off for its minus alone, or read from a phrase
 	strange  strange
 	rests    string   // as in csvRow
 	spent    csvAside // words beside a card's balance that say what was used

@@ -189,7 +189,7 @@ func (u *understanding) money(f *numeral, currency string) (v int64, wrong strin
 	if !ok {
 		return 0, "may be a thousand or a fraction: write it without thousands marks"
 	}
-	major := f.major || u.Amounts == AmountsMajor && !f.cents
+	major := (f.major || u.Amounts == AmountsMajor && !f.cents) && !f.isSmall()
 	if major {
 		v, ok = d.scaled(u.digits(currency))
 	} else {
@@ -312,7 +312,7 @@ func csvValue(row *csvRow, cell string) *FieldError {
 		}
 		cell = rest
 	}
-	return csvText(IDBytesMax, func(r *csvRow) *string { return &r.value })(row, row.withoutMost(cell))
+	return csvText(IDBytesMax, func(r *csvRow) *string { return &r.value })(row, row.withoutTerms(cell))
 }
 
 // worth is what the column value says.
@@ -321,23 +321,6 @@ func (row *csvRow) worth(scale int) (int64, *FieldError) {
 		return csvInt(row.value, scale)
 	}
 	return row.settled, nil
-}
-
-func (row *csvRow) date(cell string, end bool, at func(*csvRow) *Time) *FieldError {
-	if row.column.utc && strings.Contains(cell, ":") {
-		cell += "Z" // which says nothing beside another zone
-	}
-	t, wrong := Time(0), ""
-	if row.column.fixed {
-		t, wrong = row.how.fixedDate(cell, end)
-	} else {
-		t, wrong = row.how.date(row.column.header, cell, row.line, end)
-	}
-	if wrong != "" {
-		return says(cell, wrong)
-	}
-	*at(row) = t
-	return nil
 }
 
 func (row *csvRow) flag(cell string, at func(*csvRow) *Opt[bool]) *FieldError {

@@ -339,7 +339,7 @@ func csvQuantity(row *csvRow, cell string) *FieldError {
 		cell = "0"
 	}
 	_, plain := plainDigits([]byte(cell))
-	if row.how != nil && !plain && isUnlimited(cell) {
+	if row.how != nil && isNoLimit(cell) {
 		row.out.Redemption.Quantity = Cleared[int64]()
 		return nil
 	}

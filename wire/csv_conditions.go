@@ -19,7 +19,7 @@ func conditionSetterOf(name string) func(*csvRow, string) *FieldError {
 	case "first_order":
 		return csvFirstOrder
 	case "applicable_to":
-		return csvList(func(r *csvRow) *[]string { return &r.applicableTo })
+		return csvProducts
 	}
 	return nil
 }
@@ -56,32 +56,4 @@ func (row *csvRow) conditions() *Conditions {
 		row.out.Conditions = new(Conditions)
 	}
 	return row.out.Conditions
-}
-
-// finishTargets says which products the discount of the row is for, and that nobody knows who used
-// the code where that is accepted.
-func (row *csvRow) finishTargets() *FieldError {
-	if used := &row.out.Redemption; used.RedeemedQuantity.Or(0) > 0 && used.RedeemedBy == nil && (row.byNobody || row.forEach || row.how.mayLose(usersColumn)) {
-		used.RedeemedBy = &Users{}
-	}
-	if row.applicableTo == nil && row.collections == nil {
-		return nil
-	}
-	d := row.out.Discount
-	if d == nil || len(d.ApplicableTo) > 0 {
-		return fieldErr(KeyInvalidPayload, "applicable_to", "needs a discount_type and a value in the same row")
-	}
-	if d.Effect == "" {
-		d.Effect = EffectApplyToItems
-	}
-	for _, id := range row.applicableTo {
-		d.ApplicableTo = append(d.ApplicableTo, DiscountTarget{SourceID: id})
-	}
-	for _, name := range row.collections {
-		d.ApplicableTo = append(d.ApplicableTo, DiscountTarget{Object: "products_collection", ID: name})
-	}
-	if d == row.given && d.Buy != nil { // two coffees for one, and not a coffee for a cake
-		d.Buy.Of = d.ApplicableTo
-	}
-	return nil
 }

@@ -157,18 +157,6 @@ func (v *VoucherCSV) Corrects(code string, line int, columns string) bool {
 	})
 }
 
-// Collections are those that the corrections name, after the last row.
-func (v *VoucherCSV) Collections() (names []string) {
-	for _, f := range v.fixes.all {
-		for name := range strings.SplitSeq(f.cell, "|") {
-			if name = strings.TrimSpace(name); f.holds && f.column.name == "collections" && name != "" && !slices.Contains(names, name) {
-				names = append(names, name)
-			}
-		}
-	}
-	return names
-}
-
 // topic is what a correction is about.
 func (f *fix) topic() string {
 	switch {
@@ -183,7 +171,7 @@ func (f *fix) topic() string {
 }
 
 func (f *fix) givesThing() bool {
-	return f.does == FixShipping || f.cell != "" && hasWord(" free_item one_free_of ", f.column.name)
+	return f.does == FixShipping || f.cell != "" && hasWord(" free_item one_free_of one_free_in_every ", f.column.name)
 }
 
 // replaces reports a cell that says the same thing. 10 % and 5 EUR say the type of the discount, too.

@@ -212,23 +212,6 @@ func (v *VoucherCSV) overfull(row *csvRow) string {
 		Money(g.Balance.Value, currency), Money(g.Amount.Value, currency), "gift_amount")).Error()
 }
 
-// withoutMost reads the end of 20% (max £15), and returns the rest; any other cell as it is.
-func (row *csvRow) withoutMost(cell string) string {
-	percent, rest, _ := strings.Cut(cell, "%")
-	if row.how == nil || rest == "" {
-		return cell
-	}
-	most, said := withoutWords(strings.Trim(rest, " ,()"), vocabulary.MostWords, vocabulary.OffWords)
-	f, wrong := parseFigure(most)
-	if !said || wrong != "" || f.percent {
-		return cell
-	}
-	column := *row.column
-	column.name, column.unit, f.major = "discount_amount_limit", "", true
-	row.money = append(row.money, csvMoney{&column, cell, f, func(r *csvRow) *Opt[int64] { return &r.amountLimit }})
-	return percent + "%"
-}
-
 // withoutWords cuts the words of two lists from the beginning of a text. said reports one of the first.
 func withoutWords(text, list, besides string) (rest string, said bool) {
 	for {
@@ -243,5 +226,5 @@ func withoutWords(text, list, besides string) (rest string, said bool) {
 
 // IsLimit reports a cell that can say how often a code can be used: 100, once, unlimited, 1 per customer.
 func IsLimit(cell string) bool {
-	return isUnlimited(cell) || (&csvRow{out: new(VoucherImport)}).usesInWords(cell)
+	return isNoLimit(cell) || (&csvRow{out: new(VoucherImport)}).usesInWords(cell)
 }

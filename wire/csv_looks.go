@@ -9,7 +9,7 @@ import (
 // Rows that become a code, and that somebody should look at before.
 
 // Freed reports that the row which was read last is worth a look: it was used before and has no limit since its cells tell none,
-// or it is money off for its minus alone.
+// it is money off for its minus alone, or its value or its end is read from a phrase.
 func (v *VoucherCSV) Freed() bool { return v.freed }
 
 // RestsOn is the kind of the question whose answer has said what the row that was read last gives, or that it has no limit; "" for none.

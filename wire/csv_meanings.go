@@ -49,7 +49,7 @@ func meantColumn(header string, m *ColumnMeaning) csvColumn {
 	case "holder_source_id", "holder_email":
 		c.set = csvAnyHolder
 		return c
-	case "validity_day_of_week", "validity_hours":
+	case "validity_day_of_week", "validity_hours", "collections":
 		c.set = offerSetterOf(m.Means)
 		return c
 	case MeansPercent:

@@ -102,6 +102,9 @@ func parseFigure(cell string) (f numeral, wrong string) {
 		return f, notNegative
 	}
 	text = strings.TrimPrefix(text, "+")
+	if small := smallSigns[strings.ToLower(f.currency)]; small != "" {
+		f.currency = small
+	}
 	f.point, f.comma = decimalOf(text, '.'), decimalOf(text, ',')
 	if !f.point.ok && !f.comma.ok {
 		return f, noNumber
@@ -240,12 +243,19 @@ func thousands(whole string) bool {
 	return group > 0 && (groups == 0 || group == 3)
 }
 
+// smallSigns are what amounts in the smallest unit are written with, and their sign among currencySigns: 50p.
+var smallSigns = map[string]string{"p": "pence", "pence": "pence", "¢": "¢", "c": "¢", "ct": "¢", "ct.": "¢", "cent": "¢", "cents": "¢"}
+
+// isSmall reports an amount that says itself that it is in the smallest unit.
+func (f *numeral) isSmall() bool { return f.currency == "pence" || f.currency == "¢" }
+
 // currencySigns are what amounts are written with, and the currencies that it may be.
 var currencySigns = map[string]string{
 	"€": "EUR", "euro": "EUR", "euros": "EUR", "£": "GBP EGP", "pound": "GBP EGP", "pounds": "GBP EGP", "¥": "JPY CNY", "￥": "JPY CNY", "円": "JPY", "元": "CNY", "zł": "PLN", "₹": "INR", "rs": "INR PKR LKR",
 	"rs.": "INR PKR LKR", "r$": "BRL", "kč": "CZK", "korun": "CZK", "ft": "HUF", "forint": "HUF", "złotych": "PLN", "kronor": "SEK", "fr.": "CHF", "fr": "CHF", "sfr.": "CHF", "kr": "SEK NOK DKK ISK", "kr.": "SEK NOK DKK ISK", "₽": "RUB",
 	"₺": "TRY", "tl": "TRY", "₴": "UAH", "₩": "KRW", "₪": "ILS", "₫": "VND", "฿": "THB", "₱": "PHP", "₦": "NGN", "lei": "RON", "leu": "RON", "лв": "BGN", "лв.": "BGN", "us$": "USD", "ca$": "CAD", "c$": "CAD", "a$": "AUD",
 	"au$": "AUD", "nz$": "NZD", "hk$": "HKD", "s$": "SGD", "mx$": "MXN", "r": "ZAR", "$": "USD CAD AUD NZD HKD SGD MXN ARS CLP COP TWD",
+	"pence": "GBP GIP", "¢": "EUR USD CAD AUD NZD HKD SGD ZAR",
 }
 
 // currenciesOf returns the currencies that a sign may mean, parted by blanks; "" for none.

@@ -20,10 +20,14 @@ func offerSetterOf(name string) func(*csvRow, string) *FieldError {
 	case "holder":
 		return csvAnyHolder
 	case "collections":
-		return csvList(func(r *csvRow) *[]string { return &r.collections })
+		return csvCollections
+	case "except":
+		return exceptProducts
+	case "except_collections":
+		return exceptCollections
 	case "free_item":
 		return csvFreeItem
-	case "one_free_of":
+	case "one_free_of", "one_free_in_every":
 		return csvOneFreeOf
 	}
 	return nil
@@ -42,6 +46,9 @@ func csvFreeItem(row *csvRow, cell string) *FieldError {
 	return nil
 }
 
+// everyTime is more purchases than an order has.
+const everyTime = 10_000
+
 // csvOneFreeOf makes the cheapest item free in an order that has so many: 2 is two for one.
 func csvOneFreeOf(row *csvRow, cell string) *FieldError {
 	items, ok := plainDigits([]byte(cell))
@@ -49,7 +56,9 @@ func csvOneFreeOf(row *csvRow, cell string) *FieldError {
 		return says(cell, "must count the items of an order with the free one: 2 for two for one, 6 for buy five and get the sixth")
 	}
 	row.given = &Discount{Type: DiscountPercent, PercentOff: Some(Percent(100_00)), Effect: "APPLY_TO_CHEAPEST", AggregatedQuantityLimit: Some[int64](1)}
-	if items > 1 {
+	if row.column.name == "one_free_in_every" {
+		row.given.Buy = &DiscountBuy{Quantity: Some(items), Repeat: Some[int64](everyTime)}
+	} else if items > 1 {
 		row.given.Buy = &DiscountBuy{Quantity: Some(items)}
 	}
 	return nil

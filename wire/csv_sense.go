@@ -85,6 +85,7 @@ type CellForm struct {
 	Fraction bool // it has one, or a currency
 	Percent  bool
 	Kind     string // VoucherGift or VoucherDiscount, where it is a word for one
+	End      bool   // it is an end in words: until 31 March 2027, 12 months
 	Weekdays bool   // it names days of the week
 	All      bool   // it says that a code is for everybody, or for everything
 }
@@ -110,6 +111,7 @@ func FormOf(cell string) (form CellForm) {
 			form.Day = 0
 		}
 	}
+	form.End = saysEnd(cell)
 	cell, minus := withoutMinus(cell)
 	if f, wrong := parseFigure(cell); wrong == "" && (f.currency == "" || currenciesOf(f.currency) != "") && (!minus || f.percent || f.marked || f.currency != "") {
 		form.Number, form.Fraction, form.Percent = true, f.marked || f.currency != "", f.percent

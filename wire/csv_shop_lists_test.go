@@ -185,7 +185,7 @@ func TestCodesThatWorkNoMore(t *testing.T) {
 	for _, period := range []string{"01/01/2028 - 12/31/2028", "1.1.2028–31.12.2028", "2028-01-01 to 2028-12-31", "Jan 1, 2028 - Dec 31, 2028"} {
 		shopList(t, "Code,Discount,Validity\nA,10%,\""+period+"\"\n", "A-10% 2028-01-01 2029-01-01")
 	}
-	shopList(t, "Code,Discount,Validity\nA,10%,30 days\n", "refused: Validity says…")
+	shopList(t, "Code,Discount,Validity\nA,10%,30 days\n", `(Validity is "30 days", which counts from a day that the row does not have: correct its first day, or its last)`)
 	shopList(t, "Code,Discount,Valid\nA,10%,on Mondays\n", "refused: Valid says \"on Mondays\"…")
 }
 

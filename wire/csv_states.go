@@ -1,8 +1,6 @@
 package wire
 
 import (
-	"cmp"
-	"slices"
 	"strings"
 
 	"github.com/scrip-engine/scrip/internal/spelling"
@@ -38,12 +36,8 @@ func csvValid(row *csvRow, cell string) *FieldError {
 	if isPlaceholder(cell) {
 		return nil
 	}
-	for _, sign := range slices.Concat([]string{" - ", " – "}, vocabulary.Each(vocabulary.UntilWords, " ", " "), []string{"–", "-"}) { // 01.01.2027 - 31.12.2027
-		from, until, found := strings.Cut(cell, sign)
-		if found && row.isDay(from) && row.isDay(until) {
-			return cmp.Or(row.date(from, false, func(r *csvRow) *Time { return &r.out.StartDate }),
-				row.date(until, true, func(r *csvRow) *Time { return &r.out.ExpirationDate }))
-		}
+	if read, bad := row.endInWords(cell); read {
+		return bad
 	}
 	return csvUnknown(false)(row, cell)
 }

@@ -25,6 +25,7 @@ type understanding struct {
 	amounts                               amountsSeen
 	lost                                  []loss // in the order in which they were seen
 	doubts                                []Doubt
+	collections                           []string // that rows name
 	noLimit, noBalance, noKind, zeroLimit gapSeen
 	limited                               gapSeen
 	morning                               place // the first end that is the beginning of a day
@@ -291,7 +292,7 @@ func (u *understanding) weighAmount(f *numeral, of *csvColumn, cell string, line
 		u.amounts.thousands[thousand].note(column, cell, line)
 	}
 	u.weighNumber(f, column, cell, line, thousand < 0)
-	if f.cents {
+	if f.cents || f.isSmall() {
 		return // which says nothing of the others
 	}
 	both := [...]decimal{f.point, f.comma}

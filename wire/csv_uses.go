@@ -52,7 +52,7 @@ func csvUses(row *csvRow, cell string) *FieldError {
 
 // csvPerCustomer reads the limit for each customer. A till writes 0 where it has none.
 func csvPerCustomer(row *csvRow, cell string) *FieldError {
-	if row.how != nil && strings.TrimSpace(cell) == "0" {
+	if said := strings.TrimSpace(cell); row.how != nil && (said == "0" || said == "-1") {
 		return nil
 	}
 	return csvCount(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.PerCustomer })(row, cell)
@@ -93,9 +93,12 @@ func (row *csvRow) usedOf(cell string) bool {
 	return false
 }
 
-// usesInWords reads a limit that is no number: single use, 5 times, 1 per customer.
+// usesInWords reads a limit that is no number: single use, 5 times, 1 per customer, first 50.
 func (row *csvRow) usesInWords(cell string) bool {
-	text := strings.ToLower(strings.TrimSpace(cell))
+	text, _ := withoutWords(strings.ToLower(strings.TrimSpace(cell)), vocabulary.BeforeLimitWords, "")
+	if at := strings.LastIndexByte(text, ' '); at > 0 && isName(vocabulary.BehindLimitWords, foldName(text[at+1:])) {
+		text = strings.TrimSpace(text[:at])
+	}
 	each := false
 	for _, by := range append(vocabulary.Each(vocabulary.PerWords, " ", " "), "/") {
 		if before, who, found := strings.Cut(text, by); found && hasWord(vocabulary.CustomerWords, who) {
@@ -109,7 +112,7 @@ func (row *csvRow) usesInWords(cell string) bool {
 		text = strings.TrimSuffix(strings.TrimSuffix(text, "."), times)
 	}
 	uses, ok := plainDigits([]byte(strings.TrimSpace(text)))
-	if !ok && (hasWord(vocabulary.OnceCells, foldName(cell)) || each && hasWord(vocabulary.OneWords, text)) {
+	if !ok && (hasWord(vocabulary.OnceCells, foldName(cell)) || hasWord(vocabulary.OnceCells, foldName(text)) || each && hasWord(vocabulary.OneWords, text)) {
 		uses, ok = 1, true
 	}
 	switch limits := &row.out.Redemption; {
@@ -261,6 +264,11 @@ func (row *csvRow) settleUsable() *FieldError {
 // isZeroAsDash reports 0 as a spreadsheet shows it to accountants: a dash with room for the decimals behind it.
 func isZeroAsDash(cell string) bool {
 	return strings.TrimSpace(cell) == "-" && strings.HasSuffix(cell, " ")
+}
+
+// isNoLimit is isUnlimited for a limit, where databases write -1. Of what is left that may be one use too many.
+func isNoLimit(cell string) bool {
+	return strings.TrimSpace(cell) == "-1" || !strings.ContainsAny(cell, digits) && isUnlimited(cell)
 }
 
 func isUnlimited(cell string) bool {

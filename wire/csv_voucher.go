@@ -108,6 +108,7 @@ type csvRow struct {
 	unit         string // the currency that stands beside them
 	applicableTo []string
 	collections  []string
+	offOnce      bool       // its money is off all of these together
 	given        *Discount  // a thing that it gives, by an answer or a correction
 	balances     bool       // it has a minus, in a file with a column for what cards have left
 	negative     string     // value with its minus
@@ -131,6 +132,8 @@ type csvRow struct {
 	leftOut      string     // or why it is left out
 	strange      strange
 	unread       bool // something stands for its balance that is no amount
+	lasts        lasting
+	inPhrase     bool // its value or its end is read from several words
 	asides       []csvAside
 	unseen       bool // as in VoucherCSV
 	cards        bool
@@ -237,7 +240,7 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 		return verdict{leftOut: true}, no
 	}
 	row.off = row.off || v.switchedOff(cells)
-	failed, says.strange = cmp.Or(v.applyFixes(row), failed), row.strange
+	failed, says.strange = cmp.Or(v.applyFixes(row), failed, v.settleLasting(row, cells)), row.strange
 	row.balances = row.negative != "" && v.has(" gift_balance ")
 	v.asAnswered(row)
 	if says.gap = v.lacksMoney(row); says.gap == noGap {
@@ -250,7 +253,7 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	if says.zero, zero = row.fillZero(); zero != nil && failed == "" {
 		failed = zero.Error()
 	}
-	says.supposed = row.negative != "" && row.supposed && !row.valued.isDiscount() && !row.valued.meant
+	says.supposed = row.inPhrase || row.negative != "" && row.supposed && !row.valued.isDiscount() && !row.valued.meant
 	if bad := row.losePersons(); bad != nil && failed == "" {
 		failed = bad.Error()
 	}

@@ -168,7 +168,9 @@
 //
 //	csv_voucher.go        makes a code of a row; csv_finish.go what several columns say together
 //	csv_columns.go        value, dates, limits
-//	csv_conditions.go     what the order must be like
+//	csv_conditions.go     what the order must be like; csv_terms.go where a value says it: £5 off £25
+//	csv_targets.go        the products and collections that a discount is for, or not
+//	csv_ends.go           first and last days, also in words: end of March, 12 months
 //	csv_carried.go        what the code brings along
 //	csv_uses.go           how often it can be used, or was
 //	csv_states.go         whether it is active, and until when

@@ -17,15 +17,32 @@ type Conditions struct {
 	// Emails are whose orders these may be. *@shop.example is everybody there.
 	Emails     []string
 	FirstOrder bool
+	// ExceptProducts and ExceptCollections may be in the order, and the discount is not for them.
+	ExceptProducts, ExceptCollections []string
 }
 
 // Empty reports that there are none. An amount of 0 is none.
 func (c *Conditions) Empty() bool {
 	return c == nil || c.MinimumAmount.Or(0)|c.MaximumAmount.Or(0) == 0 &&
-		len(c.WithProducts)+len(c.WithoutProducts)+len(c.Emails) == 0 && !c.FirstOrder
+		len(c.WithProducts)+len(c.WithoutProducts)+len(c.Emails)+len(c.ExceptProducts)+len(c.ExceptCollections) == 0 && !c.FirstOrder
 }
 
-// Rules returns the rules of a validation rule that says the same; the same conditions always
+// ApplicableTo returns that of a validation rule which says the same; nil where nothing is excepted.
+func (c *Conditions) ApplicableTo() *RuleTargetsAsked {
+	var excluded []RuleTarget
+	for _, id := range c.ExceptProducts {
+		excluded = append(excluded, RuleTarget{SourceID: id})
+	}
+	for _, name := range c.ExceptCollections {
+		excluded = append(excluded, RuleTarget{Object: objectCollection, ID: name})
+	}
+	if excluded == nil {
+		return nil
+	}
+	return &RuleTargetsAsked{Excluded: &excluded}
+}
+
+// Rules returns the rules of that validation rule, if it has any; the same conditions always
 // give the same text.
 func (c *Conditions) Rules() (Raw, error) {
 	type rule struct {
@@ -71,6 +88,9 @@ func (c *Conditions) Rules() (Raw, error) {
 	}
 	if who != nil {
 		all = append(all, "("+strings.Join(who, " or ")+")")
+	}
+	if all == nil && !c.Empty() {
+		return nil, nil
 	}
 	rules["logic"] = strings.Join(all, " and ")
 	return json.Marshal(rules)

@@ -38,7 +38,7 @@ func isPlaceholder(cell string) bool {
 		return false
 	}
 	switch strings.ToLower(cell) {
-	case "", "null", "nil", "none", "undefined", "nan", "nat", "n/a", "na", "-", "–", "—", "?", `\n`, "(null)", "[null]", "<null>":
+	case "", "null", "nil", "none", "undefined", "nan", "nat", "n/a", "na", "n.a.", "n.v.t.", "n.v.t", "nvt", "k.a.", "s/o", "-", "–", "—", "?", `\n`, "(null)", "[null]", "<null>":
 		return true
 	}
 	return false

@@ -16,6 +16,12 @@ import (
 // correction is what can be said of a row. One that asks takes a cell for its column.
 type correction struct{ text, says, asks string }
 
+// Corrections that stand for several, of which one is chosen next: there are more than letters.
+const (
+	forProducts = "products, categories"
+	forOneFree  = "one free of several"
+)
+
 var corrections = []correction{
 	{text: "as it is"},
 	{text: "switched off", says: wire.FixOff},
@@ -27,21 +33,42 @@ var corrections = []correction{
 	{text: "once for each customer", says: "redemption_per_customer=1"},
 	{text: "first order only", says: "first_order=yes"},
 	{"first day", "start_date", "Its first day, as 2027-01-31"},
-	{"last day", "expiration_date", "Its last day, as 2027-01-31; nothing for no end"},
+	{"last day", "expiration_date", "Its last day, as 2027-01-31, or 12 months after it was issued; nothing for no end"},
 	{"money left", "gift_balance", "What the card has left, as 12.50"},
 	{"what it gives", "value", "What it gives, as 10%, or 5.00 with your currency"},
-	{"only some products", "applicable_to", "The ids that they have in your orders, with | between them"},
+	{text: forProducts},
 	{"another cell", "", "A column of the file and what belongs there, as Status=active; nothing behind = empties it"},
 	{text: "free shipping", says: wire.FixShipping},
 	{"a free item", "free_item", "The product, by the id that it has in your orders"},
-	{"one free of several", "one_free_of", "Of how many items in one order the cheapest is free, once an order: 2 for 2x1, 6 for buy 5 get the 6th"},
+	{text: forOneFree},
 	{"days of the week", "validity_day_of_week", "On which days, as Tuesday, Mon-Fri or weekends"},
 	{"hours", "validity_hours", "At which hours, as 15:00-17:30"},
 	{"only one customer", "holder", "The e-mail address, the phone with +, or the id that the customer has in your orders"},
-	{"only some collections", "collections", "Their names in Scrip, with | between them. For all but some products, make one that leaves these out"},
+	{"uses so far", "redeemed_quantity", "How often it was used before the import"},
 	{text: "take corrections back", says: wire.FixUndo},
-	{"only with a product", "with_products", "The order must have one of these: their ids in your orders, with | between them"},
-	{"not with a product", "without_products", "The order must have none of these: their ids in your orders, with | between them"},
+	{"uses of each customer", "redemption_per_customer", "How often each customer can use it"},
+}
+
+const (
+	asksProducts    = "The ids that they have in your orders, with | between them"
+	asksCollections = "Their names, with | between them. The import makes a collection of each that Scrip does not have"
+	asksItems       = "How many items, with the free one: 2 for 2x1, 3 for 3 for 2, 6 for buy 5 get the 6th"
+)
+
+// correctionWays are those that one stands for.
+var correctionWays = map[string][]correction{
+	forProducts: {
+		{"only for these products", "applicable_to", asksProducts},
+		{"only for these categories or collections", "collections", asksCollections},
+		{"for all but these products", "except", asksProducts},
+		{"for all but these categories or collections", "except_collections", asksCollections},
+		{"only if the order has one of these products", "with_products", asksProducts},
+		{"not at all if the order has one of these products", "without_products", asksProducts},
+	},
+	forOneFree: {
+		{"the cheapest is free, once an order", "one_free_of", asksItems},
+		{"as often as the order has so many: of six, 3 for 2 gives two", "one_free_in_every", asksItems},
+	},
 }
 
 // correct goes through rows, and returns the corrections that somebody has typed.
@@ -105,7 +132,10 @@ func (a *app) askCorrections(which string) (said []string, last bool, err error)
 		}
 	}
 	for _, letter := range letters {
-		one := corrections[letter-'a']
+		one, ok := a.askWay(corrections[letter-'a'])
+		if !ok {
+			return nil, true, errUnanswered
+		}
 		if one.asks != "" {
 			cell, ok := a.promptAsTyped("  " + one.asks + ": ")
 			if !ok {
@@ -118,6 +148,26 @@ func (a *app) askCorrections(which string) (said []string, last bool, err error)
 		}
 	}
 	return said, false, nil
+}
+
+// askWay returns which is meant of the corrections that one stands for.
+func (a *app) askWay(one correction) (_ correction, ok bool) {
+	ways := correctionWays[one.text]
+	if ways == nil {
+		return one, true
+	}
+	for i, way := range ways {
+		a.say("      %c  %s", 'a'+i, way.text)
+	}
+	for {
+		line, ok := a.prompt(fmt.Sprintf("  Which (a to %c): ", 'a'+len(ways)-1))
+		if !ok {
+			return one, false
+		}
+		if len(line) == 1 && int(line[0]-'a') < len(ways) {
+			return ways[line[0]-'a'], true
+		}
+	}
 }
 
 // reasonOf is why a row would be rejected, without its line.
@@ -168,7 +218,8 @@ func worthWords(row *wire.ImportRow) string {
 		add(d.PercentOff.Set && !oneFree, "%g %% off", float64(d.PercentOff.Value)/100)
 		add(oneFree, "the cheapest item is free")
 		if d.Buy != nil {
-			add(true, "in an order of %d or more, once an order", d.Buy.Quantity.Value)
+			add(d.Buy.Repeat.Or(1) == 1, "in an order of %d or more, once an order", d.Buy.Quantity.Value)
+			add(d.Buy.Repeat.Or(1) > 1, "one in every %d", d.Buy.Quantity.Value)
 		}
 		add(d.UnitType == promo.ShippingUnit, "free shipping")
 		add(d.UnitType != promo.ShippingUnit && d.UnitOff.Set, "%d free of the product %q", d.UnitOff.Value, d.UnitType)
@@ -193,10 +244,9 @@ func worthWords(row *wire.ImportRow) string {
 	add(r.Quantity.Null && v.Discount != nil, "no limit in all")
 	add(r.PerCustomer.Set, "%d for each customer", r.PerCustomer.Value)
 	add(row.Least != "", "for orders from %s", row.Least)
-	if c := v.Conditions; c != nil {
-		add(c.WithProducts != nil, "with %s", strings.Join(c.WithProducts, " or "))
-		add(c.WithoutProducts != nil, "without %s", strings.Join(c.WithoutProducts, " and "))
-	}
+	add(row.Except != nil, "not for %s", strings.Join(row.Except, " and "))
+	add(row.With != nil, "in an order with %s", strings.Join(row.With, " or "))
+	add(row.Without != nil, "in an order without %s", strings.Join(row.Without, " and "))
 	add(row.FirstOrder, "for a first order")
 	add(row.Most != "", "at most %s", row.Most)
 	add(row.FirstDay != "", "first day %s", row.FirstDay)
@@ -204,19 +254,37 @@ func worthWords(row *wire.ImportRow) string {
 	return cmp.Or(strings.Join(said, ", "), "a code")
 }
 
+// sayRows lists the rows to look at. Of those that were shown before it repeats none that is as it was.
+func (a *app) sayRows(rows []wire.ImportRow, shown map[string]bool) {
+	title := "\nRows to look at. Scrip does not read remarks:"
+	if len(shown) > 0 {
+		title = "\nRows that have changed. rows lists all again:"
+	}
+	for i := range rows {
+		if text := oneLine(rowWords(&rows[i])); !shown[text] {
+			if title != "" {
+				a.say("%s", title)
+			}
+			a.say("  %s", text)
+			title = ""
+		}
+	}
+	clear(shown)
+	for i := range rows {
+		shown[oneLine(rowWords(&rows[i]))] = true
+	}
+}
+
 // sayReview lists the rows that somebody may want to correct, and says how.
 func (a *app) sayReview(rows []wire.ImportRow) {
 	if len(rows) == 0 || a.json {
 		return
 	}
-	a.say("\nRows to look at. Scrip does not read remarks:")
-	for i := range rows {
-		a.say("  %s", oneLine(rowWords(&rows[i])))
-	}
+	a.sayRows(rows, map[string]bool{})
 	code := cmp.Or(rows[max(0, slices.IndexFunc(rows, func(row wire.ImportRow) bool { return row.As != nil && row.As.Discount != nil }))].Code, "CODE")
 	a.say("To correct a row without changing the file, add flags like --fix %s or --fix %s.", quoted(code+":minimum_order_amount=20.00"), quoted(wire.FixOfLine(rows[0].Line)+wire.FixOff))
 	var known []string
-	for _, one := range corrections {
+	for _, one := range slices.Concat(corrections, correctionWays[forProducts], correctionWays[forOneFree]) {
 		if one.asks != "" && one.says != "" {
 			one.says += "=…"
 		}

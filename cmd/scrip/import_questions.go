@@ -39,6 +39,7 @@ func (a *app) interview(try trial, answers string, codes *importCmd) (string, er
 		return answers, nil
 	}
 	sound := -1 // how many of the corrections a dry run has taken, once more were typed
+	shown := map[string]bool{}
 	for typed, asked := partsOf(answers), answers != "" || codes != nil && len(codes.Fix)+len(codes.Drop)+len(codes.Skip) > 0; ; typed, asked = nil, true {
 		r, err := try(answers)
 		if err != nil {
@@ -65,7 +66,7 @@ func (a *app) interview(try trial, answers string, codes *importCmd) (string, er
 			if codes != nil {
 				sound = len(codes.Fix)
 			}
-			if again, err := a.agreesTo(r, codes); !again || err != nil {
+			if again, err := a.agreesTo(r, codes, shown); !again || err != nil {
 				return settledAnswers(r), err
 			}
 			continue
@@ -94,8 +95,8 @@ func isWorthALook(r *wire.ImportReport) bool {
 }
 
 // agreesTo shows what the answers make of a list, and asks a last time where there is something to read. again says that
-// somebody has changed the command instead.
-func (a *app) agreesTo(r *wire.ImportReport, codes *importCmd) (again bool, err error) {
+// somebody has changed the command instead. shown has the rows as they were listed last.
+func (a *app) agreesTo(r *wire.ImportReport, codes *importCmd, shown map[string]bool) (again bool, err error) {
 	reasons := slices.Clone(r.Refused)
 	for _, no := range r.Rejects {
 		reasons = append(reasons, no.Details)
@@ -112,6 +113,9 @@ func (a *app) agreesTo(r *wire.ImportReport, codes *importCmd) (again bool, err 
 	}
 	if at := slices.IndexFunc(r.Columns, func(c wire.ImportColumn) bool { return c.Field == "expiration_date" && c.Form != "" }); at >= 0 {
 		a.say("%s", oneLine(r.Columns[at].Name+": "+r.Columns[at].Form))
+		if strings.HasSuffix(r.Columns[at].Form, " in UTC") {
+			a.say("If your shop's clocks show another time, say no, and set the time zone first: in the settings of the console, or by PUT /v1/project")
+		}
 	}
 	for _, no := range r.Rejects {
 		if no.Reason == wire.KeyDuplicateFound {
@@ -126,11 +130,8 @@ func (a *app) agreesTo(r *wire.ImportReport, codes *importCmd) (again bool, err 
 	}
 	if len(r.Review) > 0 {
 		ways = "yes, no, fix for these rows one by one, or fix CODE or fix line 7 for any row"
-		a.say("\nRows to look at. Scrip does not read remarks:")
 	}
-	for i := range r.Review {
-		a.say("  %s", oneLine(rowWords(&r.Review[i])))
-	}
+	a.sayRows(r.Review, shown)
 	for {
 		var fixes []string
 		switch line, ok := a.prompt(fmt.Sprintf("Import %d of %d rows? (%s): ", r.Rows-r.Rejected, r.Rows, ways)); {
@@ -138,6 +139,9 @@ func (a *app) agreesTo(r *wire.ImportReport, codes *importCmd) (again bool, err 
 			return false, errNotAgreed
 		case line == "yes", line == "y":
 			return false, nil
+		case line == "rows":
+			a.sayRows(r.Review, map[string]bool{})
+			continue
 		case codes != nil && len(r.Review) > 0 && (line == "fix" || line == "f"):
 			fixes, err = a.correct(r.Review)
 		case codes != nil && strings.HasPrefix(line, "fix "):

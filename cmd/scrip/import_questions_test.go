@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -91,6 +92,21 @@ func TestATerminalGoesThroughRows(t *testing.T) {
 	got := run(&app{ctx: t.Context(), out: &out, err: &said, answers: typed}, server.connected(t, "import", write(t, "codes.csv", "Code\nFIVER\n")))
 	if got != 0 || server.requests[len(server.requests)-2].line != "POST /v1/vouchers/importCSV?"+fixes {
 		t.Errorf("exit %d\n%s", got, &said)
+	}
+}
+
+// Without this a correction that stands for several reaches the import as none of them, or all rows are listed after each.
+func TestATerminalAsksWhichCorrectionIsMeant(t *testing.T) {
+	const rows = `{"rows_count":2,"review":[{"line":2,"code":"TEN","remark":"no wine","as":{}%s},{"line":3,"code":"OTHER","remark":"flyer","as":{}}]}`
+	const fix = "fix=ten%3Aexcept%3DWine"
+	server := newFake(t, map[string]reply{
+		"POST /v1/vouchers/importCSV?dry=true":        {200, fmt.Sprintf(rows, "")},
+		"POST /v1/vouchers/importCSV?dry=true&" + fix: {200, fmt.Sprintf(rows, `,"except":["Wine"]`)},
+	})
+	var out, said bytes.Buffer
+	run(&app{ctx: t.Context(), out: &out, err: &said, answers: strings.NewReader("fix TEN\nn\n!\nz\nc\nWine\nno\n")}, server.connected(t, "import", write(t, "codes.csv", "Code\nTEN\n")))
+	if !strings.Contains(said.String(), "not for Wine") || strings.Count(said.String(), "OTHER") != 1 {
+		t.Error(&said)
 	}
 }
 

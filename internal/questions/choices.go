@@ -167,7 +167,7 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 			q.add(wire.MeansFilled).works = &c.filled
 		}
 		if !kind.cards && !l.hasCodes(c) {
-			l.addFields(q, "applicable_to")
+			l.addFields(q, "applicable_to", "collections")
 		}
 	}
 	if !named {
@@ -182,7 +182,7 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 // meanings are all that a column can be given, whatever the rule takes it for. The last ones may find no letter.
 var meanings = []string{"redemption_quantity", "redeemed_quantity", wire.MeansPercent, wire.MeansAmount, "value", "gift_balance", "gift_amount", "minimum_order_amount",
 	"once_per_customer", "start_date", "expiration_date", "voucher_type", "status", "uses_left", "redemption_per_customer", "single_use", "redeemed_amount",
-	"discount_amount_limit", "first_order", "holder_source_id", "validity_day_of_week", "loyalty_balance", "applicable_to", "validity_hours", "maximum_order_amount"}
+	"discount_amount_limit", "first_order", "holder_source_id", "validity_day_of_week", "applicable_to", "collections", "loyalty_balance", "validity_hours", "maximum_order_amount"}
 
 func (q *question) addMore() {
 	for _, means := range meanings {
@@ -204,7 +204,10 @@ func (l *Codes) aboutState(q *question, kind gives) {
 			l.addFields(q, "single_use", "once_per_customer", "first_order")
 		}
 	default:
-		l.addFields(q, "applicable_to")
+		l.addFields(q, "applicable_to", "collections")
+	}
+	if c.says(vocabulary.KindWords) && len(c.values) > 1 && !l.campaign && !l.has(" type ") {
+		l.addFields(q, "voucher_type")
 	}
 }
 

@@ -39,6 +39,7 @@ func isNumber(v *value) bool   { return wire.FormOf(v.text).Number }
 func isFraction(v *value) bool { return wire.FormOf(v.text).Fraction }
 func isPercent(v *value) bool  { return wire.FormOf(v.text).Percent }
 func isWeekdays(v *value) bool { return wire.FormOf(v.text).Weekdays }
+func isEnd(v *value) bool      { return wire.FormOf(v.text).End }
 func isDigits(v *value) bool   { return strings.Trim(v.key, spelling.Digits) == "" }
 
 func isYesOrNo(v *value) bool {

@@ -267,11 +267,12 @@ func (l *Codes) weighDays(c *column) weight {
 // comes reports a column with a day in the future.
 func (l *Codes) comes(c *column) bool { return c.any(l.isAhead) }
 
-func (l *Codes) isAhead(v *value) bool { return wire.FormOf(v.text).Day > l.now }
+func (l *Codes) isAhead(v *value) bool { return wire.FormOf(v.text).Day > l.now || isEnd(v) }
 
 // hasDays reports a column of days. Among those of the future people write much else: never, 12 months.
 func (l *Codes) hasDays(c *column) bool {
-	return c.most(isDay) || c.any(func(v *value) bool { return l.isAhead(v) && !isNumber(v) }) && 3*c.count(isDay) >= len(c.values)
+	return c.most(isDay) || c.any(func(v *value) bool { return l.isAhead(v) && !isNumber(v) }) && 3*(c.count(isDay)+c.count(isEnd)) >= len(c.values) ||
+		2*c.count(isEnd) > len(c.values)
 }
 
 // weighPeople lets those be whom a card was sent to: whoever has a card can spend it.

@@ -39,6 +39,7 @@ var fields = map[string]string{
 	"single_use": "yes means that a code can be used once", "once_per_customer": "yes means once for each customer", "first_order": "yes means for a customer's first order",
 	"minimum_order_amount": "the least that an order must cost", "maximum_order_amount": "the most that an order may cost", "discount_amount_limit": "the most that a code takes off",
 	"applicable_to": "the products that a code is for, by the ids that orders have",
+	"collections":   "the category or collection of products that a code is for",
 	wire.MeansOnce:  "once", wire.MeansUnlimited: "without a limit, as an export means it",
 	"voucher_type": "it says which codes are gift cards, and which are discounts",
 	"status":       "whether a code works, in words like active, used or expired",

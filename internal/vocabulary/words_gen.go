@@ -259,7 +259,7 @@ const EndedStates = " inactive disabled deactivated draft pending private paused
 const MovedStates = " transferred merged replaced reissued "
 
 // AllCells: A code is for everybody, or for every order.
-const AllCells = " all any every everyone everybody everything allcustomers anycustomer everycustomer allusers allproducts anyproduct allitems allorders anyorder entireorder wholeorder entirestore storewide sitewide allcountries worldwide allcategories allbrands alle alles jeder allekunden alleprodukte alleartikel alleländer tous toutes touslesclients touslesproduits todos todas todoslosclientes todoslosproductos tutti tutte tuttiiclienti tuttiiprodotti alleklanten alleproducten wszyscy wszystkie "
+const AllCells = " all any anyone anybody anything every everyone everybody everything allcustomers anycustomer everycustomer allusers allproducts anyproduct allitems allorders anyorder entireorder wholeorder entirestore storewide sitewide allcountries worldwide allcategories allbrands alle alles jeder allekunden alleprodukte alleartikel alleländer tous toutes touslesclients touslesproduits todos todas todoslosclientes todoslosproductos tutti tutte tuttiiclienti tuttiiprodotti alleklanten alleproducten wszyscy wszystkie "
 
 // WithoutWords: In the name of a column they say that it has what a code is not for.
 const WithoutWords = " not without ohne sans sin senza "
@@ -337,7 +337,49 @@ const FreeWords = " free gratis kostenlos gratuit gratuite offert offerte omaggi
 const MostWords = " max maximum up to capped at höchstens maximal bis zu máx máximo hasta massimo "
 
 // LeastWords: They stand before the least that an order must cost: over £60.
-const LeastWords = " over from min minimum ab mindestens dès desde mín mínimo da minimo vanaf "
+const LeastWords = " over from min minimum above least spend spending ab mindestens mind mbw mindestbestellwert dès desde mín mínimo da minimo vanaf minimaal boven od "
+
+// BesideLeastWords: They stand beside it: £5 off when you spend £25 or more.
+const BesideLeastWords = " a on of when if you order orders purchase purchases or more einkauf einkaufswert bestellwert bei dachat dachats en compras pedidos spesa bij besteding aankoop "
+
+// HalfCells: In place of 50%.
+const HalfCells = " halfprice halfoff 12price halberpreis moitiéprix mitaddeprecio metàprezzo halveprijs półceny "
+
+// BeforeLimitWords: They stand before a limit of uses: first 50.
+const BeforeLimitWords = " first the max maximum up to only die erste ersten maximal höchstens nur les los primeros máx máximo primi massimo de eerste maximaal "
+
+// BehindLimitWords: And these behind it: first 50 customers.
+const BehindLimitWords = " customers people orders only max total kunden bestellungen insgesamt clients premiers clientes clienti klanten "
+
+// ButWords: They stand before what a discount is not for: everything but wine.
+const ButWords = " but except excl excluding excludes außer ohne nicht ausgenommen sauf hors excepto salvo tranne esclusi escluso behalve niet oprócz " + WithoutWords
+
+// BesideTargetWords: They stand before or behind what a discount is for: on shoes only.
+const BesideTargetWords = " only on for nur auf für uniquement sur solo sólo alleen op "
+
+// IssuedNames: The column with the day from which an end like 12 months counts, where a code has no first day.
+const IssuedNames = " issued issuedat issuedon issuedate dateissued dateofissue sold soldat soldon datesold saledate purchased purchasedon purchasedate bought boughton given givenon dategiven created createdon createdat datecreated date ausstellungsdatum ausgestellt ausgestelltam verkauftam verkaufsdatum kaufdatum ausgabedatum datum datedachat datedémission émisle vendule fechadecompra fechadeemisión fechaemisión fecha datadiacquisto dataemissione datadiemissione data aankoopdatum uitgegeven uitgegevenop uitgiftedatum verkochtop datazakupu datawydania datawystawienia " + LoadedNames
+
+// DayUnits: How long a code lasts: 90 days.
+const DayUnits = " day days tag tage jour jours día días giorno giorni dag dagen dni "
+
+// WeekUnits: The same: 2 weeks.
+const WeekUnits = " week weeks wks woche wochen semaine semaines semana semanas settimana settimane weken tygodnie tygodni "
+
+// MonthUnits: The same: 6 months.
+const MonthUnits = " month months mths mth monat monate mois mes meses mese mesi maand maanden mnd miesiąc miesiące miesięcy "
+
+// YearUnits: The same: 1 year.
+const YearUnits = " year years yr yrs jahr jahre an ans año años anno anni jaar rok lata lat "
+
+// BesideLastingWords: They stand beside it: valid for 12 months from purchase.
+const BesideLastingWords = " valid for from after of the date issue purchase sale gültig ab nach kauf ausstellung kaufdatum valable après achat válido desde la compra valido dallacquisto geldig na aankoop uitgifte "
+
+// EndOfWords: They stand before an end: valid until the end of March 2027.
+const EndOfWords = " valid the end of expires gültig zum ende einschl jusquau fin hasta el de fino fine geldig eind einde " + ThroughWords
+
+// KindWords: A column with one of them may say which codes are cards.
+const KindWords = " type kind typ art tipo soort rodzaj "
 
 // ShippingWords: A cell with one of them may say free shipping, which is then asked.
 const ShippingWords = " shipping postage delivery versand versandkostenfrei gratisversand portofrei livraison envío spedizione verzending dostawa frete portes "
@@ -379,7 +421,7 @@ const ThroughWords = " through thru till à a tm " + UntilWords
 const BesideDayWords = " only on and or day days valid nur am und oder le les du et ou seulement uniquement jours solo los el de y o días il dal e alleen op en van tylko w i od "
 
 // UntilWords: They stand between a first and a last day.
-const UntilWords = " to until bis au al tot do "
+const UntilWords = " to until bis au al tot tm do "
 
 // YearFirstBegins: Under a name with a word that begins so, 27.01.31 has the year first. Write them without accents.
 const YearFirstBegins = " lejar erveny kezdet kezdo felhaszn bevalt "

@@ -98,8 +98,7 @@ func (e *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 		return nil, nil, studyError(&c, err)
 	}
 	e.stopAtQuestions(&c, studied.Report)
-	e.refuseMissingCollections(&c, studied)
-	i := &fileImport{req: req, found: found, put: put, Studied: studied, size: size}
+	i := &fileImport{req: req, found: found, put: put, Studied: studied, size: size, collections: e.planCollections(&c, studied)}
 	if err := e.roomForFile(ctx, &c, i); err != nil {
 		e.Jobs.Runner.Discard(name)
 		return nil, nil, core.AsWire(&c, err)
@@ -121,7 +120,8 @@ type fileImport struct {
 	put   *catalog.PutJob
 	size  int64
 	*jobs.Studied
-	plan *campaignPlan
+	plan        *campaignPlan
+	collections []offers.ProductCategory // that are made with it
 }
 
 func studyError(c *core.Call, err error) error {
@@ -211,6 +211,9 @@ func (e *Bulk) fillJob(ctx context.Context, c *core.Call, i *fileImport) (refusa
 	i.put.Campaigns, i.Params.Refused = nil, ""
 	switch text := strings.Join(i.Report.Refused, ". ") + ". Nothing was imported"; {
 	case len(i.Report.Refused) == 0:
+		if err := e.makeCollections(ctx, c, i.collections); err != nil {
+			return nil, err
+		}
 		if err := e.makeRules(ctx, c, i.plan); err != nil {
 			return nil, err
 		}

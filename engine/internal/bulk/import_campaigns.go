@@ -144,11 +144,11 @@ func (e *Bulk) sayRules(c *core.Call, f *jobs.CampaignFound, said *campaignCopy)
 	if f.Conditions.Empty() {
 		return nil
 	}
-	rules, err := f.Conditions.Rules()
+	rule, err := ruleOf(f.Conditions, offers.ProjectOf(c, v))
 	if err != nil {
 		return err
 	}
-	said.Rules = append(said.Rules, wire.ValidationRuleCreate{Name: conditionWords(f.Conditions, offers.ProjectOf(c, v)), Rules: rules})
+	said.Rules = append(said.Rules, *rule)
 	return nil
 }
 
@@ -206,7 +206,7 @@ func definitionOf(req *wire.ValidationRuleCreate) *offers.RuleDefinition {
 
 // sameRule returns the id of a validation rule that says the same, and makes one where there is none.
 func (e *Bulk) sameRule(ctx context.Context, c *core.Call, req *wire.ValidationRuleCreate) (id string, err error) {
-	text, err := offers.EncodeRule(c, definitionOf(req))
+	text, err := e.offers.DefineRule(ctx, c, req)
 	if err != nil {
 		return "", err
 	}

@@ -127,10 +127,10 @@ func TestCorrectionsSayWhatAFileDoesNot(t *testing.T) {
 	f(nil, "line 2:applicable_to=hat-1", `"refused":[]`, `"source_id":"hat-1"`, `!"doubt"`)
 	f(class, "HATS50:applicable_to=hat-1", `"refused":[]`, `"codes_count":1`, `"source_id":"hat-1"`)
 	f(class, "HATS50:expiration_date=2099-01-31", `"refused":[]`, `"codes_count":0`)
-	f(nil, "HATS50:collections=Hats", `names the collection \"Hats\", which is not there`)
+	f(nil, "HATS50:collections=Hats", `the collection Hats is made with the import, and has no product yet`)
 	_, err := w.Offers.CreateProductCollection(w.Context(), w.Call, &wire.ProductCollectionCreate{Name: "Hats", Type: "STATIC"})
 	w.OK(err)
-	f(nil, "HATS50:collections=Hats", `"refused":[]`, `"id":"Hats"`)
+	f(nil, "HATS50:collections=Hats", `"refused":[]`, `"id":"Hats"`, `!is made with the import`)
 
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"HATS50:applicable_to=hat-1"}}}, file)
 	w.hasAll(w.Voucher("HATS50"), `"source_id":"hat-1"`)

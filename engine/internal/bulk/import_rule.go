@@ -3,13 +3,13 @@ package bulk
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
-	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -44,32 +44,29 @@ func (e *Bulk) checkRowRule(c *core.Call, row *wire.VoucherImport) error {
 	return err
 }
 
-// refuseMissingCollections refuses a file whose corrections name a collection that is not there: its codes would take nothing off.
-func (e *Bulk) refuseMissingCollections(c *core.Call, found *jobs.Studied) {
-	for _, name := range found.Collections {
-		if _, there := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentCollection, name); !there {
-			found.Report.Refused = append(found.Report.Refused, fmt.Sprintf("the correction names the collection %q, which is not there: make it first, or write its name as it stands in Scrip", name))
-		}
-	}
-}
-
 // conditionsRule returns a row of an import with the validation rule that its conditions ask for.
 // Rows with the same conditions share a rule, and so does a later import.
 func (j *jobRunner) conditionsRule(ctx context.Context, c *core.Call, p *catalog.Project, row *wire.VoucherImport) (*wire.VoucherImport, error) {
 	if row.Conditions.Empty() {
 		return row, nil
 	}
-	rules, err := row.Conditions.Rules()
+	rule, err := ruleOf(row.Conditions, p)
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
 	own := *row
-	id, err := j.e.sameRule(ctx, c, &wire.ValidationRuleCreate{Name: conditionWords(row.Conditions, p), Rules: rules})
+	id, err := j.e.sameRule(ctx, c, rule)
 	if err != nil {
 		return nil, err
 	}
 	own.ValidationRules = []string{id}
 	return &own, nil
+}
+
+// ruleOf is the validation rule that says some conditions.
+func ruleOf(c *wire.Conditions, p *catalog.Project) (*wire.ValidationRuleCreate, error) {
+	rules, err := c.Rules()
+	return &wire.ValidationRuleCreate{Name: conditionWords(c, p), Rules: rules, ApplicableTo: c.ApplicableTo()}, err
 }
 
 // noteConditions says what the first codes of a dry run want of an order: it stands in the rule that
@@ -99,6 +96,9 @@ func conditionWords(c *wire.Conditions, p *catalog.Project) string {
 	}
 	if len(c.WithoutProducts) > 0 {
 		add("without %s", strings.Join(c.WithoutProducts, " and "))
+	}
+	if except := slices.Concat(c.ExceptProducts, c.ExceptCollections); len(except) > 0 {
+		add("except %s", strings.Join(except, " and "))
 	}
 	if len(c.Emails) > 0 {
 		add("for %s", strings.Join(c.Emails, " and "))

@@ -63,11 +63,7 @@ func (e *Offers) CreateValidationRule(ctx context.Context, c core.Call, req *wir
 	if err := core.StillAllowed(&c, e.core.Catalog.View()); err != nil {
 		return nil, err
 	}
-	rules, err := e.joinRules(ctx, &c, req.Rules, req.ApplicableTo)
-	if err != nil {
-		return nil, err
-	}
-	text, err := EncodeRule(&c, &RuleDefinition{Rules: rules, Error: req.Error, ContextType: req.ContextType, Type: typeKept(req.Type)})
+	text, err := e.DefineRule(ctx, &c, req)
 	if err != nil {
 		return nil, err
 	}
@@ -76,6 +72,15 @@ func (e *Offers) CreateValidationRule(ctx context.Context, c core.Call, req *wir
 		return nil, err
 	}
 	return e.showRule(reply.Ordinal), nil
+}
+
+// DefineRule returns what the catalog would keep of a new rule.
+func (e *Offers) DefineRule(ctx context.Context, c *core.Call, req *wire.ValidationRuleCreate) ([]byte, error) {
+	rules, err := e.joinRules(ctx, c, req.Rules, req.ApplicableTo)
+	if err != nil {
+		return nil, err
+	}
+	return EncodeRule(c, &RuleDefinition{Rules: rules, Error: req.Error, ContextType: req.ContextType, Type: typeKept(req.Type)})
 }
 
 // findRule reads a validation rule, linearizably.

@@ -72,7 +72,7 @@ export function answersWith(report: Report, q: components['schemas']['ImportQues
 function topicOf(what: string) {
   const [name = ''] = what.split('=')
   if (['on', 'off'].includes(name)) return 'on'
-  return ['free_shipping', 'free_item', 'one_free_of'].includes(name) ? 'value' : name
+  return ['free_shipping', 'free_item', 'one_free_of', 'one_free_in_every'].includes(name) ? 'value' : name
 }
 
 /** The corrections with one more for some rows, each of which ends with its colon, and without those that it replaces. */

@@ -15,6 +15,8 @@ type Row = components['schemas']['ImportRow']
 
 /** Corrections that say all by their name. The others take a cell. */
 const isWhole = (what: string) => ['off', 'on', 'skip', 'free_shipping'].includes(what) || what.includes('=')
+/** Corrections whose cell is written as that of another. */
+const formOf: Record<string, string> = { start_date: 'day', expiration_date: 'day', except: 'applicable_to', except_collections: 'collections', one_free_in_every: 'one_free_of' }
 const ofLine = (row: Row) => `line ${row.line}:`
 const reasonOf = (row: Row) => lineOf(row.rejected).rest
 
@@ -86,7 +88,7 @@ function Becomes({ row }: { row: Row }) {
   const terms = [
     v.discount?.unit_type !== shippingUnit && v.discount?.unit_type, ...only.map((some) => some && w.only(some.join(', '))),
     v.discount && (quantity === null ? w.noLimit : w.usesLeft(quantity - used)), each && w.each(each), row.least && w.least(written(row.least)), row.first_order && w.fixes['first_order=yes'],
-    v.discount?.buy && w.onceAnOrder,
+    v.discount?.buy && (v.discount.buy.repeat ?? 1) === 1 && w.onceAnOrder, ...(['except', 'with', 'without'] as const).map((how) => row[how] && w[how](row[how].join(', '))),
     v.start_date && w.from(f.day(v.start_date)), v.expiration_date && w.until(f.lastDay(v.expiration_date)),
   ]
   return <div>{gives(v as Parameters<typeof gives>[0])} {v.active === false && <span className="state warn">{w.off}</span>}<span className="sub">{terms.filter(Boolean).join(' · ')}</span></div>
@@ -107,7 +109,7 @@ function Correct({ report, first, focused, others, take }: { report: Report; fir
     <form className="correct" onSubmit={(e) => { e.preventDefault(); take(isWhole(what) ? what : `${what === 'other' ? column.replace(/[:=]/g, ' ') : what}=${cell}`, all) }}>
       <NativeSelect ref={how} label={w.how} value={what} onChange={(e) => { setWhat(e.currentTarget.value); setCell('') }} data={Object.entries(w.fixes).map(([value, label]) => ({ value, label }))} />
       {what === 'other' && <NativeSelect label={w.column} value={column} onChange={(e) => setColumn(e.currentTarget.value)} data={[...new Set(report.columns.map((c) => c.name))]} />}
-      {!isWhole(what) && <TextInput label={w.cell} description={w.forms[what.endsWith('_date') ? 'day' : what] ?? w.forms['money']} value={cell} onChange={(e) => setCell(e.currentTarget.value)} />}
+      {!isWhole(what) && <TextInput label={w.cell} description={w.forms[formOf[what] ?? what] ?? w.forms['money']} value={cell} onChange={(e) => setCell(e.currentTarget.value)} />}
       {others > 0 && <Checkbox mb={8} label={w.alike(others)} checked={all} onChange={(e) => setAll(e.currentTarget.checked)} />}
       <Button type="submit" variant="default">{w.apply}</Button>
     </form>

@@ -1,0 +1,52 @@
+package bulk
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// planCollections finds the collections that rows name and the project lacks, and says in the report what they will have.
+func (e *Bulk) planCollections(c *core.Call, found *jobs.Studied) []offers.ProductCategory {
+	r := found.Report
+	if len(found.Collections) > wire.CollectionsNamedMax {
+		r.Refused = append(r.Refused, fmt.Sprintf("the rows name more than %d collections: is that column one of products?", wire.CollectionsNamedMax))
+		return nil
+	}
+	missing := slices.DeleteFunc(slices.Clone(found.Collections), func(name string) bool {
+		_, there := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentCollection, name)
+		return there
+	})
+	if len(missing) == 0 {
+		return nil
+	}
+	plan := e.offers.ProductCategories(c.Caller.Project, missing)
+	for _, one := range plan {
+		note := fmt.Sprintf("the collection %s is made with the import. It has the products that say so under %s: %d so far", one.Name, strings.Join(one.Keys, ", "), one.Products)
+		if one.Products == 0 {
+			note = fmt.Sprintf("the collection %s is made with the import, and has no product yet. Import products with this name in a column category, "+
+				"or send it as category in the metadata of an order's lines", one.Name)
+		}
+		r.Notes = append(r.Notes, note)
+	}
+	return plan
+}
+
+// makeCollections makes them, but for those that somebody has made meanwhile.
+func (e *Bulk) makeCollections(ctx context.Context, c *core.Call, plan []offers.ProductCategory) error {
+	quiet := *c
+	quiet.Key = "" // the caller's is for the import
+	for i := range plan {
+		if _, err := e.offers.CreateProductCollection(ctx, quiet, &plan[i].ProductCollectionCreate); err != nil && !core.IsKey(err, wire.KeyDuplicateFound) {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,71 @@
+package offers
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// ProductCategory is a collection that could be made of the products whose metadata have its name.
+type ProductCategory struct {
+	wire.ProductCollectionCreate
+	Keys     []string // under which products have it
+	Products int
+}
+
+// categoryKeys are those under which products that come later have it, and lines of orders.
+var categoryKeys = [...]string{"category", "Category"}
+
+// categoryKeysMax leaves a filter room for its conditions.
+const categoryKeysMax = 16
+
+// ProductCategories looks through the products of a project for some names, whatever their case.
+func (e *Offers) ProductCategories(project uint32, names []string) []ProductCategory {
+	all := make([]ProductCategory, len(names))
+	spelt := make([]map[string][]string, len(names)) // by key
+	for i := range names {
+		spelt[i] = map[string][]string{}
+	}
+	e.core.Catalog.View().EachDocument(project, catalog.DocumentProduct, func(d *catalog.Document) {
+		g := e.readGoods(goods{Product: d})
+		var metadata map[string]any
+		if json.Unmarshal(g.metadata(), &metadata) != nil { // it has none
+			return
+		}
+		for i, name := range names {
+			has := false
+			for _, key := range slices.Sorted(maps.Keys(metadata)) {
+				if text, _ := metadata[key].(string); strings.EqualFold(text, name) && (spelt[i][key] != nil || len(spelt[i]) < categoryKeysMax) {
+					if has = true; !slices.Contains(spelt[i][key], text) {
+						spelt[i][key] = append(spelt[i][key], text)
+					}
+				}
+			}
+			if has {
+				all[i].Products++
+			}
+		}
+	})
+	for i, name := range names {
+		all[i].Keys = slices.Sorted(maps.Keys(spelt[i]))
+		all[i].ProductCollectionCreate = wire.ProductCollectionCreate{Name: name, Type: wire.CollectionAutoUpdate, Filter: categoryFilter(name, spelt[i])}
+	}
+	return all
+}
+
+func categoryFilter(name string, spelt map[string][]string) wire.Raw {
+	first := len(string([]rune(name)[:1]))
+	for _, key := range categoryKeys {
+		spelt[key] = append(spelt[key], name, strings.ToLower(name), strings.ToUpper(name), strings.ToUpper(name[:first])+strings.ToLower(name[first:]))
+	}
+	filter := map[string]any{"junction": "or"}
+	for key, texts := range spelt {
+		slices.Sort(texts)
+		filter[metadataField+key] = map[string]any{"conditions": map[string]any{"$in": slices.Compact(texts)}}
+	}
+	return wire.Raw(textOf(filter))
+}

@@ -1,0 +1,120 @@
+package wire
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/vocabulary"
+)
+
+// The products and collections that a discount is for, or is not for.
+
+// CollectionsNamedMax is how many collections the rows of a file may name. A shop has some dozen categories.
+const CollectionsNamedMax = 200
+
+const objectCollection = "products_collection"
+
+func exceptProducts(row *csvRow, cell string) *FieldError {
+	return csvList(func(r *csvRow) *[]string { return &r.conditions().ExceptProducts })(row, cell)
+}
+
+func exceptCollections(row *csvRow, cell string) *FieldError {
+	return csvList(func(r *csvRow) *[]string { return &r.conditions().ExceptCollections })(row, cell)
+}
+
+func csvProducts(row *csvRow, cell string) *FieldError {
+	return row.targets(cell, csvList(func(r *csvRow) *[]string { return &r.applicableTo }), exceptProducts)
+}
+
+func csvCollections(row *csvRow, cell string) *FieldError {
+	return row.targets(cell, csvList(func(r *csvRow) *[]string { return &r.collections }), exceptCollections)
+}
+
+// targets reads a list. In a column that somebody has named it is as people write it: all, shoes only, everything but wine.
+func (row *csvRow) targets(cell string, only, except func(*csvRow, string) *FieldError) *FieldError {
+	// By 5.00 off shoes, and by 20.00 at most, people mean the order. The column applicable_to of a program means each line.
+	row.offOnce = row.column.meant || row.column.fixed
+	if !row.column.meant || row.column.fixed {
+		return only(row, cell)
+	}
+	if limitsNothing(cell) || isPlaceholder(cell) {
+		return nil
+	}
+	row.inPhrase = true
+	said, set := strings.Fields(strings.NewReplacer("(", " ", ")", " ").Replace(cell)), only
+	but := slices.IndexFunc(said, func(word string) bool { return isName(vocabulary.ButWords, foldName(word)) })
+	if but >= 0 && but < len(said)-1 {
+		if before := strings.Join(said[:but], " "); before != "" && !limitsNothing(before) { // shoes except sale
+			if bad := only(row, withBars(said[:but])); bad != nil {
+				return bad
+			}
+		}
+		said, set = said[but+1:], except
+	}
+	return set(row, withBars(said))
+}
+
+// withBars puts a | where people put a comma, and leaves out words like only.
+func withBars(said []string) string {
+	beside := func(word string) bool { return len(said) > 1 && isName(vocabulary.BesideTargetWords, foldName(word)) }
+	for len(said) > 0 && beside(said[0]) {
+		said = said[1:]
+	}
+	for len(said) > 0 && beside(said[len(said)-1]) {
+		said = said[:len(said)-1]
+	}
+	return strings.NewReplacer(",", "|", ";", "|").Replace(strings.Join(said, " "))
+}
+
+// finishTargets says which products the discount of the row is for, and that nobody knows who used
+// the code where that is accepted.
+func (row *csvRow) finishTargets() *FieldError {
+	if used := &row.out.Redemption; used.RedeemedQuantity.Or(0) > 0 && used.RedeemedBy == nil && (row.byNobody || row.forEach || row.how.mayLose(usersColumn)) {
+		used.RedeemedBy = &Users{}
+	}
+	d := row.out.Discount
+	if c := row.out.Conditions; c != nil && c.ApplicableTo() != nil {
+		if d == nil && row.kindSoFar() != VoucherDiscount {
+			return fieldErr(KeyInvalidPayload, "except", "says what a discount is not for, and the row has none")
+		}
+		row.how.noteCollections(c.ExceptCollections)
+	}
+	if row.applicableTo == nil && row.collections == nil {
+		return nil
+	}
+	if d == nil || len(d.ApplicableTo) > 0 {
+		return fieldErr(KeyInvalidPayload, "applicable_to", "needs a discount_type and a value in the same row")
+	}
+	switch {
+	case d.Effect != "":
+	case d.Type == DiscountAmount && row.offOnce:
+		d.Effect = EffectItemsProportionally
+	default:
+		d.Effect = EffectApplyToItems
+	}
+	for _, id := range row.applicableTo {
+		d.ApplicableTo = append(d.ApplicableTo, DiscountTarget{SourceID: id})
+	}
+	for _, name := range row.collections {
+		d.ApplicableTo = append(d.ApplicableTo, DiscountTarget{Object: objectCollection, ID: name})
+	}
+	if d.Type == DiscountPercent && d.AmountLimit.Set && row.offOnce {
+		d.AggregatedAmountLimit, d.AmountLimit = d.AmountLimit, Opt[int64]{}
+	}
+	if d == row.given && d.Buy != nil { // two coffees for one, and not a coffee for a cake
+		d.Buy.Of = d.ApplicableTo
+	}
+	row.how.noteCollections(row.collections)
+	return nil
+}
+
+func (u *understanding) noteCollections(names []string) {
+	for _, name := range names {
+		if len(u.collections) <= CollectionsNamedMax && !slices.Contains(u.collections, name) {
+			u.collections = append(u.collections, strings.Clone(name))
+		}
+	}
+}
+
+// Collections are those that the rows name, after the last one. Of more than CollectionsNamedMax it has one.
+func (v *VoucherCSV) Collections() []string { return v.how.collections }

@@ -1,0 +1,71 @@
+package wire
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/vocabulary"
+)
+
+// A value that says its terms, too: 20% (max £15), £5 off when you spend £25. One word that is not known leaves the cell as it is.
+
+var termSigns = strings.NewReplacer("(", " ", ")", " ", ", ", " ", "%", "% ")
+
+// withoutTerms reads the terms of a value, and returns the value alone; any other cell as it is.
+func (row *csvRow) withoutTerms(cell string) string {
+	if row.how == nil || !strings.ContainsAny(cell, " (") {
+		return cell
+	}
+	if isName(vocabulary.HalfCells, foldName(cell)) {
+		return "50%"
+	}
+	said := strings.Fields(termSigns.Replace(cell))
+	at := slices.IndexFunc(said, isTermWord)
+	if at < 1 {
+		return cell
+	}
+	value := strings.Join(said[:at], " ")
+	gives, wrong := parseFigure(value)
+	terms, ok := row.termsOf(said[at:], cell, gives.percent)
+	if wrong != "" || !ok || len(terms) == 0 {
+		return cell
+	}
+	row.money, row.inPhrase = append(row.money, terms...), true
+	return value + " off"
+}
+
+func isTermWord(word string) bool {
+	return !strings.ContainsAny(word, digits) && isName(vocabulary.MostWords+vocabulary.LeastWords+vocabulary.BesideLeastWords+vocabulary.OffWords, foldName(word))
+}
+
+// termsOf reads words with an amount behind them, again and again.
+func (row *csvRow) termsOf(said []string, cell string, percent bool) (terms []csvMoney, ok bool) {
+	for {
+		begin := slices.IndexFunc(said, func(word string) bool { return !isTermWord(word) })
+		if begin < 0 {
+			return terms, true
+		}
+		end := len(said)
+		if next := slices.IndexFunc(said[begin:], isTermWord); next >= 0 {
+			end = begin + next
+		}
+		has := func(list string) bool {
+			return slices.ContainsFunc(said[:begin], func(word string) bool { return isName(list, foldName(word)) })
+		}
+		f, wrong := parseFigure(strings.TrimSuffix(strings.Join(said[begin:end], " "), "+"))
+		column := *row.column
+		column.unit, f.major = "", true
+		term := csvMoney{column: &column, cell: cell, figure: f}
+		switch {
+		case wrong != "" || f.percent || f.currency != "" && currenciesOf(f.currency) == "":
+			return nil, false
+		case has(vocabulary.LeastWords), f.currency != "" && has(" off ") && !has(vocabulary.MostWords):
+			column.name, term.at = "minimum_order_amount", func(r *csvRow) *Opt[int64] { return &r.conditions().MinimumAmount }
+		case percent && has(vocabulary.MostWords) && !has(vocabulary.BesideLeastWords): // on orders up to 100.00 is something else
+			column.name, term.at = "discount_amount_limit", func(r *csvRow) *Opt[int64] { return &r.amountLimit }
+		default:
+			return nil, false
+		}
+		terms, said = append(terms, term), said[end:]
+	}
+}
