@@ -10300,7 +10300,8 @@ components:
         most: {type: string, description: 'The most that the discount takes off.'}
         first_order: {type: boolean}
         with: {type: array, items: {type: string}, description: 'Products of which an order must have one.'}
-        without: {type: array, items: {type: string}, description: 'Products that an order must not have.'}
+        without: {type: array, items: {type: string}, description: 'Products and collections that an order must not have.'}
+        only: {type: array, items: {type: string}, description: 'Those that must have each item of an order.'}
         except: {type: array, items: {type: string}, description: 'Products and collections that the discount is not for.'}
         first_day: {type: string, description: 'In the time zone of its campaign or project: 2027-01-31.'}
         last_day: {type: string}
@@ -10318,6 +10319,7 @@ components:
         answer: {type: string, description: 'The one that was given, as the parameter answers takes it.'}
         stops: {type: boolean, description: 'While it is open, it stops an import in a project with questions_stop_imports.'}
         remembered: {type: boolean, description: 'It was given with an earlier list.'}
+        supposes: {type: string, description: 'The first amount of the list, where the sums of the answers suppose that it is on a gift card.'}
         rows: {type: integer, description: 'How many codes it concerns, where values has the first of them.'}
         more: {type: array, items: {$ref: '#/components/schemas/ImportChoice'}, description: 'The other meanings that the column can be given. One that is chosen stands in answers.'}
     ImportValue:
@@ -10337,7 +10339,7 @@ components:
       properties:
         id: {type: string, description: 'A letter.'}
         text: {type: string}
-        means: {type: string, description: 'note, nothing, pin, values, filled, empty, skip, percent_off, amount_off, card, discount, free_shipping, once, unlimited, ask, a unit of money, an order of dates, or the name of a column in the docs.'}
+        means: {type: string, description: 'note, nothing, pin, values, filled, empty, skip, addressed, percent_off, amount_off, card, discount, free_shipping, once, unlimited, ask, a unit of money, an order of dates, or the name of a column in the docs.'}
         column: {type: string, description: 'The column that it chooses.'}
         value: {type: string, description: 'The value that it chooses, or what the sample is by it.'}
         samples: {type: array, items: {type: string}}
@@ -10345,6 +10347,14 @@ components:
         rows: {type: integer, description: 'Those whose codes work by it.'}
         money: {type: string, description: 'What is left on their gift cards, where that is known.'}
         spendable: {type: array, items: {type: string}, description: 'What all gift cards of the list could pay by it and the answers so far; one sum for each unit while that of money is open. A dry run of a short list tells it, where the answers differ in that.'}
+        units: {type: array, items: {$ref: '#/components/schemas/ImportUnit'}, description: 'For each of two sums, the answer about the unit of money by which it holds.'}
+    ImportUnit:
+      description: 'ImportUnit is an answer to a question that another answer would bring.'
+      type: object
+      required: [answer, value]
+      properties:
+        answer: {type: string, description: 'As the parameter answers takes it.'}
+        value: {type: string, description: 'What the first amount is by it: 25.00 EUR.'}
     Given:
       description: 'Given is what a shop has taken off an order for one code, in minor units.'
       type: object

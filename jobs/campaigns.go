@@ -125,6 +125,11 @@ func (c *CampaignFound) add(row *wire.VoucherImport, buf []byte) []byte {
 		c.Conditions = nil
 	}
 
+	if c.Name == wire.ExclusiveCampaign { // the codes of later lists share nothing else with these
+		all.StartDate, all.ExpirationDate, all.Category, all.CategoryID, all.Schedule = 0, 0, "", "", wire.Schedule{}
+		all.Exclusive, all.Voucher.HolderOnly, all.Voucher.Redemption, c.Rules, c.Conditions = wire.Some(true), wire.Opt[bool]{}, wire.RedemptionLimit{}, nil, nil
+	}
+
 	one := wire.CampaignVoucher{Type: row.Type}
 	switch {
 	case row.Gift != nil:

@@ -35,16 +35,34 @@ func (r *Runner) foresee(ctx context.Context, name string, asked Asked, seen hea
 		return r.study(ctx, name, &q, seen)
 	}}
 	given := strings.FieldsFunc(asked.Reading.Answers, func(c rune) bool { return c == '-' })
+	supposes := ""
 	for _, all := range [...][]wire.ImportQuestion{report.Questions, report.Answered} {
 		for i := range all {
-			if q := &all[i]; makesCards(q) || len(found.spendable) > 0 && changesCards(q) {
-				if err := f.about(q, given); err != nil {
-					return err
-				}
+			q := &all[i]
+			if !makesCards(q) && (len(found.spendable) == 0 && supposes == "" || !changesCards(q)) {
+				continue
+			}
+			if err := f.about(q, given); err != nil {
+				return err
+			}
+			if len(q.Answers) > 0 && q.Answers[0].Spendable != nil {
+				q.Supposes = supposes
+			}
+			if card := onlyCard(q); card != nil && supposes == "" { // else the later questions would have no sums
+				given, supposes = append(given, q.ID+card.ID, card.Units[0].Answer), card.Units[0].Value
 			}
 		}
 	}
 	return nil
+}
+
+// onlyCard returns the one answer of an open question about worth by which a list has money on cards, if it leaves the unit open.
+func onlyCard(q *wire.ImportQuestion) *wire.ImportChoice {
+	cards := slices.DeleteFunc(slices.Clone(q.Answers), func(one wire.ImportChoice) bool { return one.Means != "gift_balance" })
+	if q.Kind != wire.QuestionWorth || q.Answer != "" || len(cards) != 1 || cards[0].Units == nil {
+		return nil
+	}
+	return &cards[0]
 }
 
 func makesCards(q *wire.ImportQuestion) bool {
@@ -63,11 +81,11 @@ func (f *foresight) about(q *wire.ImportQuestion, given []string) error {
 		return nil
 	}
 	others := slices.DeleteFunc(slices.Clone(given), func(one string) bool { return strings.HasPrefix(one, q.ID) })
-	sums, currency := make([][]string, len(q.Answers)), ""
+	sums, units, currency := make([][]string, len(q.Answers)), make([][]wire.ImportUnit, len(q.Answers)), ""
 	for i, one := range q.Answers {
 		var told bool
 		var err error
-		if sums[i], told, err = f.sums(append(slices.Clip(others), q.ID+one.ID)); !told || err != nil {
+		if sums[i], units[i], told, err = f.sums(append(slices.Clip(others), q.ID+one.ID)); !told || err != nil {
 			return err
 		}
 		if sums[i] != nil {
@@ -81,35 +99,38 @@ func (f *foresight) about(q *wire.ImportQuestion, given []string) error {
 	}
 	if slices.ContainsFunc(sums, func(one []string) bool { return !slices.Equal(one, sums[0]) }) {
 		for i := range sums {
-			q.Answers[i].Spendable = sums[i]
+			q.Answers[i].Spendable, q.Answers[i].Units = sums[i], units[i]
 		}
 	}
 	return nil
 }
 
 // sums returns what the cards can pay by some answers, for each unit of money while that is open; nil for no cards.
-func (f *foresight) sums(answers []string) (sums []string, told bool, err error) {
+func (f *foresight) sums(answers []string) (sums []string, units []wire.ImportUnit, told bool, err error) {
 	if f.left--; f.left < 0 {
-		return nil, false, nil
+		return nil, nil, false, nil
 	}
 	found, err := f.read(answers)
 	if err != nil || len(found.spendable) > 1 {
-		return nil, false, err
+		return nil, nil, false, err
 	}
 	open := found.Report.Questions
 	if slices.ContainsFunc(open, func(q wire.ImportQuestion) bool { return q.Kind == wire.QuestionDates }) {
-		return nil, false, nil
+		return nil, nil, false, nil
 	}
 	unit := slices.IndexFunc(open, func(q wire.ImportQuestion) bool { return q.Kind == wire.QuestionAmounts })
 	if unit < 0 || found.spendable == nil {
-		return found.spendable, true, nil
+		return found.spendable, nil, true, nil
 	}
 	for _, one := range open[unit].Answers {
-		more, told, err := f.sums(append(slices.Clip(answers), open[unit].ID+one.ID))
+		more, _, told, err := f.sums(append(slices.Clip(answers), open[unit].ID+one.ID))
 		if !told || err != nil {
-			return nil, false, err
+			return nil, nil, false, err
 		}
-		sums = append(sums, more...)
+		sums, units = append(sums, more...), append(units, wire.ImportUnit{Answer: open[unit].ID + one.ID, Value: one.Value})
 	}
-	return slices.Compact(sums), true, nil
+	if sums = slices.Compact(sums); len(sums) != len(units) {
+		units = nil
+	}
+	return sums, units, true, nil
 }

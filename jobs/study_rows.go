@@ -68,10 +68,11 @@ func writeTerms(row *wire.ImportRow, currency string) {
 	case v.Gift != nil:
 		row.Money = written(wire.Some(moneyLeft(v)), v.Gift.Currency)
 	case v.Discount != nil:
-		row.Money, row.Most = written(v.Discount.AmountOff, v.Discount.Currency), written(v.Discount.AmountLimit, v.Discount.Currency)
+		row.Money, row.Most = written(v.Discount.AmountOff, v.Discount.Currency), written(cmp.Or(v.Discount.AggregatedAmountLimit, v.Discount.AmountLimit), v.Discount.Currency)
 	}
 	if c := row.As.Conditions; c != nil {
-		row.With, row.Without, row.Except = c.WithProducts, c.WithoutProducts, slices.Concat(c.ExceptProducts, c.ExceptCollections)
+		row.With, row.Without = c.WithProducts, slices.Concat(c.WithoutProducts, c.WithoutCollections)
+		row.Only, row.Except = slices.Concat(c.OnlyProducts, c.OnlyCollections), slices.Concat(c.ExceptProducts, c.ExceptCollections)
 		if row.FirstOrder = c.FirstOrder; c.MinimumAmount.Or(0) > 0 {
 			row.Least = written(c.MinimumAmount, "")
 		}

@@ -29,6 +29,7 @@ type verdict struct {
 	strange  strange
 	rests    string   // as in csvRow
 	spent    csvAside // words beside a card's balance that say what was used
+	named    csvAside // words that may say whom a discount is for
 	leftOut  bool     // by an answer
 	no       string   // why the row is no code, if it is one at all and does not stand below the table
 }

@@ -111,7 +111,7 @@ func isZeroDate(text string) bool {
 // saysNoDate reports a word that stands for no date. No under "Expires" is one, too.
 func saysNoDate(text string) bool {
 	yes, said := spelling.YesNo(text)
-	return said && !yes || text == "∞" || isPlaceholder(text) || hasWord(vocabulary.NoEndCells, foldName(text))
+	return said && !yes || text == "∞" || isPlaceholder(text) || hasWord(vocabulary.NoEndCells+vocabulary.UnlimitedCells, foldName(text))
 }
 
 const noDay = "is no day of the calendar"

@@ -45,11 +45,12 @@ type fix struct {
 // fixes are those of a file.
 type fixes struct {
 	all   []*fix
+	wrong []string          // why others are not understood
 	byRow map[string][]*fix // by FixOfLine, or by the code in small letters
 	now   []*fix            // of the row that is being read
 }
 
-// readFixes returns why one of them cannot be understood.
+// readFixes refuses too many. Those that cannot be understood refuse the file after its last row, when all its questions are put.
 func (v *VoucherCSV) readFixes() (bad string) {
 	said := v.how.Fix
 	if len(said) > FixesMax || len(strings.Join(said, "")) > FixBytesMax {
@@ -62,11 +63,13 @@ func (v *VoucherCSV) readFixes() (bad string) {
 		f := &fix{text: text, at: -1, cell: strings.TrimSpace(cell), place: place}
 		switch {
 		case row == "", !sets && !slices.Contains([]string{FixOn, FixOff, FixSkip, FixShipping, FixUndo}, name):
-			return fmt.Sprintf("the correction %q is not understood: write CODE:column=value, CODE:off, CODE:on or CODE:skip", shown(text))
+			v.fixes.wrong = append(v.fixes.wrong, fmt.Sprintf("the correction %q is not understood: write CODE:column=value, CODE:off, CODE:on or CODE:skip", shown(text)))
+			continue
 		case !sets:
 			f.does = name
 		case !v.placeFix(f, name):
-			return fmt.Sprintf("the correction %q names no column of the file, and none that Scrip knows, such as minimum_order_amount", shown(text))
+			v.fixes.wrong = append(v.fixes.wrong, fmt.Sprintf("the correction %q names no column of the file, and none that Scrip knows, such as minimum_order_amount", shown(text)))
+			continue
 		}
 		if v.fixes.byRow == nil {
 			v.fixes.byRow = map[string][]*fix{}
@@ -230,6 +233,7 @@ func (v *VoucherCSV) Corrected() bool { return len(v.fixes.now) > 0 }
 
 // strayFixes refuses corrections that belong to no row, after the last one.
 func (v *VoucherCSV) strayFixes() (unclear []string) {
+	unclear = slices.Clone(v.fixes.wrong)
 	for _, f := range v.fixes.all {
 		if !f.met {
 			unclear = append(unclear, fmt.Sprintf("the correction %q names no row of the file: begin it with the code as it stands there, or with line and its number", shown(f.text)))

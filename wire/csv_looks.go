@@ -2,6 +2,7 @@ package wire
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -17,11 +18,20 @@ func (v *VoucherCSV) RestsOn() string { return v.says.rests }
 
 // Unread names a cell of the row that was read last which is a note, and may say that the code is worth less; "" for none.
 func (v *VoucherCSV) Unread(code *VoucherImport, cells []string) string {
+	if v.odd != "" && !v.Corrected() {
+		return v.odd
+	}
+	if at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return c.meant && c.name == "status" }); at >= 0 && code.Active.Or(true) && (at >= len(cells) || strings.TrimSpace(cells[at]) == "") {
+		return fmt.Sprintf("%s is empty, and the code works", v.columns[at].header)
+	}
 	if spent := v.says.spent; spent.column != nil {
 		return fmt.Sprintf("%s says %q, and the card keeps its balance", spent.column.header, shown(spent.cell))
 	}
 	if code.Discount == nil || code.HasHolder() {
 		return ""
+	}
+	if named := v.says.named; named.column != nil {
+		return fmt.Sprintf("%s says %q, and anybody can use the code", named.column.header, shown(named.cell))
 	}
 	for i, cell := range cells[:min(len(cells), len(v.columns))] {
 		if c := &v.columns[i]; c.set == nil && c.state == nil && (isAddress(cell) || c.meant && c.somebody && CellValue(cell) != "") {

@@ -14,7 +14,7 @@ func CellValue(cell string) string {
 	if cell = strings.TrimSpace(FromSheet(cell)); isPlaceholder(cell) || len(cell) > 1 && isZeroDate(cell) {
 		return ""
 	}
-	return strings.ToLower(cell)
+	return strings.ReplaceAll(strings.ToLower(cell), "’", "'")
 }
 
 // meaningOf returns what was said of a column; nil for nothing.
@@ -49,7 +49,10 @@ func meantColumn(header string, m *ColumnMeaning) csvColumn {
 	case "holder_source_id", "holder_email":
 		c.set = csvAnyHolder
 		return c
-	case "validity_day_of_week", "validity_hours", "collections":
+	case MeansAddressed:
+		c.set, c.somebody = csvAddressed, NamesSomebody(plain)
+		return c
+	case "validity_day_of_week", "validity_hours", "collections", "exclusive", "combinable":
 		c.set = offerSetterOf(m.Means)
 		return c
 	case MeansPercent:

@@ -175,6 +175,32 @@ func (v *VoucherCSV) isSum(cells []string, row *VoucherImport, refused bool) (su
 	return sum
 }
 
+// isHeading reports words without a digit, and nothing else, that cannot become a code: they are refused, or no campaign says what they
+// give. Who answers nothing learns of them as of any refused row.
+func (v *VoucherCSV) isHeading(cells []string, refused bool) bool {
+	if v.how == nil || !v.how.Answered() || !refused && v.how.Type != "" || v.alone || v.Corrected() || strings.ContainsAny(v.codeText, digits) || strings.TrimSpace(v.codeText) == "" {
+		return false
+	}
+	for i, cell := range cells {
+		if i != v.code && strings.TrimSpace(cell) != "" {
+			return false
+		}
+	}
+	return true
+}
+
+// oddity says what sets a code apart from those above it; "" for nothing. A sum that nobody knows as one would be a card.
+func (a *rowsAbove) oddity(amount int64, blank bool) string {
+	const cardsMin = 5
+	switch {
+	case a.summed >= cardsMin && amount > 0 && amount >= a.total-a.total/5:
+		return "it has about as much as all cards above together: leave it out if it is their sum"
+	case blank && !a.blanks && a.rows >= notedRowsMin:
+		return "its code has a blank, which a checkout must send, too"
+	}
+	return ""
+}
+
 // besideTable says why a row is no code but stands below the table: its sum, the number of its
 // rows, or a note. Otherwise it adds the row.
 func (v *VoucherCSV) besideTable(row *VoucherImport, bare bool) string {
@@ -191,6 +217,7 @@ func (v *VoucherCSV) besideTable(row *VoucherImport, bare bool) string {
 	sum, only := false, false
 	if !plain && (blank || !strings.ContainsAny(code, digits)) {
 		sum, only = saysSum(code, has)
+		only = only || sum && has && strings.Contains(code, ":") // TOTAL ISSUED: 30
 	}
 	below := bare && !above.bare && above.rows > 0 // all rows above have more than a code
 	same := has && (above.summed > 0 && amount == above.total || above.parts > 0 && amount == above.part)
@@ -207,6 +234,7 @@ func (v *VoucherCSV) besideTable(row *VoucherImport, bare bool) string {
 	case strings.EqualFold(code, v.columns[v.code].header):
 		return "repeats the header row"
 	}
+	v.odd = above.oddity(amount, blank)
 	above.add(row, bare)
 	above.blanks = above.blanks || blank
 	if has {

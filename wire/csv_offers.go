@@ -25,6 +25,10 @@ func offerSetterOf(name string) func(*csvRow, string) *FieldError {
 		return exceptProducts
 	case "except_collections":
 		return exceptCollections
+	case "exclusive":
+		return csvFlag(func(r *csvRow) *Opt[bool] { return &r.exclusive })
+	case "combinable":
+		return csvFlag(func(r *csvRow) *Opt[bool] { return &r.combinable })
 	case "free_item":
 		return csvFreeItem
 	case "one_free_of", "one_free_in_every":
@@ -77,6 +81,41 @@ func csvAnyHolder(row *csvRow, cell string) *FieldError {
 		return nil
 	}
 	return setterOf(name)(row, cell)
+}
+
+// csvAddressed is for a column in which people stand beside cards and beside discounts, by name or by address.
+func csvAddressed(row *csvRow, cell string) *FieldError {
+	if cell = strings.TrimSpace(cell); isAddress(cell) && !strings.Contains(cell, " ") {
+		row.addressed = cell
+	} else if !row.column.somebody {
+		row.metadata = append(row.metadata, csvMember{row.column.key, cell})
+	}
+	if row.addressed == "" && !limitsNothing(cell) && !isPlaceholder(cell) {
+		row.named = csvAside{row.column, strings.Clone(cell)}
+	}
+	return nil
+}
+
+// ExclusiveCampaign is the campaign that gets the codes of a list which go with no other discount: a code alone cannot say that.
+const ExclusiveCampaign = "Not with other discounts"
+
+// finishOffer says whose a discount is, and whether it goes with others. Cards pay beside all.
+func (row *csvRow) finishOffer() *FieldError {
+	if row.out.Discount == nil && row.kindSoFar() != VoucherDiscount {
+		row.named = csvAside{}
+		return nil
+	}
+	if row.addressed != "" && !row.out.HasHolder() {
+		row.out.Holder = &Person{Email: row.addressed}
+	}
+	switch {
+	case !row.exclusive.Or(!row.combinable.Or(true)):
+	case row.how.Type != "" || row.out.Campaign != "":
+		return fieldErr(KeyInvalidPayload, "", "goes with no other discount, which its campaign has to say for all of its codes: make that one exclusive, or import the code without it")
+	default:
+		row.out.Campaign = ExclusiveCampaign
+	}
+	return nil
 }
 
 // withoutMinus cuts what says of a number that it is taken off: -10%, € -8, 8,00-, minus 5, 10% off everything. minus reports a

@@ -72,6 +72,10 @@ func (row *csvRow) finishTargets() *FieldError {
 	if used := &row.out.Redemption; used.RedeemedQuantity.Or(0) > 0 && used.RedeemedBy == nil && (row.byNobody || row.forEach || row.how.mayLose(usersColumn)) {
 		used.RedeemedBy = &Users{}
 	}
+	if row.how != nil && (row.out.Gift != nil || row.kindSoFar() == VoucherGift) && (row.offOnce || row.applicableTo == nil) {
+		row.finishCardTargets()
+		return nil
+	}
 	d := row.out.Discount
 	if c := row.out.Conditions; c != nil && c.ApplicableTo() != nil {
 		if d == nil && row.kindSoFar() != VoucherDiscount {
@@ -106,6 +110,18 @@ func (row *csvRow) finishTargets() *FieldError {
 	}
 	row.how.noteCollections(row.collections)
 	return nil
+}
+
+// finishCardTargets lets a card pay only orders that have nothing else. It pays for an order as a whole, and gets its part of all that comes back.
+func (row *csvRow) finishCardTargets() {
+	if row.applicableTo == nil && row.collections == nil && row.out.Conditions == nil {
+		return
+	}
+	c := row.conditions()
+	c.OnlyProducts, c.OnlyCollections = row.applicableTo, row.collections
+	c.WithoutProducts, c.WithoutCollections = append(c.WithoutProducts, c.ExceptProducts...), c.ExceptCollections
+	c.ExceptProducts, c.ExceptCollections = nil, nil
+	row.how.noteCollections(slices.Concat(c.OnlyCollections, c.WithoutCollections))
 }
 
 func (u *understanding) noteCollections(names []string) {

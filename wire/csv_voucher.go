@@ -55,6 +55,7 @@ type VoucherCSV struct {
 	fixes                  fixes
 	strange                []strangeSeen
 	says                   verdict // of the row that was read last
+	odd                    string  // what sets it apart from the rows above, for Unread
 	freed                  bool    // the row that was read last is as Freed says
 }
 
@@ -84,60 +85,63 @@ type csvColumn struct {
 // csvRow is a row while its cells come in: the discount and the gift are put
 // together once all are known.
 type csvRow struct {
-	out          *VoucherImport
-	zone         *time.Location
-	how          *understanding
-	column       *csvColumn // of the cell that is being read
-	line         int
-	money        []csvMoney // in the order of the columns
-	off          bool       // its status says that it does not work
-	notYet       bool       // and that it will from its start on
-	usedUp       string     // the status that says that nothing is left
-	usedPart     string     // and one that says that something is
-	spent        string     // what was used of it, in a list of cards
-	spentIn      *csvColumn // of spent
-	usedAt       string     // the day on which the code was used
-	value        string
-	valued       *csvColumn // of value
-	settled      int64      // what value means
-	discount     *Discount  // whole
-	discountType string
-	dashed       bool   // its balance is a dash for 0, which a spreadsheet writes beside discounts, too
-	supposed     bool   // it is money off for its currency alone
-	inWords      bool   // discountType is told in words that no program writes
-	unit         string // the currency that stands beside them
-	applicableTo []string
-	collections  []string
-	offOnce      bool       // its money is off all of these together
-	given        *Discount  // a thing that it gives, by an answer or a correction
-	balances     bool       // it has a minus, in a file with a column for what cards have left
-	negative     string     // value with its minus
-	zero         *csvColumn // whose limit is 0
-	amountLimit  Opt[int64]
-	unitType     string
-	effect       string
-	gift         Gift
-	made         *Discount // room for that of the columns
-	card         LoyaltyCard
-	metadata     []csvMember
-	usesLeft     Opt[int64]
-	usable       csvAside   // a number that may be of all uses, or a 1 that may be yes
-	most         Opt[int64] // the limit that stands beside the uses: 3/100
-	single, once Opt[bool]  // one use, in all or for each customer
-	forEach      bool       // a correction limits it for each customer
-	byNobody     bool       // somebody has accepted that its uses so far count for no customer
-	rests        string     // the kind of the question by whose answer it is worth more or less
-	began        bool       // it says what the card began with
-	kind         string     // what somebody has said that it is
-	leftOut      string     // or why it is left out
-	strange      strange
-	unread       bool // something stands for its balance that is no amount
-	lasts        lasting
-	inPhrase     bool // its value or its end is read from several words
-	asides       []csvAside
-	unseen       bool // as in VoucherCSV
-	cards        bool
-	text         []byte // room for its metadata
+	out                   *VoucherImport
+	zone                  *time.Location
+	how                   *understanding
+	column                *csvColumn // of the cell that is being read
+	line                  int
+	money                 []csvMoney // in the order of the columns
+	off                   bool       // its status says that it does not work
+	notYet                bool       // and that it will from its start on
+	usedUp                string     // the status that says that nothing is left
+	usedPart              string     // and one that says that something is
+	spent                 string     // what was used of it, in a list of cards
+	spentIn               *csvColumn // of spent
+	usedAt                string     // the day on which the code was used
+	value                 string
+	valued                *csvColumn // of value
+	settled               int64      // what value means
+	discount              *Discount  // whole
+	discountType          string
+	dashed                bool   // its balance is a dash for 0, which a spreadsheet writes beside discounts, too
+	supposed              bool   // it is money off for its currency alone
+	inWords               bool   // discountType is told in words that no program writes
+	unit                  string // the currency that stands beside them
+	applicableTo          []string
+	collections           []string
+	offOnce               bool       // its money is off all of these together
+	given                 *Discount  // a thing that it gives, by an answer or a correction
+	balances              bool       // it has a minus, in a file with a column for what cards have left
+	negative              string     // value with its minus
+	zero                  *csvColumn // whose limit is 0
+	amountLimit           Opt[int64]
+	unitType              string
+	effect                string
+	gift                  Gift
+	made                  *Discount // room for that of the columns
+	card                  LoyaltyCard
+	metadata              []csvMember
+	usesLeft              Opt[int64]
+	usable                csvAside   // a number that may be of all uses, or a 1 that may be yes
+	most                  Opt[int64] // the limit that stands beside the uses: 3/100
+	single, once          Opt[bool]  // one use, in all or for each customer
+	forEach               bool       // a correction limits it for each customer
+	byNobody              bool       // somebody has accepted that its uses so far count for no customer
+	rests                 string     // the kind of the question by whose answer it is worth more or less
+	began                 bool       // it says what the card began with
+	kind                  string     // what somebody has said that it is
+	leftOut               string     // or why it is left out
+	strange               strange
+	unread                bool // something stands for its balance that is no amount
+	exclusive, combinable Opt[bool]
+	addressed             string   // whom it is for, if it is a discount
+	named                 csvAside // or what else that column says
+	lasts                 lasting
+	inPhrase              bool // its value or its end is read from several words
+	asides                []csvAside
+	unseen                bool // as in VoucherCSV
+	cards                 bool
+	text                  []byte // room for its metadata
 }
 
 type csvMember struct{ key, value string }
@@ -218,7 +222,9 @@ func (v *VoucherCSV) Read() (*VoucherImport, error) {
 		return nil, v.onPurpose(no)
 	}
 	v.freed = says.supposed || (says.gap == gapOfLimit || says.zero) && out.Redemption.Quantity.Null && out.Redemption.RedeemedQuantity.Or(0) > 0
-	if no == "" {
+	if v.isHeading(cells, no+says.no != "") {
+		no = heading
+	} else if no == "" {
 		no = cmp.Or(v.besideTable(out, says.bare), says.no)
 	}
 	switch no {
@@ -286,11 +292,11 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	if bad := row.finish(); bad != nil {
 		return says, cmp.Or(card, bad.Error())
 	}
-	if bad := row.finishTargets(); bad != nil {
+	if bad := cmp.Or(row.finishTargets(), row.finishOffer()); bad != nil {
 		return says, bad.Error()
 	}
 	says.bare, says.no = filled == 1 && !v.Corrected(), cmp.Or(card, v.noBalance(row, cells), v.overfull(row))
-	says.rests, says.spent = row.rests, row.spentInWords()
+	says.rests, says.spent, says.named = row.rests, row.spentInWords(), row.named
 	v.remember(row, says)
 	if out != &v.studied {
 		v.keep(row)
@@ -357,7 +363,7 @@ func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, refused [
 
 // read returns the cells of the next row.
 func (v *VoucherCSV) read() (cells []string, err error) {
-	v.codeText, v.bare, v.freed, v.fixes.now, v.says = "", false, false, nil, verdict{}
+	v.codeText, v.odd, v.bare, v.freed, v.fixes.now, v.says = "", "", false, false, nil, verdict{}
 	cells, err = v.rows.Read()
 	var bad *csvrows.Error
 	if errors.As(err, &bad) {

@@ -19,12 +19,14 @@ type Conditions struct {
 	FirstOrder bool
 	// ExceptProducts and ExceptCollections may be in the order, and the discount is not for them.
 	ExceptProducts, ExceptCollections []string
+	// OnlyProducts and OnlyCollections have each item of the order, and WithoutCollections none.
+	OnlyProducts, OnlyCollections, WithoutCollections []string
 }
 
 // Empty reports that there are none. An amount of 0 is none.
 func (c *Conditions) Empty() bool {
-	return c == nil || c.MinimumAmount.Or(0)|c.MaximumAmount.Or(0) == 0 &&
-		len(c.WithProducts)+len(c.WithoutProducts)+len(c.Emails)+len(c.ExceptProducts)+len(c.ExceptCollections) == 0 && !c.FirstOrder
+	return c == nil || c.MinimumAmount.Or(0)|c.MaximumAmount.Or(0) == 0 && !c.FirstOrder &&
+		len(c.WithProducts)+len(c.WithoutProducts)+len(c.Emails)+len(c.ExceptProducts)+len(c.ExceptCollections)+len(c.OnlyProducts)+len(c.OnlyCollections)+len(c.WithoutCollections) == 0
 }
 
 // ApplicableTo returns that of a validation rule which says the same; nil where nothing is excepted.
@@ -65,8 +67,11 @@ func (c *Conditions) Rules() (Raw, error) {
 	if len(c.WithProducts) > 0 {
 		all = append(all, add("order.items.any", "$is", values(c.WithProducts)...))
 	}
-	if len(c.WithoutProducts) > 0 {
-		all = append(all, add("order.items.none", "$is", values(c.WithoutProducts)...))
+	if none := goodsValues(c.WithoutProducts, c.WithoutCollections); none != nil {
+		all = append(all, add("order.items.none", "$is", none...))
+	}
+	if only := goodsValues(c.OnlyProducts, c.OnlyCollections); only != nil {
+		all = append(all, add("order.items.every", "$is", only...))
 	}
 	if c.FirstOrder {
 		all = append(all, add("customer.first_order", "$is", true))
@@ -158,6 +163,14 @@ func (c *Conditions) read(what string, values []any) {
 			c.Emails = append(c.Emails, "*"+end)
 		}
 	}
+}
+
+func goodsValues(products, collections []string) []any {
+	out := values(products)
+	for _, name := range collections {
+		out = append(out, map[string]string{"object": objectCollection, "id": name})
+	}
+	return out
 }
 
 func values(texts []string) (out []any) {

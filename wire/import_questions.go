@@ -33,6 +33,7 @@ const (
 	MeansFilled    = "filled"        // codes work where something stands in it
 	MeansEmpty     = "empty"         // and where nothing does
 	MeansSkip      = "skip"          // rows in which something stands there are left out
+	MeansAddressed = "addressed"     // a discount with an e-mail address there is for this address alone; other cells are a note
 	MeansPercent   = "percent_off"   // it is the discount, in per cent
 	MeansAmount    = "amount_off"    // or in money
 	MeansUnlimited = "unlimited"     // of the limit of uses: an empty cell is none
@@ -68,6 +69,8 @@ type ImportQuestion struct {
 	Rows int64 `json:"rows,omitempty"`
 	// More are the other meanings that a column can be given. One that is chosen stands in Answers.
 	More []ImportChoice `json:"more,omitempty"`
+	// Supposes is the first amount of the list, where the sums of the answers suppose that it is on a gift card.
+	Supposes string `json:"supposes,omitempty"`
 }
 
 // ImportValue is what stands in some rows of a column; "" is nothing.
@@ -97,6 +100,14 @@ type ImportChoice struct {
 	// Spendable is what all gift cards of the list could pay by it and the answers so far. While the unit of money is open it has
 	// one sum for each. A dry run of a short list tells it, where the answers differ in that.
 	Spendable []string `json:"spendable,omitempty"`
+	// Units has, for each of two sums, the answer about the unit of money, and what the first amount is by it.
+	Units []ImportUnit `json:"units,omitempty"`
+}
+
+// ImportUnit is an answer to a question that another answer would bring.
+type ImportUnit struct {
+	Answer string `json:"answer"` // as ImportHints.Answers takes it
+	Value  string `json:"value"`
 }
 
 // ColumnMeaning is what somebody has said of a column. It holds whatever the column is called.

@@ -135,9 +135,10 @@ type ImportRow struct {
 	Least      string `json:"least,omitempty"`
 	Most       string `json:"most,omitempty"`
 	FirstOrder bool   `json:"first_order,omitempty"`
-	// With are products of which an order must have one, and Without those that it must not have. Except are the products and
-	// collections that the discount is not for.
+	// With are products of which an order must have one, Without the products and collections that it must not have, and Only those
+	// that must have each of its items. Except are those that the discount is not for.
 	With    []string `json:"with,omitempty"`
+	Only    []string `json:"only,omitempty"`
 	Without []string `json:"without,omitempty"`
 	Except  []string `json:"except,omitempty"`
 	// FirstDay and LastDay are those on which it works, in the time zone of its campaign or project: 2027-01-31.

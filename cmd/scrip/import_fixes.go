@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -47,6 +48,7 @@ var corrections = []correction{
 	{"uses so far", "redeemed_quantity", "How often it was used before the import"},
 	{text: "take corrections back", says: wire.FixUndo},
 	{"uses of each customer", "redemption_per_customer", "How often each customer can use it"},
+	{text: "not with other discounts", says: "exclusive=yes"},
 }
 
 const (
@@ -180,7 +182,7 @@ func (a *app) sayCorrections() {
 	for i := 0; i < len(corrections); i += perLine {
 		text := ""
 		for n, one := range corrections[i:min(i+perLine, len(corrections))] {
-			text += fmt.Sprintf("  %c  %-22s", 'a'+i+n, one.text)
+			text += fmt.Sprintf("  %c  %-24s", 'a'+i+n, one.text)
 		}
 		a.say("  %s", strings.TrimRight(text, " "))
 	}
@@ -245,6 +247,8 @@ func worthWords(row *wire.ImportRow) string {
 	add(r.PerCustomer.Set, "%d for each customer", r.PerCustomer.Value)
 	add(row.Least != "", "for orders from %s", row.Least)
 	add(row.Except != nil, "not for %s", strings.Join(row.Except, " and "))
+	add(row.Only != nil, "for an order of nothing but %s", strings.Join(row.Only, " and "))
+	add(v.Campaign == wire.ExclusiveCampaign, "with no other discount")
 	add(row.With != nil, "in an order with %s", strings.Join(row.With, " or "))
 	add(row.Without != nil, "in an order without %s", strings.Join(row.Without, " and "))
 	add(row.FirstOrder, "for a first order")
@@ -254,25 +258,30 @@ func worthWords(row *wire.ImportRow) string {
 	return cmp.Or(strings.Join(said, ", "), "a code")
 }
 
-// sayRows lists the rows to look at. Of those that were shown before it repeats none that is as it was.
-func (a *app) sayRows(rows []wire.ImportRow, shown map[string]bool) {
-	title := "\nRows to look at. Scrip does not read remarks:"
-	if len(shown) > 0 {
-		title = "\nRows that have changed. rows lists all again:"
-	}
-	for i := range rows {
-		if text := oneLine(rowWords(&rows[i])); !shown[text] {
-			if title != "" {
-				a.say("%s", title)
-			}
-			a.say("  %s", text)
-			title = ""
-		}
+// sayAnew says a summary, and lists the rows to look at. Of what was shown before it repeats nothing that is as it was.
+func (a *app) sayAnew(summary []string, rows []wire.ImportRow, shown map[string]bool) {
+	before, title := maps.Clone(shown), "\nRows to look at. Scrip does not read remarks:"
+	if len(before) > 0 {
+		title = "\nRows that have changed. rows shows everything again:"
 	}
 	clear(shown)
-	for i := range rows {
-		shown[oneLine(rowWords(&rows[i]))] = true
+	section := func(title string, lines []string) {
+		for _, line := range lines {
+			if shown[line] = true; !before[line] {
+				a.say("%s%s", title, line)
+				title = ""
+			}
+		}
 	}
+	notes, listed := make([]string, len(summary)), make([]string, len(rows))
+	for i := range summary {
+		notes[i] = oneLine(summary[i])
+	}
+	for i := range rows {
+		listed[i] = "  " + oneLine(rowWords(&rows[i]))
+	}
+	section("\n", notes)
+	section(title+"\n", listed)
 }
 
 // sayReview lists the rows that somebody may want to correct, and says how.
@@ -280,7 +289,7 @@ func (a *app) sayReview(rows []wire.ImportRow) {
 	if len(rows) == 0 || a.json {
 		return
 	}
-	a.sayRows(rows, map[string]bool{})
+	a.sayAnew(nil, rows, map[string]bool{})
 	code := cmp.Or(rows[max(0, slices.IndexFunc(rows, func(row wire.ImportRow) bool { return row.As != nil && row.As.Discount != nil }))].Code, "CODE")
 	a.say("To correct a row without changing the file, add flags like --fix %s or --fix %s.", quoted(code+":minimum_order_amount=20.00"), quoted(wire.FixOfLine(rows[0].Line)+wire.FixOff))
 	var known []string

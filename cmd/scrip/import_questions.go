@@ -39,7 +39,7 @@ func (a *app) interview(try trial, answers string, codes *importCmd) (string, er
 		return answers, nil
 	}
 	sound := -1 // how many of the corrections a dry run has taken, once more were typed
-	shown := map[string]bool{}
+	shown, begun := map[string]bool{}, false
 	for typed, asked := partsOf(answers), answers != "" || codes != nil && len(codes.Fix)+len(codes.Drop)+len(codes.Skip) > 0; ; typed, asked = nil, true {
 		r, err := try(answers)
 		if err != nil {
@@ -71,8 +71,14 @@ func (a *app) interview(try trial, answers string, codes *importCmd) (string, er
 			}
 			continue
 		}
-		a.say("Before anything is imported:")
+		if !begun {
+			a.say("Before anything is imported:")
+		}
+		begun = true
 		for i := range r.Questions {
+			if i > 0 && slices.ContainsFunc(r.Questions[i:], hasSums) {
+				break // they follow the answers that were just given
+			}
 			letters, err := a.ask(&r.Questions[i])
 			if err != nil {
 				return strings.Join(known, "-"), err
@@ -82,6 +88,8 @@ func (a *app) interview(try trial, answers string, codes *importCmd) (string, er
 		answers = strings.Join(known, "-")
 	}
 }
+
+func hasSums(q wire.ImportQuestion) bool { return q.Answers[0].Spendable != nil }
 
 var errNotAgreed = errors.New("nothing was imported")
 
@@ -95,7 +103,7 @@ func isWorthALook(r *wire.ImportReport) bool {
 }
 
 // agreesTo shows what the answers make of a list, and asks a last time where there is something to read. again says that
-// somebody has changed the command instead. shown has the rows as they were listed last.
+// somebody has changed the command instead. shown is what was said of it last.
 func (a *app) agreesTo(r *wire.ImportReport, codes *importCmd, shown map[string]bool) (again bool, err error) {
 	reasons := slices.Clone(r.Refused)
 	for _, no := range r.Rejects {
@@ -107,23 +115,7 @@ func (a *app) agreesTo(r *wire.ImportReport, codes *importCmd, shown map[string]
 	if len(r.Notes)+len(r.Rejects)+len(r.Review) == 0 && codes == nil {
 		return false, nil
 	}
-	a.say("")
-	for _, note := range r.Notes {
-		a.say("%s", oneLine(note))
-	}
-	if at := slices.IndexFunc(r.Columns, func(c wire.ImportColumn) bool { return c.Field == "expiration_date" && c.Form != "" }); at >= 0 {
-		a.say("%s", oneLine(r.Columns[at].Name+": "+r.Columns[at].Form))
-		if strings.HasSuffix(r.Columns[at].Form, " in UTC") {
-			a.say("If your shop's clocks show another time, say no, and set the time zone first: in the settings of the console, or by PUT /v1/project")
-		}
-	}
-	for _, no := range r.Rejects {
-		if no.Reason == wire.KeyDuplicateFound {
-			a.say("%d there already, as %s", no.Count, oneLine(no.Code))
-		} else {
-			a.say("%d %s, as %s", no.Count, fateOf(no.Reason), oneLine(exampleOf(&no)))
-		}
-	}
+	a.sayAnew(summaryOf(r), r.Review, shown)
 	ways := "yes or no"
 	if codes != nil {
 		ways = "yes, no, or fix CODE or fix line 7 to correct a row"
@@ -131,7 +123,6 @@ func (a *app) agreesTo(r *wire.ImportReport, codes *importCmd, shown map[string]
 	if len(r.Review) > 0 {
 		ways = "yes, no, fix for these rows one by one, or fix CODE or fix line 7 for any row"
 	}
-	a.sayRows(r.Review, shown)
 	for {
 		var fixes []string
 		switch line, ok := a.prompt(fmt.Sprintf("Import %d of %d rows? (%s): ", r.Rows-r.Rejected, r.Rows, ways)); {
@@ -140,7 +131,7 @@ func (a *app) agreesTo(r *wire.ImportReport, codes *importCmd, shown map[string]
 		case line == "yes", line == "y":
 			return false, nil
 		case line == "rows":
-			a.sayRows(r.Review, map[string]bool{})
+			a.sayAnew(summaryOf(r), r.Review, map[string]bool{})
 			continue
 		case codes != nil && len(r.Review) > 0 && (line == "fix" || line == "f"):
 			fixes, err = a.correct(r.Review)
@@ -152,6 +143,25 @@ func (a *app) agreesTo(r *wire.ImportReport, codes *importCmd, shown map[string]
 		codes.Fix = append(codes.Fix, fixes...)
 		return true, err
 	}
+}
+
+// summaryOf is what somebody should know of a list before it is imported.
+func summaryOf(r *wire.ImportReport) []string {
+	lines := slices.Clone(r.Notes)
+	if at := slices.IndexFunc(r.Columns, func(c wire.ImportColumn) bool { return c.Field == "expiration_date" && c.Form != "" }); at >= 0 {
+		lines = append(lines, r.Columns[at].Name+": "+r.Columns[at].Form)
+		if strings.HasSuffix(r.Columns[at].Form, " in UTC") {
+			lines = append(lines, "If your shop's clocks show another time, say no, and set the time zone first: in the settings of the console, or by PUT /v1/project")
+		}
+	}
+	for _, no := range r.Rejects {
+		if no.Reason == wire.KeyDuplicateFound {
+			lines = append(lines, fmt.Sprintf("%d there already, as %s", no.Count, no.Code))
+		} else {
+			lines = append(lines, fmt.Sprintf("%d %s, as %s", no.Count, fateOf(no.Reason), exampleOf(&no)))
+		}
+	}
+	return lines
 }
 
 // askLosses asks about each column that refuses a file, or some rows, until somebody accepts its loss. Of other refusals the import tells.
@@ -256,7 +266,7 @@ func (a *app) sayQuestion(q *wire.ImportQuestion) {
 	if samples != nil {
 		a.say("      such as %s", oneLine(strings.Join(samples, ", ")))
 	}
-	for _, one := range q.Answers {
+	for i, one := range q.Answers {
 		mark, text := " ", one.Text
 		if one.Several && len(q.Answers) > 3 {
 			mark = "+"
@@ -264,8 +274,12 @@ func (a *app) sayQuestion(q *wire.ImportQuestion) {
 		if one.Samples != nil {
 			text += " (" + strings.Join(one.Samples, ", ") + ")"
 		}
-		if one.Spendable != nil && one.Money == "" {
-			text += ". By the answers so far, cards can pay " + strings.Join(one.Spendable, " or ")
+		switch sums := strings.Join(one.Spendable, " or "); {
+		case sums == "" || one.Money != "" || i > 0 && len(q.Answers) > 3 && slices.Equal(one.Spendable, q.Answers[0].Spendable):
+		case q.Supposes != "":
+			text += ". If the first card has " + q.Supposes + ", cards can pay " + sums
+		default:
+			text += ". By the answers so far, cards can pay " + sums
 		}
 		a.say("    %s %s  %s", mark, one.ID, oneLine(text))
 	}

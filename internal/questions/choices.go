@@ -153,7 +153,7 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		l.aboutState(q, kind)
 	case c.hasLimitsInWords():
 		l.aboutNumbers(q, gives{})
-	case c.most(isEmail) || c.most(isPhone) || l.sense.NamesPeople(c.at) || !c.most(isNumber) && slices.Contains(vocabulary.Words(c.header), "by") && !l.hasCodes(c):
+	case c.most(isEmail) || c.most(isPhone) || l.hasDiscounts(kind) && c.any(isEmail) || l.sense.NamesPeople(c.at) || !c.most(isNumber) && slices.Contains(vocabulary.Words(c.header), "by") && !l.hasCodes(c):
 		l.aboutPeople(q)
 	case (c.most(isNumber) || c.isOffers()) && !l.hasCodes(c):
 		l.aboutNumbers(q, kind)
@@ -166,7 +166,7 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		if c.partly() {
 			q.add(wire.MeansFilled).works = &c.filled
 		}
-		if !kind.cards && !l.hasCodes(c) {
+		if l.hasDiscounts(kind) && !l.hasCodes(c) {
 			l.addFields(q, "applicable_to", "collections")
 		}
 	}
@@ -179,13 +179,24 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 	return q
 }
 
-// meanings are all that a column can be given, whatever the rule takes it for. The last ones may find no letter.
-var meanings = []string{"redemption_quantity", "redeemed_quantity", wire.MeansPercent, wire.MeansAmount, "value", "gift_balance", "gift_amount", "minimum_order_amount",
-	"once_per_customer", "start_date", "expiration_date", "voucher_type", "status", "uses_left", "redemption_per_customer", "single_use", "redeemed_amount",
-	"discount_amount_limit", "first_order", "holder_source_id", "validity_day_of_week", "applicable_to", "collections", "loyalty_balance", "validity_hours", "maximum_order_amount"}
+// numberMeanings and wordMeanings are all that a column can be given, whatever the rule takes it for. Those that its cells do not
+// look like come last, and may find no letter.
+var (
+	numberMeanings = []string{"redemption_quantity", "redeemed_quantity", wire.MeansPercent, wire.MeansAmount, "value", "gift_balance", "gift_amount", "minimum_order_amount",
+		"uses_left", "redemption_per_customer", "redeemed_amount", "discount_amount_limit", "holder_source_id", "start_date", "expiration_date", "loyalty_balance", "maximum_order_amount"}
+	wordMeanings = []string{"voucher_type", "status", "holder_source_id", "collections", "applicable_to", "once_per_customer", "single_use", "first_order", "combinable",
+		"validity_day_of_week", "validity_hours"}
+)
 
 func (q *question) addMore() {
-	for _, means := range meanings {
+	meanings := slices.Concat(wordMeanings, numberMeanings)
+	if c := q.of; 2*(c.count(isNumber)+c.count(isDay)) >= len(c.values) && !c.isYesAndNo() || q.kind == wire.QuestionNumber || q.kind == wire.QuestionDay {
+		meanings = slices.Concat(numberMeanings, wordMeanings)
+	}
+	for i, means := range meanings {
+		if slices.Contains(meanings[:i], means) {
+			continue
+		}
 		if !q.offers(means) && (means != "status" || q.kind != wire.QuestionState) && (means != "holder_source_id" || q.kind != wire.QuestionPerson) {
 			q.add(means).more = true
 		}
@@ -198,16 +209,18 @@ func (l *Codes) aboutState(q *question, kind gives) {
 	q.add(wire.MeansNote)
 	q.addValues(c.withEmpty())
 	switch {
-	case kind.cards:
+	case !l.hasDiscounts(kind):
 	case c.isMark() || c.isYesAndNo():
-		if !c.says(vocabulary.State) {
+		if c.says(vocabulary.CombineWords) {
+			l.addFields(q, "combinable", "exclusive")
+		} else if !c.says(vocabulary.State) {
 			l.addFields(q, "single_use", "once_per_customer", "first_order")
 		}
 	default:
 		l.addFields(q, "applicable_to", "collections")
 	}
-	if c.says(vocabulary.KindWords) && len(c.values) > 1 && !l.campaign && !l.has(" type ") {
-		l.addFields(q, "voucher_type")
+	if c.says(vocabulary.KindWords) && len(c.values) > 1 && !l.campaign {
+		q.add("voucher_type")
 	}
 }
 
@@ -227,6 +240,9 @@ func (l *Codes) aboutPeople(q *question) {
 	default:
 		l.addFields(q, "holder_source_id")
 	}
+	if c.any(isEmail) && (l.sense.Mixed || !c.all(isEmail)) {
+		q.add(wire.MeansAddressed)
+	}
 }
 
 func (l *Codes) aboutNumbers(q *question, kind gives) {
@@ -240,7 +256,7 @@ func (l *Codes) aboutNumbers(q *question, kind gives) {
 		q.add(wire.MeansPercent)
 	}
 	if slices.Contains(l.passed, c) && !q.offers(wire.MeansPercent) && !q.offers("value") {
-		l.addFields(q, wire.MeansPercent, wire.MeansAmount)
+		l.addFields(q, wire.MeansPercent, wire.MeansAmount, "value")
 	}
 	whole := c.most(func(v *value) bool { return !isFraction(v) }) // 1.000 may be a thousand
 	ofCards := []string{"gift_balance", "gift_amount", "redeemed_amount", "minimum_order_amount"}
@@ -254,7 +270,7 @@ func (l *Codes) aboutNumbers(q *question, kind gives) {
 	} else if (l.sense.Mixed || !whole && c.partly()) && !c.any(isPercent) {
 		l.addFields(q, "gift_balance", "redeemed_amount")
 	}
-	if !kind.cards || l.sense.Mixed {
+	if l.hasDiscounts(kind) {
 		l.addFields(q, ofDiscounts...)
 	}
 	if !kind.cards && l.has(" discount_type ") {

@@ -120,6 +120,9 @@ func (l *Codes) Ask(t *Talk) {
 // gives is what the codes of a list are.
 type gives struct{ cards, balance bool }
 
+// hasDiscounts reports a list that may have some, alone or beside cards.
+func (l *Codes) hasDiscounts(kind gives) bool { return !kind.cards || l.sense.Mixed }
+
 func (l *Codes) refuses(c *column) bool {
 	return c.any(func(v *value) bool { return l.sense.Refuses(c.at, v.text) })
 }
@@ -221,8 +224,12 @@ func (l *Codes) weigh(c *column, asks string, kind gives) weight {
 		return own
 	case asks == wire.QuestionDay && (l.comes(c) && !c.isHarmless() || c.most(l.isAhead)):
 		return always // as a note it lets codes work for ever
+	case asks == wire.QuestionPerson && l.sense.Mixed && c.partly() && c.any(isEmail) && !c.most(isEmail):
+		return besides // a list that is kept by hand, with personal codes among its cards
 	case c.isHarmless():
 		return note
+	case asks == wire.QuestionState && c.says(vocabulary.KindWords) && c.any(func(v *value) bool { return v.key == "%" }):
+		return besides // as a note it leaves open what each number is
 	case asks == wire.QuestionNumber && l.sense.Mixed && !kind.balance && c.says(vocabulary.LeftNames) && c.any(isFraction):
 		return besides // as a note it makes cards full again
 	case c.most(isWeekdays), asks == wire.QuestionNumber && slices.Contains(l.passed, c) && c.any(isNeutral): // a till has a column for each kind of code, and 0 in the others
@@ -235,7 +242,7 @@ func (l *Codes) weigh(c *column, asks string, kind gives) weight {
 		return l.weighPeople(c, kind)
 	case len(c.values) == 1 && !c.partly():
 		return l.weighOne(c, kind)
-	case asks == wire.QuestionSecret, c.isYesAndNo(), c.says(vocabulary.State), !kind.cards && c.says(vocabulary.Target):
+	case asks == wire.QuestionSecret, c.isYesAndNo(), c.says(vocabulary.State), l.hasDiscounts(kind) && c.says(vocabulary.Target):
 		return own
 	case asks == wire.QuestionNumber:
 		return l.weighNumbers(c, kind)

@@ -41,10 +41,12 @@ var fields = map[string]string{
 	"applicable_to": "the products that a code is for, by the ids that orders have",
 	"collections":   "the category or collection of products that a code is for",
 	wire.MeansOnce:  "once", wire.MeansUnlimited: "without a limit, as an export means it",
-	"voucher_type": "it says which codes are gift cards, and which are discounts",
-	"status":       "whether a code works, in words like active, used or expired",
-	wire.MeansPIN:  "yes: the card asks for it",
-	"holder_email": holder, "holder_phone": holder, "holder_source_id": holder,
+	"voucher_type": "the kind of a code: a gift card or a discount, per cent or money",
+	"combinable":   "no means that a discount goes with no other", "exclusive": "yes means that a discount goes with no other",
+	wire.MeansAddressed: "all, and a discount with an e-mail address there only by that address. Cards are for whoever has them",
+	"status":            "whether a code works, in words like active, used or expired",
+	wire.MeansPIN:       "yes: the card asks for it",
+	"holder_email":      holder, "holder_phone": holder, "holder_source_id": holder,
 }
 
 const holder = "all, and a code with a name only by who is named. An order must name the customer just so"
@@ -112,8 +114,10 @@ func (q *question) shown() (all []wire.ImportValue) {
 
 // text has no samples: a job keeps it, and a sample may be a code or somebody's name.
 func (q *question) text() string {
-	const redeemed = "Which of these can be redeemed?"
-	c := q.of
+	c, redeemed := q.of, "Which of these can be redeemed?"
+	if q.offers("collections") || q.offers("voucher_type") {
+		redeemed = "Does it say which codes work, or something else?"
+	}
 	if q.doubt != nil && q.doubt.Rows > 0 {
 		return gapText(q.doubt)
 	}
@@ -132,7 +136,7 @@ func (q *question) text() string {
 	case wire.QuestionDates:
 		return fmt.Sprintf("%s: which day is %s?", q.doubt.Column, q.doubt.Cell)
 	case wire.QuestionSecret:
-		return c.header + ": is this a PIN, which whoever types the code must type, too?"
+		return c.header + ": is it a PIN of the card?"
 	case wire.QuestionState:
 		var counts []string
 		for _, v := range q.values {

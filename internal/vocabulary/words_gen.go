@@ -186,7 +186,7 @@ const Limit = " max maximum min minimum limit cap quota budget threshold use usa
 const End = " end until till thru through expire expiry expiration expiring valid validity due deadline before stop close cutoff start begin "
 
 // Target: It may say what a discount is for.
-const Target = " product item sku variant plan service course class ticket event department category categories collection brand treatment room membership subscription package group segment tier channel country countries region location type "
+const Target = " product item sku variant plan service course class ticket event department dept category categories collection brand treatment room membership subscription package group segment tier channel country countries region location type "
 
 // Secret: It has what lets somebody pay with a card. Unless somebody answers, it is left out.
 const Secret = " pin pincode cvv cvc csc cvv2 password passcode secret securitycode validationcode verificationcode accesscode scratchcode cardsecuritycode geheimzahl passwort sicherheitscode codesecret motdepasse contraseña códigodeseguridad senha pinkod pinkód "
@@ -244,7 +244,7 @@ const WorkingStates = " active enabled publish published available valid on open
 const InUseStates = " live running current ongoing inprogress sold issued delivered inuse unused notused unredeemed notredeemed new laufend offen verkauft ausgegeben neu unbenutzt nichteingelöst vendu vendido sprzedany új felhasználatlan "
 
 // NotYetStates: It will work from its start on.
-const NotYetStates = " scheduled upcoming future notstarted notyetactive notyetstarted planned geplant planifié programmé programado programmato gepland zaplanowany "
+const NotYetStates = " scheduled upcoming future notstarted notyetactive notyetstarted planned geplant planifié programmé àvenir programado programmato gepland zaplanowany "
 
 // PartlyUsedStates: It has something left, and less than at first.
 const PartlyUsedStates = " partlyused partiallyused partiallyredeemed partlyredeemed partiallyspent partlyspent partused teilweiseeingelöst teilweiseverbraucht teileingelöst partiellementutilisé parcialmenteusado részbenfelhasznált részbenfelhasználva usatoinparte usatainparte parzialmenteusato parzialmenteutilizzato "
@@ -253,7 +253,7 @@ const PartlyUsedStates = " partlyused partiallyused partiallyredeemed partlyrede
 const UsedStates = " used redeemed usedup spent exhausted empty eingelöst verbraucht aufgebraucht utilisé utilisée épuisé épuisée usado usada utilizado utilizada agotado agotada esaurito esaurita utilizzato utilizzata usato usata wykorzystany wykorzystana felhasznált felhasználva beváltva beváltott "
 
 // EndedStates: It works no more, or not yet.
-const EndedStates = " inactive disabled deactivated draft pending private paused suspended blocked locked cancelled canceled void voided revoked archived expired deleted trash off false no closed entwurf deaktiviert inaktiv gesperrt storniert abgelaufen annulé annulée expiré expirée désactivée bloquée suspendue brouillon inactif anulada cancelado cancelada caducado caducada borrador inactivo annullata scaduta bloccata bozza annullato scaduto bloccato sospeso sospesa concept anulowana szkic nieaktywny inativo pasif iptal inaktív letiltva letiltott zárolva zárolt törölve törölt lejárt érvénytelen "
+const EndedStates = " inactive disabled deactivated draft pending private paused suspended blocked locked cancelled canceled void voided revoked archived expired deleted trash off false no closed entwurf deaktiviert inaktiv gesperrt storniert abgelaufen annulé annulée expiré expirée désactivée bloquée suspendue brouillon inactif suspendu bloqué désactivé terminé terminée anulada cancelado cancelada caducado caducada borrador inactivo annullata scaduta bloccata bozza annullato scaduto bloccato sospeso sospesa concept anulowana szkic nieaktywny inativo pasif iptal inaktív letiltva letiltott zárolva zárolt törölve törölt lejárt érvénytelen "
 
 // MovedStates: Another card has its money or its uses.
 const MovedStates = " transferred merged replaced reissued "
@@ -268,7 +268,7 @@ const WithoutWords = " not without ohne sans sin senza "
 const WithoutBegins = " exclu exce ausge "
 
 // UnlimitedCells: A code can be used without a limit.
-const UnlimitedCells = " unlimited nolimit infinite unbegrenzt unbeschränkt illimité ilimitado illimitato illimitati illimitata illimitate senzalimite senzalimiti nessunlimite onbeperkt sınırsız limitsiz korlátlan "
+const UnlimitedCells = " unlimited nolimit infinite unbegrenzt unbeschränkt illimité illimitée sanslimite ilimitado sinlímite illimitato illimitati illimitata illimitate senzalimite senzalimiti nessunlimite onbeperkt sınırsız limitsiz korlátlan "
 
 // NoneCells: Under the least or the most of an order, or the most that a code takes off: there is none.
 const NoneCells = " no nominimum nomin nomaximum nomax nocap any kein keine keiner ohne aucun aucune sans ninguno ninguna sinmínimo nessuna nessuno nessunminimo senzaminimo geen brak nenhum nenhuma "
@@ -378,6 +378,9 @@ const BesideLastingWords = " valid for from after of the date issue purchase sal
 // EndOfWords: They stand before an end: valid until the end of March 2027.
 const EndOfWords = " valid the end of expires gültig zum ende einschl jusquau fin hasta el de fino fine geldig eind einde " + ThroughWords
 
+// CombineWords: A column with one of them may say whether a code goes with others.
+const CombineWords = " stack stackable stacking combinable combine combines exclusive individual kombinierbar cumulable acumulable cumulabile combineerbaar "
+
 // KindWords: A column with one of them may say which codes are cards.
 const KindWords = " type kind typ art tipo soort rodzaj "
 
@@ -391,7 +394,7 @@ const SumWords = " total totals grandtotal subtotal sum zwischensumme summe gesa
 const BalanceWords = " balance average saldo durchschnitt mittelwert solde moyenne promedio średnia "
 
 // BesideSumWords: They stand beside these.
-const BesideSumWords = " grand cards card codes code vouchers voucher rows of the open karten karte gutscheine offen offener général générale "
+const BesideSumWords = " grand cards card codes code vouchers voucher rows of the open records count items report karten karte gutscheine offen offener général générale "
 
 // AnswerCells: Yes and no that refuse a list under any name that is not known, until somebody answers.
 const AnswerCells = " true false yes no ja nein wahr falsch oui non vrai faux si sí verdadero falso vero tak nie sim não evet hayır doğru yanlış "

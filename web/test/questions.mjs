@@ -43,9 +43,8 @@ await test(async () => {
 
   // While the unit of money is open no sum is stated, and each answer says what would follow.
   await choose('Kartennummer;Betrag\n20994410381;25\n20994410388;50')
-  await olga.getByRole('group', { name: 'What is 25 in “Betrag”?' }).getByRole('button', { name: /^Money on a gift card Cards can pay .*75\.00 or .*0\.75/ }).click()
-  const major = olga.getByRole('button', { name: /25\.00 Cards can pay .*75\.00$/ })
-  await major.waitFor()
+  await olga.getByRole('group', { name: 'What is 25 in “Betrag”?' }).getByRole('button', { name: /0\.25 on a gift card Cards can pay .*0\.75$/ }).waitFor()
+  const major = olga.getByRole('button', { name: /25\.00 on a gift card Cards can pay .*75\.00$/ })
   expect('a sum is stated in a unit that nobody has chosen', (await olga.locator('dl.figs, dl.sums').count()) === 0)
   await major.click()
   await olga.getByText(/You will owe .*75\.00 on cards/).waitFor()

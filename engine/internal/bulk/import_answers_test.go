@@ -100,7 +100,7 @@ func TestAnswersMakeCodesWorthWhatTheListSays(t *testing.T) {
 		codes{"FI-100001": {`"balance":1250`, `"expiration_date":"2099-02-01`}})
 	f("Κωδικός,Έκπτωση,Λήξη\nGR-1,15,01/02/2099\nGR-2,15,01/03/2099\n", "Κωδικός|Έκπτωση is per cent|the last day|2099-02-01", codes{"GR-1": {`"percent_off":15`, `"expiration_date":"2099-02-02`}})
 	f("Code,Discount,Occasion,Room\nOC-1,5%,Wedding,\nOC-2,5%,Birthday,\nOC-3,5%,Birthday,\n", "Occasion|Birthday", codes{"OC-1": {off}, "OC-2": {on}})
-	f("Code,What,Value\nKIND-1,Gift voucher,$25.00\nKIND-2,Discount,$5.00\n", "it says which", codes{"KIND-1": {`"balance":2500`}, "KIND-2": {`"amount_off":500`}})
+	f("Code,What,Value\nKIND-1,Gift voucher,$25.00\nKIND-2,Discount,$5.00\n", "the kind of a code", codes{"KIND-1": {`"balance":2500`}, "KIND-2": {`"amount_off":500`}})
 	f("Codice;Tipo;Valore;Residuo\nBR-1;Buono regalo;100,00 $;37,50 $\nBR-2;Buono regalo;25,00 $; -   $ \nSC-1;Codice sconto;5,00 $;\n", "the money that a card has left",
 		codes{"BR-1": {`"balance":3750`}, "BR-2": {`"balance":0`}, "SC-1": {`"amount_off":500`}})
 	f("Code,Value,Balance,Kertaa\nMIX-1,$9.50,$9.50,\nMIX-2,10%,,0\n", "Kertaa|how often it was used", codes{"MIX-1": {`"balance":950`}, "MIX-2": {`"percent_off":10`}})

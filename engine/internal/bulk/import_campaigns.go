@@ -82,6 +82,8 @@ func (e *Bulk) unfit(v catalog.View, campaign *catalog.Campaign, f *jobs.Campaig
 		return "is here already, and has promotions instead of codes" + other
 	case kind != "" && kind != campaign.Voucher.Type:
 		return "is here already, and its codes are " + campaign.Voucher.Type + ", not " + kind + other
+	case f.Text == "" && f.Alike.Exclusive.Or(false) && !campaign.Exclusive:
+		return "is here already, and goes with other discounts: make it exclusive, or give it another name"
 	case f.Text == "":
 		return ""
 	}

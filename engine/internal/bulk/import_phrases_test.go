@@ -69,5 +69,52 @@ func TestACodeMovesInWithWhatItIsFor(t *testing.T) {
 	for code, off := range map[string]string{"SHOES": "500", "DRY": "1000", "ALL": "1200", "CAPPED": "2000", "THREE": "1000", "NOMUG": "1100"} {
 		w.hasAll(w.Validate(code, cart), `"total_discount_amount":`+off+",")
 	}
-	w.hasAll(w.dryWith("Card number,Balance\nCARD-1,12.50\n", "CARD-1:except=mug"), "says what a discount is not for")
+
+	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"CARD-1:collections=shoes", "CARD-2:except_collections=Wine"}}},
+		"Card number,Balance\nCARD-1,12.50\nCARD-2,12.50\n")
+	for _, card := range [...]string{"CARD-1", "CARD-2"} {
+		w.hasAll(w.Validate(card, cart), `"valid":false`)
+		w.hasAll(w.Validate(card, `,"order":{"items":[{"product_id":"boot","quantity":1}]}`), `"total_discount_amount":1250,`)
+	}
+}
+
+// Without this a code that goes with no other goes with all, or next month's has the end and the conditions of this month's.
+func TestExclusiveCodesShareACampaignAndNothingElse(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "Code,Value,Max uses,Min order,Expires,Stackable\nALONE,10%,3,$50.00,2098-01-31,no\nBESIDE,5%,3,,,yes\n"
+	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: w.answerAll(file, map[string]string{"Stackable": "combinable"})}}, file)
+	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"LATER:exclusive=yes"}}}, "Code,Value,Max uses\nLATER,$2.50 off,unlimited\n")
+	made, err := w.Offers.Campaign(w.Context(), w.Call, wire.ExclusiveCampaign)
+	w.OK(err)
+	w.hasAll(made, `"exclusive":true`, `!"expiration_date":"`)
+	w.hasAll(w.Voucher("BESIDE"), `!Not with other`)
+	w.hasAll(w.Voucher("ALONE"), `Not with other`, `"expiration_date":"2098-02-01`, `"quantity":3`)
+	w.hasAll(w.Voucher("LATER"), `Not with other`, `!"expiration_date":"`, `"quantity":null`)
+	w.hasAll(w.Validate("ALONE", `,"order":{"amount":1000}`), `"valid":false`)
+	w.hasAll(w.Validate("LATER", `,"order":{"amount":1000}`), `"total_discount_amount":250,`)
+}
+
+// Without this the foot of a till's report is a card with the money of all others, headings fail an import, names lock cards, or a slip
+// in one correction is blamed on the answers.
+func TestWhatStandsBetweenAndBelowTheCodes(t *testing.T) {
+	w := newWorld(t, 1)
+	const cards = "Card number,Balance\nC-1,10.50\nC-2,10.00\nC-3,10.00\nC-4,10.00\nC-5,10.00\n"
+	for _, foot := range [...]string{"TOTAL RECORDS: 5", "TOTAL ISSUED: 5", "Total records 5"} {
+		w.hasAll(w.dry("", cards+foot+",47.30\n", ""), `"codes_count":5`, "left_out")
+	}
+	w.hasAll(w.dry("", cards+"ZZ-END,47.30\n", "").Review, "about as much as all cards above")
+
+	const file = "Code,Type,Value,Left,Who for,Max uses\nG-1,Gift voucher,$25,$12.50,Test One,\nG-2,Gift voucher,$25,$25,two@shop.example,\nFLYERS,,,,,\n" +
+		"ALL5,Coupon,5%,,anyone,9\nOWN5,Coupon,5%,,own@shop.example,1\nNEW5,Coupon,5%,,new customers,9\nBARE5,Coupon,5%,,,9\n"
+	answers := w.answerAll(file, map[string]string{"Who for": wire.MeansAddressed})
+	r := w.dry("", file, answers)
+	w.hasAll(r.Rejects, `"code":"FLYERS","reason":"left_out"`)
+	w.hasAll(r.Review, `Who for says \"new customers\", and anybody`, `!ALL5`, `!G-1`)
+	w.hasAll(r.First, `"email":"own@shop.example"`, `!"email":"two@`, `!"source_id":"Test One"`)
+	if r = w.drySaying(file, wire.ImportHints{Answers: answers, Fix: []string{"ALL5:nonsense=1"}}); len(r.Refused) != 1 {
+		t.Error(r.Refused)
+	}
+
+	const stock = "Kartennummer;Betrag;verkauft\n20994410381;25;ja\n20994410388;50;nein\n"
+	w.hasAll(w.dry("", stock, "").Questions, `"value":"0.25 USD"`, `"supposes":"25.00 USD"`, `"spendable":["50.00 USD"]`)
 }

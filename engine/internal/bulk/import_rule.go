@@ -94,8 +94,11 @@ func conditionWords(c *wire.Conditions, p *catalog.Project) string {
 	if len(c.WithProducts) > 0 {
 		add("with %s", strings.Join(c.WithProducts, " or "))
 	}
-	if len(c.WithoutProducts) > 0 {
-		add("without %s", strings.Join(c.WithoutProducts, " and "))
+	if without := slices.Concat(c.WithoutProducts, c.WithoutCollections); len(without) > 0 {
+		add("without %s", strings.Join(without, " and "))
+	}
+	if only := slices.Concat(c.OnlyProducts, c.OnlyCollections); len(only) > 0 {
+		add("of nothing but %s", strings.Join(only, " and "))
 	}
 	if except := slices.Concat(c.ExceptProducts, c.ExceptCollections); len(except) > 0 {
 		add("except %s", strings.Join(except, " and "))

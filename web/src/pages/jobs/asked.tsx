@@ -8,10 +8,9 @@ import { moneyFormat } from '../../formats'
 import { Failed, Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
-import { questionOf, usersColumn } from './questions'
+import { questionOf, usersColumn, waysOf, type Choice } from './questions'
 
 type Question = components['schemas']['ImportQuestion']
-type Choice = components['schemas']['ImportChoice']
 
 /** Amounts of a report, which are written like 12.50 EUR, as the viewer reads money. */
 export function useWritten() {
@@ -55,9 +54,10 @@ function useWorded() {
     const column = q.column ?? ''
     const which = q.answers[0]?.means ?? ''
     const only = onlyColumn(q)
+    const ofRows = (q.answers.some((a) => a.means === 'collections' || a.means === 'voucher_type') ? w.says : w.redeemed)(column)
     return {
       column: which === 'code' ? w.code : `${field(which)}?`, worth: only?.samples?.[0] ? w.whatIs(only.samples[0], only.column ?? '') : w.worth, limited: t.j.l.limited(column), common: w.common, amounts: t.j.howMoney, dates: t.j.howDates, secret: w.secret(column),
-      state: w.redeemed(column), filled: w.redeemed(column), person: w.redeemed(column), day: w.what(column), number: w.what(column), limit: q.rows ? t.j.l.limit : w.limit(column),
+      state: ofRows, filled: ofRows, person: w.redeemed(column), day: w.what(column), number: w.what(column), limit: q.rows ? t.j.l.limit : w.limit(column),
       type: w.what(column), remarks: w.remarks(column), balance: t.j.l.balance(column), twice: t.j.l.twice, zero: t.j.l.zero(column), gives: t.j.l.gives(column), kind: t.j.l.kind(column, q.answers[0]?.value ?? ''),
     }[q.kind]
   }
@@ -76,6 +76,7 @@ function useWorded() {
     if (q.kind === 'dates') return dayInWords(locale, a.value ?? '')
     if (a.means === 'note' && q.kind !== 'secret') return note(q)
     if (q.kind === 'remarks' && a.means === 'empty') return w.lookAt
+    if (a.unit) return w.onCard(written(a.unit.value))
     if (onlyColumn(q)) return w.worths[a.means] ?? field(a.means)
     if (q.kind === 'secret') return w.pins[a.means]?.[0] ?? field(a.means)
     if (a.means === 'nothing') return field('nothing')
@@ -101,8 +102,9 @@ function useWorded() {
 const cellsMax = 4
 
 /** One question. Nothing is chosen beforehand; an answer that was given can be changed. */
-export function Asks({ q, answer }: { q: Question; answer: (letters: string) => void }) {
+export function Asks({ q, answer }: { q: Question; answer: (letters: string, unit?: string) => void }) {
   const { t } = useText()
+  const written = useWritten()
   const { title, label, follows, field } = useWorded()
   const given = q.answer?.slice(q.id.length) ?? ''
   const several = q.answers.filter((a) => a.several)
@@ -117,11 +119,13 @@ export function Asks({ q, answer }: { q: Question; answer: (letters: string) => 
         <b>{title(q)}</b>
         {q.rows && <span className="sub">{t.j.l.concerns(q.rows)}</span>}
         {q.kind === 'state' && <span className="sub">{t.j.q.others}</span>}
+        {q.kind === 'secret' && <span className="sub">{t.j.q.secretHelp}</span>}
+        {q.supposes && <span className="sub">{t.j.q.supposes(written(q.supposes))}</span>}
         {q.remembered && <span className="sub">{t.j.q.before}</span>}
         {ticks.length > 0 && <Ticks key={given} label={title(q)} given={given} answer={answer} ticks={ticks.map((a) => ({ value: a.id, label: [label(q, a), follows(q, a).join('. ')].filter(Boolean).join(': ') }))} />}
         <div className="ways">
-          {q.answers.filter((a) => !ticks.includes(a)).map((a) => (
-            <button key={a.id} type="button" className="way" aria-pressed={given.includes(a.id)} onClick={() => answer(a.id)}>{label(q, a)} {follows(q, a).map((text) => <span key={text} className="sub">{text} </span>)}</button>
+          {waysOf(q, only !== undefined).filter((a) => !ticks.includes(a)).map((a) => (
+            <button key={a.unit?.answer.endsWith('b') ? `${a.id} in cents` : a.id} type="button" className="way" aria-pressed={given.includes(a.id)} onClick={() => answer(a.id, a.unit?.answer)}>{label(q, a)} {follows(q, a).map((text) => <span key={text} className="sub">{text} </span>)}</button>
           ))}
         </div>
         {q.more && <Other key={`other ${given}`} meanings={q.more.map((a) => ({ value: a.id, label: field(a.means === 'holder_source_id' ? 'whose' : a.means) }))} answer={answer} />}
@@ -164,7 +168,7 @@ function Cells({ q, column, values }: { q: Question; column: string | undefined;
   return (
     <dl className="cells">
       <dt className="mono">{q.rows ? t.code : column}</dt>
-      {values.length === 0 && <dd className="dim">{t.j.q.unshown}</dd>}
+      {values.length === 0 && <dd className="dim" aria-hidden="true">••••</dd>}
       {values.map((v) => (
         <dd key={`${v.line} ${v.value}`}>
           {q.rows ? <span className="mono">{v.code}</span> : <span className={v.value ? 'mono' : 'dim'}>{v.value || t.j.q.empty}</span>}

@@ -31,7 +31,7 @@ export function Questions({ report, hints, say }: Shown) {
     <Section title={t.j.questions} aside={open.length + asked.length > 0 && (asked.some((q) => q.answers.some((a) => a.spendable)) ? t.j.l.sumsSoFar : t.j.questionsAside)}>
       {wrong.length > 0 && <Note tone="bad"><b>{wrong.every((q) => q.details.startsWith('the correction ')) ? t.j.l.wrongFix : t.j.mustChange}</b>{wrong.map((q) => <p key={q.details}>{said(q.details)}</p>)}</Note>}
       <ul className="asked">
-        {asked.map((q) => <Asks key={q.id} q={q} answer={(letters) => say({ answers: answersWith(report, q, letters) })} />)}
+        {asked.map((q) => <Asks key={q.id} q={q} answer={(letters, unit) => say({ answers: [...answersWith(report, q, letters), ...(unit ? [unit] : [])] })} />)}
         {open.map((q) => <Asked key={q.about === 'drop' ? `drop ${q.column}` : q.about} q={q} report={report} hints={hints} say={say} />)}
         {settled.map(({ what, is, back }) => (
           <li key={`${what} ${is}`}>

@@ -68,6 +68,19 @@ export function answersWith(report: Report, q: components['schemas']['ImportQues
   return [...given.filter((other) => other.id !== q.id && !follows(other) && (!first || other.kind === 'column')).map((other) => other.answer ?? ''), q.id + letters]
 }
 
+/** An answer, which may settle the unit of money, too. */
+export type Choice = components['schemas']['ImportChoice'] & { unit?: components['schemas']['ImportUnit'] }
+
+/**
+ * The answers of a question as they are shown. That a column is only a note costs money if it is wrong, and comes last. Where one column says what
+ * codes are worth, money on a card stands once for each unit.
+ */
+export function waysOf(q: components['schemas']['ImportQuestion'], oneColumn: boolean): Choice[] {
+  const rank = (a: Choice) => (a.means === 'note' ? 2 : a.means === 'pin' || a.means === 'values' ? 0 : 1)
+  const sorted = q.kind === 'state' || q.kind === 'secret' ? q.answers.toSorted((a, b) => rank(a) - rank(b) || (b.rows ?? 0) - (a.rows ?? 0)) : q.answers
+  return sorted.flatMap((a) => (oneColumn && !q.answer && a.means === 'gift_balance' && a.units ? a.units.map((unit, i) => ({ ...a, unit, spendable: a.spendable?.slice(i, i + 1) ?? [] })) : a))
+}
+
 /** What a correction is about, as the server has it: of two about the same the later one holds. */
 function topicOf(what: string) {
   const [name = ''] = what.split('=')
