@@ -12575,7 +12575,7 @@ components:
         source_id: {type: string, description: 'Of a refusal it is the number of the order.'}
         email: {type: string}
         type: {type: string}
-        status: {type: string}
+        status: {type: string, description: 'Of a voucher it is DELETED or absent. People who read liability find deleted gift cards, and read their ledgers and timelines by id.'}
         key: {type: string, description: 'Why a redemption was refused.'}
         amount: {type: integer, description: 'What an order costs, or what a card has left.'}
         currency: {type: string}

@@ -118,6 +118,7 @@
 //	order_changes.go          when an order was changed, and what was due
 //	liability.go              what is owed on gift cards at a date
 //	liability_cards.go        the same by card, as a list and as a file
+//	deleted_card.go           who may still read about a gift card that is deleted
 //	branch.go                 branches and tills; branch_day.go their sums of a day
 //	branch_terms.go           codes that hold in some branches, and the budget of each
 //	giving.go                 who may give money or points away

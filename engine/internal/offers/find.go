@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -22,6 +23,11 @@ const (
 	foundMax = 8
 	// foundCards are the newest codes of a customer.
 	foundCards = 5
+	// endingChars are shown of a code that is hidden, behind some of hidingMarks.
+	endingChars = 4
+	hidingMarks = "….•* "
+	// foundDeleted is the status of a deleted gift card.
+	foundDeleted = "DELETED"
 )
 
 // finder is one search.
@@ -77,6 +83,9 @@ func (f *finder) code(ctx context.Context) error {
 	for i := range found.Data {
 		f.addCode(&found.Data[i], by)
 	}
+	if _, l := f.e.deletedCard(f.c, f.text); l != nil {
+		f.addDeleted(&l.View, by)
+	}
 	if len(found.Data) == 0 && f.c.Caller.Staff == staff.Till { // shop staff list no codes, and type what is read out to them
 		return f.readOut(ctx)
 	}
@@ -102,10 +111,20 @@ func (f *finder) addCode(v *wire.Voucher, by string) {
 	f.out = append(f.out, one)
 }
 
+// addDeleted has no amount: nothing is owed on such a card.
+func (f *finder) addDeleted(card *shard.CodeView, by string) {
+	f.out = append(f.out, wire.Found{Object: "voucher", ID: f.e.VoucherID(card.Slot, card.Ordinal), By: by, Code: string(card.Code),
+		Status: foundDeleted, Currency: coupon.Currency(card.Currency).String(), CreatedAt: wire.Time(card.Created)})
+}
+
 // ending finds codes by what is left of them, or is shown of them.
 func (f *finder) ending(context.Context) error {
-	found, err := f.e.Views.CodesEnding(f.p.Ordinal, f.text, foundMax, func(c *shard.CodeView) bool {
-		return !f.e.Gone(c) && !f.e.isTierCode(c.Code)
+	end := f.text
+	if utf8.RuneCountInString(end) > endingChars {
+		end = strings.TrimLeft(end, hidingMarks)
+	}
+	found, err := f.e.Views.CodesEnding(f.p.Ordinal, end, foundMax, func(c *shard.CodeView) bool {
+		return !f.e.Gone(c) && !f.e.isTierCode(c.Code) || f.e.tracesDeleted(f.c, c)
 	})
 	if err != nil {
 		return ViewError(f.c, err)
@@ -120,6 +139,8 @@ func (f *finder) addCodes(found []views.CodeRef, by string) {
 	for _, ref := range found {
 		if f.e.LookAt(f.p, ref, &look); look.View.Found && !f.e.Gone(&look.View) {
 			f.addCode(f.e.RenderVoucher(f.v, &look.View), by)
+		} else if by == wire.FoundByLastFour && f.e.tracesDeleted(f.c, &look.View) {
+			f.addDeleted(&look.View, by)
 		}
 	}
 }

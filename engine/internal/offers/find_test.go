@@ -48,6 +48,10 @@ func TestOneBoxFindsAll(t *testing.T) {
 		}
 		f("letter-2k7q", "voucher code")
 		f("2k7q", "voucher last_four")
+		for _, shown := range []string{"…2K7Q", "...2K7Q", "•••• 2K7Q"} {
+			f(shown, "voucher last_four")
+		}
+		f("…", "")
 		f("ann", "customer source_id, voucher customer")
 		f("B-17", "order source_id")
 		f(r.ID, "redemption id")
@@ -93,5 +97,52 @@ func TestEndsOfCodes(t *testing.T) {
 	w.OK(err)
 	if len(list.Data) != offers.FoundMax || list.Data[0].Code != "SPRING10-SAME" {
 		t.Errorf("%+v", list.Data)
+	}
+}
+
+// Without it a card in the file of a closed day leads nowhere once it is deleted, or programs read a card that is gone.
+func TestAnAccountantTracesADeletedCard(t *testing.T) {
+	w := newWorld(t, 1)
+	ctx, page := t.Context(), offers.Page{Limit: 10}
+	w.Create("ALONE-TRP9", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
+	w.Campaign(`{"name":"Cards","type":"AUTO_UPDATE","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
+	w.Add("Cards", "AMONG-7KQM", `{}`)
+	w.Create("OTHER-3HY8", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+	ids := map[string]string{}
+	for _, code := range []string{"ALONE-TRP9", "AMONG-7KQM", "OTHER-3HY8"} {
+		list, err := w.Offers.Find(ctx, w.Call, code)
+		w.OK(err)
+		ids[code] = list.Data[0].ID
+	}
+	w.OK(w.Offers.DeleteVoucher(ctx, w.Call, "ALONE-TRP9"))
+	w.OK(w.Offers.DeleteVoucher(ctx, w.Call, "OTHER-3HY8"))
+	_, err := w.Offers.DeleteCampaign(ctx, w.Call, "Cards")
+	w.OK(err)
+	w.OK(w.Offers.AwaitViews(ctx))
+
+	finance, till := w.Call, w.Call
+	finance.Caller.Staff, till.Caller.Staff = staff.Finance, staff.Till
+	f := func(c core.Call, text, want string, entries int) {
+		t.Helper()
+		if got := w.found(c, text); got != want {
+			t.Errorf("%q leads %v to %q, want %q", text, c.Caller.Staff, got, want)
+		}
+		ledger, err := w.Offers.Transactions(ctx, c, text, page)
+		if entries == 0 {
+			w.Wants(err, wire.KeyNotFound)
+		} else if w.OK(err); len(ledger.Data) != entries || ledger.Data[0].Details.Balance.Balance != 5000 {
+			t.Errorf("the ledger of %q is %+v", text, ledger.Data)
+		}
+	}
+	f(finance, ids["ALONE-TRP9"], "voucher id", 1)
+	f(finance, ids["AMONG-7KQM"], "voucher id", 1)
+	f(finance, "…TRP9", "voucher last_four", 0)
+	f(finance, "ALONE-TRP9", "", 0)
+	f(finance, ids["OTHER-3HY8"], "", 0)
+	f(till, ids["ALONE-TRP9"], "", 0)
+	f(w.Call, ids["ALONE-TRP9"], "", 0)
+	life, err := w.Offers.Timeline(ctx, finance, ids["ALONE-TRP9"], page)
+	if w.OK(err); life.Data[0].Type != wire.EventVoucherDeleted {
+		t.Errorf("the last that happened is %s", life.Data[0].Type)
 	}
 }

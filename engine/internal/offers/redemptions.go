@@ -107,7 +107,7 @@ func listOfCode[T any](ctx context.Context, e *Offers, c *core.Call, code string
 	if err := e.core.Admit(ctx, c, core.RoleViewer); err != nil {
 		return nil, nil, err
 	}
-	r, l, err := e.FindCode(ctx, c, code)
+	r, l, err := e.findTraced(ctx, c, code)
 	if err != nil {
 		return nil, nil, err
 	}
