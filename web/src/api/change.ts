@@ -13,6 +13,8 @@ type Effects = {
   becomes?: Key
   /** Whether the page gets the answer before the outdated reads are done. */
   first?: true
+  /** What a screen reader says of the answer, where that it has worked is not enough. */
+  says?: (answer: unknown) => string
 }
 
 declare module '@tanstack/react-query' {
@@ -36,6 +38,9 @@ export const atOnce = <Answer, Asked = void>(act: Act<Asked, Answer>, ...outdate
 
 /** A change that answers with the new state of what is read by key. */
 export const replace = <Answer, Asked = void>(key: Key, act: Act<Asked, Answer>, ...outdated: (Resource | Key)[]): Change<Asked, Answer> => ({ mutationFn: act, meta: { ...effects(outdated), becomes: key } })
+
+/** A change with its own words for a screen reader. */
+export const saying = <Answer, Asked>(made: Change<Asked, Answer>, says: (answer: Answer) => string): Change<Asked, Answer> => ({ ...made, meta: { ...made.meta, says: (answer) => says(answer as Answer) } })
 
 /** Something to ask at the press of a button. It changes nothing. */
 export const question = <Answer, Asked = void>(act: Act<Asked, Answer>): Change<Asked, Answer> => ({ mutationFn: act, meta: { outdates: [] } })

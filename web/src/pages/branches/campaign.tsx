@@ -1,4 +1,4 @@
-import { Button, Modal, MultiSelect, NativeSelect, Radio, TextInput } from '@mantine/core'
+import { Button, Modal, MultiSelect, NativeSelect, Radio } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import * as branches from '../../api/branches'
@@ -6,6 +6,7 @@ import * as campaigns from '../../api/campaigns'
 import type { Campaign } from '../../api/client'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
+import { MoneyInput } from '../../money-input'
 import { Failed, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
@@ -66,7 +67,7 @@ function Edit({ campaign: c, all, close }: { campaign: Campaign; all: branches.B
     save.mutate({ branch_ids: some ? ids : null, limits: [...(c.limits ?? []).filter((l) => !isAsked(l)), ...own] })
   }
   const budget = (id: string, label: string, help?: string) => (
-    <TextInput key={id} label={label} description={help} value={typed[id]} onChange={(e) => setTyped({ ...typed, [id]: e.currentTarget.value })} inputMode="decimal" autoComplete="off"
+    <MoneyInput key={id} label={label} description={help} value={typed[id]} onText={(text) => setTyped({ ...typed, [id]: text })}
       error={tried && wrong(id) && f.notMoney(typed[id] ?? '', t.desk.sumUnclear, t.otherMoney, currency)} />
   )
   const own = Object.keys(typed).filter(Boolean)

@@ -2,10 +2,12 @@ import { Button, Modal, TextInput } from '@mantine/core'
 import { useDisclosure } from '@mantine/hooks'
 import { useMutation } from '@tanstack/react-query'
 import { useRef, useState, type FormEvent } from 'react'
+import { saying } from '../../api/change'
 import { chosenProject } from '../../api/client'
 import * as codes from '../../api/codes'
 import { useFormat } from '../../format'
 import { coins, isBelowCoin } from '../../formats'
+import { MoneyInput } from '../../money-input'
 import { Failed, Note } from '../../parts'
 import { useProject, useSession } from '../../session'
 import { useText } from '../../text'
@@ -22,13 +24,14 @@ export function Goodwill({ card, currency, loud }: { card: string; currency?: st
   const [sum, setSum] = useState('')
   const [reason, setReason] = useState('')
   const key = useRef('') // of all attempts: the money is given once
+  const sumField = useRef<HTMLInputElement>(null)
   const amount = f.amount(sum, currency)
   const inCurrency = currency ?? f.currency
-  const wrong = sum.trim() !== '' && !amount ? f.notMoney(sum, t.desk.sumUnclear, t.otherMoney, currency)
+  const wrong = sum !== '' && !amount ? f.notMoney(sum, t.desk.sumUnclear, t.otherMoney, currency)
     : isBelowCoin(amount ?? 0, inCurrency, project?.evaluation) ? t.desk.sumBelowCoin(f.money(coins[inCurrency], inCurrency))
     : left !== undefined && (amount ?? 0) > left ? t.desk.goodwillTooMuch : undefined
   const give = useMutation({
-    ...codes.give(card),
+    ...saying(codes.give(card), (answer) => t.desk.goodwillGiven(f.money(answer.amount, currency), f.money(answer.balance, currency))),
     onSuccess: (answer) => {
       if (!answer.replayed) box.close()
     },
@@ -43,6 +46,7 @@ export function Goodwill({ card, currency, loud }: { card: string; currency?: st
   const submit = (e: FormEvent) => {
     e.preventDefault()
     if (amount && !wrong) give.mutate({ key: key.current, amount, reason })
+    else sumField.current?.focus()
   }
   if (!project) return null // it says whether there is a limit
   if (!allowed) return <span className="dim">{t.desk.goodwillNotYet}</span>
@@ -52,13 +56,13 @@ export function Goodwill({ card, currency, loud }: { card: string; currency?: st
       <Button variant={loud ? 'filled' : 'default'} onClick={begin}>{t.desk.goodwill}</Button>
       <Modal opened={open} onClose={box.close} title={t.desk.goodwill} closeButtonProps={{ 'aria-label': t.close }}>
         <form className="form" onSubmit={submit}>
-          <TextInput label={t.amount} description={left === undefined ? undefined : t.desk.goodwillLeft(f.money(left))} value={sum} onChange={(e) => setSum(e.currentTarget.value)} error={wrong} inputMode="decimal" required data-autofocus autoComplete="off" />
+          <MoneyInput ref={sumField} label={t.amount} description={left === undefined ? undefined : t.desk.goodwillLeft(f.money(left))} value={sum} onText={setSum} error={wrong} required data-autofocus />
           <TextInput label={t.desk.reason} description={t.desk.goodwillReasonHelp} value={reason} onChange={(e) => setReason(e.currentTarget.value)} required autoComplete="off" />
           {give.error && <Failed error={give.error} />}
           {give.data?.replayed && <Note tone="ok">{t.desk.goodwillAlready}</Note>}
           <div className="acts end">
             <Button variant="default" onClick={box.close}>{give.data ? t.close : t.cancel}</Button>
-            {!give.data && <Button type="submit" loading={give.isPending} disabled={!amount || wrong !== undefined}>{t.desk.goodwill}</Button>}
+            {!give.data && <Button type="submit" loading={give.isPending}>{t.desk.goodwill}</Button>}
           </div>
         </form>
       </Modal>
