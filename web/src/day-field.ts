@@ -8,13 +8,18 @@ const writes = (e: KeyboardEvent) => !e.altKey && /^(\d|ArrowUp|ArrowDown|Backsp
  * What an <input type="date"> needs, and whether somebody has left half a date in it. While 2026 is
  * typed, a browser gives the years 2, 20 and 202, and a value that comes back in between begins the year
  * anew. So the day is taken with Tab or Enter, or when the field is left, and half a date is none.
+ *
+ * With atOnce it is taken at each key, too: figures below the field are always of the day that it shows.
+ * again says that a day was taken since the typing began, which nobody has meant.
  */
-export function useDayField(value: string, take: (day: string) => void) {
+export function useDayField(value: string, take: (day: string, again: boolean) => void, atOnce = false) {
   const [text, setText] = useState(value)
   const [half, setHalf] = useState(false)
   const [before, setBefore] = useState(value)
   const [inside, setInside] = useState(false)
+  const [midway, setMidway] = useState(false)
   const writing = useRef(false)
+  const again = useRef(false)
   const whole = (text: string) => (isDay(text) ? text : '')
   if (value !== before) { // the page has another day; not if it is what was typed here
     setBefore(value)
@@ -26,7 +31,14 @@ export function useDayField(value: string, take: (day: string) => void) {
   const give = (field: HTMLInputElement) => {
     const day = whole(field.value)
     setHalf(!day && (field.value !== '' || field.validity.badInput))
-    if (day !== value) take(day)
+    setMidway(false)
+    if (day !== value) take(day, again.current)
+    again.current = false
+  }
+  const giveMidway = (day: string) => {
+    setMidway(true)
+    if (day || value || again.current) take(day, again.current)
+    again.current ||= day !== ''
   }
   const field = {
     type: 'date',
@@ -34,6 +46,7 @@ export function useDayField(value: string, take: (day: string) => void) {
     onChange: (e: { currentTarget: HTMLInputElement }) => {
       setText(e.currentTarget.value)
       if (!writing.current) give(e.currentTarget)
+      else if (atOnce) giveMidway(whole(e.currentTarget.value))
     },
     onKeyDown: (e: KeyboardEvent<HTMLInputElement>) => {
       writing.current = writes(e)
@@ -49,5 +62,5 @@ export function useDayField(value: string, take: (day: string) => void) {
       give(e.currentTarget)
     },
   } as const
-  return { field, half }
+  return { field, half, midway }
 }

@@ -13,3 +13,10 @@ export async function further<P extends { next_cursor?: string }>(cursor: string
     cursor = found.next_cursor
   }
 }
+
+/** Every page of a list that belongs to one thing, and so has an end. */
+export async function allPages<P extends { next_cursor?: string }>(page: (cursor: string) => Promise<P>): Promise<P[]> {
+  const pages = [await page('')]
+  for (let next = pages[0]?.next_cursor; next; next = pages.at(-1)?.next_cursor) pages.push(await page(next))
+  return pages
+}

@@ -16,7 +16,7 @@ await test(async () => {
   await olga.getByRole('listitem').filter({ hasText: /Money put on the card.*The parcel was late.*by Olga.*\+US\$5\.00/ }).waitFor()
   await olga.getByRole('listitem').filter({ hasText: /Redeemed.*−US\$64\.90/ }).waitFor()
   await olga.getByText('Refused 2 times').waitFor()
-  await olga.getByRole('listitem').filter({ hasText: /One pair of socks came back.*Order order-6490.*\+US\$24\.90/ }).waitFor()
+  await olga.getByRole('listitem').filter({ hasText: /Given back.*One pair of socks came back.*Order order-6490.*\+US\$24\.90/ }).waitFor()
   expect('a card speaks in names of events', !/voucher\.|redemption\./.test(await olga.getByRole('main').innerText()))
   await examine(olga, 'the life of a card')
 
@@ -28,16 +28,27 @@ await test(async () => {
   await fritz.getByRole('link', { name: 'Gift cards' }).click()
   await fritz.getByRole('row', { name: /^…7KQM.*65\.00/ }).waitFor()
   await examine(fritz, 'cards with money')
-  const saved = fritz.waitForEvent('download')
-  await fritz.getByRole('button', { name: 'File by card' }).press('Enter')
-  const rows = (await readFile(await (await saved).path(), 'utf8')).trim().split(/\r?\n/).slice(1)
+  const saved = async (name) => {
+    const [file] = await Promise.all([fritz.waitForEvent('download'), fritz.getByRole('button', { name }).click()])
+    return { name: file.suggestedFilename(), lines: (await readFile(await file.path(), 'utf8')).trim().split(/\r?\n/) }
+  }
+  // Money moves while the page is open.
+  const campaign = await asks(olga, 'POST', '/v1/campaigns', { name: 'Blanks', voucher: { type: 'GIFT_VOUCHER', gift: { amount: 0 } } })
+  const blank = await asks(olga, 'POST', '/v1/campaigns/Blanks/vouchers/BLANK-CARD-3HY8', {})
+  await asks(olga, 'POST', `/v1/vouchers/${blank.id}/balance`, { amount: 1111 })
+  const rows = (await saved('File by card')).lines.slice(1)
   expect('an accountant gets whole codes', rows.every((row) => /^'?…/.test(row)))
   const sum = rows.reduce((cents, row) => cents + Number(row.split(',').at(-1).replace('.', '')), 0)
   const shown = await fritz.locator('.figs.owed dd').innerText()
   expect(`the page says ${shown}, and the file of ${rows.length} cards ${sum}`, rows.length > 1 && Number(shown.replace(/\D/g, '')) === sum)
 
-  // Below days that are no period stand no figures, and no files.
+  // A typed day counts at once, and the first click saves its file.
   const until = fritz.getByLabel('To and including')
+  await until.pressSequentially('10102031')
+  await fritz.getByRole('status').getByText(/to 10 Oct 2031: /).waitFor()
+  expect('the file is not of the typed day', (await saved('File by card')).name.endsWith('-2031-10-10.csv'))
+
+  // Below days that are no period stand no figures, and no files.
   for (const [typed, why] of [['01012020', 'The last day is before the first.'], ['3', 'That is no day of the calendar.']]) {
     await until.fill('')
     await until.pressSequentially(typed)
@@ -48,6 +59,19 @@ await test(async () => {
   }
   await fritz.getByRole('button', { name: 'This month' }).click()
   await fritz.getByRole('rowheader', { name: 'Closing' }).waitFor()
+
+  // The files of a campaign say so. A deleted card is found as they write it, and has its statement.
+  await fritz.goto(`${address}/console/gift-cards?campaign=${campaign.id}`)
+  await fritz.getByText('On the cards of the campaign Blanks, USD').waitFor()
+  const audit = await saved('File for the auditor')
+  expect(`${audit.name} begins with ${audit.lines[0]}`, audit.name.includes('-Blanks-') && audit.lines[0].includes('campaign Blanks'))
+  await asks(olga, 'DELETE', `/v1/vouchers/${blank.id}`)
+  await fritz.getByRole('button', { name: 'Find' }).first().click()
+  await (await opened(fritz)).getByRole('combobox').fill('…3HY8')
+  await fritz.getByRole('option', { name: /3HY8.*Deleted/ }).click()
+  await fritz.getByText(/^Deleted on /).waitFor()
+  const { lines } = await saved('Statement as a file')
+  expect(`the statement is ${lines}`, lines[1].includes('Made, with nothing on it') && lines[2].endsWith('11.11,11.11') && lines.includes(`Id of the card,${blank.id}`))
 
   // A card is lost. Its money is on a new one, and each leads to the other.
   await olga.getByRole('button', { name: 'Card is lost' }).click()

@@ -1,5 +1,5 @@
 import { queryOptions } from '@tanstack/react-query'
-import { further } from '../further'
+import { allPages, further } from '../further'
 import { atOnce, change, question, type Key } from './change'
 import { api, ask, filled } from './client'
 import type { components, operations } from './schema'
@@ -43,6 +43,13 @@ export const statement = (code: string, cursor: string) => queryOptions({
   queryKey: keys.one(code, 'statement', cursor),
   queryFn: ({ signal }) => ask(api.GET('/v1/vouchers/{code}/transactions', { signal, params: { path: { code }, query: filled({ limit: 50, cursor }) } })),
 })
+/** All entries of a statement, the oldest first. withUses has the redemptions and rollbacks, too, which know the orders. */
+export async function wholeStatement(code: string, withUses: boolean) {
+  const page = (cursor: string) => ({ params: { path: { code }, query: filled({ limit: 100, cursor }) } })
+  const entries = await allPages((cursor) => ask(api.GET('/v1/vouchers/{code}/transactions', page(cursor))))
+  const used = withUses ? await allPages((cursor) => ask(api.GET('/v1/vouchers/{code}/redemption', page(cursor)))) : []
+  return { entries: entries.flatMap((p) => p.data).reverse(), uses: used.flatMap((p) => p.redemption_entries ?? []) }
+}
 
 export const turn = (code: string, on: boolean) => change(() => ask(api.POST(on ? '/v1/vouchers/{code}/enable' : '/v1/vouchers/{code}/disable', at(code))), 'codes')
 export const drawPIN = (code: string) => change(() => ask(api.PUT('/v1/vouchers/{code}', { ...at(code), body: { draw_pin: true } })), 'codes')

@@ -1,4 +1,4 @@
-import { keepPreviousData, queryOptions } from '@tanstack/react-query'
+import { queryOptions } from '@tanstack/react-query'
 import { change, type Key } from './change'
 import { api, ask } from './client'
 import type { components } from './schema'
@@ -11,7 +11,7 @@ const keys = { since: (from: string | undefined, cursor: string): Key => ['event
 export const since = (from: string | undefined, cursor: string) => queryOptions({
   queryKey: keys.since(from, cursor),
   queryFn: ({ signal }) => ask(api.GET('/v1/events', { signal, params: { query: { limit: 100, ...(cursor ? { cursor } : from && { 'created_at[after]': from }) } } })),
-  placeholderData: keepPreviousData,
+  placeholderData: (before, asked) => (asked?.queryKey[1] === from ? before : undefined), // the page before, and never another day
 })
 
 /** Sends an example of a type to a webhook or a queue. */

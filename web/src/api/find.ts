@@ -7,6 +7,9 @@ const keys = { found: (text: string, ...by: string[]): Key => ['found', text, ..
 /** Whatever a text may stand for. Nothing of it is kept. */
 export const found = (text: string) => queryOptions({ queryKey: keys.found(text), queryFn: ({ signal }) => ask(api.POST('/v1/find', { signal, body: { text } })), enabled: text !== '', placeholderData: keepPreviousData, gcTime: 0 })
 
+/** A gift card of which only the statement is left. */
+export const isDeleted = (o: { object: string; status?: string }) => o.object === 'voucher' && o.status === 'DELETED'
+
 /** So many of a kind are shown. The server looks at a bounded number, and says whether there are more. */
 const few = 5
 

@@ -1,13 +1,25 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
-import { question, type Key } from './change'
+import type { Key } from './change'
 import { api, ask, filled } from './client'
 
 type Asked = { from: string; to: string; campaign: string }
 
 const keys = { owed: (asked: Asked): Key => ['gift-cards', asked], cards: (asked: object): Key => ['gift-cards', 'cards', asked] }
 
-/** What is owed on gift cards at two instants, and what has changed it between them. */
-export const owed = (asked: Asked) => queryOptions({ queryKey: keys.owed(asked), queryFn: ({ signal }) => ask(api.GET('/v1/liability', { signal, params: { query: filled(asked) } })) })
+/**
+ * What is owed on gift cards at two instants, and what has changed it between them. A period that is not over is asked for again, up to
+ * now: so the answer has a `to` that is past, and the cards of that instant have its sum whenever they are read.
+ */
+export const owed = (asked: Asked) => queryOptions({
+  queryKey: keys.owed(asked),
+  queryFn: async ({ signal }) => {
+    const read = (query: Asked) => ask(api.GET('/v1/liability', { signal, params: { query: filled(query) } }))
+    const whole = await read(asked)
+    if (Date.parse(whole.as_of) >= Date.parse(asked.to)) return { ...whole, to: asked.to, final: true }
+    const to = new Date(Date.parse(whole.as_of) + 1).toISOString()
+    return { ...await read({ ...asked, from: asked.from < to ? asked.from : to, to }), to, as_of: whole.as_of, final: false }
+  },
+})
 
 type Closing = Omit<Asked, 'from'>
 
@@ -15,6 +27,6 @@ type Closing = Omit<Asked, 'from'>
 export const cards = (asked: Closing & { cursor: string }) => queryOptions({ queryKey: keys.cards(asked), queryFn: ({ signal }) => ask(api.GET('/v1/liability/cards', { signal, params: { query: filled({ ...asked, limit: 25 }) } })), placeholderData: keepPreviousData })
 
 /** The file of all of them. */
-export const file = (asked: Closing) => question(() => ask(api.GET('/v1/liability/cards.csv', { params: { query: { ...filled(asked), for: 'spreadsheet' } }, parseAs: 'blob' })))
+export const file = (asked: Closing) => ask(api.GET('/v1/liability/cards.csv', { params: { query: { ...filled(asked), for: 'spreadsheet' } }, parseAs: 'blob' }))
 /** The same as text, of which a page makes a file in its language. */
-export const table = (asked: Closing) => question(() => ask(api.GET('/v1/liability/cards.csv', { params: { query: filled(asked) }, parseAs: 'text' })))
+export const table = (asked: Closing) => ask(api.GET('/v1/liability/cards.csv', { params: { query: filled(asked) }, parseAs: 'text' }))

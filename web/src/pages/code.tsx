@@ -3,7 +3,7 @@ import { useDisclosure } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import * as campaigns from '../api/campaigns'
-import { root, type Campaign, type Voucher } from '../api/client'
+import { Refused, root, type Campaign, type Voucher } from '../api/client'
 import * as codes from '../api/codes'
 import { cartWords } from '../cart/words'
 import { useCodeState } from '../code-state'
@@ -15,10 +15,11 @@ import { useMay, useSession } from '../session'
 import { useText } from '../text'
 import { endOf } from '../zone'
 import { useWhen } from './offers/sentence'
+import { DeletedCard } from './service/deleted-card'
 import { Goodwill } from './service/goodwill'
 import { Life } from './service/life'
 import { LostCard } from './service/lost-card'
-import { useWhere } from './service/names'
+import { cardEnd, useWhere } from './service/names'
 import { useNames } from './service/orders'
 import { CustomerLink } from './service/parts'
 import { PIN } from './service/pin'
@@ -27,7 +28,8 @@ import { Statement } from './service/statement'
 export function Code() {
   const { id } = useParams({ from: '/in/codes/$id' })
   const voucher = useQuery(codes.one(id))
-  if (voucher.error) return <Failed error={voucher.error} again={() => void voucher.refetch()} />
+  const failed = <Failed error={voucher.error} again={() => void voucher.refetch()} />
+  if (voucher.error) return voucher.error instanceof Refused && voucher.error.status === 404 && id.startsWith('v_') ? <DeletedCard key={id} id={id} otherwise={failed} /> : failed
   return voucher.data ? <One key={voucher.data.id} v={voucher.data} /> : null
 }
 
@@ -38,8 +40,7 @@ function One({ v }: { v: Voucher }) {
   const { sees_codes } = useSession()
   const campaign = useQuery({ ...campaigns.one(v.campaign_id ?? ''), enabled: Boolean(v.campaign_id) && may('offers') }).data
   const state = useCodeState([v])(v)
-  // Who looks over a shoulder could spend a card.
-  const title = v.gift ? t.story.card(v.code === '…' ? `#${v.id.slice(-4)}` : `•••• ${v.code.slice(-4)}`) : v.code !== '…' ? v.code : v.campaign ? t.story.codeOf(v.campaign) : t.story.shortCode
+  const title = v.gift ? t.story.card(cardEnd(v.id, v.code)) : v.code !== '…' ? v.code : v.campaign ? t.story.codeOf(v.campaign) : t.story.shortCode
   return (
     <>
       <PageHead crumb={v.campaign_id ? (may('offers') ? <Link to="/campaigns/$id" params={{ id: v.campaign_id }}>{v.campaign}</Link> : v.campaign) : may('codes') ? <Link to="/codes">{t.codes}</Link> : t.codes}
@@ -58,7 +59,7 @@ function One({ v }: { v: Voucher }) {
                 <span className="hidden">{t.balance} </span>
                 <b>{v.gift ? f.money(v.gift.balance, v.gift.currency) : t.desk.points(v.loyalty_card?.balance ?? 0)}</b> {v.gift && v.gift.amount !== 0 && t.closing.leftOf(f.money(v.gift.amount, v.gift.currency))}
               </p>
-              {may('balances') && <Statement id={v.id} currency={v.gift?.currency} points={!v.gift} />}
+              {may('balances') && <Statement id={v.id} code={v.code} currency={v.gift?.currency} points={!v.gift} />}
             </Section>
           )}
           <Limits v={v} />

@@ -3,8 +3,10 @@ import { useQuery } from '@tanstack/react-query'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import * as branches from '../../api/branches'
 import type { components } from '../../api/schema'
-import { DayInput } from '../../day-input'
+import { shown } from '../../api/shown'
+import { DayInput, useShownDay } from '../../day-input'
 import { beginOf, dayOf, isDay } from '../../days'
+import { FileButton } from '../../file-button'
 import { useFormat } from '../../format'
 import { Failed, PageHead, Section } from '../../parts'
 import { saveSheet } from '../../sheet'
@@ -22,23 +24,27 @@ export function Branches() {
   const asked = useSearch({ from: '/in/branches' })
   const navigate = useNavigate({ from: '/branches' })
   const today = dayOf(Date.now(), f.zone)
-  const day = isDay(asked.day) ? asked.day : today
-  const show = (other: string) => void navigate({ search: { day: other } })
-  const sums = useQuery(branches.day(day))
+  const go = (other: string, replace: boolean) => void navigate({ search: { day: other }, replace })
+  const { day, field, reset } = useShownDay(isDay(asked.day) ? asked.day : today, go)
+  const show = (other: string) => {
+    reset()
+    go(other, false)
+  }
+  const sums = useQuery({ ...branches.day(day), enabled: day !== '' })
   const data = sums.data
-  const save = () => data && saveSheet(`day-sums-${data.date}.csv`, dayRows(data, t.br), locale)
+  const save = async () => saveSheet(`${t.br.fileName}-${day}.csv`, dayRows(await shown(branches.day(day)), t.br), locale)
   return (
     <>
-      <PageHead title={t.branches} lead={t.br.lead}><Button disabled={!data || sums.isPlaceholderData} onClick={save}>{t.br.file}</Button></PageHead>
+      <PageHead title={t.branches} lead={t.br.lead}>{day && <FileButton label={t.br.file} save={save} />}</PageHead>
       <div className="filters">
-        <DayInput label={t.br.day} value={day} max={today} onDay={show} />
+        <DayInput label={t.br.day} {...field} max={today} error={!day && t.closing.noDay} />
         <div className="acts">
           <Button variant="default" onClick={() => show(today)}>{t.br.thisDay}</Button>
           <Button variant="default" onClick={() => show(dayOf(Date.parse(beginOf(today, f.zone) ?? '') - 1, f.zone))}>{t.br.dayBefore}</Button>
         </div>
       </div>
       {sums.error && <Failed error={sums.error} again={() => void sums.refetch()} />}
-      <div aria-busy={sums.isPlaceholderData}>
+      <div aria-busy={sums.isLoading}>
         {data?.total.length === 0 && <p className="dim pad">{t.br.nothing}</p>}
         {data?.total.map((total) => <Sums key={total.currency} day={data} total={total} />)}
       </div>

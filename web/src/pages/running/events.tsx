@@ -5,7 +5,7 @@ import { useEffect, useState } from 'react'
 import { root } from '../../api/client'
 import { follow, since, type Event } from '../../api/events'
 import { beginOf, dayOf } from '../../days'
-import { DayInput } from '../../day-input'
+import { DayInput, useShownDay } from '../../day-input'
 import { useFormat } from '../../format'
 import { Blank, Failed, PageHead, Section } from '../../parts'
 import { useMay } from '../../session'
@@ -24,32 +24,33 @@ export function Events() {
 }
 
 /** The day is in the address: a link shows the same events. */
-function Day({ day }: { day: string }) {
-  const { t } = useText()
-  const f = useFormat()
-  const navigate = useNavigate({ from: '/events' })
-  return <DayInput label={t.u.eventsSince} description={t.timesIn(f.zone)} value={day} onDay={(day) => void navigate({ search: { day, cursor: '' } })} />
-}
-
 function Past() {
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
   const { day: asked, cursor } = useSearch({ from: '/in/events' })
-  const day = asked || dayOf(Date.now(), f.zone)
   const navigate = useNavigate({ from: '/events' })
+  const { day, field } = useShownDay(asked || dayOf(Date.now(), f.zone), (other, replace) => void navigate({ search: { day: other, cursor: '' }, replace }))
   const from = beginOf(day, f.zone)
-  const list = useQuery(since(from, cursor))
+  const list = useQuery({ ...since(from, cursor), enabled: day !== '' })
   const events = list.data?.data
   return (
     <>
       <PageHead title={t.happening} lead={t.u.eventsPastLead}>{may('exports') && <Button variant="default" onClick={() => void navigate({ search: { day: '', cursor: '' } })}>{t.u.eventsLive}</Button>}</PageHead>
-      <div className="filters"><Day day={day} /></div>
+      <div className="filters"><DayInput label={t.u.eventsSince} description={t.timesIn(f.zone)} {...field} error={!day && t.closing.noDay} /></div>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {events?.length === 0 ? <Blank title={list.data?.has_more ? t.notYetFound : t.nothingFound} /> : <ul className="life">{events?.map((e) => <Row key={e.cursor} event={e} past />)}</ul>}
       <More cursor={cursor} next={list.data?.has_more ? list.data.next_cursor : undefined} go={(next) => void navigate({ search: { day, cursor: next } })} />
     </>
   )
+}
+
+/** Leads from the stream to the past, and so takes a day only when it is typed to its end. */
+function FirstDay() {
+  const { t } = useText()
+  const f = useFormat()
+  const navigate = useNavigate({ from: '/events' })
+  return <DayInput label={t.u.eventsSince} description={t.timesIn(f.zone)} value="" onDay={(day) => void navigate({ search: { day, cursor: '' } })} />
 }
 
 /** The stream that programs of the shop follow. */
@@ -73,7 +74,7 @@ function Live() {
         <Button variant="default" onClick={() => setHeld(held ? undefined : events)}>{held ? t.u.goOn(events.filter((e) => !held.includes(e)).length) : t.u.hold}</Button>
       </PageHead>
       <div className="filters">
-        <Day day="" />
+        <FirstDay />
         {types.length > 1 && <Select label={t.u.eventType} data={types} value={type || null} onChange={(next) => setType(next ?? '')} placeholder={t.auditAll} clearable clearButtonProps={{ 'aria-label': t.desk.clear }} />}
       </div>
       {shown.length === 0 ? <Blank title={t.u.eventsNone}><p>{t.u.eventsNoneHelp}</p></Blank> : <ul className="life">{shown.map((e) => <Row key={e.cursor} event={e} />)}</ul>}

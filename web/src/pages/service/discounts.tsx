@@ -1,8 +1,9 @@
-import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import * as redemptions from '../../api/redemptions'
 import type { components } from '../../api/schema'
+import { shown } from '../../api/shown'
+import { FileButton } from '../../file-button'
 import { useFormat } from '../../format'
 import { Failed, PageHead, Section } from '../../parts'
 import { saveSheet } from '../../sheet'
@@ -23,12 +24,14 @@ export function Discounts() {
   const { t, locale } = useText()
   const f = useFormat()
   const navigate = useNavigate({ from: '/discounts' })
-  const { period: asked, fields } = usePeriod(useSearch({ from: '/in/discounts' }), (search) => void navigate({ search }))
+  const { period: asked, fields } = usePeriod(useSearch({ from: '/in/discounts' }), (search, replace) => void navigate({ search, replace }))
   const period = asked && Date.parse(asked.until) - Date.parse(asked.from) < daysMax * dayMillis ? asked : undefined
-  const costs = useQuery({ ...redemptions.costs(period?.from ?? '', period?.until ?? ''), enabled: period !== undefined })
+  const read = redemptions.costs(period?.from ?? '', period?.until ?? '')
+  const costs = useQuery({ ...read, enabled: period !== undefined })
   const data = period && costs.data
   const heads = [t.costs.given, t.costs.back, t.costs.cost]
-  const save = ({ data: rows, total, currency, from, to, time_zone, as_of }: Schemas['DiscountCosts']) => {
+  const save = async () => {
+    const { data: rows, total, currency, from, to, time_zone, as_of } = await shown(read)
     const line = (name: string, r: Schemas['DiscountSums']) => [name, ...amountsOf(r).map((minor) => ({ minor, currency })), currency]
     saveSheet(`${t.costs.fileName}-${from}-${to}.csv`, [[t.campaign, ...heads, t.currency], ...rows.map((r) => line(r.campaign ?? t.costs.others, r)),
       [], line(t.desk.sum, total), [t.desk.from, from], [t.desk.until, to], [t.closing.zone, time_zone], [t.closing.asOf, f.time(as_of)]], locale)
@@ -36,7 +39,7 @@ export function Discounts() {
   const cells = (r: Schemas['DiscountSums']) => amountsOf(r).map((minor, i) => <td key={i} className={i < 2 ? 'num hide-s' : 'num'}>{f.money(minor, data?.currency)}</td>)
   return (
     <>
-      <PageHead title={t.discountCosts} lead={t.costs.lead}>{data && <Button onClick={() => save(data)}>{t.costs.file}</Button>}</PageHead>
+      <PageHead title={t.discountCosts} lead={t.costs.lead}>{period && <FileButton label={t.costs.file} save={save} />}</PageHead>
       {fields}
       <p className="in-short" role="status">{period ? data && t.costs.inShort(period.name, f.money(data.total.cost_amount, data.currency)) : asked ? t.costs.tooLong(f.count(daysMax)) : t.closing.noPeriod}</p>
       {costs.error && <Failed error={costs.error} again={() => void costs.refetch()} />}

@@ -45,7 +45,7 @@ export function useChoices(text: string, pages: Page[]) {
   const results = [...things, ...pages.filter((p) => hits && has(p.name)).map((p): Choice => ({ key: p.to, group: t.desk.findPages, Sign: IconArrowRight, title: p.name, go: () => navigate({ to: p.to }) }))]
 
   const deed = (Sign: Icon, title: string, go: () => unknown, more?: string): Choice => ({ key: title, group: t.desk.findDo, Sign, title, more, go })
-  const code = found.find((o) => o.object === 'voucher' && (o.by === 'code' || sees_codes))
+  const code = found.find((o) => o.object === 'voucher' && !find.isDeleted(o) && (o.by === 'code' || sees_codes))
   const always = [
     may('offers', 'change') && deed(IconBolt, t.desk.findCreate, () => navigate({ to: '/campaigns/new', search: { step: 1, draft: '', from: '' } })),
     may('redeem', 'change') && deed(IconBuildingStore, t.desk.findTill, () => location.assign(`${root}till/`)),
@@ -64,7 +64,7 @@ export function useChoices(text: string, pages: Page[]) {
 function useRelated(found: Found[]) {
   const { t } = useText()
   const may = useMay()
-  const some = found.filter((o) => o.object === 'voucher' && o.by !== 'customer').slice(0, relatedMost)
+  const some = found.filter((o) => o.object === 'voucher' && o.by !== 'customer' && !find.isDeleted(o)).slice(0, relatedMost)
   const whole = useQueries({ queries: some.map((o) => codes.one(o.id ?? '')) })
   const uses = useQueries({ queries: may('redemptions') ? some.map((o) => codes.uses(o.id ?? '')) : [] })
   const holders = useQueries({ queries: may('customers') ? [...new Set(whole.flatMap((v) => v.data?.holder_id ?? []))].map(customers.one) : [] })
@@ -93,7 +93,7 @@ function useThing(asked: string, holderOf: (code: string | undefined) => string 
     const money = o.amount !== undefined && f.money(o.amount, o.currency)
     switch (o.object) {
       case 'voucher':
-        return { ...one, group: t.codes, Sign: money ? IconGift : IconTicket, title: o.code === '…' ? `#${id.slice(-4)}` : (o.code ?? ''), more: words(money ? t.desk.findCard(money) : o.campaign, holderOf(id)), go: () => navigate({ to: '/codes/$id', params: { id } }) }
+        return { ...one, group: t.codes, Sign: money ? IconGift : IconTicket, title: o.code === '…' ? `#${id.slice(-4)}` : (o.code ?? ''), more: words(find.isDeleted(o) && t.closing.deleted, money ? t.desk.findCard(money) : o.campaign, holderOf(id)), go: () => navigate({ to: '/codes/$id', params: { id } }) }
       case 'customer':
         return { ...one, group: t.customers, Sign: IconAddressBook, title: o.name || o.source_id || t.desk.nameless, more: o.related ?? words(o.email, o.source_id), go: () => navigate({ to: '/customers/$id', params: { id } }) }
       case 'order':

@@ -1,14 +1,13 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { one, withCards } from '../../api/campaigns'
-import * as giftCards from '../../api/gift-cards'
 import { useFormat } from '../../format'
 import { Blank, Failed, PageHead, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { linesOf, movementsOf, type Owed } from './movements'
 import { OwedCards } from './owed-cards'
-import { FilesForPeople, FilesForPrograms } from './owed-files'
+import { FilesForPeople, FilesForPrograms, owedIn } from './owed-files'
 import { CampaignPick } from './parts'
 import { usePeriod } from './period'
 
@@ -20,19 +19,20 @@ export function GiftCards() {
   const asked = useSearch({ from: '/in/gift-cards' })
   const navigate = useNavigate({ from: '/gift-cards' })
   const { campaign } = asked
-  const set = (change: Partial<typeof asked>) => void navigate({ search: { ...asked, ...change } })
+  const set = (change: Partial<typeof asked>, replace = false) => void navigate({ search: { ...asked, ...change }, replace })
   const { period, fields } = usePeriod(asked, set, may('offers') && <CampaignPick value={campaign} onPick={(id) => set({ campaign: id })} label={t.campaign} type="GIFT_VOUCHERS" />)
   const named = useQuery({ ...one(campaign), enabled: campaign !== '' && may('offers') })
-  const owed = useQuery({ ...giftCards.owed({ from: period?.begin ?? '', to: period?.end ?? '', campaign }), enabled: period !== undefined })
+  const name = named.data?.name ?? campaign
+  const owed = useQuery({ ...owedIn(period, campaign), enabled: period !== undefined })
   const of = period && owed.data && { period, owed: owed.data }
   const sums = of ? of.owed.data : []
-  const final = of !== undefined && Date.parse(of.owed.as_of) >= Date.parse(of.period.end)
+  const final = of?.owed.final ?? false
   return (
     <>
-      <PageHead title={t.giftCards} lead={t.desk.owedLead}>{of && <FilesForPeople {...of} campaign={named.data?.name ?? of.owed.campaign_id} />}</PageHead>
+      <PageHead title={t.giftCards} lead={t.desk.owedLead}>{period && <FilesForPeople period={period} campaign={campaign} name={name} />}</PageHead>
       {fields}
       <p className="in-short" role="status">
-        {!period ? t.closing.noPeriod : of && (final ? t.closing.wasOwed : t.closing.isOwed)(period.name, sums.map((r) => f.money(r.closing, r.currency)).join(', ') || f.money(0))}
+        {!period ? t.closing.noPeriod : of && (final ? t.closing.wasOwed : t.closing.isOwed)(name ? `${name}, ${period.name}` : period.name, sums.map((r) => f.money(r.closing, r.currency)).join(', ') || f.money(0))}
       </p>
       {owed.error && <Failed error={owed.error} again={() => void owed.refetch()} />}
       {of && sums.length === 0 && <Blank title={t.desk.nothingOwed}><p>{t.desk.nothingOwedWhy}</p></Blank>}
@@ -45,11 +45,11 @@ export function GiftCards() {
           {(of.owed.origins?.length ?? 0) > sums.length && (
             <Section title={t.desk.byOrigin}><Movements rows={(of.owed.origins ?? []).map((row) => [`${t.desk.origins[row.origin] ?? row.origin}, ${row.currency}`, row])} /></Section>
           )}
-          <OwedCards key={of.period.end + campaign} asked={{ to: of.period.end, campaign }} sums={sums} final={final} />
+          <OwedCards key={of.period.end + campaign} asked={{ to: of.owed.to, campaign }} name={name} sums={sums} final={final} />
         </>
       )}
       {may('offers') && may('codes') && <Cards />}
-      {of && <FilesForPrograms {...of} />}
+      {period && <FilesForPrograms period={period} campaign={campaign} name={name} />}
     </>
   )
 }

@@ -77,7 +77,8 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
     const use = uses.find((u) => u.id === (data.rollback_id ?? data.redemption_id))
     const byHand = type === 'voucher.gift.transaction.created' && ((amount ?? 0) < 0 ? 'removed' : 'added')
     const changed = type === 'order.updated'
-    const told = byHand ? cause(why?.cause, amount ?? 0) : undefined
+    const cameBack = isCard && (type === 'redemption.rollback.succeeded' || type === 'redemption.returned') // in the word of the statement
+    const told = byHand ? cause(why?.cause, amount ?? 0) : cameBack ? t.desk.entries.CREDITS_REFUND : undefined
     const stands = use?.object === 'redemption' && use.status === 'SUCCEEDED'
     return {
       key: id, at: created_at, Sign: byHand ? { added: IconPlus, removed: IconMinus }[byHand] : (signs[type] ?? IconPencil),

@@ -8,6 +8,9 @@ import { useText } from '../../text'
 
 // What people call things that the server knows by ids.
 
+/** A card by its end: who looks over a shoulder could spend it. Of a short code that the viewer does not see, it is the end of the id. */
+export const cardEnd = (id: string, code: string) => (code === '…' ? `#${id.slice(-4)}` : `•••• ${code.slice(-4)}`)
+
 /** Who did something: by name where the viewer may know it. */
 export function useWho() {
   const { t } = useText()

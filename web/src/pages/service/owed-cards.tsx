@@ -13,7 +13,7 @@ import { CodeName, More } from './parts'
 type Asked = { to: string; campaign: string }
 
 /** The cards that had money at closing, below the server's sum of them all. */
-export function OwedCards({ asked, sums, final }: { asked: Asked; sums: components['schemas']['CurrencyLiability'][]; final: boolean }) {
+export function OwedCards({ asked, name, sums, final }: { asked: Asked; /** Of the campaign, if there is one. */ name: string; sums: components['schemas']['CurrencyLiability'][]; final: boolean }) {
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
@@ -22,7 +22,7 @@ export function OwedCards({ asked, sums, final }: { asked: Asked; sums: componen
   return (
     <Section title={t.closing.cards} aside={final ? t.closing.atEnd(f.lastDay(asked.to)) : t.closing.soFar}>
       <dl className="figs owed">
-        {sums.map((sum) => <div key={sum.currency}><dt>{t.closing.together}, {sum.currency}</dt><dd>{f.money(sum.closing, sum.currency)}</dd></div>)}
+        {sums.map((sum) => <div key={sum.currency}><dt>{name ? t.closing.togetherOf(name) : t.closing.together}, {sum.currency}</dt><dd>{f.money(sum.closing, sum.currency)}</dd></div>)}
       </dl>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {list.data?.data.length === 0 ? <p className="dim pad">{list.data.has_more ? t.closing.noneHere : t.closing.noCards}</p> : (
@@ -33,8 +33,9 @@ export function OwedCards({ asked, sums, final }: { asked: Asked; sums: componen
             {list.data?.data.map((c) => (
               <tr key={c.voucher_id}>
                 <td className="a1">
-                  {may('code') && !c.deleted ? <Link to="/codes/$id" params={{ id: c.voucher_id }} className="row"><CodeName id={c.voucher_id} code={c.code} /></Link> : <CodeName id={c.voucher_id} code={c.code} />}
+                  {may('code') ? <Link to="/codes/$id" params={{ id: c.voucher_id }} className="row"><CodeName id={c.voucher_id} code={c.code} /></Link> : <CodeName id={c.voucher_id} code={c.code} />}
                   {c.deleted && <span className="dim"> {t.closing.deletedSince}</span>}
+                  {c.expiration_date && Date.parse(c.expiration_date) < Date.parse(asked.to) && <span className="sub">{t.closing.expired(f.lastDay(c.expiration_date))}</span>}
                 </td>
                 <td className="a3 dim">{[c.campaign, t.desk.origins[c.origin]].filter(Boolean).join(' · ')}</td>
                 <td className="a4 dim nowrap">{f.day(c.created_at)}</td>

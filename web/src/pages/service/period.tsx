@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core'
-import { useState, type ReactNode } from 'react'
-import { DayInput } from '../../day-input'
-import { beginOf, dayOf, isDay } from '../../days'
+import type { ReactNode } from 'react'
+import { DayInput, useShownDay } from '../../day-input'
+import { beginOf, dayOf } from '../../days'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 
@@ -13,32 +13,28 @@ export type Period = Days & { begin: string; end: string; name: string }
  * The days that a page of figures is about, and the fields for them. They are this month unless the address says others. While the fields
  * say something that is no period there is none: the figures of another one must not stand below them.
  */
-export function usePeriod(asked: Days, go: (days: Days) => void, more?: ReactNode): { period: Period | undefined; fields: ReactNode } {
+export function usePeriod(asked: Days, go: (days: Days, replace: boolean) => void, more?: ReactNode): { period: Period | undefined; fields: ReactNode } {
   const { t } = useText()
   const f = useFormat()
-  const [unclear, setUnclear] = useState({ from: false, until: false })
   const today = dayOf(Date.now(), f.zone)
   const firstOf = (day: string) => `${day.slice(0, 8)}01`
   const lastMonth = dayOf(Date.parse(beginOf(firstOf(today), f.zone) ?? '') - 1, f.zone)
   const days = { from: asked.from || firstOf(today), until: asked.until || today }
-  const shown = (which: keyof Days) => (unclear[which] || !isDay(days[which]) ? '' : days[which])
-  const [from, until] = [shown('from'), shown('until')]
-  const take = (which: keyof Days) => (day: string) => {
-    setUnclear({ ...unclear, [which]: !day })
-    if (day) go({ ...days, [which]: day })
-  }
-  const month = (last: string) => () => {
-    setUnclear({ from: false, until: false })
-    go({ from: firstOf(last), until: last })
+  const first = useShownDay(days.from, (day, again) => go({ ...days, from: day }, again))
+  const last = useShownDay(days.until, (day, again) => go({ ...days, until: day }, again))
+  const [from, until] = [first.day, last.day]
+  const month = (day: string) => () => {
+    first.reset()
+    last.reset()
+    go({ from: firstOf(day), until: day }, false)
   }
   const [begin, end] = [beginOf(from, f.zone), beginOf(until, f.zone, 1)]
-  const field = (which: keyof Days) => ({ value: shown(which), onDay: take(which), max: '9999-12-31' })
   return {
     period: begin && end && from <= until ? { from, until, begin, end, name: from === until ? f.day(begin) : t.closing.period(f.day(begin), f.lastDay(end)) } : undefined,
     fields: (
       <div className="filters period">
-        <DayInput label={t.desk.from} {...field('from')} error={!from && t.closing.noDay} />
-        <DayInput label={t.desk.until} {...field('until')} error={until ? from > until && t.desk.wrongDays : t.closing.noDay} />
+        <DayInput label={t.desk.from} {...first.field} max="9999-12-31" error={!from && t.closing.noDay} />
+        <DayInput label={t.desk.until} {...last.field} max="9999-12-31" error={until ? from > until && t.desk.wrongDays : t.closing.noDay} />
         {more}
         <div className="acts">
           <Button variant="default" onClick={month(today)}>{t.desk.thisMonth}</Button>

@@ -23,8 +23,9 @@ export function Redemptions() {
   const may = useMay()
   const asked = useSearch({ from: '/in/redemptions' })
   const navigate = useNavigate({ from: '/redemptions' })
-  const set = (change: Partial<Asked>) => void navigate({ search: { ...asked, cursor: '', ...change } })
+  const set = (change: Partial<Asked>, replace = false) => void navigate({ search: { ...asked, cursor: '', ...change }, replace })
   const backwards = asked.until !== '' && asked.from > asked.until
+  const days = `${asked.from} ${asked.until}` // the rows of other days do not stay while these are read
   const filtered = Object.values({ ...asked, cursor: '' }).some(Boolean)
   return (
     <>
@@ -33,12 +34,12 @@ export function Redemptions() {
         <Select label={t.result} value={asked.result} allowDeselect={false} onChange={(result) => set({ result: result ?? '', request: '' })}
           data={[{ value: '', label: t.desk.anyResult }, ...Object.entries(t.desk.results).map(([value, label]) => ({ value, label }))]} />
         {may('offers') && <CampaignPick value={asked.campaign} onPick={(campaign) => set({ campaign })} label={t.campaign} />}
-        <DayInput label={t.desk.from} value={asked.from} max="9999-12-31" onDay={(day) => set({ from: day })} />
-        <DayInput label={t.desk.until} value={asked.until} max="9999-12-31" onDay={(day) => set({ until: day })} error={backwards && t.desk.wrongDays} />
+        <DayInput label={t.desk.from} value={asked.from} max="9999-12-31" atOnce onDay={(day, again) => set({ from: day }, again)} />
+        <DayInput label={t.desk.until} value={asked.until} max="9999-12-31" atOnce onDay={(day, again) => set({ until: day }, again)} error={backwards && t.desk.wrongDays} />
         {may('customers') && <Search value={asked.customer} label={t.desk.customerNumber} onSearch={(customer) => set({ customer })} />}
         {filtered && <Button variant="subtle" onClick={() => void navigate({ search: nothing })}>{t.desk.clear}</Button>}
       </div>
-      {backwards ? null : asked.result === 'refused' ? <Refused asked={asked} go={(cursor) => set({ cursor })} /> : <Redeemed asked={asked} filtered={filtered} go={(cursor) => set({ cursor })} />}
+      {backwards ? null : asked.result === 'refused' ? <Refused key={days} asked={asked} go={(cursor) => set({ cursor })} /> : <Redeemed key={days} asked={asked} filtered={filtered} go={(cursor) => set({ cursor })} />}
     </>
   )
 }

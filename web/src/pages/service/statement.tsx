@@ -3,18 +3,29 @@ import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import * as codes from '../../api/codes'
 import type { components } from '../../api/schema'
+import { dayOf } from '../../days'
+import { FileButton } from '../../file-button'
 import { useFormat } from '../../format'
 import { Failed } from '../../parts'
 import { useMay } from '../../session'
+import { saveSheet } from '../../sheet'
 import { useText } from '../../text'
 import './money.css'
-import { useOrderName, useWho } from './names'
+import { cardEnd, useOrderName, useWho } from './names'
 import { More } from './parts'
 
 /** Why money has moved, in a few words; nothing where the ledger does not say. */
 export function useCause() {
   const { t } = useText()
   return (cause: components['schemas']['TransactionDetails']['cause'], amount: number) => cause && t.story.causes[cause === 'REPLACEMENT' && amount < 0 ? 'LOST' : cause]
+}
+
+/** What an entry of a statement is called. A card that is made to be sold later begins with nothing. */
+function useEntryName() {
+  const { t } = useText()
+  const cause = useCause()
+  return ({ type, details: d }: components['schemas']['Transaction']) =>
+    cause(d.cause, d.balance.amount) ?? (type.endsWith('_ADDITION') && d.balance.amount === 0 && d.balance.balance === 0 ? t.closing.madeEmpty : (t.desk.entries[type] ?? type))
 }
 
 /** The way to an order, where the viewer may go. */
@@ -28,12 +39,15 @@ export function useOrderLink() {
   }
 }
 
+type Card = { id: string; code: string; currency?: string | undefined; points: boolean }
+
 /** Every change of a card's balance, what it was for, who made it by hand, and what the balance was afterwards. */
-export function Statement({ id: code, currency, points }: { id: string; currency?: string | undefined; points: boolean }) {
+export function Statement(card: Card) {
+  const { id: code, currency, points } = card
   const { t } = useText()
   const f = useFormat()
   const did = useWho()
-  const cause = useCause()
+  const nameOf = useEntryName()
   const order = useOrderLink()
   const [cursor, setCursor] = useState('')
   const list = useQuery(codes.statement(code, cursor))
@@ -45,9 +59,9 @@ export function Statement({ id: code, currency, points }: { id: string; currency
       <table className="ledger" aria-label={t.desk.statement}>
         <thead><tr><th>{t.desk.entry}</th><th className="num">{t.amount}</th><th className="num">{t.balance}</th></tr></thead>
         <tbody>
-          {list.data?.data.map(({ id, type, created_at, reason, by, details: d }) => (
+          {list.data?.data.map((entry) => ({ ...entry, name: nameOf(entry) })).map(({ id, name, created_at, reason, by, details: d }) => (
             <tr key={id}>
-              <td>{cause(d.cause, d.balance.amount) ?? t.desk.entries[type] ?? type}
+              <td>{name}
                 <span className="sub links">
                   {[f.day(created_at), order(d.order ?? uses.find((u) => u.id === d.redemption?.id)?.order), !(d.cause && d.order) && reason, did(by)].filter(Boolean).map((one, i) => <span key={i}>{one}</span>)}
                 </span></td>
@@ -58,6 +72,33 @@ export function Statement({ id: code, currency, points }: { id: string; currency
         </tbody>
       </table>
       <More cursor={cursor} next={list.data?.next_cursor} go={setCursor} />
+      <div className="acts pad"><StatementFile {...card} /></div>
     </>
   )
+}
+
+/** The whole statement for a spreadsheet. It names the card by its id and its end: a file must not be able to pay. */
+function StatementFile({ id, code, currency, points }: Card) {
+  const { t, locale } = useText()
+  const f = useFormat()
+  const may = useMay()
+  const did = useWho()
+  const nameOf = useEntryName()
+  const orderName = useOrderName()
+  const save = async () => {
+    const now = new Date()
+    const { entries, uses } = await codes.wholeStatement(id, may('redemptions'))
+    const orders = new Map(uses.map((u) => [u.id, u.order]))
+    const worth = (n: number) => (points ? { decimal: String(n) } : { minor: n, currency: currency ?? f.currency })
+    const rows = entries.map((entry) => {
+      const { created_at, reason, by, details: d } = entry
+      const [at, order] = [Date.parse(created_at), d.order ?? orders.get(d.redemption?.id ?? '')]
+      return [`${dayOf(at, f.zone)} ${f.seconds(at)}`, nameOf(entry), order ? orderName(order) : '', (!(d.cause && d.order) && reason) || '', did(by) ?? '', worth(d.balance.amount), worth(d.balance.balance)]
+    })
+    saveSheet(`${t.closing.statementFile}-${id}-${dayOf(now.getTime(), f.zone)}.csv`, [
+      [t.when, t.desk.entry, t.desk.order, t.desk.reason, t.closing.who, t.amount, t.balance], ...rows,
+      [], [t.closing.card, cardEnd(id, code)], [t.closing.cardId, id], ...(points ? [] : [[t.currency, currency ?? f.currency]]), [t.closing.zone, f.zone], [t.closing.asOf, f.time(now.toISOString())],
+    ], locale)
+  }
+  return <FileButton quiet label={t.closing.saveStatement} save={save} />
 }
