@@ -10302,6 +10302,7 @@ components:
         with: {type: array, items: {type: string}, description: 'Products of which an order must have one.'}
         without: {type: array, items: {type: string}, description: 'Products and collections that an order must not have.'}
         only: {type: array, items: {type: string}, description: 'Those that must have each item of an order.'}
+        segments: {type: array, items: {type: string}, description: 'Those of which a customer must be in one.'}
         except: {type: array, items: {type: string}, description: 'Products and collections that the discount is not for.'}
         first_day: {type: string, description: 'In the time zone of its campaign or project: 2027-01-31.'}
         last_day: {type: string}
@@ -10311,7 +10312,7 @@ components:
       required: [answers, id, kind, text]
       properties:
         id: {type: string, description: 'Four digits. They follow from the column and the answers, and stay when the counts change.'}
-        kind: {type: string, enum: [column, worth, secret, state, filled, person, day, number, limit, type, remarks, common, amounts, dates, balance, twice, gives, kind, zero, limited]}
+        kind: {type: string, enum: [column, worth, secret, state, filled, person, day, number, limit, type, remarks, common, amounts, dates, balance, twice, gives, kind, zero, limited, minus]}
         column: {type: string}
         text: {type: string}
         values: {type: array, items: {$ref: '#/components/schemas/ImportValue'}, description: 'All that the column has, or some samples. Those of a secret are never told.'}

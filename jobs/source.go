@@ -21,15 +21,15 @@ import (
 
 // source is the file of an import.
 type source struct {
-	ctx         context.Context
-	fs          vfs.FS
-	path        string
-	format      string
-	zone        *time.Location // in which a date is a day
-	body        []byte         // of a JSON file, whole
-	from        *translated    // the rows of another system's file, else nil
-	seen        headersSeen    // nil where the file is read once
-	collections []string       // that corrections name
+	ctx                   context.Context
+	fs                    vfs.FS
+	path                  string
+	format                string
+	zone                  *time.Location // in which a date is a day
+	body                  []byte         // of a JSON file, whole
+	from                  *translated    // the rows of another system's file, else nil
+	seen                  headersSeen    // nil where the file is read once
+	collections, segments []string       // that corrections name
 	// how the file is read; nil for a job that an earlier version began.
 	how *wire.ImportReading
 	// key finds the column that names the objects of a job by rows; -1 for none. It is nil for

@@ -52,8 +52,8 @@ type Studied struct {
 	CommandBytes, Customers int64
 	// LargestCard is the most that one new gift card has, and OnCards what all have, in minor units.
 	LargestCard, OnCards int64
-	// Collections are those that rows name.
-	Collections []string
+	// Collections and Segments are those that rows name.
+	Collections, Segments []string
 	// NoRoom: the report has a refusal, since there is no room for them.
 	NoRoom bool
 
@@ -104,7 +104,7 @@ func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersS
 		t.report.Refused = append(t.report.Refused, fmt.Sprintf("the rows name more than %d campaigns. To let the codes stand alone, say --drop campaign", CampaignsNamedMax))
 	}
 	p.Rows, p.Named, p.There = t.report.Rows, len(t.campaigns.all) > 0, t.there
-	out := &Studied{Params: p, Report: t.done(&p), Campaigns: t.campaigns.all, Learned: learned, CommandBytes: t.commandBytes, Customers: t.customers, Collections: s.collections}
+	out := &Studied{Params: p, Report: t.done(&p), Campaigns: t.campaigns.all, Learned: learned, CommandBytes: t.commandBytes, Customers: t.customers, Collections: s.collections, Segments: s.segments}
 	for kind, s := range t.money {
 		if kind.of == "gift_cards" {
 			out.LargestCard, out.OnCards = max(out.LargestCard, s.largest), out.OnCards+s.total
@@ -215,10 +215,10 @@ func (s *source) studyTable(p *ImportParams, t *tally, add func(record) error) e
 			t.report.Notes, t.report.Columns = append(append([]string{}, rows.Notes()...), found...), codes.Columns()
 			t.report.MetadataColumns, t.report.Refused = append([]string{}, codes.Metadata()...), append(t.report.Refused, refused...)
 			s.from.tell(&t.report)
-			s.collections = codes.Collections()
+			s.collections, s.segments = codes.Collections(), codes.Segments()
 			return nil
 		})
-		if open, _ := s.talk.Questions(); err != nil || !again || len(t.report.Refused) > 0 && len(open) == 0 { // questions tell sums
+		if open, _ := s.talk.Questions(); err != nil || !again || len(t.report.Refused) > 0 && len(open)+len(s.lost) == 0 { // questions tell sums, and a lost column gets one
 			return err
 		}
 	}

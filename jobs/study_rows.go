@@ -71,7 +71,7 @@ func writeTerms(row *wire.ImportRow, currency string) {
 		row.Money, row.Most = written(v.Discount.AmountOff, v.Discount.Currency), written(cmp.Or(v.Discount.AggregatedAmountLimit, v.Discount.AmountLimit), v.Discount.Currency)
 	}
 	if c := row.As.Conditions; c != nil {
-		row.With, row.Without = c.WithProducts, slices.Concat(c.WithoutProducts, c.WithoutCollections)
+		row.Segments, row.With, row.Without = c.Segments, c.WithProducts, slices.Concat(c.WithoutProducts, c.WithoutCollections)
 		row.Only, row.Except = slices.Concat(c.OnlyProducts, c.OnlyCollections), slices.Concat(c.ExceptProducts, c.ExceptCollections)
 		if row.FirstOrder = c.FirstOrder; c.MinimumAmount.Or(0) > 0 {
 			row.Least = written(c.MinimumAmount, "")

@@ -320,7 +320,7 @@ func csvDiscount(row *csvRow, cell string) *FieldError {
 		}
 		return notSupported("", "says %q, and no discount in JSON: call the column value, and say PERCENT or AMOUNT in the column discount_type", shown(cell))
 	}
-	row.discount = new(Discount)
+	row.discount, row.discountSaid = new(Discount), row.column != nil && row.column.fixed
 	if err := Decode([]byte(cell), row.discount); err != nil {
 		return fieldErr(KeyInvalidPayload, "", "%v", err)
 	}

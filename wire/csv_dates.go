@@ -75,7 +75,7 @@ func parseDate(cell string) (w written, none bool, wrong string) {
 			return written{instant: v}, false, ""
 		}
 	}
-	if isZeroDate(text) || !strings.ContainsAny(text, digits) && saysNoDate(text) {
+	if isZeroDate(text) || isNullDate(text) || !strings.ContainsAny(text, digits) && saysNoDate(text) {
 		return w, true, ""
 	}
 	if at, timed, ok := spelling.SheetTime(text); ok {
@@ -106,6 +106,21 @@ func isZeroDate(text string) bool {
 	}
 	date, _ := cutClock(text)
 	return strings.Trim(date, "0-/. ") == "" && (len(date) == 1 || len(date) >= len("00/00/00"))
+}
+
+// nullDates are the days from which Delphi, Excel and SQL Server count, and which they write for none.
+const nullDates = " 18991230 30121899 12301899 18991231 31121899 12311899 19000101 01011900 111900 "
+
+// isNullDate reports one of these, and a form with nothing in it: "/ /".
+func isNullDate(text string) bool {
+	date, _ := cutClock(text)
+	bare := strings.Map(func(c rune) rune {
+		if strings.ContainsRune("/-._ ", c) {
+			return -1
+		}
+		return c
+	}, date)
+	return len(date)-len(bare) >= 2 && (bare == "" && strings.ContainsAny(date, "/.") || hasWord(nullDates, bare))
 }
 
 // saysNoDate reports a word that stands for no date. No under "Expires" is one, too.

@@ -174,7 +174,7 @@ func (f *fix) topic() string {
 }
 
 func (f *fix) givesThing() bool {
-	return f.does == FixShipping || f.cell != "" && hasWord(" free_item one_free_of one_free_in_every ", f.column.name)
+	return f.does == FixShipping || f.cell != "" && hasWord(" free_item one_free_of one_free_in_every ", f.column.name) || f.column.name == "discount" && strings.HasPrefix(f.cell, "{")
 }
 
 // replaces reports a cell that says the same thing. 10 % and 5 EUR say the type of the discount, too.
@@ -190,7 +190,11 @@ func (f *fix) replaces(c *csvColumn, cell string) bool {
 		figure, wrong := parseFigure(number)
 		return wrong == "" && (figure.percent || figure.currency != "")
 	}
-	return c.name == f.column.name
+	if hasWord(" holder segments ", f.column.name) && hasWord(" holder_source_id holder_email holder_phone "+MeansAddressed+" ", c.name) {
+		return true
+	}
+	const targets = " applicable_to collections " // else a code for one product of a department would be for all of it, too
+	return c.name == f.column.name || hasWord(targets, c.name) && hasWord(targets, f.column.name)
 }
 
 // applyFixes reads the cells of the row's corrections.

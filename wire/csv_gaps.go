@@ -85,6 +85,10 @@ func (v *VoucherCSV) gapDoubts() (all []Doubt) {
 		}
 		all = append(all, Doubt{Kind: QuestionBalance, Column: v.Header("gift_balance"), Rows: s.rows, Values: s.first, Ways: ways})
 	}
+	if s := &v.how.minus; s.rows > 0 {
+		all = append(all, Doubt{Kind: QuestionMinus, Column: v.Header("gift_balance"), Rows: s.rows, Values: s.first,
+			Ways: []ImportChoice{{Means: MeansOwed}, {Means: MeansSpent}}})
+	}
 	if s := &v.how.zeroLimit; s.rows > 0 {
 		all = append(all, Doubt{Kind: QuestionZero, Column: v.Header("redemption_quantity"), Rows: s.rows, Values: s.first,
 			Ways: []ImportChoice{{Means: MeansUsedUp}, {Means: MeansUnlimited}}})
@@ -97,6 +101,43 @@ func (v *VoucherCSV) gapDoubts() (all []Doubt) {
 	}
 	return all
 }
+
+// withoutDebts returns the cells of a row whose balance is below zero as they were answered. Books write so what a shop owes, and
+// tills a card that was overdrawn.
+func (v *VoucherCSV) withoutDebts(cells []string) []string {
+	at := v.balance
+	if at < 0 || at >= len(cells) || !isBelowZero(cells[at]) {
+		return cells
+	}
+	if v.how.Minus == "" {
+		v.how.minus.add(v)
+		return cells
+	}
+	cells = slices.Clone(cells)
+	for i, cell := range cells[:min(len(cells), len(v.columns))] {
+		if hasWord(" gift_balance gift_amount value ", v.columns[i].name) && isBelowZero(cell) {
+			cells[i] = unsigned(cell)
+		}
+	}
+	if v.how.Minus == MeansSpent {
+		cells[at] = "0"
+	}
+	return cells
+}
+
+// isBelowZero reports -12.50, 12.50- and (12.50).
+func isBelowZero(cell string) bool {
+	if !strings.ContainsAny(cell, "-−(") {
+		return false
+	}
+	_, wrong := parseFigure(cell)
+	_, without := parseFigure(unsigned(cell))
+	return wrong == notNegative && without == ""
+}
+
+var signsOfDebt = strings.NewReplacer("-", "", "−", "", "(", "", ")", "")
+
+func unsigned(cell string) string { return signsOfDebt.Replace(FromSheet(cell)) }
 
 // hasNothingLeft reports a word for 0 under a balance. By "none" a person means that, and Python an empty cell: such a row is no
 // gap, so that no answer fills its card.
@@ -145,7 +186,7 @@ func (v *VoucherCSV) fillKind(row *csvRow) gap {
 	if wrong != "" || f.percent || row.valued.unit == "%" || hasWord(vocabulary.AmountOffNames, foldName(row.valued.plain)) {
 		return noGap
 	}
-	if isInWords(row.value, &f, "") {
+	if isInWords(row.value, &f, "") || f.currency != "" && currenciesOf(f.currency) == "" { // 2nd half price
 		return noGap
 	}
 	_, card := row.calledCard(v.columns)

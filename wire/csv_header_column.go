@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,7 +15,7 @@ const metadataPrefix = "metadata."
 
 // newVoucherCSV says what each column of a header means.
 func newVoucherCSV(header []string, rows Rows, line int, how *understanding) (*VoucherCSV, error) {
-	v := &VoucherCSV{rows: rows, code: -1, line: line, zone: time.UTC, how: how}
+	v := &VoucherCSV{rows: rows, code: -1, balance: -1, line: line, zone: time.UTC, how: how}
 	if bad := v.readHeader(header); bad != "" {
 		return nil, &CSVError{Line: line, Message: bad}
 	}
@@ -32,7 +33,7 @@ func newVoucherCSV(header []string, rows Rows, line int, how *understanding) (*V
 
 // readHeader finds all columns. It returns the first reason for which the file is refused.
 func (v *VoucherCSV) readHeader(header []string) (first string) {
-	seen := make(map[string]bool)
+	seen, misspelt := make(map[string]bool), make(map[int]string)
 	for i, name := range header {
 		if v.how.dropped(name) {
 			v.columns = append(v.columns, csvColumn{header: name, name: "reported", twin: -1, set: setterOf("reported")})
@@ -48,12 +49,13 @@ func (v *VoucherCSV) readHeader(header []string) (first string) {
 		} else if m != nil {
 			c, bad = meantColumn(c.header, m), ""
 		}
+		if c.misspelt && v.how != nil && first == "" { // the other columns may show what it is
+			misspelt[i], bad = bad, ""
+		}
 		if c.header != "" && (c.set != nil && seen[folded] || slices.ContainsFunc(v.columns, func(o csvColumn) bool { return o.key == c.key })) {
 			bad = "the column " + c.header + " occurs twice"
 		}
-		if first == "" {
-			first = bad
-		}
+		first = cmp.Or(first, bad)
 		seen[folded] = true
 		if c.name != "" && c.name != "reported" && c.name != "refused" && c.name != "spent" && c.name != "used_at" {
 			c.twin = slices.IndexFunc(v.columns, func(o csvColumn) bool { return o.name == c.name })
@@ -66,6 +68,8 @@ func (v *VoucherCSV) readHeader(header []string) (first string) {
 	if v.how != nil {
 		v.settleHeader()
 		v.shareWorth()
+		v.balance = slices.IndexFunc(v.columns, func(c csvColumn) bool { return c.name == "gift_balance" })
+		first = cmp.Or(v.stillMisspelt(misspelt), first)
 	}
 	if !v.has(" gift_balance loyalty_balance ") {
 		v.forgetBegan()
@@ -74,6 +78,18 @@ func (v *VoucherCSV) readHeader(header []string) (first string) {
 	v.unlimited = v.unlimited || v.export
 	v.guarded = v.export && seen["holderonly"] && seen["additionalinfo"]
 	v.cards = v.has(" gift_balance gift_amount loyalty_balance loyalty_points ") && !v.has(" value discount discount_type ")
+	return first
+}
+
+// stillMisspelt returns the first of some reasons, by their columns, but for that of the column which has turned out to have the codes.
+func (v *VoucherCSV) stillMisspelt(reasons map[int]string) (first string) {
+	for i := range v.columns {
+		if i == v.code {
+			v.columns[i].misspelt = false
+		} else {
+			first = cmp.Or(first, reasons[i])
+		}
+	}
 	return first
 }
 

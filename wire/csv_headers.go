@@ -117,6 +117,9 @@ func (v *VoucherCSV) settleHeader() {
 	}
 	v.settlePIN()
 	v.settleLeft()
+	if at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return c.meant && c.name == "spent" }); at >= 0 {
+		v.columns[at].set = csvSpentOf(v.has(" gift_balance "))
+	}
 	v.settleProgram(slices.ContainsFunc(v.columns, is("value", "discount", "discount_type", "gift_amount", "gift_balance", "loyalty_points", "loyalty_balance")))
 	if uses := slices.IndexFunc(v.columns, is("spent")); uses >= 0 && slices.ContainsFunc(v.columns, is("redemption_quantity", "redemption_per_customer", "once_per_customer", "single_use", "uses_left")) && v.how.Type != VoucherGift &&
 		!slices.ContainsFunc(v.columns, is("redeemed_quantity", "gift_balance", "gift_amount", "loyalty_balance", "loyalty_points")) {

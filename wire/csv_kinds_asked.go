@@ -187,6 +187,10 @@ func (row *csvRow) withoutCard() {
 	}
 	switch first := row.money[at]; {
 	case row.value != "" && row.valued.fixed:
+	case row.value != "" && first.column.name == "gift_balance" && !first.figure.marked && first.figure.currency == "" && first.cell != row.value && !row.usesLeft.Set:
+		row.usesLeft, row.inPhrase = Some(first.figure.point.digits), true // under Left a card has money, and a discount uses
+		row.money = slices.Delete(row.money, at, at+1)
+		return
 	case row.value != "", slices.ContainsFunc(row.money, func(m csvMoney) bool { return isOfCard(m) && m.cell != first.cell }):
 		return // it says two things, and is refused
 	default:

@@ -162,6 +162,12 @@ func (v *VoucherCSV) isSum(cells []string, row *VoucherImport, refused bool) (su
 	if v.how == nil || above.read < 2 || !refused && !adds || v.Corrected() {
 		return false
 	}
+	if strings.TrimSpace(v.codeText) == "" && slices.ContainsFunc(cells, func(cell string) bool { // Subtotal GC (10)
+		word, _, _ := strings.Cut(strings.TrimSpace(cell), " ")
+		return hasWord(vocabulary.SumWords, foldName(word))
+	}) && !slices.ContainsFunc(cells, func(cell string) bool { return FormOf(cell).Day != 0 }) {
+		return true
+	}
 	for i, cell := range cells {
 		if cell = strings.TrimSpace(cell); isPlaceholder(cell) || cell == "" {
 			continue
@@ -193,7 +199,7 @@ func (v *VoucherCSV) isHeading(cells []string, refused bool) bool {
 func (a *rowsAbove) oddity(amount int64, blank bool) string {
 	const cardsMin = 5
 	switch {
-	case a.summed >= cardsMin && amount > 0 && amount >= a.total-a.total/5:
+	case a.summed >= cardsMin && amount > 0 && amount >= a.total-a.total/5 && amount <= a.total+a.total/2:
 		return "it has about as much as all cards above together: leave it out if it is their sum"
 	case blank && !a.blanks && a.rows >= notedRowsMin:
 		return "its code has a blank, which a checkout must send, too"

@@ -97,12 +97,13 @@ func parseFigure(cell string) (f numeral, wrong string) {
 	if cents, cut := strings.CutPrefix(text, "."); cut && len(cents) == 2 && strings.Trim(cents, digits) == "" { // as a till writes 0.75
 		text = "0" + text
 	}
+	behind := text != "" && text[0] >= '0' && text[0] <= '9' // C1042 is a customer
 	text, f.currency, f.percent, f.price = withoutUnit(text)
 	if strings.HasPrefix(text, "-") || strings.HasSuffix(text, "-") || strings.HasPrefix(text, "−") || strings.HasPrefix(text, "(") {
 		return f, notNegative
 	}
 	text = strings.TrimPrefix(text, "+")
-	if small := smallSigns[strings.ToLower(f.currency)]; small != "" {
+	if small := smallSigns[strings.ToLower(f.currency)]; small != "" && behind {
 		f.currency = small
 	}
 	f.point, f.comma = decimalOf(text, '.'), decimalOf(text, ',')

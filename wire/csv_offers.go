@@ -25,6 +25,8 @@ func offerSetterOf(name string) func(*csvRow, string) *FieldError {
 		return exceptProducts
 	case "except_collections":
 		return exceptCollections
+	case "segments":
+		return csvSegments
 	case "exclusive":
 		return csvFlag(func(r *csvRow) *Opt[bool] { return &r.exclusive })
 	case "combinable":
@@ -53,13 +55,21 @@ func csvFreeItem(row *csvRow, cell string) *FieldError {
 // everyTime is more purchases than an order has.
 const everyTime = 10_000
 
-// csvOneFreeOf makes the cheapest item free in an order that has so many: 2 is two for one.
+// csvOneFreeOf makes the cheapest item free in an order that has so many: 2 is two for one, and 2 50% the second at half price.
 func csvOneFreeOf(row *csvRow, cell string) *FieldError {
-	items, ok := plainDigits([]byte(cell))
-	if !ok || items < 1 {
-		return says(cell, "must count the items of an order with the free one: 2 for two for one, 6 for buy five and get the sixth")
+	count, part, reduced := strings.Cut(cell, " ")
+	items, ok := plainDigits([]byte(strings.TrimSuffix(count, ",")))
+	off := int64(100_00)
+	if f, wrong := parseFigure(part); reduced {
+		off, ok = 0, ok && wrong == "" && f.percent
+		if ok {
+			off, _ = row.how.percent(&f, row.column.header, cell, row.line) // 0 if it is none
+		}
 	}
-	row.given = &Discount{Type: DiscountPercent, PercentOff: Some(Percent(100_00)), Effect: "APPLY_TO_CHEAPEST", AggregatedQuantityLimit: Some[int64](1)}
+	if !ok || items < 1 || off == 0 {
+		return says(cell, "must count the items of an order with the free one: 2 for two for one, 6 for buy five and get the sixth, 2 50% for the second at half price")
+	}
+	row.given = &Discount{Type: DiscountPercent, PercentOff: Some(Percent(off)), Effect: "APPLY_TO_CHEAPEST", AggregatedQuantityLimit: Some[int64](1)}
 	if row.column.name == "one_free_in_every" {
 		row.given.Buy = &DiscountBuy{Quantity: Some(items), Repeat: Some[int64](everyTime)}
 	} else if items > 1 {
@@ -82,6 +92,20 @@ func csvAnyHolder(row *csvRow, cell string) *FieldError {
 	}
 	return setterOf(name)(row, cell)
 }
+
+// csvSegments reads the groups of customers who alone can use a code.
+func csvSegments(row *csvRow, cell string) *FieldError {
+	bad := csvList(func(r *csvRow) *[]string { return &r.conditions().Segments })(row, cell)
+	for _, name := range row.conditions().Segments { // of corrections alone, which are few
+		if !slices.Contains(row.how.segments, name) {
+			row.how.segments = append(row.how.segments, name)
+		}
+	}
+	return bad
+}
+
+// Segments are those that corrections name, after the last row.
+func (v *VoucherCSV) Segments() []string { return v.how.segments }
 
 // csvAddressed is for a column in which people stand beside cards and beside discounts, by name or by address.
 func csvAddressed(row *csvRow, cell string) *FieldError {

@@ -112,6 +112,9 @@ func FormOf(cell string) (form CellForm) {
 		}
 	}
 	form.End = saysEnd(cell)
+	if strings.HasPrefix(cell, "(") && isBelowZero(cell) {
+		cell = "-" + unsigned(cell)
+	}
 	cell, minus := withoutMinus(cell)
 	if f, wrong := parseFigure(cell); wrong == "" && (f.currency == "" || currenciesOf(f.currency) != "") && (!minus || f.percent || f.marked || f.currency != "") {
 		form.Number, form.Fraction, form.Percent = true, f.marked || f.currency != "", f.percent

@@ -83,8 +83,18 @@ func (row *csvRow) finishTargets() *FieldError {
 		}
 		row.how.noteCollections(c.ExceptCollections)
 	}
+	if row.discountSaid && d != nil {
+		for _, one := range d.ApplicableTo {
+			if one.Object == objectCollection {
+				row.how.noteCollections([]string{one.ID})
+			}
+		}
+	}
 	if row.applicableTo == nil && row.collections == nil {
 		return nil
+	}
+	if d == nil && row.offOnce {
+		return fieldErr(KeyInvalidPayload, "", "says what it is for, and not what it gives: correct what it gives")
 	}
 	if d == nil || len(d.ApplicableTo) > 0 {
 		return fieldErr(KeyInvalidPayload, "applicable_to", "needs a discount_type and a value in the same row")

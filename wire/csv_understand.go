@@ -25,9 +25,9 @@ type understanding struct {
 	amounts                               amountsSeen
 	lost                                  []loss // in the order in which they were seen
 	doubts                                []Doubt
-	collections                           []string // that rows name
+	segments, collections                 []string // that rows name
 	noLimit, noBalance, noKind, zeroLimit gapSeen
-	limited                               gapSeen
+	limited, minus                        gapSeen
 	morning                               place // the first end that is the beginning of a day
 	asked                                 struct {
 		currency string

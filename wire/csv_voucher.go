@@ -31,6 +31,7 @@ type VoucherCSV struct {
 	rows      Rows
 	columns   []csvColumn
 	code      int // the column of codes
+	balance   int // that of what cards have left, in a file that is studied; -1 for none
 	spare     []VoucherImport
 	gifts     []Gift
 	codeText  string // what stands there in the row that was read last
@@ -102,6 +103,7 @@ type csvRow struct {
 	valued                *csvColumn // of value
 	settled               int64      // what value means
 	discount              *Discount  // whole
+	discountSaid          bool       // by a correction
 	discountType          string
 	dashed                bool   // its balance is a dash for 0, which a spreadsheet writes beside discounts, too
 	supposed              bool   // it is money off for its currency alone
@@ -185,6 +187,7 @@ func (v *VoucherCSV) Read() (*VoucherImport, error) {
 		return nil, v.onPurpose(no)
 	}
 	v.above.read++
+	cells = v.withoutDebts(cells)
 	if v.bare = v.alone && !v.Corrected() && len(cells) == 1 && len(cells[0]) <= CodeBytesMax && isPlainCode(cells[0]); v.bare {
 		v.studied = VoucherImport{Code: cells[0]}
 		v.above.add(&v.studied, true)

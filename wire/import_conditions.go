@@ -17,6 +17,7 @@ type Conditions struct {
 	// Emails are whose orders these may be. *@shop.example is everybody there.
 	Emails     []string
 	FirstOrder bool
+	Segments   []string // the customer is in one of them
 	// ExceptProducts and ExceptCollections may be in the order, and the discount is not for them.
 	ExceptProducts, ExceptCollections []string
 	// OnlyProducts and OnlyCollections have each item of the order, and WithoutCollections none.
@@ -26,7 +27,7 @@ type Conditions struct {
 // Empty reports that there are none. An amount of 0 is none.
 func (c *Conditions) Empty() bool {
 	return c == nil || c.MinimumAmount.Or(0)|c.MaximumAmount.Or(0) == 0 && !c.FirstOrder &&
-		len(c.WithProducts)+len(c.WithoutProducts)+len(c.Emails)+len(c.ExceptProducts)+len(c.ExceptCollections)+len(c.OnlyProducts)+len(c.OnlyCollections)+len(c.WithoutCollections) == 0
+		len(c.WithProducts)+len(c.WithoutProducts)+len(c.Emails)+len(c.Segments)+len(c.ExceptProducts)+len(c.ExceptCollections)+len(c.OnlyProducts)+len(c.OnlyCollections)+len(c.WithoutCollections) == 0
 }
 
 // ApplicableTo returns that of a validation rule which says the same; nil where nothing is excepted.
@@ -75,6 +76,9 @@ func (c *Conditions) Rules() (Raw, error) {
 	}
 	if c.FirstOrder {
 		all = append(all, add("customer.first_order", "$is", true))
+	}
+	if len(c.Segments) > 0 {
+		all = append(all, add("customer.segment", "$is", values(c.Segments)...))
 	}
 	var whole, ends []string
 	for _, one := range c.Emails {

@@ -12,6 +12,7 @@ const (
 	QuestionNumber  = "number"  // numbers that may be a limit or money
 	QuestionLimit   = "limit"   // whether an empty cell is one use, or no limit
 	QuestionZero    = "zero"    // whether a limit of 0 is none, or no use is left
+	QuestionMinus   = "minus"   // what a card has whose balance is below zero
 	QuestionBalance = "balance" // what cards have left whose cell is empty
 	QuestionGives   = "gives"   // whether a value is on a card, money off or per cent
 	QuestionLimited = "limited" // whether money beside a limit of uses is on a card, or off each order
@@ -33,6 +34,7 @@ const (
 	MeansFilled    = "filled"        // codes work where something stands in it
 	MeansEmpty     = "empty"         // and where nothing does
 	MeansSkip      = "skip"          // rows in which something stands there are left out
+	MeansOwed      = "owed"          // of a balance below zero: the shop owes it
 	MeansAddressed = "addressed"     // a discount with an e-mail address there is for this address alone; other cells are a note
 	MeansPercent   = "percent_off"   // it is the discount, in per cent
 	MeansAmount    = "amount_off"    // or in money

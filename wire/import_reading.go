@@ -65,13 +65,15 @@ type ImportReading struct {
 	Outdated  []int  `json:"outdated,omitempty"`
 	// Limited is NoKind for money that has a limit of uses beside it.
 	Limited string `json:"limited,omitempty"`
+	// Minus is what was answered about balances below zero.
+	Minus string `json:"minus,omitempty"`
 	// Kinds are what was answered about words for kinds of codes, each of which stands in Works.
 	Kinds []ColumnMeaning `json:"kinds,omitempty"`
 }
 
 // Answered reports that somebody has said more of the file than the first releases could be told.
 func (r *ImportReading) Answered() bool {
-	return len(r.Meanings)+len(r.Kinds)+len(r.Fix)+len(r.Outdated) > 0 || r.NoLimit+r.NoBalance+r.NoKind+r.ZeroLimit+r.Limited != ""
+	return len(r.Meanings)+len(r.Kinds)+len(r.Fix)+len(r.Outdated) > 0 || r.NoLimit+r.NoBalance+r.NoKind+r.ZeroLimit+r.Limited+r.Minus != ""
 }
 
 // DateForm is the order of dates in one column, where their numbers have this sign between them.
@@ -141,6 +143,8 @@ type ImportRow struct {
 	Only    []string `json:"only,omitempty"`
 	Without []string `json:"without,omitempty"`
 	Except  []string `json:"except,omitempty"`
+	// Segments are those of which a customer must be in one.
+	Segments []string `json:"segments,omitempty"`
 	// FirstDay and LastDay are those on which it works, in the time zone of its campaign or project: 2027-01-31.
 	FirstDay string `json:"first_day,omitempty"`
 	LastDay  string `json:"last_day,omitempty"`

@@ -58,11 +58,11 @@ func (c *importCmd) Run(a *app) (err error) {
 	if c.DryRun {
 		return c.try(a, try)
 	}
-	if c.Answers, err = a.interview(try, c.Answers, c); err != nil {
-		a.sayResuming(err, c.command(), c.Answers)
-		return err
+	if c.Answers, err = a.interview(try, c.Answers, c); err == nil {
+		err = c.send(a, cl, create, file, try)
 	}
-	return c.send(a, cl, create, file, try)
+	a.sayResuming(err, c.command(), c.Answers)
+	return err
 }
 
 // send uploads the file and follows the job.

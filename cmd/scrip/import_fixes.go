@@ -19,8 +19,9 @@ type correction struct{ text, says, asks string }
 
 // Corrections that stand for several, of which one is chosen next: there are more than letters.
 const (
-	forProducts = "products, categories"
-	forOneFree  = "one free of several"
+	forProducts  = "products, categories"
+	forOneFree   = "one free of several"
+	forCustomers = "who may use it"
 )
 
 var corrections = []correction{
@@ -44,7 +45,7 @@ var corrections = []correction{
 	{text: forOneFree},
 	{"days of the week", "validity_day_of_week", "On which days, as Tuesday, Mon-Fri or weekends"},
 	{"hours", "validity_hours", "At which hours, as 15:00-17:30"},
-	{"only one customer", "holder", "The e-mail address, the phone with +, or the id that the customer has in your orders"},
+	{text: forCustomers},
 	{"uses so far", "redeemed_quantity", "How often it was used before the import"},
 	{text: "take corrections back", says: wire.FixUndo},
 	{"uses of each customer", "redemption_per_customer", "How often each customer can use it"},
@@ -54,7 +55,7 @@ var corrections = []correction{
 const (
 	asksProducts    = "The ids that they have in your orders, with | between them"
 	asksCollections = "Their names, with | between them. The import makes a collection of each that Scrip does not have"
-	asksItems       = "How many items, with the free one: 2 for 2x1, 3 for 3 for 2, 6 for buy 5 get the 6th"
+	asksItems       = "How many items, with the free one: 2 for 2x1, 3 for 3 for 2, 6 for buy 5 get the 6th. For the second at half price: 2 50%"
 )
 
 // correctionWays are those that one stands for.
@@ -67,8 +68,13 @@ var correctionWays = map[string][]correction{
 		{"only if the order has one of these products", "with_products", asksProducts},
 		{"not at all if the order has one of these products", "without_products", asksProducts},
 	},
+	forCustomers: {
+		{"one customer", "holder", "The e-mail address, the phone with +, or the id that the customer has in your orders"},
+		{"a group, such as members", "segments", "Its name. The import makes a segment of it, if Scrip has none"},
+		{text: "anybody", says: "holder="},
+	},
 	forOneFree: {
-		{"the cheapest is free, once an order", "one_free_of", asksItems},
+		{"the cheapest is free or reduced, once an order", "one_free_of", asksItems},
 		{"as often as the order has so many: of six, 3 for 2 gives two", "one_free_in_every", asksItems},
 	},
 }
@@ -218,6 +224,7 @@ func worthWords(row *wire.ImportRow) string {
 		add(d.AmountOff.Set, "%s off", row.Money)
 		oneFree := d.PercentOff.Value == 100_00 && d.AggregatedQuantityLimit.Or(0) == 1
 		add(d.PercentOff.Set && !oneFree, "%g %% off", float64(d.PercentOff.Value)/100)
+		add(!oneFree && d.Effect == wire.EffectApplyToCheapest, "the cheapest item alone")
 		add(oneFree, "the cheapest item is free")
 		if d.Buy != nil {
 			add(d.Buy.Repeat.Or(1) == 1, "in an order of %d or more, once an order", d.Buy.Quantity.Value)
@@ -225,9 +232,7 @@ func worthWords(row *wire.ImportRow) string {
 		}
 		add(d.UnitType == promo.ShippingUnit, "free shipping")
 		add(d.UnitType != promo.ShippingUnit && d.UnitOff.Set, "%d free of the product %q", d.UnitOff.Value, d.UnitType)
-		for _, target := range d.ApplicableTo {
-			add(true, "for %s", target.SourceID+target.ID)
-		}
+		add(d.ApplicableTo != nil, "for %s", targetWords(d.ApplicableTo))
 	}
 	if who := v.Holder; who != nil {
 		add(true, "only by %s", cmp.Or(who.Email, who.Phone, who.SourceID))
@@ -247,6 +252,7 @@ func worthWords(row *wire.ImportRow) string {
 	add(r.PerCustomer.Set, "%d for each customer", r.PerCustomer.Value)
 	add(row.Least != "", "for orders from %s", row.Least)
 	add(row.Except != nil, "not for %s", strings.Join(row.Except, " and "))
+	add(row.Segments != nil, "only by customers in %s", strings.Join(row.Segments, " or "))
 	add(row.Only != nil, "for an order of nothing but %s", strings.Join(row.Only, " and "))
 	add(v.Campaign == wire.ExclusiveCampaign, "with no other discount")
 	add(row.With != nil, "in an order with %s", strings.Join(row.With, " or "))
@@ -258,11 +264,32 @@ func worthWords(row *wire.ImportRow) string {
 	return cmp.Or(strings.Join(said, ", "), "a code")
 }
 
+func targetWords(targets []wire.DiscountTarget) string {
+	var names []string
+	for _, one := range targets {
+		if one.SourceID != "" {
+			names = append(names, "the product "+one.SourceID)
+		} else {
+			names = append(names, "all in "+one.ID)
+		}
+	}
+	return strings.Join(names, " and ")
+}
+
+// forgetRows has the rows of some corrections shown again, also if these have changed nothing.
+func forgetRows(shown map[string]bool, fixes []string) {
+	for _, fix := range fixes {
+		row, _, _ := strings.Cut(strings.ToLower(fix), ":")
+		maps.DeleteFunc(shown, func(line string, _ bool) bool { return strings.Contains(strings.ToLower(line), "  "+row+"  ") })
+	}
+	shown[""] = true // something was shown
+}
+
 // sayAnew says a summary, and lists the rows to look at. Of what was shown before it repeats nothing that is as it was.
 func (a *app) sayAnew(summary []string, rows []wire.ImportRow, shown map[string]bool) {
 	before, title := maps.Clone(shown), "\nRows to look at. Scrip does not read remarks:"
 	if len(before) > 0 {
-		title = "\nRows that have changed. rows shows everything again:"
+		title = "\nRows that you have corrected, or that have changed. rows shows everything again:"
 	}
 	clear(shown)
 	section := func(title string, lines []string) {
@@ -293,7 +320,7 @@ func (a *app) sayReview(rows []wire.ImportRow) {
 	code := cmp.Or(rows[max(0, slices.IndexFunc(rows, func(row wire.ImportRow) bool { return row.As != nil && row.As.Discount != nil }))].Code, "CODE")
 	a.say("To correct a row without changing the file, add flags like --fix %s or --fix %s.", quoted(code+":minimum_order_amount=20.00"), quoted(wire.FixOfLine(rows[0].Line)+wire.FixOff))
 	var known []string
-	for _, one := range slices.Concat(corrections, correctionWays[forProducts], correctionWays[forOneFree]) {
+	for _, one := range slices.Concat(corrections, correctionWays[forProducts], correctionWays[forOneFree], correctionWays[forCustomers]) {
 		if one.asks != "" && one.says != "" {
 			one.says += "=…"
 		}

@@ -141,6 +141,7 @@ func (a *app) agreesTo(r *wire.ImportReport, codes *importCmd, shown map[string]
 			continue
 		}
 		codes.Fix = append(codes.Fix, fixes...)
+		forgetRows(shown, fixes)
 		return true, err
 	}
 }
@@ -187,9 +188,9 @@ func (a *app) askLosses(refused []string, codes *importCmd) (again bool, err err
 	return again, nil
 }
 
-// sayResuming prints the command that goes on with what was typed, where somebody has not agreed to an import.
+// sayResuming prints the command that goes on with what was typed, where somebody has not agreed to an import, or the file is refused.
 func (a *app) sayResuming(why error, command, answers string) {
-	if !errors.Is(why, errNotAgreed) && !errors.Is(why, errUnanswered) || answers == "" && !strings.Contains(command, " --fix ") {
+	if !errors.Is(why, errNotAgreed) && !errors.Is(why, errUnanswered) && !(a.asks() && isRefusedFile(why)) || answers == "" && !strings.Contains(command, " --fix ") {
 		return
 	}
 	if command += a.connectionFlags(); answers != "" {

@@ -171,6 +171,9 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		}
 	}
 	if !named {
+		if l.sense.Mixed && c.says(vocabulary.UsedWords) && q.kind != wire.QuestionDay && c.any(isNumber) && !l.sense.NamesPeople(c.at) {
+			q.add("spent")
+		}
 		if c.most(isWeekdays) {
 			q.add("validity_day_of_week")
 		}
@@ -183,7 +186,7 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 // look like come last, and may find no letter.
 var (
 	numberMeanings = []string{"redemption_quantity", "redeemed_quantity", wire.MeansPercent, wire.MeansAmount, "value", "gift_balance", "gift_amount", "minimum_order_amount",
-		"uses_left", "redemption_per_customer", "redeemed_amount", "discount_amount_limit", "holder_source_id", "start_date", "expiration_date", "loyalty_balance", "maximum_order_amount"}
+		"uses_left", "redemption_per_customer", "redeemed_amount", "spent", "discount_amount_limit", "holder_source_id", "start_date", "expiration_date", "loyalty_balance", "maximum_order_amount"}
 	wordMeanings = []string{"voucher_type", "status", "holder_source_id", "collections", "applicable_to", "once_per_customer", "single_use", "first_order", "combinable",
 		"validity_day_of_week", "validity_hours"}
 )

@@ -10,14 +10,14 @@ import (
 )
 
 // doubtKinds are the questions that a reading brings up. Their ids follow from the header.
-var doubtKinds = [...]string{wire.QuestionAmounts, wire.QuestionDates, wire.QuestionBalance, wire.QuestionLimit, wire.QuestionTwice, wire.QuestionGives, wire.QuestionZero, wire.QuestionLimited}
+var doubtKinds = [...]string{wire.QuestionAmounts, wire.QuestionDates, wire.QuestionBalance, wire.QuestionLimit, wire.QuestionTwice, wire.QuestionGives, wire.QuestionZero, wire.QuestionLimited, wire.QuestionMinus}
 
 // doubtLetters are the same whichever cell is asked about (Q2).
 var doubtLetters = map[string]string{
 	wire.AmountsMajor: "a", wire.AmountsMinor: "b", wire.DatesDMY: "a", wire.DatesMDY: "b", wire.DatesYMD: "c",
 	wire.MeansFull: "a", wire.MeansSpent: "b", wire.MeansSkip: "c", wire.MeansAmount: "d",
 	wire.MeansOnce: "a", wire.MeansUnlimited: "b", wire.MeansOnceEach: "c", wire.MeansFirst: "a", wire.MeansLast: "b",
-	wire.MeansCard: "a", wire.MeansDiscount: "b", wire.MeansPercent: "c", wire.MeansUsedUp: "a",
+	wire.MeansCard: "a", wire.MeansDiscount: "b", wire.MeansPercent: "c", wire.MeansUsedUp: "a", wire.MeansOwed: "a",
 }
 
 // Doubts puts what a reading has left open about all money, all days or some rows. It reports that answers have changed how, by which
@@ -64,6 +64,8 @@ func (t *Talk) Doubts(doubts []wire.Doubt, how *wire.ImportReading) (again bool)
 			how.NoKind = means
 		case wire.QuestionLimited:
 			how.Limited = means
+		case wire.QuestionMinus:
+			how.Minus = means
 		case wire.QuestionTwice:
 			how.Outdated = d.Lines[means]
 		}
@@ -80,7 +82,7 @@ func (t *Talk) waitsFor(kind string) bool {
 			return q.chosen == nil && q.kind == wire.QuestionKind
 		case q.kind == wire.QuestionCommon:
 			return (kind == wire.QuestionLimit || kind == wire.QuestionGives) && slices.ContainsFunc(q.choices[1:], func(one *choice) bool { return !one.hidden && one.of.most(isNumber) })
-		case kind == wire.QuestionZero:
+		case kind == wire.QuestionZero, kind == wire.QuestionMinus:
 			return false
 		case kind == wire.QuestionLimited:
 			return q.kind == wire.QuestionType || q.offers("gift_balance")
@@ -104,6 +106,8 @@ func gapText(d *wire.Doubt) string {
 		return fmt.Sprintf("%s: nothing says what it is in %s. What do these codes give?", d.Column, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionLimited:
 		return fmt.Sprintf("%s: money beside a limit of uses in %s. What do these codes give?", d.Column, counted(d.Rows, "row"))
+	case d.Kind == wire.QuestionMinus:
+		return fmt.Sprintf("%s: below zero in %s. What do these cards have left?", d.Column, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionZero:
 		return fmt.Sprintf("%s: 0 in %s. How often can these codes be used?", d.Column, counted(d.Rows, "row"))
 	case d.Kind == wire.QuestionTwice:
@@ -118,6 +122,7 @@ func gapText(d *wire.Doubt) string {
 var gapMeans = map[string]string{
 	wire.MeansFull:      "what they had at first, less what the list says was spent",
 	wire.MeansSpent:     "nothing",
+	wire.MeansOwed:      "this amount: the minus or the brackets say that the shop owes it",
 	wire.MeansSkip:      "leave these codes out",
 	wire.MeansAmount:    "they are no cards, but money off an order, unless their row calls them cards",
 	wire.MeansOnce:      "once: the first order uses a code up",

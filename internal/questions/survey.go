@@ -111,7 +111,7 @@ func (s *Survey) isSum(cells []string) bool {
 
 // isCaption reports a row of a wider table that has some words in its first cell, and nothing else: a heading, or the foot of a report.
 func (s *Survey) isCaption(cells []string) bool {
-	return s.rows > 2 && len(s.columns) > 2 && len(cells) > 0 && strings.Contains(strings.TrimSpace(cells[0]), " ") &&
+	return s.rows > 2 && len(s.columns) > 2 && len(cells) > 0 && (strings.Contains(strings.TrimSpace(cells[0]), " ") || !strings.ContainsAny(cells[0], spelling.Digits)) &&
 		!slices.ContainsFunc(cells[1:], func(cell string) bool { return strings.TrimSpace(cell) != "" })
 }
 

@@ -42,6 +42,7 @@ var fields = map[string]string{
 	"collections":   "the category or collection of products that a code is for",
 	wire.MeansOnce:  "once", wire.MeansUnlimited: "without a limit, as an export means it",
 	"voucher_type": "the kind of a code: a gift card or a discount, per cent or money",
+	"spent":        "what was used: money of a card, uses of a discount",
 	"combinable":   "no means that a discount goes with no other", "exclusive": "yes means that a discount goes with no other",
 	wire.MeansAddressed: "all, and a discount with an e-mail address there only by that address. Cards are for whoever has them",
 	"status":            "whether a code works, in words like active, used or expired",
@@ -62,7 +63,7 @@ func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 		case q.doubt != nil:
 			out.Column, out.Rows = q.doubt.Column, q.doubt.Rows
 			// One use, and a discount, give nothing away.
-			out.Stops = !slices.Contains([]string{wire.QuestionLimit, wire.QuestionGives, wire.QuestionLimited, wire.QuestionKind, wire.QuestionZero}, q.kind)
+			out.Stops = !slices.Contains([]string{wire.QuestionLimit, wire.QuestionGives, wire.QuestionLimited, wire.QuestionKind, wire.QuestionZero, wire.QuestionMinus}, q.kind)
 		}
 		for _, one := range q.choices {
 			switch {
@@ -115,7 +116,7 @@ func (q *question) shown() (all []wire.ImportValue) {
 // text has no samples: a job keeps it, and a sample may be a code or somebody's name.
 func (q *question) text() string {
 	c, redeemed := q.of, "Which of these can be redeemed?"
-	if q.offers("collections") || q.offers("voucher_type") {
+	if q.kind != wire.QuestionState || q.offers("spent") || q.offers("collections") || q.offers("voucher_type") {
 		redeemed = "Does it say which codes work, or something else?"
 	}
 	if q.doubt != nil && q.doubt.Rows > 0 {

@@ -259,7 +259,7 @@ const EndedStates = " inactive disabled deactivated draft pending private paused
 const MovedStates = " transferred merged replaced reissued "
 
 // AllCells: A code is for everybody, or for every order.
-const AllCells = " all any anyone anybody anything every everyone everybody everything allcustomers anycustomer everycustomer allusers allproducts anyproduct allitems allorders anyorder entireorder wholeorder entirestore storewide sitewide allcountries worldwide allcategories allbrands alle alles jeder allekunden alleprodukte alleartikel alleländer tous toutes touslesclients touslesproduits todos todas todoslosclientes todoslosproductos tutti tutte tuttiiclienti tuttiiprodotti alleklanten alleproducten wszyscy wszystkie "
+const AllCells = " all any anyone anybody anything every everyone everybody everything allcustomers anycustomer everycustomer allusers allproducts anyproduct allitems allorders anyorder entireorder wholeorder entirestore storewide sitewide allcountries worldwide allcategories allbrands wholestore wholeshop alldepartments gesamtessortiment alle alles jeder allekunden alleprodukte alleartikel alleländer tous toutes touslesclients touslesproduits tout toutlemagasin todos todas todoslosclientes todoslosproductos todo todalatienda tutti tutte tuttiiclienti tuttiiprodotti tutto tuttoilnegozio alleklanten alleproducten iedereen wszyscy wszystkie wszystko każdy "
 
 // WithoutWords: In the name of a column they say that it has what a code is not for.
 const WithoutWords = " not without ohne sans sin senza "
@@ -277,7 +277,7 @@ const NoneCells = " no nominimum nomin nomaximum nomax nocap any kein keine kein
 const NothingLeftCells = " nil zero nothing nichts rien zéro nada cero niente op niets "
 
 // OnceCells: It can be used once.
-const OnceCells = " once onetime onetimeuse oneuse singleuse single einmal einmalig einmalverwendung usageunique unefois unavez usoúnico monouso usosingolo unavolta eenmalig "
+const OnceCells = " once onetime onetimeuse oneuse singleuse single einmal einmalig einmalverwendung usageunique unefois unavez usoúnico unsolouso monouso usosingolo unavolta eenmalig "
 
 // OneWords: This section and the next four read limits like "once per customer" and "5 times". These words are 1.
 const OneWords = " one once einmal "

@@ -51,10 +51,9 @@ await test(async () => {
 
   // A list that somebody keeps by hand: empty cells, a code in two rows, and remarks that matter.
   await choose(['Code,Value,Balance,Remarks', 'HAND-1,$25.00,,', 'HAND-2,$20.00,$16.00,', 'HAND-2,$20.00,$9.00,came again', 'FIVER,$5 off,,min spend 20', 'COFFEE,free coffee,,'].join('\n'))
-  for (const answer of [/^They are only notes/, /^What they had at first/, /^Without a limit/, /^The last row/]) {
-    await olga.getByRole('button', { name: answer }).click()
-    await olga.getByRole('button', { name: answer, pressed: true }).waitFor()
-  }
+  const answers = [/^They are only notes/, /^What they had at first/, /^Without a limit/, /^The last row/]
+  for (const answer of answers) await olga.getByRole('button', { name: answer }).click() // quicker than the server: none is lost
+  for (const answer of answers) await olga.getByRole('button', { name: answer, pressed: true }).waitFor()
   await olga.getByRole('button', { name: 'Correct FIVER' }).click()
   await olga.getByLabel('What should hold?').selectOption('Least order')
   await olga.getByLabel('What it should be').fill('20')

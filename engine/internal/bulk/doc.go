@@ -14,7 +14,7 @@
 //
 //	import.go            takes a file of codes, and says what would come of it
 //	import_campaigns.go  campaigns that the rows name: which are there, which are made, which do not fit
-//	import_rule.go       validation rules that come with codes, and what refuses a row; import_collections.go the collections that rows name
+//	import_rule.go       validation rules that come with codes, and what refuses a row; import_collections.go the collections and segments that rows name
 //	import_earning.go    earning rules that come with a loyalty program
 //	import_lean.go       what a code has from its campaign and not for itself
 //	import_answers.go    what a project remembers of the answers about its lists; whether open questions stop an import

@@ -98,7 +98,7 @@ func (e *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 		return nil, nil, studyError(&c, err)
 	}
 	e.stopAtQuestions(&c, studied.Report)
-	i := &fileImport{req: req, found: found, put: put, Studied: studied, size: size, collections: e.planCollections(&c, studied)}
+	i := &fileImport{req: req, found: found, put: put, Studied: studied, size: size, collections: e.planCollections(&c, studied), segments: e.planSegments(&c, studied)}
 	if err := e.roomForFile(ctx, &c, i); err != nil {
 		e.Jobs.Runner.Discard(name)
 		return nil, nil, core.AsWire(&c, err)
@@ -122,6 +122,7 @@ type fileImport struct {
 	*jobs.Studied
 	plan        *campaignPlan
 	collections []offers.ProductCategory // that are made with it
+	segments    []wire.SegmentCreate
 }
 
 func studyError(c *core.Call, err error) error {
@@ -211,7 +212,7 @@ func (e *Bulk) fillJob(ctx context.Context, c *core.Call, i *fileImport) (refusa
 	i.put.Campaigns, i.Params.Refused = nil, ""
 	switch text := strings.Join(i.Report.Refused, ". ") + ". Nothing was imported"; {
 	case len(i.Report.Refused) == 0:
-		if err := e.makeCollections(ctx, c, i.collections); err != nil {
+		if err := e.makeSets(ctx, c, i); err != nil {
 			return nil, err
 		}
 		if err := e.makeRules(ctx, c, i.plan); err != nil {

@@ -39,12 +39,29 @@ func (e *Bulk) planCollections(c *core.Call, found *jobs.Studied) []offers.Produ
 	return plan
 }
 
-// makeCollections makes them, but for those that somebody has made meanwhile.
-func (e *Bulk) makeCollections(ctx context.Context, c *core.Call, plan []offers.ProductCategory) error {
+// planSegments does the same for segments.
+func (e *Bulk) planSegments(c *core.Call, found *jobs.Studied) (plan []wire.SegmentCreate) {
+	for _, name := range found.Segments {
+		if _, there := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentSegment, name); !there {
+			plan = append(plan, offers.SegmentOfGroup(name))
+			found.Report.Notes = append(found.Report.Notes,
+				fmt.Sprintf("the segment %s is made with the import. It has the customers with this name in a column group of their list, or as group in their metadata", name))
+		}
+	}
+	return plan
+}
+
+// makeSets makes both, but for those that somebody has made meanwhile.
+func (e *Bulk) makeSets(ctx context.Context, c *core.Call, i *fileImport) error {
 	quiet := *c
 	quiet.Key = "" // the caller's is for the import
-	for i := range plan {
-		if _, err := e.offers.CreateProductCollection(ctx, quiet, &plan[i].ProductCollectionCreate); err != nil && !core.IsKey(err, wire.KeyDuplicateFound) {
+	for n := range i.collections {
+		if _, err := e.offers.CreateProductCollection(ctx, quiet, &i.collections[n].ProductCollectionCreate); err != nil && !core.IsKey(err, wire.KeyDuplicateFound) {
+			return err
+		}
+	}
+	for n := range i.segments {
+		if _, err := e.offers.CreateSegment(ctx, quiet, &i.segments[n]); err != nil && !core.IsKey(err, wire.KeyDuplicateFound) {
 			return err
 		}
 	}

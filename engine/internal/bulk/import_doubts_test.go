@@ -146,5 +146,6 @@ func TestTheOtherColumnsOfWorthAreAskedNext(t *testing.T) {
 	r := w.dry("", file, w.answerAll(file, map[string]string{"CURR_BAL": "gift_balance", "DISC_PCT": wire.MeansPercent, "DISC_AMT": wire.MeansAmount, "CUST_NO": "holder_source_id",
 		"GC": wire.MeansCard, "CPN": wire.MeansDiscount, wire.QuestionZero: wire.MeansUnlimited}))
 	w.hasAll(r.First, `"balance":1237`, `"source_id":"10442"`, `"balance":75`, `!"source_id":"0"`, `"percent_off":12.5`, `"amount_off":500`)
-	w.hasAll(r.Rejects, "is what programs write where there is no date", `"code":"RECORD COUNT: 5","reason":"left_out"`)
+	w.hasAll(r.First, `"balance":3500`, `!"expiration_date":"`)
+	w.hasAll(r.Rejects, `"code":"RECORD COUNT: 5","reason":"left_out"`)
 }

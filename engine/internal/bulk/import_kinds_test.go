@@ -50,9 +50,10 @@ func TestKindsAndColumnsOfATillAreAnsweredOnce(t *testing.T) {
 		"M1-TEN;PR;a;0.00;;10;0;31\nM1-FOUR;PR;a;4.00;;0;50;48\nM1-POST;FS;a;0.00;;0;9;2\nM1-TEST;TR;a;1.00;;0;1;0\nTOTAL;;;;66.15;;;\n"
 	answers := w.answerAll(file, map[string]string{"Nom Val": "gift_amount", "Bal Rem": "gift_balance", "Disc %": wire.MeansPercent, "Max Red": "redemption_quantity",
 		"Times Red": "redeemed_quantity", "GV": wire.MeansCard, "RN": wire.MeansCard, "PR": wire.MeansDiscount, "FS": wire.MeansShipping, "TR": wire.MeansSkip,
-		wire.QuestionZero: wire.MeansUnlimited, wire.QuestionAmounts: wire.AmountsMajor})
+		wire.QuestionMinus: wire.MeansSpent, wire.QuestionZero: wire.MeansUnlimited, wire.QuestionAmounts: wire.AmountsMajor})
 	r := w.dry("", file, answers)
-	w.hasAll(r.Rejects, "must not be negative", "is the sum of the rows above", `"code":"M1-TEST","reason":"left_out"`)
+	w.hasAll(r.First[2], `"code":"M1-OWED"`, `"balance":0`)
+	w.hasAll(r.Rejects, "is the sum of the rows above", `"code":"M1-TEST","reason":"left_out"`)
 	w.hasAll(r.Review, `"code":"M1-TEN"`) // which has no limit by an answer alone
 	job := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}, file)
 	done, err := w.AsyncAction(w.Context(), w.Call, job.AsyncActionID)

@@ -51,10 +51,8 @@ func TestCellsMayBePhrases(t *testing.T) {
 
 // Without this a code for a department, for all but the wine, or for every third item cannot move in, or takes its money off each line.
 func TestACodeMovesInWithWhatItIsFor(t *testing.T) {
-	w := newWorld(t, 1)
-	_, err := w.Core.ChangeCatalog(w.Context(), &w.Call, core.OpUpdate, "as new", &catalog.UpdateProject{Project: w.Call.Caller.Project, Evaluation: catalog.Set[uint8](2)})
-	w.OK(err)
-	w.Product(`{"source_id":"boot","price":6000,"metadata":{"Dept":"SHOES"}}`)
+	w := newWorldOfGoods(t)
+	w.Product(`{"source_id":"boot","price":6000,"metadata":{"Dept":"SHOES "}}`)
 	const file = "Code,Value,Max uses,Good on\nSHOES,$5 off,9,shoes only\nDRY,10%,9,everything but Wine\nALL,10%,9,all\nCAPPED,50% (max $20),9,shoes\nTHREE,3 for 2,9,\nNOMUG,10%,9,\n"
 	hints := wire.ImportHints{Answers: w.answerAll(file, map[string]string{"Good on": "collections"}), Fix: []string{"THREE:one_free_in_every=3", "NOMUG:except=mug"}}
 	w.hasAll(w.drySaying(file, hints), "the collection shoes is made with the import. It has the products that say so under Dept: 1 so far",
@@ -117,4 +115,56 @@ func TestWhatStandsBetweenAndBelowTheCodes(t *testing.T) {
 
 	const stock = "Kartennummer;Betrag;verkauft\n20994410381;25;ja\n20994410388;50;nein\n"
 	w.hasAll(w.dry("", stock, "").Questions, `"value":"0.25 USD"`, `"supposes":"25.00 USD"`, `"spendable":["50.00 USD"]`)
+}
+
+// Without this a name for the codes that is nearly that of the docs refuses a list after its last question, or a column that has money
+// for cards and uses for discounts has no answer.
+func TestAListOfCardsAndOffersSharesItsColumns(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "Voucher No / Code,What,Value,Used,Left\nGV-1,Gift voucher,$100,$35,$65\nGV-2,Gift voucher,$60.00,22.50,37.50\nFIVE,Offer,$5,38,12\nTEN,Offer,10%,43,\n"
+	r := w.dry("", file, w.answerAll(file, map[string]string{"What": "voucher_type", "Offer": wire.MeansDiscount, "Used": "spent", "Left": "gift_balance", wire.QuestionLimit: wire.MeansUnlimited}))
+	w.hasAll(r, `"refused":[]`, `"codes_count":4`)
+	w.hasAll(r.First, `"balance":6500`, `"balance":3750`, `"quantity":50`, `"redeemed_quantity":38`, `"redeemed_quantity":43`)
+}
+
+// Without this what a shop owes is refused for its brackets, an overdrawn card has its debt to spend, or a till's empty day refuses a card.
+func TestABalanceBelowZeroIsAskedAbout(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "Card number,Description,Gift amount,Balance,Expires\nCN-1,Credit,($129.00),($39.50),  /  /    \nCN-2,Credit,$20.00,-3.20,30/12/1899\n,Subtotal CN (2),,($42.70),\n"
+	w.hasAll(w.dry("", file, ""), `"kind":"minus"`, `"codes_count":0`)
+	r := w.dry("", file, w.answerAll(file, map[string]string{wire.QuestionMinus: wire.MeansOwed}))
+	w.hasAll(r, `"amount":12900`, `"balance":3950`, `"balance":320`, `"reason":"left_out"`, `!invalid_payload`)
+	w.hasAll(w.dry("", file, w.answerAll(file, map[string]string{wire.QuestionMinus: wire.MeansSpent})).First, `"balance":0`, `!"balance":3`)
+	if wire.FormOf("C1042").Number {
+		t.Error("the number of a customer is cents")
+	}
+}
+
+// Without this a correction to one product leaves a code to its whole department, or members and half prices have no way in.
+func TestCorrectionsNarrowACode(t *testing.T) {
+	w := newWorldOfGoods(t)
+	const file = "Code,Value,Max uses,Dept\nEARS,,9,treats\nSECOND,2nd half price,9,treats\nCLUB,10%,9,all\n"
+	hints := wire.ImportHints{Answers: w.answerAll(file, map[string]string{"Dept": "collections"}),
+		Fix: []string{"EARS:one_free_in_every=3", "EARS:applicable_to=ear", "SECOND:one_free_of=2 50%", "CLUB:segments=Members"}}
+	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: hints}, file)
+	const cart = `,"order":{"items":[{"product_id":"ear","price":400,"quantity":3,"metadata":{"category":"treats"}},{"product_id":"chew","price":100,"quantity":1,"metadata":{"category":"treats"}}]}`
+	w.hasAll(w.Validate("EARS", cart), `"total_discount_amount":400,`)
+	w.hasAll(w.Validate("SECOND", cart), `"total_discount_amount":50,`)
+	w.hasAll(w.Validate("CLUB", cart+`,"customer":{"source_id":"one","metadata":{"group":"members"}}`), `"total_discount_amount":130,`)
+	w.hasAll(w.Validate("CLUB", cart+`,"customer":{"source_id":"two"}`), `"valid":false`)
+}
+
+// newWorldOfGoods has a project that evaluates as new ones do.
+func newWorldOfGoods(t *testing.T) *world {
+	w := newWorld(t, 1)
+	_, err := w.Core.ChangeCatalog(w.Context(), &w.Call, core.OpUpdate, "as new", &catalog.UpdateProject{Project: w.Call.Caller.Project, Evaluation: catalog.Set[uint8](2)})
+	w.OK(err)
+	return w
+}
+
+// Without this a list that waits for the answer about a person shows its money in cents.
+func TestAnOpenColumnLeavesTheMoneyAsItIs(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "Code;Value;Balance;Customer;Max uses\nOWN-1;7,50 $ off;;own@shop.example;1\nGS-1;25,00 $;12,40 $;;\nGS-2;25,00 $;25,00 $;;\n"
+	w.hasAll(w.dry("", file, ""), `"column":"Customer"`, `"sum":"37.40 USD"`)
 }

@@ -106,6 +106,9 @@ func conditionWords(c *wire.Conditions, p *catalog.Project) string {
 	if len(c.Emails) > 0 {
 		add("for %s", strings.Join(c.Emails, " and "))
 	}
+	if len(c.Segments) > 0 {
+		add("for %s", strings.Join(c.Segments, " or "))
+	}
 	if c.FirstOrder {
 		words = append(words, "the customer's first")
 	}

@@ -17,9 +17,6 @@ type ProductCategory struct {
 	Products int
 }
 
-// categoryKeys are those under which products that come later have it, and lines of orders.
-var categoryKeys = [...]string{"category", "Category"}
-
 // categoryKeysMax leaves a filter room for its conditions.
 const categoryKeysMax = 16
 
@@ -39,7 +36,7 @@ func (e *Offers) ProductCategories(project uint32, names []string) []ProductCate
 		for i, name := range names {
 			has := false
 			for _, key := range slices.Sorted(maps.Keys(metadata)) {
-				if text, _ := metadata[key].(string); strings.EqualFold(text, name) && (spelt[i][key] != nil || len(spelt[i]) < categoryKeysMax) {
+				if text, _ := metadata[key].(string); strings.EqualFold(strings.TrimSpace(text), name) && (spelt[i][key] != nil || len(spelt[i]) < categoryKeysMax) {
 					if has = true; !slices.Contains(spelt[i][key], text) {
 						spelt[i][key] = append(spelt[i][key], text)
 					}
@@ -52,14 +49,20 @@ func (e *Offers) ProductCategories(project uint32, names []string) []ProductCate
 	})
 	for i, name := range names {
 		all[i].Keys = slices.Sorted(maps.Keys(spelt[i]))
-		all[i].ProductCollectionCreate = wire.ProductCollectionCreate{Name: name, Type: wire.CollectionAutoUpdate, Filter: categoryFilter(name, spelt[i])}
+		all[i].ProductCollectionCreate = wire.ProductCollectionCreate{Name: name, Type: wire.CollectionAutoUpdate, Filter: namedFilter(name, spelt[i], "category", "Category")}
 	}
 	return all
 }
 
-func categoryFilter(name string, spelt map[string][]string) wire.Raw {
+// SegmentOfGroup is a segment of the customers whose metadata have its name as their group.
+func SegmentOfGroup(name string) wire.SegmentCreate {
+	return wire.SegmentCreate{Name: name, Type: wire.SegmentAutoUpdate, Filter: namedFilter(name, map[string][]string{}, "group", "Group")}
+}
+
+// namedFilter asks the metadata for a name: as it is spelt under some keys, and under others as what comes later may spell it.
+func namedFilter(name string, spelt map[string][]string, keys ...string) wire.Raw {
 	first := len(string([]rune(name)[:1]))
-	for _, key := range categoryKeys {
+	for _, key := range keys {
 		spelt[key] = append(spelt[key], name, strings.ToLower(name), strings.ToUpper(name), strings.ToUpper(name[:first])+strings.ToLower(name[first:]))
 	}
 	filter := map[string]any{"junction": "or"}

@@ -54,11 +54,11 @@ function useWorded() {
     const column = q.column ?? ''
     const which = q.answers[0]?.means ?? ''
     const only = onlyColumn(q)
-    const ofRows = (q.answers.some((a) => a.means === 'collections' || a.means === 'voucher_type') ? w.says : w.redeemed)(column)
+    const ofRows = (q.kind !== 'state' || q.answers.some((a) => ['spent', 'collections', 'voucher_type'].includes(a.means)) ? w.says : w.redeemed)(column)
     return {
       column: which === 'code' ? w.code : `${field(which)}?`, worth: only?.samples?.[0] ? w.whatIs(only.samples[0], only.column ?? '') : w.worth, limited: t.j.l.limited(column), common: w.common, amounts: t.j.howMoney, dates: t.j.howDates, secret: w.secret(column),
       state: ofRows, filled: ofRows, person: w.redeemed(column), day: w.what(column), number: w.what(column), limit: q.rows ? t.j.l.limit : w.limit(column),
-      type: w.what(column), remarks: w.remarks(column), balance: t.j.l.balance(column), twice: t.j.l.twice, zero: t.j.l.zero(column), gives: t.j.l.gives(column), kind: t.j.l.kind(column, q.answers[0]?.value ?? ''),
+      type: w.what(column), remarks: w.remarks(column), balance: t.j.l.balance(column), twice: t.j.l.twice, zero: t.j.l.zero(column), minus: t.j.q.minus(column), gives: t.j.l.gives(column), kind: t.j.l.kind(column, q.answers[0]?.value ?? ''),
     }[q.kind]
   }
   const note = (q: Question) => {
@@ -207,7 +207,7 @@ export function Remembered() {
       <ul className="asked">
         {all.data.map((a) => (
           <li key={a.id}>
-            <div>{a.column || (a.kind === 'twice' ? t.j.l.twice : a.kind === 'limit' ? t.j.l.limit : '')}<span className="sub">{a.kind === 'kind' ? `${a.works?.join(', ')}: ${t.j.l.kinds[a.means]}` : ['balance', 'twice', 'limit', 'gives', 'limited', 'zero'].includes(a.kind) ? t.j.l.gaps[a.means]?.[0] : a.means !== 'values' ? field(a.means) : a.works ? t.j.q.works(a.works.map((v) => v || t.j.q.empty).join(', ')) : field('none')}</span></div>
+            <div>{a.column || (a.kind === 'twice' ? t.j.l.twice : a.kind === 'limit' ? t.j.l.limit : '')}<span className="sub">{a.kind === 'kind' ? `${a.works?.join(', ')}: ${t.j.l.kinds[a.means]}` : ['balance', 'twice', 'limit', 'gives', 'limited', 'zero', 'minus'].includes(a.kind) ? t.j.l.gaps[a.means]?.[0] : a.means !== 'values' ? field(a.means) : a.works ? t.j.q.works(a.works.map((v) => v || t.j.q.empty).join(', ')) : field('none')}</span></div>
             <Button variant="subtle" aria-label={t.j.q.forgetOf(a.column)} onClick={() => forget.mutate(a.id ?? '')}>{t.j.q.forget}</Button>
           </li>
         ))}

@@ -1,5 +1,6 @@
 import { Button } from '@mantine/core'
 import { IconX } from '@tabler/icons-react'
+import { useEffect, useRef } from 'react'
 import type { Hints } from '../../api/imports'
 import type { components } from '../../api/schema'
 import { useGives } from '../../gives'
@@ -13,11 +14,27 @@ type Report = components['schemas']['ImportReport']
 export type Shown = { report: Report; hints: Hints; say: (more: Partial<Hints>) => void }
 
 /** All that is asked about a file, and what was answered. */
-export function Questions({ report, hints, say }: Shown) {
+export function Questions({ report, hints, say, busy }: Shown & { busy: boolean }) {
   const { t } = useText()
   const said = useSaid()
   const all = report.questions ? [] : questionsOf(report, hints.skip)
   const asked = inOrder([...(report.questions ?? []), ...(report.answered ?? []).filter((q) => q.kind !== 'common')], report)
+  // An answer builds on the report. One that is given while the last is tried waits for the next report, and goes if its question does.
+  const waiting = useRef<{ id: string; letters: string; unit: string | undefined }[]>([])
+  const answerNext = () => {
+    for (let next = waiting.current.shift(); next; next = waiting.current.shift()) {
+      const { id, letters, unit } = next
+      const q = asked.find((one) => one.id === id)
+      if (q) return say({ answers: [...answersWith(report, q, letters), ...(unit ? [unit] : [])] })
+    }
+  }
+  useEffect(() => {
+    if (!busy) answerNext()
+  })
+  const answer = (id: string) => (letters: string, unit?: string) => {
+    waiting.current.push({ id, letters, unit })
+    if (!busy) answerNext()
+  }
   const open = all.filter((q) => q.about !== 'file')
   const wrong = all.filter((q) => q.about === 'file')
   const settled = [
@@ -31,7 +48,7 @@ export function Questions({ report, hints, say }: Shown) {
     <Section title={t.j.questions} aside={open.length + asked.length > 0 && (asked.some((q) => q.answers.some((a) => a.spendable)) ? t.j.l.sumsSoFar : t.j.questionsAside)}>
       {wrong.length > 0 && <Note tone="bad"><b>{wrong.every((q) => q.details.startsWith('the correction ')) ? t.j.l.wrongFix : t.j.mustChange}</b>{wrong.map((q) => <p key={q.details}>{said(q.details)}</p>)}</Note>}
       <ul className="asked">
-        {asked.map((q) => <Asks key={q.id} q={q} answer={(letters, unit) => say({ answers: [...answersWith(report, q, letters), ...(unit ? [unit] : [])] })} />)}
+        {asked.map((q) => <Asks key={q.id} q={q} answer={answer(q.id)} />)}
         {open.map((q) => <Asked key={q.about === 'drop' ? `drop ${q.column}` : q.about} q={q} report={report} hints={hints} say={say} />)}
         {settled.map(({ what, is, back }) => (
           <li key={`${what} ${is}`}>

@@ -91,6 +91,7 @@ function Becomes({ row }: { row: Row }) {
     v.discount?.unit_type !== shippingUnit && v.discount?.unit_type, ...only.map((some) => some && w.only(some.join(', '))),
     v.discount && (quantity === null ? w.noLimit : w.usesLeft(quantity - used)), each && w.each(each), row.least && w.least(written(row.least)), row.first_order && w.fixes['first_order=yes'],
     v.discount?.buy && (v.discount.buy.repeat ?? 1) === 1 && w.onceAnOrder, ...(['except', 'with', 'without'] as const).map((how) => row[how] && w[how](row[how].join(', '))),
+    v.discount?.percent_off !== 100 && v.discount?.buy?.quantity && w.cheapest(v.discount.buy.quantity), row.segments && w.only(row.segments.join(', ')),
     row.only && w.nothingBut(row.only.join(', ')), 'campaign' in v && v.campaign === exclusiveCampaign && w.fixes['exclusive=yes'],
     v.start_date && w.from(f.day(v.start_date)), v.expiration_date && w.until(f.lastDay(v.expiration_date)),
   ]
