@@ -58,7 +58,7 @@ func TestKindsAndColumnsOfATillAreAnsweredOnce(t *testing.T) {
 	job := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}, file)
 	done, err := w.AsyncAction(w.Context(), w.Call, job.AsyncActionID)
 	w.OK(err)
-	w.hasAll(done, `"DONE"`, `"done_count":6`, "left_out")
+	w.hasAll(done, `"DONE"`, `"done_count":7`, "left_out")
 	w.hasAll(w.importJob(w.Call, &ImportRequest{Format: FormatCSV}, strings.ReplaceAll(file, "M1-", "M2-")), `!"questions"`)
 	for _, month := range [...]string{"M1-", "M2-"} {
 		w.hasAll(w.Voucher(month+"CARD"), `"amount":3000`, `"balance":1240`)
