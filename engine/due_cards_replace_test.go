@@ -137,3 +137,96 @@ func TestSalesGoodwillAndReplacementsStandApart(t *testing.T) {
 	}
 	same(t, "its timeline", fmt.Sprint(whys), "[SALE_CANCELED true false REPLACEMENT false true]")
 }
+
+// paidByCard has a card pay for a pot and a cup, and returns the redemption.
+func (w *world) paidByCard(code, order string) string {
+	w.t.Helper()
+	return w.shop().Redeem(code, `,"order":{"source_id":"`+order+`","items":[{"source_id":"pot","price":700},{"source_id":"cup","price":300}]}`).ID
+}
+
+func (w *world) givesBack(redemption string) {
+	w.t.Helper()
+	c := w.c
+	c.Key = "back-" + redemption
+	_, err := w.Rollback(w.t.Context(), c, redemption, new(wire.RollbackRequest))
+	w.ok(err)
+}
+
+// Without it a customer's refund lies on the card that she has lost, where she cannot spend it.
+func TestARefundReachesTheCardThatHasReplacedALostOne(t *testing.T) {
+	w := newWorld(t, 1)
+	w.setProject(`{"cancel_rolls_back":true}`)
+	w.shop().Create("LOST", `{"gift":{"amount":6000},"redemption":{"quantity":null}}`)
+	paid := map[string]string{}
+	for _, order := range []string{"rolled back", "returned", "changed", "cancelled", "late"} {
+		paid[order] = w.paidByCard("LOST", order)
+	}
+	cards := []string{"LOST", w.replaceCard("LOST").Code}
+	f := func(want int64) {
+		t.Helper()
+		w.settle()
+		for _, code := range cards[:len(cards)-1] {
+			w.shop().Ledger(code, 0)
+		}
+		w.shop().Ledger(cards[len(cards)-1], want)
+		owed := w.owed()
+		same(t, "what is owed", owed.Closing, want)
+		same(t, "what has moved", owed.AddedReplaced, owed.RemovedReplaced)
+	}
+	for range 2 { // and its retry
+		w.givesBack(paid["rolled back"])
+		same(t, "the card of who asks again meanwhile", w.replaceCard("LOST").Code, cards[1])
+		f(2000)
+	}
+	w.comesBack(w.c, paid["returned"], `{"items":[{"source_id":"cup"}]}`)
+	f(2300)
+	cards = append(cards, w.replaceCard(cards[1]).Code)
+	w.changesTo(w.c, "changed", "", `{"source_id":"pot","price":700}`)
+	f(2600)
+	w.writeOrder(`{"source_id":"cancelled","status":"CANCELED"}`)
+	w.reopen() // whether the money has moved or not
+	f(3600)
+
+	w.ok(w.DeleteVoucher(t.Context(), w.c, cards[1]))
+	w.passDays()
+	w.reopen()
+	w.givesBack(paid["late"])
+	cards = []string{"LOST", cards[2]}
+	f(4600)
+	same(t, "cards that were made", len(w.eventsOf(wire.EventVoucherCreated)), 3)
+}
+
+// Without it the money of a card that was found again, and is somebody else's by now, goes to who had lost it.
+func TestACardThatIsInUseAgainKeepsItsRefunds(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Create("FOUND", `{"gift":{"amount":5000},"redemption":{"quantity":null}}`)
+	first, second := w.paidByCard("FOUND", "1"), w.paidByCard("FOUND", "2")
+	next := w.replaceCard("FOUND")
+	f := func(on bool, redemption string, want int64) {
+		t.Helper()
+		_, err := w.SetVoucherEnabled(t.Context(), w.c, "FOUND", on)
+		w.ok(err)
+		w.givesBack(redemption)
+		w.settle()
+		w.shop().Ledger("FOUND", want)
+		w.shop().Ledger(next.Code, 3000)
+	}
+	f(true, first, 1000)
+	_, err := w.ChangeBalance(t.Context(), w.c, "FOUND", &wire.BalanceChange{Amount: wire.Some[int64](500)})
+	w.ok(err)
+	f(false, second, 2500)
+}
+
+// Without it the buyer keeps a refund that was on its way to the new card when the order that sold hers was cancelled.
+func TestACancelledSaleTakesARefundThatIsOnItsWay(t *testing.T) {
+	w, _ := cardShop(t, 1)
+	w.writeOrder(bobs("17", "PAID", present(1, 5000, "")))
+	lost := w.cardsAre("17", "DELIVERED 5000")[0].Code
+	paid := w.paidByCard(lost, "18")
+	next := w.replaceCard(lost)
+	w.givesBack(paid)
+	w.writeOrder(`{"source_id":"17","status":"CANCELED"}`)
+	same(t, "what was taken back", w.cardsAre("17", "ENDED 0")[0].TakenBack.Value, 5000)
+	w.shop().Ledger(next.Code, 0)
+	same(t, "what is owed", w.owed().Closing, 0)
+}

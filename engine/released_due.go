@@ -24,8 +24,8 @@ func (e *Engine) CardPage(ctx context.Context, name, languages string) (html str
 	return e.due.CardPage(ctx, name, languages)
 }
 
-// ReplaceCard blocks a gift card, moves its money to a new one with the same terms, and returns that. For a card that is replaced and empty
-// it returns the same one again. Money that has come to it since, as by a refund, goes to a further card.
+// ReplaceCard blocks a gift card, moves its money to a new one with the same terms, and returns that. For a card that is replaced
+// it returns the same one again. If it was sold or topped up since, that money goes to a further card.
 func (e *Engine) ReplaceCard(ctx context.Context, c Call, ref string, req *wire.CardReplacement) (*wire.Voucher, error) {
 	return e.due.ReplaceCard(ctx, c, ref, req)
 }

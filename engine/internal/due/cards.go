@@ -176,6 +176,9 @@ func (e *Due) EndCards(ctx context.Context, o *offers.ShopOrder) (err error) {
 
 // turn does the next turn of a card. One that can never be done is a deed, too, and the last of the card.
 func (p *project) turn(ctx context.Context, k *card) error {
+	if err := p.gather(ctx, k); err != nil {
+		return err
+	}
 	code, err := p.moneyOf(k)
 	switch {
 	case err != nil:

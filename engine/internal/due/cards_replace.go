@@ -24,8 +24,8 @@ type successor struct {
 // isEmpty reports one that still waits for its money.
 func (s *successor) isEmpty() bool { return s.Updated == 0 && s.Issued == 0 }
 
-// ReplaceCard blocks a gift card, moves its money to a new one with the same terms, and returns that. For a card that is replaced and empty
-// it returns the same one again. Money that has come to it since, as by a refund, goes to a further card.
+// ReplaceCard blocks a gift card, moves its money to a new one with the same terms, and returns that. For a card that is replaced
+// it returns the same one again. If it was sold or topped up since, that money goes to a further card.
 func (e *Due) ReplaceCard(ctx context.Context, c core.Call, ref string, req *wire.CardReplacement) (*wire.Voucher, error) {
 	if err := e.mayReplace(ctx, &c); err != nil {
 		return nil, err
@@ -43,6 +43,9 @@ func (e *Due) ReplaceCard(ctx context.Context, c core.Call, ref string, req *wir
 	}
 	if next == nil && lost.Balance == 0 {
 		return nil, core.Fail(&c, wire.KeyInvalidVoucher, "There is no money on the card, so nothing has to be replaced")
+	}
+	if err := p.begin(ctx, p.ordinal, forRefunds); err != nil {
+		return nil, core.AsWire(&c, err)
 	}
 	if err := p.block(ctx, lost); err != nil {
 		return nil, err
@@ -91,6 +94,9 @@ func (p *project) lostCard(ctx context.Context, ref string) (*shard.CodeView, []
 	}
 	if !l.View.IsGift || l.View.InPoints() {
 		return nil, nil, core.Fail(&p.call, wire.KeyInvalidVoucher, "Only a gift card can be replaced")
+	}
+	if err := p.passOn(ctx, &l.View); err != nil { // a refund that has just come is no reason for a further card
+		return nil, nil, offers.OrNil(&p.call, err)
 	}
 	all, err := p.successorsOf(&l.View)
 	if err != nil {

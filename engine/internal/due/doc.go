@@ -29,6 +29,7 @@
 //	cards_page.go      what the mail and the page of a card say
 //	cards_activate.go  a card of plastic that is sold at a till
 //	cards_replace.go   a lost card is blocked, and its money moves to a new one
+//	cards_refunds.go   what is given back to a lost card moves on to the new one
 //
 // Automations:
 //

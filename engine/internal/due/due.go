@@ -110,7 +110,7 @@ func (e *Due) round(ctx context.Context, known memory, work func(*project, conte
 
 // serve does what somebody waits for: cards and mails.
 func (p *project) serve(ctx context.Context) error {
-	return errors.Join(p.followOrders(ctx), p.ringTimers(ctx), p.postLetters(ctx))
+	return errors.Join(p.followRefunds(ctx), p.followOrders(ctx), p.ringTimers(ctx), p.postLetters(ctx))
 }
 
 // automate does what the project has switched on. The team comes first where the hour has few messages left.

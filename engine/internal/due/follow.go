@@ -22,6 +22,7 @@ const (
 	forOrders  = "orders"
 	forLetters = "letters"
 	forPaid    = "after_order"
+	forRefunds = "refunds"
 )
 
 const (
@@ -71,7 +72,7 @@ func Renumber(d *catalog.Document, now core.Sequences) (json.RawMessage, error) 
 		return nil, nil
 	}
 	switch d.Key {
-	case forOrders, forLetters, forPaid:
+	case forOrders, forLetters, forPaid, forRefunds:
 		return core.Renumbered(d, func(at *placeContent) { at.After = []uint64{now.After(at.After)} })
 	case dailyKey:
 		return core.Renumbered(d, func(at *daily) { at.After = at.After.Renumbered(now.Seq) })
