@@ -906,7 +906,7 @@ paths:
       operationId: getTillDay
       tags: [branches]
       summary: The sums of today at the till of the caller
-      description: 'An addition to the Voucherify API. Who is at no till gets no rows.'
+      description: 'An addition to the Voucherify API. A member of the team who is at no till gets what she has done herself at none; such a key gets no rows.'
       responses:
         '200':
           description: Done.

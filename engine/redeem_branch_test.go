@@ -284,3 +284,35 @@ func TestToBeNowhereAllocatesNothing(t *testing.T) {
 	})
 	same(t, "allocations", allocs, 0)
 }
+
+// Without this a cashier in a shop that has set up no tills has no sums for her cash book, or those of her colleague.
+func TestACashierAtNoTillHasHerOwnDay(t *testing.T) {
+	w := twoBranches(t, "")
+	kim, lee := w.member("kim@shop.example", staff.Till), w.member("lee@shop.example", staff.Till)
+	w.shop().Create("CARD", `{"gift":{"amount":300}}`)
+	for _, c := range []Call{kim, lee, lee, w.c} {
+		_, err := w.saleAs(c)
+		w.ok(err)
+	}
+	both := new(wire.RedeemResponse)
+	w.ok(w.Redeem(t.Context(), kim, basetest.Decode[wire.RedeemRequest](t,
+		`{"redeemables":[{"object":"voucher","id":"SALE"},{"object":"voucher","id":"CARD"}],"order":{"amount":1000,"status":"PAID"}}`), both))
+	_, err := w.Rollback(t.Context(), kim, both.Redemptions[1].ID, new(wire.RollbackRequest))
+	w.ok(err)
+	f := func(c Call, want string) {
+		t.Helper()
+		own, err := w.TillDay(t.Context(), c)
+		w.ok(err)
+		var got []string
+		for _, r := range own.Total {
+			got = append(got, fmt.Sprint(r.Redemptions, r.DiscountAmount, r.GiftAmount, r.GiftAmountBack))
+		}
+		same(t, "her day", strings.Join(got, ";"), want)
+	}
+	f(kim, "3 200 300 300")
+	f(lee, "2 200 0 0")
+	f(w.c, "")
+	all, err := w.DaySums(t.Context(), w.c, "")
+	w.ok(err)
+	same(t, "rows of the shop, and its redemptions", fmt.Sprint(len(all.Tills), all.Total[0].Redemptions), "1 6")
+}

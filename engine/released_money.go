@@ -72,7 +72,8 @@ func (e *Engine) DaySums(ctx context.Context, c Call, date string) (*wire.DaySum
 	return e.offers.DaySums(ctx, c, date)
 }
 
-// TillDay is DaySums of today for the caller's own till, also if that is closed. Who is at none gets no rows.
+// TillDay is DaySums of today for the caller's own till, also if that is closed. A member of the team who is at none
+// gets what she has done herself, and a key no rows.
 func (e *Engine) TillDay(ctx context.Context, c Call) (*wire.DaySums, error) {
 	return e.offers.TillDay(ctx, c)
 }

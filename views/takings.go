@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/binread"
 	"github.com/scrip-engine/scrip/shard"
@@ -48,6 +49,8 @@ func (t *Takings) decode(b []byte) error {
 type TakingsOf struct {
 	shard.Spot
 	Currency uint16
+	// Member is the actor, where somebody of the team was at no till; else 0.
+	Member uint32
 }
 
 // takingsAt is what a record counts in, for change.
@@ -55,6 +58,11 @@ func (p *projector) takingsAt(rec *shard.Record, currency uint16) (*Takings, err
 	be, at := binary.BigEndian, rec.Spot()
 	p.key = appendQuarter(p.key[:0], p.shard, rec.Project, rec.Stamp/quarterMillis)
 	p.key = be.AppendUint16(be.AppendUint32(be.AppendUint32(p.key, at.Branch), at.Till), currency)
+	member := uint32(0)
+	if at.Till == 0 && rec.Actor&catalog.ActorStaff != 0 {
+		member = rec.Actor
+	}
+	p.key = be.AppendUint32(p.key, member)
 	return p.takings.edit(p.db, p.key)
 }
 
@@ -164,7 +172,7 @@ func (v *Views) Takings(project uint32, from, until int64) (map[TakingsOf]*Takin
 					return err
 				}
 				key := it.Key()[len(front):]
-				of := TakingsOf{shard.Spot{Branch: be.Uint32(key), Till: be.Uint32(key[4:])}, be.Uint16(key[8:])}
+				of := TakingsOf{shard.Spot{Branch: be.Uint32(key), Till: be.Uint32(key[4:])}, be.Uint16(key[8:]), be.Uint32(key[10:])}
 				if sums[of] == nil {
 					sums[of] = new(Takings)
 				}

@@ -23,7 +23,8 @@ func (e *Offers) DaySums(ctx context.Context, c core.Call, date string) (*wire.D
 	return e.daySums(ctx, &c, date, func(views.TakingsOf) bool { return true })
 }
 
-// TillDay is DaySums of today for the caller's own till, also if that is closed. Who is at none gets no rows.
+// TillDay is DaySums of today for the caller's own till, also if that is closed. A member of the team who is at none
+// gets what she has done herself, and a key no rows.
 func (e *Offers) TillDay(ctx context.Context, c core.Call) (*wire.DaySums, error) {
 	if _, _, err := e.BeginList(ctx, &c); err != nil {
 		return nil, err
@@ -31,7 +32,8 @@ func (e *Offers) TillDay(ctx context.Context, c core.Call) (*wire.DaySums, error
 	v := e.core.Catalog.View()
 	at, _ := e.core.SpotOf(&c, v)
 	if at.Till == 0 {
-		return e.emptyDay(&c, "")
+		me := e.core.Actor(&c)
+		return e.daySums(ctx, &c, "", func(of views.TakingsOf) bool { return of.Member != 0 && of.Member == me })
 	}
 	out, err := e.daySums(ctx, &c, "", func(of views.TakingsOf) bool { return of.Till == at.Till })
 	if err == nil {

@@ -13,7 +13,7 @@ export const dayEn = {
   cards: plural('en', { one: '# card', other: '# cards' }),
   today: 'Today at this till',
   nothing: 'Nothing was redeemed, sold or undone.',
-  noTill: 'You are at no till. An owner or admin puts you at one on the page Branches of the console.',
+  noTill: 'You are at no till, so this is what you have done yourself.',
   asOf: (time: string) => `As of ${time}`,
   back: 'Back to the sale',
   // As the server says them.
@@ -34,7 +34,7 @@ export const dayDe: typeof dayEn = {
   cards: plural('de', { one: '# Karte', other: '# Karten' }),
   today: 'Heute an dieser Kasse',
   nothing: 'Nichts wurde eingelöst, verkauft oder zurückgenommen.',
-  noTill: 'Sie gehören zu keiner Kasse. Inhaber oder Admin tragen Sie in der Konsole auf der Seite Filialen ein.',
+  noTill: 'Sie gehören zu keiner Kasse. Hier steht, was Sie selbst getan haben.',
   asOf: (time) => `Stand ${time}`,
   back: 'Zurück zum Verkauf',
   onlyThere: (names) => `Der Code gilt nur in diesen Filialen: ${names}`,

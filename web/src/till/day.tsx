@@ -9,7 +9,7 @@ import { inWords, type Trouble } from './trouble'
 type Sums = components['schemas']['DaySums']
 type Line = [what: string, figure: string, kind: 'step' | 'net']
 
-/** What this till has taken today, as the server counts it. It lies above the sale, which stays as it is. */
+/** What this till has taken today, or a cashier who is at none, as the server counts it. It lies above the sale, which stays as it is. */
 export function Day({ format, onClose }: { format: Formats; onClose: () => void }) {
   const { t } = useText()
   const box = useRef<HTMLDialogElement>(null)
@@ -24,8 +24,8 @@ export function Day({ format, onClose }: { format: Formats; onClose: () => void 
       <h2 id="day-title">{t.day.today}</h2>
       <div aria-live="polite">
         {trouble && <p className="wrong">{inWords(t, trouble)[0]}</p>}
-        {day && <p className="small">{day.till ? `${day.branch}, ${day.till}. ${t.day.asOf(format.time(day.as_of))}` : t.day.noTill}</p>}
-        {day?.till && day.total.length === 0 && <p>{t.day.nothing}</p>}
+        {day && <p className="small">{day.till ? `${day.branch}, ${day.till}.` : t.day.noTill} {t.day.asOf(format.time(day.as_of))}</p>}
+        {day?.total.length === 0 && <p>{t.day.nothing}</p>}
         {day?.total.map((row) => <Figures key={row.currency} row={row} format={format} />)}
       </div>
       <form method="dialog"><button type="submit" className="big">{t.day.back}</button></form>
