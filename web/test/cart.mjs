@@ -40,6 +40,7 @@ async function till(olga) {
   await line('Trail boots').getByText(/−.*17\.98/).waitFor()
   await scan(tim, 'CARD-3TVA')
   await button(/^Redeem both, .*55\.58$/).and(tim.locator(':focus')).waitFor()
+  await tim.locator('.worth').getByText(/55\.58/).waitFor() // of both codes
   await examine(tim, 'till with a cart')
   await scan(tim, 'CARD-3TVA')
   await button(/^Redeem both/).and(tim.locator(':focus')).waitFor()

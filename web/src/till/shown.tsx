@@ -92,16 +92,18 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
   }
 }
 
-/** The large amount is what the last code takes off. */
+/** The large amount is what all codes take off the sale. The sentence is about the last one. */
 function Good({ answer: { code, voucher, worth }, format }: { answer: Of<'worth'>; format: Format }) {
   const { t } = useText()
   const w = useWords(format)
   const { gift } = voucher
   const off = worth.uses.find((u) => u.code === code)?.off
   const partly = gift !== undefined && (worth.toPay ?? 0) > 0
+  const also = worth.uses.map((u) => u.code).filter((one) => one !== code)
+  const ofCard = gift && off !== undefined && (off === gift.balance ? (also.length > 0 ? t.cardEmptied : t.allOnCard) : t.left(format.money((gift.balance ?? 0) - off, gift.currency)))
   return (
-    <Result tone={partly ? 'part' : 'shown'} sign={partly ? 'half' : 'yes'} title={partly ? t.partly : t.valid} worth={off ? `−${format.money(off)}` : w.worth(voucher)} words={!off} code={code}>
-      {t.notYet} {!gift || off === undefined ? voucher.campaign : off === gift.balance ? t.allOnCard : t.left(format.money((gift.balance ?? 0) - off, gift.currency))}
+    <Result tone={partly ? 'part' : 'shown'} sign={partly ? 'half' : 'yes'} title={partly ? t.partly : t.valid} worth={worth.off ? `−${format.money(worth.off)}` : w.worth(voucher)} words={!worth.off} code={code} also={also}>
+      {t.notYet} {ofCard || (also.length === 0 && voucher.campaign)}
     </Result>
   )
 }
