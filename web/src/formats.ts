@@ -102,10 +102,18 @@ function partsOf(typed: string): { number: string; marks: string[] } {
   return { number, marks: marks.filter(Boolean) }
 }
 
-/** Reports an amount with a sign beside it that is not of the currency: "12 $" where money is in euros. */
+/** Currencies whose names and letters people type in other countries, too. */
+const wellKnown = 'USD EUR GBP CHF HUF SEK PLN CZK RON TRY JPY INR'.split(' ')
+
+const isOfMoney = (mark: string) => /\p{Sc}/u.test(mark) || Intl.supportedValuesOf('currency').includes(mark.toUpperCase()) || wellKnown.some((one) => marksOf(one).has(mark.toLowerCase()))
+
+/** Reports a text such as "1.500", whose sign could part thousands or cents. */
+export const isTwoAmounts = (typed: string) => /^[1-9]\d{0,2}[.,]\d{3}$/.test(partsOf(typed).number)
+
+/** Reports an amount with a sign of another currency beside it: "12 $" where money is in euros. */
 export function isOtherMoney(typed: string, currency: string): boolean {
   const { number, marks } = partsOf(typed)
-  return number !== '' && marks.some((mark) => /^[\p{L}\p{Sc}][\p{L}\p{Sc}. ]*$/u.test(mark) && !marksOf(currency).has(mark.toLowerCase()))
+  return number !== '' && marks.some((mark) => /^[\p{L}\p{Sc}][\p{L}\p{Sc}. ]*$/u.test(mark) && !marksOf(currency).has(mark.toLowerCase()) && isOfMoney(mark))
 }
 
 /**

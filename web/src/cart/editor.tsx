@@ -6,6 +6,7 @@ import { useImperativeHandle, useRef, useState, type KeyboardEvent, type ReactNo
 import * as collections from '../api/collections'
 import * as products from '../api/products'
 import { useFormat } from '../format'
+import { isTwoAmounts } from '../formats'
 import { Failed } from '../parts'
 import { useText } from '../text'
 import './cart.css'
@@ -105,7 +106,7 @@ function Add({ currency, onAdd, ref }: { currency: string; onAdd: (article: Pric
         placeholder={t.tried.somethingElse} nothingFoundMessage={t.tried.nothingFound} onKeyDown={onEnter} autoFocus />
       {(found.error ?? sets.error) && <Failed error={found.error ?? sets.error} />}
       <TextInput ref={priceField} label={t.tried.price} value={typed} onChange={(e) => setTyped(e.currentTarget.value)} onFocus={(e) => e.currentTarget.select()} onKeyDown={onEnter} inputMode="decimal" autoComplete="off"
-        error={pressed && price === undefined && f.notMoney(typed, t.badAmount, t.otherMoney, currency)} />
+        error={pressed && price === undefined && f.notMoney(typed, isTwoAmounts(typed) ? t.badAmount : t.desk.sumUnclear, t.otherMoney, currency)} />
       <Button variant="default" onClick={add}>{t.tried.addIt}</Button>
     </div>
   )

@@ -7,7 +7,7 @@ import { Outcome } from './rest'
 import { Result } from './result'
 import { play } from './sound'
 import type { Format } from './spent'
-import { readSum } from './sum'
+import { readSum, whyNoSum } from './sum'
 import { useText } from './text'
 import { isFinal, whyOf, type Trouble } from './trouble'
 
@@ -76,7 +76,7 @@ export function Blank({ card, format, goesOn, sells, next }: { card: Voucher; fo
       <form className="sum" onSubmit={(e: FormEvent) => e.preventDefault()}>
         <label>{t.blankAmount}<MoneyInput currency={currency} value={text} onChange={(e) => setText(e.currentTarget.value)} autoFocus aria-invalid={sum.is !== 'empty' && !fits} aria-describedby={bounds ? 'bounds' : undefined} /></label>
         {bounds && <p id="bounds" className={sum.is === 'clear' && !fits ? 'wrong' : 'hint'}>{bounds}</p>}
-        {sum.is === 'unclear' && <p className="wrong">{format.notMoney(text, t.sumTwo, t.sumOther, currency)}</p>}
+        {sum.is === 'unclear' && <p className="wrong">{whyNoSum(t, format, text, currency)}</p>}
       </form>
       <div className="thumb">
         {fits && <button type="button" className="big" onClick={() => void sell({ amount: sum.amount, source_id: newKey() })}>{t.activate(format.money(sum.amount, currency))}</button>}

@@ -5,7 +5,7 @@ import { MoneyInput } from './fields'
 import { isOver, type Selling } from './sale'
 import { Sign } from './sign'
 import type { Format } from './spent'
-import { readSum } from './sum'
+import { readSum, whyNoSum } from './sum'
 import { useText } from './text'
 
 /** So many buttons for collections fit beside "Other". The others are behind one more. */
@@ -68,7 +68,7 @@ function Price({ article, format, done }: { article: Article; format: Format; do
   return (
     <form className="price" onSubmit={submit} onKeyDown={(e) => e.key === 'Escape' && done()}>
       <label>{t.howMuch(article.name)}<MoneyInput currency={format.currency} value={text} onChange={(e) => setText(e.currentTarget.value)} autoFocus required aria-invalid={sum.is === 'unclear'} /></label>
-      {sum.is === 'unclear' && <p className="wrong" role="alert">{format.notMoney(text, t.sumTwo, t.sumOther)}</p>}
+      {sum.is === 'unclear' && <p className="wrong" role="alert">{whyNoSum(t, format, text)}</p>}
       <div className="pair"><button type="submit" className="big plain">{t.addLine}</button><button type="button" className="big plain" onClick={() => done()}>{t.cancel}</button></div>
     </form>
   )

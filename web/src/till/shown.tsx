@@ -12,7 +12,7 @@ import { Result } from './result'
 import { isUnknown, type Asked, type Selling } from './sale'
 import { Sign } from './sign'
 import { tail, type Format } from './spent'
-import { canAsk, readSum } from './sum'
+import { canAsk, readSum, whyNoSum } from './sum'
 import { useText } from './text'
 import { inWords, whyOf } from './trouble'
 import { Undo } from './undo'
@@ -123,7 +123,7 @@ function Part({ of, rest, format, give, leave }: { of: string; rest: number; for
   const [text, setText] = useState('')
   const field = useFocusSoon<HTMLInputElement>()
   const sum = readSum(text, format.amount)
-  const wrong = sum.is === 'unclear' ? format.notMoney(text, t.sumTwo, t.sumOther) : sum.is === 'clear' && sum.amount > rest ? t.moreThanSum(format.money(rest)) : undefined
+  const wrong = sum.is === 'unclear' ? whyNoSum(t, format, text) : sum.is === 'clear' && sum.amount > rest ? t.moreThanSum(format.money(rest)) : undefined
   const submit = (e: FormEvent) => {
     e.preventDefault()
     if (!wrong && sum.is !== 'empty') give(sum.is === 'clear' ? sum.amount : 0)
@@ -186,7 +186,7 @@ function Sum({ sale, fresh, format, focus }: Seen & { fresh: boolean; focus: boo
   return (
     <form className="sum" onSubmit={submit}>
       <label>{t.sum}<MoneyInput currency={format.currency} ref={field} value={text} onChange={(e) => sale.changeSum(readSum(e.currentTarget.value, format.amount))} autoFocus={focus} aria-invalid={bad} aria-describedby={bad ? 'sum-bad' : undefined} /></label>
-      {bad && <p id="sum-bad" className="wrong">{format.notMoney(text, t.sumTwo, t.sumOther)}</p>}
+      {bad && <p id="sum-bad" className="wrong">{whyNoSum(t, format, text)}</p>}
     </form>
   )
 }

@@ -1,3 +1,6 @@
+import { isTwoAmounts, type Formats } from '../formats'
+import type { en } from '../text/till'
+
 /** What stands in the field for the sum of a sale. While it is begun or unclear, there is nothing to ask the server. */
 export type Sum = { text: string; is: 'empty' | 'begun' | 'unclear' } | { text: string; is: 'clear'; amount: number }
 
@@ -9,3 +12,6 @@ export function readSum(text: string, read: (typed: string) => number | undefine
 }
 
 export const canAsk = (sum: Sum | undefined) => sum?.is !== 'begun' && sum?.is !== 'unclear'
+
+/** What is wrong with a text that is unclear. */
+export const whyNoSum = (t: typeof en, format: Formats, text: string, currency?: string) => format.notMoney(text, isTwoAmounts(text) ? t.sumTwo : t.sumFigures, t.sumOther, currency)

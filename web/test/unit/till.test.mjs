@@ -6,7 +6,7 @@ import { runnerImport } from 'vite'
 
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
 const { inWords, isFinal } = await load('./src/till/trouble.ts')
-const { canAsk, readSum } = await load('./src/till/sum.ts')
+const { canAsk, readSum, whyNoSum } = await load('./src/till/sum.ts')
 const { formats } = await load('./src/formats.ts')
 const texts = await load('./src/text/till.ts')
 const keys = readdirSync('../docs/errors').map((name) => name.replace('.md', '')).filter((key) => key !== 'README')
@@ -42,6 +42,13 @@ test('a sum is asked about only when it is clear, at each key', () => {
   assert.deepEqual(said('JPY', '10'), [1, 10])
   assert.ok(canAsk(undefined) && canAsk(readSum(' ', () => undefined)) && canAsk(readSum('5', () => 500)))
   assert.ok(!canAsk(readSum('0', () => 0)) && !canAsk(readSum('1.250', () => undefined)))
+})
+
+test('letters are neither two sums nor another currency', () => {
+  const why = (text) => whyNoSum(texts.en, formats('en', { currency: 'EUR' }), text)
+  for (const text of ['abc', '12x', '1o', '1o5', 'zwölf', '12 Stück', '1,2,3', '-5']) assert.equal(why(text), texts.en.sumFigures, text)
+  for (const text of ['1.500', '12,345 €']) assert.equal(why(text), texts.en.sumTwo, text)
+  for (const text of ['12 $', '12 aud', '12 zł']) assert.equal(why(text), texts.en.sumOther('EUR'), text)
 })
 
 const { readCustomer } = await load('./src/till/customer.ts')

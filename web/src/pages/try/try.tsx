@@ -7,6 +7,7 @@ import * as branches from '../../api/branches'
 import { CartEditor, type Editor } from '../../cart/editor'
 import { orderOf, type Line } from '../../cart/lines'
 import { useFormat } from '../../format'
+import { isTwoAmounts } from '../../formats'
 import { Failed, PageHead } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
@@ -70,7 +71,7 @@ function Form({ code: first }: { code: string }) {
           {open.length > 0 && (
             <NativeSelect label={t.tried.where} value={form.branch} onChange={(e) => set({ branch: e.currentTarget.value })} data={[{ value: '', label: t.tried.noBranch }, ...open.map((b) => ({ value: b.id, label: b.name }))]} />
           )}
-          {lines.length === 0 && <TextInput label={t.orderAmount} description={t.tried.sumHelp} {...field('sum')} inputMode="decimal" error={bad && f.notMoney(form.sum, t.badAmount, t.otherMoney, currency)} />}
+          {lines.length === 0 && <TextInput label={t.orderAmount} description={t.tried.sumHelp} {...field('sum')} inputMode="decimal" error={bad && f.notMoney(form.sum, isTwoAmounts(form.sum) ? t.badAmount : t.desk.sumUnclear, t.otherMoney, currency)} />}
           <CartEditor ref={cart} lines={lines} onChange={(changed) => set({ lines: changed })} currency={currency}>
             {others.map((code, i) => (
               <li key={i}>
