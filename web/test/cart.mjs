@@ -49,6 +49,7 @@ async function till(olga) {
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
   await tim.locator('.worth').getByText(/55\.58/).waitFor()
   expect('the card has not paid', (await voucher('CARD-3TVA')).gift.balance === 0)
+  expect('the sale is not paid', (await asks(olga, 'GET', '/v1/orders?limit=1')).orders[0].status === 'PAID')
   await tim.getByText('Take one article back').click()
   await button('Take back 1 × Trail boots').click()
   await tim.getByText('Trail boots, dark green is back').waitFor()

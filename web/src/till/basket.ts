@@ -30,10 +30,11 @@ export function linesOf(b: Basket, rest: string): Line[] {
   return [...b.parts.map((p) => ({ ...articleOf(p.goods), price: p.amount })), { ...other(rest), price: restOf(b) }].filter((l) => l.price > 0).map((l) => ({ ...l, quantity: 1 }))
 }
 
+/** A customer pays at the counter, so the order is paid when its codes are redeemed. */
 export function orderFor(b: Basket, rest: string): components['schemas']['Order'] | undefined {
-  if (b.lines.length + b.parts.length > 0) return orderOf(linesOf(b, rest))
+  if (b.lines.length + b.parts.length > 0) return { ...orderOf(linesOf(b, rest)), status: 'PAID' }
   const amount = sumOf(b)
-  return amount === undefined ? undefined : { amount }
+  return amount === undefined ? undefined : { amount, status: 'PAID' }
 }
 
 /** The need for which a part of the sum is still to be asked. Units cannot be told from an amount. */
