@@ -1,6 +1,8 @@
 export const en = {
   codeHelp: 'As the customer reads it out',
   customerHelp: 'Name, e-mail address or number. May stay empty.',
+  heldBy: (name: string) => `The code belongs to ${name}.`,
+  forHolder: 'Try for this customer',
   severalCustomers: 'Several customers are called so. Type the e-mail address or the number.',
   time: (city: string) => `Time in ${city}`,
   where: 'Where',
@@ -75,6 +77,8 @@ export const en = {
 export const de: typeof en = {
   codeHelp: 'So, wie der Kunde ihn vorliest',
   customerHelp: 'Name, E-Mail-Adresse oder Nummer. Darf leer bleiben.',
+  heldBy: (name) => `Der Code gehört ${name}.`,
+  forHolder: 'Für diesen Kunden prüfen',
   severalCustomers: 'Mehrere Kunden heißen so. Tippen Sie die E-Mail-Adresse oder die Nummer.',
   time: (city) => `Uhrzeit in ${city}`,
   where: 'Wo',

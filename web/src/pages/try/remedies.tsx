@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import type { Campaign } from '../../api/client'
 import * as codes from '../../api/codes'
 import * as customers from '../../api/customers'
+import * as rewards from '../../api/rewards'
 import type { Caller } from '../../api/try'
 import { useFormat } from '../../format'
 import { useGives } from '../../gives'
@@ -49,7 +50,10 @@ function AnotherCode({ caller, beside }: { caller: Caller; beside: string | unde
   const { t } = useText()
   const gives = useGives()
   const customer = useQuery(customers.one(caller.id)).data ?? caller
-  const { offers, loads, error } = useOffers(customer)
+  const all = useOffers(customer)
+  const earned = useQuery(rewards.campaigns) // others pay points for those
+  const [loads, error] = [all.loads || earned.isLoading, all.error ?? earned.error]
+  const offers = all.offers.filter((o) => earned.data?.includes(o.campaign.id) === false)
   const fits = offers.find((o) => o.state === 'open' && o.notes.length === 0 && o.campaign.name !== beside && fitsAnyCart(o.campaign))
   const text = loads ? '…' : fits ? t.tried.anotherFits(`“${fits.campaign.name}”`, gives(fits.campaign.voucher)) : t.tried.anotherWhy
   return <Way title={t.tried.another} text={text}>{error && <Failed error={error} />}<HandOut customer={customer} offer={loads ? undefined : fits} quiet /></Way>

@@ -14,6 +14,7 @@ import { useText } from '../../text'
 import { instantOf } from '../../zone'
 import { cityOf } from '../offers/sentence'
 import { tryCodes } from '../../api/try'
+import { Holder } from './holder'
 import './try.css'
 import { Details, Headline } from './verdict'
 
@@ -52,13 +53,17 @@ function Form({ code: first }: { code: string }) {
     setForm({ ...form, ...changed })
   }
   const field = (name: 'code' | 'customer' | 'pin' | 'time' | 'sum') => ({ value: form[name], onChange: (e: { currentTarget: { value: string } }) => set({ [name]: e.currentTarget.value }), autoComplete: 'off' })
-  const submit = (e: FormEvent) => {
-    e.preventDefault()
+  const tryFor = (customer: string) => {
+    setForm((now) => ({ ...now, customer }))
     const [date = '', time = ''] = form.time.split('T')
     const all = cart.current?.finish()
     if (!all) return
     const order = all.length > 0 ? { ...orderOf(all), currency } : amount === undefined ? undefined : { amount, currency }
-    if (!bad || all.length > 0) tried.mutate({ codes: [form.code, ...others].map((code) => code.trim()).filter(Boolean), pin: form.pin, customer: form.customer.trim(), order, now: instantOf({ date, time }, f.zone), branch: form.branch, finds: may('customers') })
+    if (!bad || all.length > 0) tried.mutate({ codes: [form.code, ...others].map((code) => code.trim()).filter(Boolean), pin: form.pin, customer: customer.trim(), order, now: instantOf({ date, time }, f.zone), branch: form.branch, finds: may('customers') })
+  }
+  const submit = (e: FormEvent) => {
+    e.preventDefault()
+    tryFor(form.customer)
   }
   const mono = { classNames: { input: 'mono' }, spellCheck: false }
   return (
@@ -94,6 +99,7 @@ function Form({ code: first }: { code: string }) {
         <div ref={result} className="tried">
           {tried.error && <Failed error={tried.error} />}
           <div role="status">{answer && <Headline answer={answer} currency={currency} />}</div>
+          {answer?.voucher && may('customers') && <Holder voucher={answer.voucher} caller={answer.caller?.id} tryFor={tryFor} />}
           {answer ? <Details answer={answer} lines={lines} currency={currency} /> : !tried.error && <p className="to-come">{t.tried.toCome}</p>}
         </div>
       </div>
