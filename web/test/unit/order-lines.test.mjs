@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
-const { nameOf, priceOf } = (await runnerImport('./src/pages/service/order-lines.ts', { logLevel: 'error' })).module
+const { besideLines, nameOf, priceOf, toPay } = (await runnerImport('./src/pages/service/order-lines.ts', { logLevel: 'error' })).module
 
 test('a line shows the price that each piece has, or none', () => {
   assert.equal(priceOf({ price: 1999, amount: 3000, quantity: 2 }), 1999)
@@ -19,4 +19,15 @@ test('a line has its name, and shipping has one without the shop saying it', () 
   assert.equal(nameOf({ product_id: '1', product: { name: 'Pot' } }, 'Versand'), 'Pot')
   assert.equal(nameOf({ product_id: '1' }, 'Versand'), '1')
   assert.equal(nameOf({ product_id: 'prod_5h1pp1ng' }, 'Versand'), 'Versand')
+})
+
+test('the lines and what is beside them add up to the order', () => {
+  const items = [{ amount: 700 }, { amount: 300 }]
+  assert.deepEqual([1490, 1000, 900].map((amount) => besideLines({ amount, items })), [490, 0, -100])
+  assert.equal(besideLines({ amount: 1490 }), 0)
+  assert.equal(besideLines({ amount: 1490, items: [...items, { quantity: 1 }] }), 0)
+})
+
+test('nothing is to pay for a cancelled order', () => {
+  assert.deepEqual(['CREATED', 'PAID', 'CANCELED'].map((status) => toPay({ status, total_amount: 1000, returned_amount: 300 })), [700, 700, 0])
 })

@@ -28,3 +28,13 @@ export function edited(line: Line, keeps: number): components['schemas']['OrderI
   const { amount, returned_quantity: _back, ...more } = asked
   return { ...more, quantity: keeps, ...(line.price === undefined && amount !== undefined && { amount: Math.round((amount * keeps) / had) }) }
 }
+
+type Order = components['schemas']['OrderCalculated']
+
+/** What an order costs beyond its lines, such as shipping or a fee; below zero it costs less than they do. */
+export function besideLines({ amount, items = [] }: Order) {
+  return items.length === 0 || items.some((line) => line.amount === undefined) ? 0 : items.reduce((rest, line) => rest - (line.amount ?? 0), amount)
+}
+
+/** What the customer pays in money for what she keeps. */
+export const toPay = (o: Order) => (o.status === 'CANCELED' ? 0 : o.total_amount - (o.returned_amount ?? 0))

@@ -13,7 +13,7 @@ import { useOrderName } from './names'
 import { SoldCards } from './order-cards'
 import { ChangeOrder } from './order-change'
 import { OrderChanges } from './order-changes'
-import { nameOf, priceOf } from './order-lines'
+import { besideLines, nameOf, priceOf, toPay } from './order-lines'
 import { useNames } from './orders'
 import { CustomerLink } from './parts'
 import { RollBack } from './redemption'
@@ -33,7 +33,7 @@ export function Order() {
   })
   if (order.error) return <Failed error={order.error} again={() => void order.refetch()} />
   if (!o) return null
-  const off = o.total_discount_amount
+  const beside = besideLines(o)
   const standing = Object.values(o.redemptions ?? {}).filter((r) => (r.stacked ? (r.rollback_stacked?.length ?? 0) < r.stacked.length : !r.rollback_date))
   return (
     <>
@@ -60,6 +60,7 @@ export function Order() {
                       <td className="num a2">{f.money(i.amount, o.currency)}</td>
                     </tr>
                   ))}
+                  {beside !== 0 && <tr><td className="a1" colSpan={3}>{beside > 0 ? t.desk.surcharge : t.desk.reduction}</td><td className="num a2">{f.money(beside, o.currency)}</td></tr>}
                 </tbody>
               </table>
             )}
@@ -73,16 +74,24 @@ export function Order() {
           <GivenBack order={orderId} />
           <OrderChanges order={orderId} currency={o.currency} />
         </div>
-        <Section title={t.desk.sum}>
-          <dl className="sums">
-            <div><dt>{t.amount}</dt><dd>{f.money(o.amount, o.currency)}</dd></div>
-            <div><dt>{t.desk.discounts}</dt><dd>{f.money(-off, o.currency)}</dd></div>
-            {o.returned_amount && <div><dt>{t.desk.cameBack}</dt><dd>{f.money(-o.returned_amount, o.currency)}</dd></div>}
-            <div className="total"><dt>{t.desk.toBePaid}</dt><dd>{f.money(o.total_amount - (o.returned_amount ?? 0), o.currency)}</dd></div>
-          </dl>
-        </Section>
+        <Sums order={o} />
       </div>
     </>
+  )
+}
+
+function Sums({ order: o }: { order: components['schemas']['OrderCalculated'] }) {
+  const { t } = useText()
+  const f = useFormat()
+  return (
+    <Section title={t.desk.sum}>
+      <dl className="sums">
+        <div><dt>{t.amount}</dt><dd>{f.money(o.amount, o.currency)}</dd></div>
+        <div><dt>{t.desk.discounts}</dt><dd>{f.money(-o.total_discount_amount, o.currency)}</dd></div>
+        {o.returned_amount && <div><dt>{t.desk.cameBack}</dt><dd>{f.money(-o.returned_amount, o.currency)}</dd></div>}
+        <div className="total"><dt>{t.desk.orderTotal[o.status ?? ''] ?? t.desk.toBePaid}</dt><dd>{f.money(toPay(o), o.currency)}</dd></div>
+      </dl>
+    </Section>
   )
 }
 

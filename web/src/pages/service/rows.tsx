@@ -6,6 +6,7 @@ import { currencyOf, tookOff, useWhat } from '../../redemption'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { useOrderName } from './names'
+import { toPay } from './order-lines'
 import { CodeName, CustomerLink } from './parts'
 
 type Schemas = components['schemas']
@@ -22,7 +23,7 @@ export function OrderRows({ orders, who }: { orders: Schemas['OrderCalculated'][
           <td className="a1"><Link to="/orders/$id" params={{ id: o.id ?? '' }} className="row">{nameOf(o)}</Link>{who && <span className="sub">{who(o)}</span>}</td>
           <td className="nowrap a3">{f.time(o.created_at)}</td>
           <td className="a4">{t.desk.orderStatus[o.status ?? ''] ?? o.status}</td>
-          <td className="num a2">{f.money(o.total_amount - (o.returned_amount ?? 0), o.currency)}</td>
+          <td className="num a2">{f.money(toPay(o), o.currency)}</td>
         </tr>
       ))}
     </tbody>
