@@ -76,6 +76,7 @@ await test(async () => {
   const { redemptions } = await asks(olga, 'GET', '/v1/redemptions?limit=1&campaign=bell-week&status=SUCCEEDED')
   await sam.goto(`${address}/console/redemptions/${redemptions[0].id}`)
   await sam.getByRole('button', { name: 'Roll back' }).click()
+  await sam.getByRole('dialog').filter({ hasText: /bell-weekUS\$\d/ }).waitFor()
   await sam.getByRole('textbox', { name: 'Reason' }).fill('sent twice')
   await sam.getByRole('dialog').getByRole('button', { name: 'Roll back' }).click()
   await sam.getByRole('heading', { name: /^Rolled back/ }).waitFor()

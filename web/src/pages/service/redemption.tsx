@@ -1,8 +1,9 @@
 import { Button, Modal, TextInput } from '@mantine/core'
 import { useDisclosure } from '@mantine/hooks'
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useMutation, useQueries, useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import { useState, type FormEvent } from 'react'
+import * as orders from '../../api/orders'
 import * as redemptions from '../../api/redemptions'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
@@ -73,6 +74,7 @@ export function RollBack({ id, small, several }: { id: string; small?: boolean; 
       <Button variant="default" size={small ? 'compact-sm' : 'sm'} onClick={begin}>{t.rollBack}</Button>
       <Modal opened={open} onClose={box.close} title={t.rollBack} closeButtonProps={{ 'aria-label': t.close }}>
         <form className="form" onSubmit={submit}>
+          <GoesBack id={id} />
           <p>{t.desk.rollBackLead}</p>
           <TextInput label={t.desk.reason} description={t.desk.reasonHelp} value={reason} onChange={(e) => setReason(e.currentTarget.value)} required data-autofocus autoComplete="off" />
           {act.error && <Failed error={act.error} />}
@@ -83,5 +85,32 @@ export function RollBack({ id, small, several }: { id: string; small?: boolean; 
         </form>
       </Modal>
     </>
+  )
+}
+
+/** The codes of a redemption that still stand, each with what is left of it. */
+function GoesBack({ id }: { id: string }) {
+  const { t } = useText()
+  const f = useFormat()
+  const named = useQuery(redemptions.one(id))
+  const whole = named.data as Shown | undefined
+  const isOfSeveral = whole?.related_object_type === 'redemption'
+  const order = useQuery({ ...orders.one(whole?.order?.id ?? ''), enabled: isOfSeveral && Boolean(whole.order?.id) })
+  const parts = useQueries({ queries: (order.data?.redemptions?.[id]?.stacked ?? []).map(redemptions.one) })
+  const failed = [named, order, ...parts].find((q) => q.error)
+  if (failed) return <Failed error={failed.error} again={() => void failed.refetch()} />
+  const standing = (isOfSeveral ? parts.map((p) => p.data as Shown | undefined) : [whole]).flatMap((r) => (r?.status === 'SUCCEEDED' ? [r] : []))
+  return (
+    <dl className="sums">
+      {standing.map((r) => {
+        const left = tookOff(r) - (r.rolled_back_amount ?? 0)
+        return (
+          <div key={r.id}>
+            <dt>{r.voucher ? <><CodeName id={r.voucher.id} code={r.voucher.code} /> {r.voucher.campaign}</> : (r.promotion_tier?.name ?? t.desk.noCode)}</dt>
+            <dd>{r.voucher?.type === 'LOYALTY_CARD' ? t.desk.points(left) : left > 0 && f.money(left, currencyOf(r, r.voucher))}</dd>
+          </div>
+        )
+      })}
+    </dl>
   )
 }
