@@ -3,9 +3,9 @@ import { Link } from '@tanstack/react-router'
 import * as branches from '../../api/branches'
 import * as campaigns from '../../api/campaigns'
 import type { AuditEntry } from '../../api/client'
-import * as team from '../../api/team'
+import { useColleague } from '../../colleague'
 import { useFormat } from '../../format'
-import { useMay, useSession } from '../../session'
+import { useMay } from '../../session'
 import { useText } from '../../text'
 
 type Change = AuditEntry['changes'][number]
@@ -27,9 +27,8 @@ function CampaignName({ id }: { id: string }) {
 /** Who has made a change: a colleague by her name, as far as the viewer knows the team. */
 export function useWho() {
   const { t } = useText()
-  const me = useSession().member
-  const members = useQuery({ ...team.all, enabled: useMay()('access'), staleTime: 60_000 }).data?.data ?? [me]
-  return (a: AuditEntry) => (a.by_type === 'staff' && members.find((m) => m.email === a.by)?.name) || a.by || t.auditServer
+  const colleague = useColleague()
+  return (a: AuditEntry) => (a.by_type === 'staff' && colleague(a.by)) || a.by || t.auditServer
 }
 
 /** What a field is called. */

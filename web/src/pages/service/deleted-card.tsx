@@ -6,7 +6,7 @@ import { useFormat } from '../../format'
 import { Failed, PageHead, Section, StateWord } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
-import { cardEnd, useWho } from './names'
+import { cardEnd, useDoneBy } from './names'
 import { Statement } from './statement'
 
 /** A gift card that is deleted, and stands in what was owed before. otherwise is for an id of which the server tells nothing. */
@@ -14,7 +14,7 @@ export function DeletedCard({ id, otherwise }: { id: string; otherwise: ReactNod
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
-  const did = useWho()
+  const did = useDoneBy()
   const found = useQuery(find.found(id))
   const card = found.data?.data.find(find.isDeleted)
   const life = useQuery({ ...codes.life(id, ''), enabled: card !== undefined })

@@ -12,7 +12,7 @@ import { useMay } from '../../session'
 import { useText } from '../../text'
 import { cityOf } from '../offers/sentence'
 import './money.css'
-import { useWho } from './names'
+import { useDoneBy } from './names'
 import { useNames } from './orders'
 import { CustomerLink, More } from './parts'
 import { RollBack } from './redemption'
@@ -67,7 +67,7 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
-  const did = useWho()
+  const did = useDoneBy()
   const order = useOrderLink()
   const cause = useCause()
   const isCard = Boolean(code.gift ?? code.loyalty_card)

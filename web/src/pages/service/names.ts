@@ -2,8 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import * as branches from '../../api/branches'
 import type { Campaign } from '../../api/client'
 import type { components } from '../../api/schema'
-import * as team from '../../api/team'
-import { useMay, useSession } from '../../session'
+import { useColleague } from '../../colleague'
 import { useText } from '../../text'
 
 // What people call things that the server knows by ids.
@@ -11,13 +10,12 @@ import { useText } from '../../text'
 /** A card by its end: who looks over a shoulder could spend it. Of a short code that the viewer does not see, it is the end of the id. */
 export const cardEnd = (id: string, code: string) => (code === '…' ? `#${id.slice(-4)}` : `•••• ${code.slice(-4)}`)
 
-/** Who did something: by name where the viewer may know it. */
-export function useWho() {
+/** "by Sam", or "by a colleague" where the viewer may not know the name. */
+export function useDoneBy() {
   const { t } = useText()
-  const { member } = useSession()
-  const all = useQuery({ ...team.all, enabled: useMay()('access'), staleTime: 60_000 })
+  const colleague = useColleague()
   return (by: components['schemas']['Actor'] | undefined) => {
-    const name = [member, ...(all.data?.data ?? [])].find((m) => m.id === by?.id)?.name || by?.name
+    const name = colleague(by?.id) || by?.name
     return by && (name ? t.desk.by(name) : t.closing.by[by.type])
   }
 }

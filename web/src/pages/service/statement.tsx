@@ -11,7 +11,7 @@ import { useMay } from '../../session'
 import { saveSheet } from '../../sheet'
 import { useText } from '../../text'
 import './money.css'
-import { cardEnd, useOrderName, useWho } from './names'
+import { cardEnd, useDoneBy, useOrderName } from './names'
 import { More } from './parts'
 
 /** Why money has moved, in a few words; nothing where the ledger does not say. */
@@ -46,7 +46,7 @@ export function Statement(card: Card) {
   const { id: code, currency, points } = card
   const { t } = useText()
   const f = useFormat()
-  const did = useWho()
+  const did = useDoneBy()
   const nameOf = useEntryName()
   const order = useOrderLink()
   const [cursor, setCursor] = useState('')
@@ -82,7 +82,7 @@ function StatementFile({ id, code, currency, points }: Card) {
   const { t, locale } = useText()
   const f = useFormat()
   const may = useMay()
-  const did = useWho()
+  const did = useDoneBy()
   const nameOf = useEntryName()
   const orderName = useOrderName()
   const save = async () => {
