@@ -33,6 +33,6 @@ export function useWhere() {
   const all = useQuery({ ...branches.all, staleTime: 60_000 })
   return (campaign: Campaign | undefined) => {
     const named = (all.data ?? []).filter((b) => campaign?.branch_ids?.includes(b.id))
-    return named.length > 0 ? t.desk.onlyIn(new Intl.ListFormat(locale).format(named.map((b) => b.name))) : undefined
+    return named.length > 0 ? t.cart.onlyAt(new Intl.ListFormat(locale).format(named.map((b) => b.name))) : undefined
   }
 }
