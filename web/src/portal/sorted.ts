@@ -30,9 +30,9 @@ export function sorted(codes: Code[], now: number) {
   }
 }
 
-/** What is on cards, by currency. */
+/** What she can spend of her cards, by currency. */
 export function sumsOf(cards: Code[]): [currency: string | undefined, sum: number][] {
   const sums = new Map<string | undefined, number>()
-  for (const c of cards) sums.set(c.voucher.gift?.currency, (sums.get(c.voucher.gift?.currency) ?? 0) + balanceOf(c))
+  for (const c of cards.filter((one) => !isBlocked(one))) sums.set(c.voucher.gift?.currency, (sums.get(c.voucher.gift?.currency) ?? 0) + balanceOf(c))
   return [...sums]
 }

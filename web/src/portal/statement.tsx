@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import { api, ask, type Voucher } from '../api/client'
 import type { components } from '../api/schema'
+import { movement } from './movement'
 import { useText } from './text'
 import { useWords, type Format } from './words'
 
@@ -23,13 +24,6 @@ export function Statement({ card: { id, gift, loyalty_card: points }, format }: 
     return () => void (wanted = false)
   }, [id, balance])
   const sum = (n: number) => (gift ? format.money(n, gift.currency) : format.count(n))
-  const what = ({ type, details: { balance: change, reward, cause } }: Entry) => {
-    if (type.endsWith('REDEMPTION')) return reward ?? t.paid
-    if (type.endsWith('REFUND')) return t.givenBack
-    if (cause === 'REPLACEMENT') return change.amount < 0 ? t.movedAway : t.movedHere
-    if (type === 'POINTS_EXPIRATION') return t.pointsEnded
-    return change.amount < 0 ? t.takenOff : type === 'POINTS_ACCRUAL' ? t.earned : t.issued
-  }
   return (
     <section>
       <h2>{t.statement}</h2>
@@ -42,7 +36,7 @@ export function Statement({ card: { id, gift, loyalty_card: points }, format }: 
           return (
             <tr key={e.id}>
               <td>{words.date(at)}<small>{format.clock(at)}</small></td>
-              <td><span>{what(e)}</span><small>{[branch, order?.source_id && t.order(order.source_id)].filter(Boolean).join(', ')}</small></td>
+              <td><span>{movement(t, e)}</span><small>{[branch, order?.source_id && t.order(order.source_id)].filter(Boolean).join(', ')}</small></td>
               <td>{amount < 0 ? '−' : '+'}{sum(Math.abs(amount))}<small>{t.left(sum(after))}</small></td>
             </tr>
           )

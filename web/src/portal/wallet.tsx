@@ -3,7 +3,7 @@ import { api, ask, Refused, type ApiError } from '../api/client'
 import { Chevron } from './chevron'
 import type { Code, Known, Offer, Use } from './entry'
 import { go, to } from './place'
-import { isBlocked, sorted, sumsOf } from './sorted'
+import { sorted, sumsOf } from './sorted'
 import { useText } from './text'
 import { useWords, type Format } from './words'
 
@@ -18,7 +18,7 @@ export function WalletPage({ known, format, onChange }: Page) {
   return (
     <>
       <h1 tabIndex={-1}>{t.title}</h1>
-      {cards.length > 0 && <Part title={t.money} beside={sumsOf(cards.filter((c) => !isBlocked(c))).map(([currency, sum]) => format.money(sum, currency)).join(' + ')}>{rows(cards)}</Part>}
+      {cards.length > 0 && <Part title={t.money} beside={sumsOf(cards).map(([currency, sum]) => format.money(sum, currency)).join(' + ')}>{rows(cards)}</Part>}
       {soon.length > 0 && <Part title={t.endsSoon}>{rows(soon)}</Part>}
       {others.length > 0 && <Part title={cards.length + soon.length > 0 ? t.moreOfYours : t.yours}>{rows(others)}</Part>}
       {offers.length > 0 && <Part title={t.toClaim}>{offers.map((o) => <ToClaim key={o.campaign_id} offer={o} format={format} onChange={onChange} />)}</Part>}
