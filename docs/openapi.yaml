@@ -6340,6 +6340,27 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Wallet'}
         default: {$ref: '#/components/responses/Error'}
+  /portal/v1/cards:
+    post:
+      operationId: addCard
+      tags: [portal]
+      summary: Add a gift card that the customer was given
+      description: 'An addition to the Voucherify API. A card with money and without a holder becomes hers. Whatever stands against that, the answer is not_applicable, and counts as a wrong guess.'
+      security:
+        - {customerSession: []}
+        - {customerLink: []}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PortalCardAdd'}
+      responses:
+        '200':
+          description: The card is hers.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/IDRef'}
+        default: {$ref: '#/components/responses/Error'}
   /portal/v1/claims:
     post:
       operationId: claim
@@ -11375,6 +11396,13 @@ components:
         name: {type: string}
         points: {type: integer, format: int64}
         missing: {type: integer, format: int64}
+    PortalCardAdd:
+      description: 'PortalCardAdd is the body of POST /portal/v1/cards.'
+      type: object
+      required: [code]
+      properties:
+        code: {type: string}
+        pin: {type: string, description: 'Of a card that has one.'}
     PortalClaim:
       description: 'PortalClaim is the body of POST /portal/v1/claims.'
       type: object

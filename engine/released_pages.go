@@ -13,6 +13,11 @@ func (e *Engine) AuthenticatePublic(appID []byte, token []byte) (Caller, bool) {
 	return e.people.AuthenticatePublic(appID, token)
 }
 
+// AddCard puts a gift card in the name of the customer who types its code. The shard gives her none that is another's.
+func (e *Engine) AddCard(ctx context.Context, c Call, s Shopper, req *wire.PortalCardAdd) (*wire.IDRef, error) {
+	return e.people.AddCard(ctx, c, s, req)
+}
+
 // Claim gives the customer a code of a campaign that lets her. It is hers when this returns, and a
 // second claim gives the same one.
 func (e *Engine) Claim(ctx context.Context, c Call, s Shopper, req *wire.PortalClaim) (*wire.Publication, error) {

@@ -44,6 +44,10 @@ func (f *fake) Wallet(_ context.Context, c engine.Call, _ engine.Shopper) (*wire
 	return new(wire.Wallet), f.saw(c, "Wallet")
 }
 
+func (f *fake) AddCard(_ context.Context, c engine.Call, _ engine.Shopper, req *wire.PortalCardAdd) (*wire.IDRef, error) {
+	return new(wire.IDRef), f.saw(c, "AddCard", req.Code)
+}
+
 func (f *fake) Claim(_ context.Context, c engine.Call, _ engine.Shopper, req *wire.PortalClaim) (*wire.Publication, error) {
 	return new(wire.Publication), f.saw(c, "Claim", req.CampaignID)
 }

@@ -30,6 +30,7 @@ type portalKeeper interface {
 	LeavePortal(ctx context.Context, c engine.Call, s engine.Shopper, everywhere bool) error
 	Wallet(ctx context.Context, c engine.Call, s engine.Shopper) (*wire.Wallet, error)
 	Claim(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.PortalClaim) (*wire.Publication, error)
+	AddCard(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.PortalCardAdd) (*wire.IDRef, error)
 	PortalHistory(ctx context.Context, c engine.Call, s engine.Shopper, id string, p engine.Page) (*wire.List[wire.Transaction], error)
 	PortalRedemptions(ctx context.Context, c engine.Call, s engine.Shopper, p engine.Page) (*wire.List[wire.RedemptionEntry], error)
 	PortalProfile(ctx context.Context, c engine.Call, s engine.Shopper) (*wire.CustomerAnswer, error)
@@ -54,6 +55,7 @@ func portalRoutes() []route {
 		{method: del, path: "/portal/v1/session", name: "portal.leave", access: accessCustomer, body: bodyNone, handle: leavePortal},
 		{method: get, path: "/portal/v1/wallet", name: "portal.wallet", access: accessCustomer, body: bodyNone, handle: ofPortal(Engine.Wallet)},
 		{method: post, path: "/portal/v1/claims", name: "portal.claim", access: accessCustomer, body: bodyJSON, handle: claim},
+		{method: post, path: "/portal/v1/cards", name: "portal.add_card", access: accessCustomer, body: bodyJSON, handle: addCard},
 		{method: get, path: "/portal/v1/codes/{voucherId}/transactions", name: "portal.transactions", access: accessCustomer, body: bodyNone, handle: portalHistory},
 		{method: get, path: "/portal/v1/redemptions", name: "portal.redemptions", access: accessCustomer, body: bodyNone, handle: portalRedemptions},
 		{method: get, path: "/portal/v1/profile", name: "portal.profile", access: accessCustomer, body: bodyNone, handle: ofPortal(Engine.PortalProfile)},
@@ -158,6 +160,15 @@ func leavePortal(x *exchange) error {
 func claim(x *exchange) error {
 	return answered(x, func(ctx context.Context, c engine.Call, req *wire.PortalClaim) (*wire.Publication, error) {
 		return x.server.engine.Claim(ctx, c, x.shopper, req)
+	})
+}
+
+// addCard is POST /portal/v1/cards.
+func addCard(x *exchange) error {
+	return answered(x, func(ctx context.Context, c engine.Call, req *wire.PortalCardAdd) (*wire.IDRef, error) {
+		card, err := x.server.engine.AddCard(ctx, c, x.shopper, req)
+		x.refused = err != nil
+		return card, err
 	})
 }
 

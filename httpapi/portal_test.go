@@ -56,6 +56,7 @@ func TestThePageOfCustomers(t *testing.T) {
 	reaches("DELETE", "session?everywhere=true", 204, "LeavePortal true")
 	reaches("GET", "wallet", 200, "Wallet")
 	reaches("POST", "claims", 200, "Claim")
+	reaches("POST", "cards", 200, "AddCard")
 	reaches("GET", "codes/v_1/transactions?limit=3", 200, "PortalHistory v_1 3")
 	reaches("GET", "redemptions?limit=3", 200, "PortalRedemptions 3")
 	reaches("GET", "profile", 200, "PortalProfile")

@@ -45,7 +45,7 @@ func (x *exchange) authenticatePublic() error {
 
 // evenOut waits until it is time to answer a refusal.
 func (x *exchange) evenOut() {
-	if x.route.access != accessClient || !x.refused && x.http.Response.StatusCode() < 400 {
+	if !x.refused && (x.route.access != accessClient || x.http.Response.StatusCode() < 400) {
 		return
 	}
 	x.leave() // it works on nothing any more

@@ -395,7 +395,7 @@ var elsewhereTested = map[string]string{
 	"client.events":          "TestPublicKeys",
 
 	"portal.enter": "TestThePageOfCustomers", "portal.send_code": "TestThePageOfCustomers", "portal.session": "TestThePageOfCustomers", "portal.leave": "TestThePageOfCustomers",
-	"portal.wallet": "TestThePageOfCustomers", "portal.claim": "TestThePageOfCustomers", "portal.transactions": "TestThePageOfCustomers", "portal.redemptions": "TestThePageOfCustomers",
+	"portal.wallet": "TestThePageOfCustomers", "portal.claim": "TestThePageOfCustomers", "portal.add_card": "TestThePageOfCustomers", "portal.transactions": "TestThePageOfCustomers", "portal.redemptions": "TestThePageOfCustomers",
 	"portal.profile": "TestThePageOfCustomers", "portal.update_profile": "TestThePageOfCustomers", "portal.delete": "TestThePageOfCustomers", "portal.consents": "TestThePageOfCustomers",
 	"portal.update_consents": "TestThePageOfCustomers", "portal.export": "TestThePageOfCustomers",
 

@@ -40,6 +40,11 @@ func tellPortal(s *surface) {
 
 	var given wire.Publication
 	vera.ask(200, "POST", "/portal/v1/claims", wire.PortalClaim{CampaignID: spring.ID}, &given)
+	var added wire.IDRef
+	vera.ask(400, "POST", "/portal/v1/cards", wire.PortalCardAdd{Code: "NO-SUCH-CARD"}, nil)
+	if vera.ask(200, "POST", "/portal/v1/cards", wire.PortalCardAdd{Code: card.Code}, &added); added.ID != card.ID {
+		s.Errorf("she has added %+v", added)
+	}
 	var wallet wire.Wallet
 	vera.ask(200, "GET", "/portal/v1/wallet", nil, &wallet)
 	if len(wallet.Codes) != 2 || len(wallet.Offers) != 0 {

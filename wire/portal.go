@@ -113,6 +113,12 @@ type PortalClaim struct {
 	CampaignID string `json:"campaign_id"`
 }
 
+// PortalCardAdd is the body of POST /portal/v1/cards.
+type PortalCardAdd struct {
+	Code string `json:"code"`
+	PIN  string `json:"pin,omitempty"`
+}
+
 // PortalExport is everything that is known of a customer.
 type PortalExport struct {
 	Customer    *CustomerAnswer   `json:"customer"`

@@ -1,6 +1,6 @@
 // The page of a shop's customers, as they use it on their phones, and in a frame of the shop.
 import { createServer } from 'node:http'
-import { address, asks, examine, expect, owner, person, test } from './browser.mjs'
+import { address, asks, examine, expect, owner, person, provoked, test } from './browser.mjs'
 
 const phone = { viewport: { width: 360, height: 760 }, isMobile: true, hasTouch: true }
 
@@ -42,7 +42,17 @@ await test(async () => {
   await ann.getByText('Empty, used and ended').tap()
   await ann.getByText('Ended on 23 Dec 2025').waitFor()
   await ann.getByText(/Last used on .*, order 10590/).waitFor()
+  await asks(olga, 'POST', '/v1/vouchers/FROM-GRAN', { type: 'GIFT_VOUCHER', gift: { amount: 2500 }, pin: '4711' })
+  await ann.getByText('Were you given a card?').tap()
+  await ann.getByLabel('Code of the card').fill('from-gran')
+  await ann.getByRole('button', { name: 'Add the card' }).tap()
+  await ann.getByText('This card cannot be added.').waitFor()
+  provoked(400)
   await examine(ann, 'wallet')
+  await ann.getByLabel('PIN, if it has one').fill('4711')
+  await ann.getByRole('button', { name: 'Add the card' }).tap()
+  await ann.getByRole('heading', { name: /25\.00/ }).waitFor()
+  await ann.goBack()
   await ann.getByRole('button', { name: 'Claim: 10% off' }).tap()
   await ann.getByText('Show this at the till').waitFor()
   await examine(ann, 'code')
@@ -141,7 +151,7 @@ await test(async () => {
   // Whoever deletes herself says that she gives up her money.
   await later.getByRole('button', { name: 'Delete all that is known of you' }).click()
   expect('she can lose her card without knowing', await later.getByRole('button', { name: 'Delete me' }).isDisabled())
-  await later.getByLabel(/^I lose .*44\.14/).check()
+  await later.getByLabel(/^I lose .*69\.14/).check()
   await later.getByRole('button', { name: 'Delete me' }).click()
   await later.getByRole('heading', { name: 'Open this page from the shop' }).waitFor()
   await examine(later, 'door')

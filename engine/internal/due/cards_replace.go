@@ -120,9 +120,13 @@ func (p *project) block(ctx context.Context, card *shard.CodeView) error {
 
 // makeSuccessor makes the card with a number among those that replace one. pin is nil for a card without one.
 func (p *project) makeSuccessor(ctx context.Context, lost *shard.CodeView, number int) (next *successor, pin *string, err error) {
+	empty, err := p.offers.EmptyCopyOf(lost)
+	if err != nil {
+		return nil, nil, offers.HistoryError(&p.call, err)
+	}
 	var made *wire.Voucher
 	err = p.change(p.successorName(lost, number), nil, shard.KindCreate, func(c core.Call) (err error) {
-		made, err = p.offers.CreateVoucher(ctx, c, "", p.offers.EmptyCopyOf(lost))
+		made, err = p.offers.CreateVoucher(ctx, c, "", empty)
 		return err
 	})
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 // What due/cards_replace.go needs of codes: an empty card with the terms of a lost one, and the step that moves the money.
 
 // EmptyCopyOf asks for a card without money that may be spent wherever and by whomever this one may.
-func (e *Offers) EmptyCopyOf(card *shard.CodeView) *wire.VoucherCreate {
+func (e *Offers) EmptyCopyOf(card *shard.CodeView) (*wire.VoucherCreate, error) {
 	v := e.core.Catalog.View()
 	p, shown := v.Project(card.Project), e.showVoucher(v, card)
 	w := &wire.VoucherCreate{Type: wire.VoucherGift, CampaignID: shown.CampaignID, DrawPIN: shown.HasPIN,
@@ -31,7 +31,11 @@ func (e *Offers) EmptyCopyOf(card *shard.CodeView) *wire.VoucherCreate {
 	if card.PerCustomer != 0 {
 		w.Redemption.PerCustomer = wire.Some(card.PerCustomer)
 	}
-	if shown.HolderID != "" && e.FindCustomer(p, shown.HolderID, new(shard.CustomerView)) { // she may have been erased
+	added, err := e.isAddedByHolder(card, shown.CampaignID)
+	if err != nil {
+		return nil, err
+	}
+	if shown.HolderID != "" && !added && e.FindCustomer(p, shown.HolderID, new(shard.CustomerView)) { // she may have been erased
 		w.HolderID = shown.HolderID
 	}
 	if d := e.TermsOf(v, p, card.Code); d != nil {
@@ -44,7 +48,7 @@ func (e *Offers) EmptyCopyOf(card *shard.CodeView) *wire.VoucherCreate {
 			}
 		}
 	}
-	return w
+	return w, nil
 }
 
 // MoveMoney moves all that is on a card which is switched off to another one, in one step. Asked again it finds nothing to move.

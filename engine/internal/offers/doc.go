@@ -113,6 +113,7 @@
 //	coins.go                  a warning for amounts that no coin pays
 //	transactions.go           the ledger of a card, and of all cards of a campaign
 //	balance_cause.go          why the money on a card was changed: a sale, its end, goodwill
+//	card_added.go             which gift card a customer may put in her own name
 //	card_successor.go         the card that replaces a lost one, and the step that moves the money
 //	timeline.go               all that happened to a code, and why
 //	order_changes.go          when an order was changed, and what was due

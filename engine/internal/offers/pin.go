@@ -31,7 +31,7 @@ func (r *Redemption) checkPINs(ctx context.Context) (asked bool, err error) {
 		if p.facts.PIN = outcome; known {
 			continue
 		}
-		if err := r.tryPIN(ctx, p); err != nil {
+		if err := r.E.tryPIN(ctx, r.C, &p.Look.View, p.asked.PIN, &p.pin); err != nil {
 			return false, err
 		}
 		asked = true
@@ -73,23 +73,22 @@ func (e *Offers) pinWaits(v *shard.CodeView) bool {
 	return v.PINWait != 0 && v.PINWait > max(e.core.Clock.UnixMilli(), e.core.ShardOf(v.Slot).State.Now())
 }
 
-// tryPIN asks the shard.
-func (r *Redemption) tryPIN(ctx context.Context, p *part) error {
-	v := &p.Look.View
-	q := shard.TryPIN{Ordinal: v.Ordinal, Project: v.Project, Typed: r.E.core.Secret.TypedPIN(p.asked.PIN, v.PIN.Salt)}
-	reply, err := r.E.ProposeChange(ctx, r.C, r.group, nil, func(index uint64) []byte {
-		return shard.AppendTryPIN(r.E.core.Command(r.C, shard.KindTryPIN, v.Slot, core.Identity{}, index), &q)
+// tryPIN asks the shard. tried stays as it is if the card has got another PIN meanwhile.
+func (e *Offers) tryPIN(ctx context.Context, c *core.Call, v *shard.CodeView, pin string, tried *triedPIN) error {
+	q := shard.TryPIN{Ordinal: v.Ordinal, Project: v.Project, Typed: e.core.Secret.TypedPIN(pin, v.PIN.Salt)}
+	reply, err := e.ProposeChange(ctx, c, e.core.ShardOf(v.Slot), nil, func(index uint64) []byte {
+		return shard.AppendTryPIN(e.core.Command(c, shard.KindTryPIN, v.Slot, core.Identity{}, index), &q)
 	})
 	switch {
 	case core.IsKey(err, wire.KeyOutcomeUnknown): // at most the try was counted, which counts once
-		return core.Fail(r.C, wire.KeyUnavailable, "The PIN could not be checked; try again")
+		return core.Fail(c, wire.KeyUnavailable, "The PIN could not be checked; try again")
 	case err != nil:
 		return err
 	case reply.Outcome == coupon.LookAgain:
 	case reply.Outcome == coupon.OK || reply.Outcome.OfPIN():
-		p.pin = triedPIN{q.Typed, reply.Outcome}
+		*tried = triedPIN{q.Typed, reply.Outcome}
 	default:
-		return core.Fail(r.C, wire.KeyUnavailable, "The PIN could not be checked; try again")
+		return core.Fail(c, wire.KeyUnavailable, "The PIN could not be checked; try again")
 	}
 	return nil
 }
@@ -105,11 +104,11 @@ func (r *Redemption) spareReserved(p *part) {
 
 // guess tells one guess from another. Each PIN makes it a new one, be there such a code or not: else the moment at which a
 // guesser is stopped would tell which cards exist.
-func (r *Redemption) guess(p *part) uint64 {
-	if p.asked.PIN == "" {
-		return p.Ref.Query.Hash.Lo
+func (e *Offers) guess(code *codeRef, pin string) uint64 {
+	if pin == "" {
+		return code.Query.Hash.Lo
 	}
-	return p.Ref.Query.Hash.Lo ^ r.E.core.Secret.TypedPIN(p.asked.PIN, 0).Hash
+	return code.Query.Hash.Lo ^ e.core.Secret.TypedPIN(pin, 0).Hash
 }
 
 // pinDetails says what to do about a refusal for the PIN.

@@ -122,7 +122,7 @@ func (r *Redemption) mayTell(p *part) bool {
 func (r *Redemption) told(p *part, why *wire.Error) *wire.Error {
 	tells := r.mayTell(p)
 	if !tells || why.Key == wire.KeyWrongPIN && core.AsShopper(r.C) != nil {
-		r.E.Above.WrongGuess(r.C, r.guess(p))
+		r.E.Above.WrongGuess(r.C, r.E.guess(&p.Ref, p.asked.PIN))
 	}
 	if tells {
 		return why

@@ -53,7 +53,7 @@
 //	portal.go            links and tokens by which customers enter, and how long they last
 //	portal_mail.go       entering with a code that comes by mail
 //	portal_strangers.go  how many mails with codes strangers can cause
-//	portal_pages.go      what customers see there, claim, change and delete
+//	portal_pages.go      what customers see there, claim, add, change and delete
 //	portal_ends.go       tokens that have ended early: used links, signed out
 //
 // Mails. What they say is in package mails:

@@ -108,6 +108,30 @@ func (e *People) Claim(ctx context.Context, c core.Call, s Shopper, req *wire.Po
 	return e.PublicPublish(ctx, c, s, req.CampaignID, new(wire.PublicationCreate))
 }
 
+// AddCard puts a gift card in the name of the customer who types its code. The shard gives her none that is another's.
+func (e *People) AddCard(ctx context.Context, c core.Call, s Shopper, req *wire.PortalCardAdd) (*wire.IDRef, error) {
+	call, err := e.entered(ctx, &c, &s)
+	if err != nil {
+		return nil, err
+	}
+	card, err := e.offers.CardToAdd(ctx, call, req)
+	if err != nil {
+		return nil, err
+	}
+	id := e.offers.VoucherID(card.Slot, card.Ordinal)
+	if card.Holder == (coupon.ID{}) {
+		_, err = e.handout.Publish(ctx, *call, &wire.PublicationCreate{Customer: &wire.Customer{ID: core.AsShopper(call).ID},
+			Voucher: &wire.PublishedVoucher{Code: id}, SourceID: e.offers.AddedName(card)})
+	}
+	switch {
+	case offers.IsPublishingRefused(err) || core.IsKey(err, wire.KeyNotSupported):
+		return nil, e.offers.RefuseToAdd(call, req)
+	case err != nil:
+		return nil, err
+	}
+	return &wire.IDRef{ID: id}, nil
+}
+
 // heldBy returns a code of the customer's by its id. Another's is as unknown as one that does not
 // exist.
 func (e *People) heldBy(ctx context.Context, c *core.Call, id string) (*wire.Voucher, error) {

@@ -1,5 +1,6 @@
 import { useState, type ReactNode } from 'react'
 import { api, ask, Refused, type ApiError } from '../api/client'
+import { AddCard } from './add-card'
 import { Chevron } from './chevron'
 import type { Code, Known, Offer, Use } from './entry'
 import { go, to } from './place'
@@ -24,11 +25,7 @@ export function WalletPage({ known, format, onChange }: Page) {
       {offers.length > 0 && <Part title={t.toClaim}>{offers.map((o) => <ToClaim key={o.campaign_id} offer={o} format={format} onChange={onChange} />)}</Part>}
       {points.map((c) => <Points key={c.voucher.id} code={c} format={format} />)}
       {codes.length === past.length && offers.length === 0 && <Part title={past.length > 0 ? t.nothingNow : t.nothing}><p className="dim">{t.nothingWhy}</p></Part>}
-      <details className="given">
-        <summary>{t.given}<Chevron /></summary>
-        <p>{t.givenHow}</p>
-        <p>{t.givenListed}</p>
-      </details>
+      <AddCard onChange={onChange} />
       {past.length > 0 && (
         <details className="past">
           <summary>{t.over}<span>{format.count(past.length)}</span><Chevron /></summary>

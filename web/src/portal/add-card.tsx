@@ -1,0 +1,42 @@
+import { useState, type FormEvent } from 'react'
+import { api, ask, Refused } from '../api/client'
+import { Chevron } from './chevron'
+import { go } from './place'
+import { useText } from './text'
+
+/** A gift card that she was given becomes hers by its code. The field for the PIN is always there: the server does not tell which cards have one. */
+export function AddCard({ onChange }: { onChange: () => Promise<void> }) {
+  const { t } = useText()
+  const [code, setCode] = useState('')
+  const [pin, setPin] = useState('')
+  const [busy, setBusy] = useState(false)
+  const [wrong, setWrong] = useState('')
+  const submit = async (e: FormEvent) => {
+    e.preventDefault()
+    setBusy(true)
+    setWrong('')
+    try {
+      const { id } = await ask(api.POST('/portal/v1/cards', { body: { code, pin } }))
+      await onChange()
+      go(`codes/${id}`)
+    } catch (failure) {
+      const answer = failure instanceof Refused ? failure.answer : undefined
+      setWrong(!answer ? t.noNetwork : answer.key === 'not_applicable' ? t.notAdded : (t.reasons[answer.key] ?? answer.message))
+      setBusy(false)
+    }
+  }
+  const asTyped = { autoComplete: 'off', autoCorrect: 'off', autoCapitalize: 'none', spellCheck: false }
+  return (
+    <details className="given">
+      <summary>{t.given}<Chevron /></summary>
+      <p className="dim">{t.givenHow}</p>
+      <p className="dim">{t.givenListed}</p>
+      <form className="fields" onSubmit={(e) => void submit(e)}>
+        <label>{t.cardCode}<input value={code} onChange={(e) => setCode(e.currentTarget.value)} maxLength={200} required {...asTyped} /></label>
+        <label>{t.cardPIN}<input value={pin} onChange={(e) => setPin(e.currentTarget.value)} maxLength={32} {...asTyped} /></label>
+        {wrong && <p className="wrong" role="alert">{wrong}</p>}
+        <button type="submit" className="big" disabled={busy}>{t.addCard}</button>
+      </form>
+    </details>
+  )
+}
