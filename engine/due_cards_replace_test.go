@@ -230,3 +230,20 @@ func TestACancelledSaleTakesARefundThatIsOnItsWay(t *testing.T) {
 	w.shop().Ledger(next.Code, 0)
 	same(t, "what is owed", w.owed().Closing, 0)
 }
+
+// Without it the server does not start from its snapshot after more has left a card than was ever put on it here.
+func TestARefundFromBeforeTheMoveReachesTheNewCard(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Create("LOST", `{"gift":{"amount":5000}}`)
+	old := w.shop().Redeem("LOST", `,"order":{"source_id":"old","amount":2000},"gift":{"credits":2000},"past":true,"created_at":"2025-01-05T10:00:00Z"`)
+	next := w.replaceCard("LOST")
+	w.givesBack(old.ID)
+	w.settle()
+	_, err := w.core.Shards[0].Log.Snapshot(t.Context())
+	w.ok(err)
+	w.reopen()
+	w.shop().Ledger("LOST", 0)
+	w.shop().Ledger(next.Code, 7000)
+	same(t, "the amount that the lost card shows", w.shop().Voucher("LOST").Gift.Amount.Value, 0)
+	same(t, "what is owed", w.owed().Closing, 7000)
+}

@@ -119,7 +119,8 @@ func (s *Shard) readExtra(r *snapshotReader, slot uint16) uint32 {
 // worthMax is more than a card ever has. Points that come later may lift one above coupon.AmountMax.
 const worthMax = 1 << 62
 
-// sound reports whether an extra block from a snapshot can be read and counted with.
+// sound reports whether an extra block from a snapshot can be read and counted with. What was issued is below zero where a
+// refund of the past has come to a card, and was taken off it.
 func (b extraBlock) sound() bool {
 	past, lots, pending := b.past(), b.lots(), b.pendings()
 	size := extraFixedBytes + len(past) + len(b.pin()) + pending.size() + lots.size()
@@ -133,8 +134,8 @@ func (b extraBlock) sound() bool {
 	if binary.LittleEndian.Uint32(b)&hasPIN != 0 && !b.pin().sound() {
 		return false
 	}
-	return size == b.size() && b.mask()&^(specMaskAll|specPast) == 0 && (b.mask()&specPast == 0 || past.sound()) && boundedLimits(b.i64(extraLimit), b.i64(extraPerCustomer), min(issued, coupon.AmountMax)) &&
-		b.i64(extraUsed) >= 0 && balance >= 0 && max(balance, issued) <= worthMax &&
+	return size == b.size() && b.mask()&^(specMaskAll|specPast) == 0 && (b.mask()&specPast == 0 || past.sound()) && boundedLimits(b.i64(extraLimit), b.i64(extraPerCustomer), min(max(issued, 0), coupon.AmountMax)) &&
+		b.i64(extraUsed) >= 0 && balance >= 0 && max(balance, issued) <= worthMax && issued >= -worthMax &&
 		unpackID(uint64(b.i64(extraHolder))).Slot < coupon.Slots
 }
 

@@ -132,9 +132,10 @@ func redemptionSummary(id string, code *shard.CodeView) *wire.RedemptionSummary 
 }
 
 func giftOf(code *shard.CodeView, c *catalog.Campaign) *wire.Gift {
+	issued := max(code.Issued, 0) // a refund of the past can be taken off, and was never issued
 	out := &wire.Gift{
-		Amount: wire.Some(code.Issued), Balance: wire.Some(code.Balance),
-		SubtractedAmount: wire.Some(code.Issued - code.Balance), LockedBalance: wire.Some(code.ReservedBalance),
+		Amount: wire.Some(issued), Balance: wire.Some(code.Balance),
+		SubtractedAmount: wire.Some(issued - code.Balance), LockedBalance: wire.Some(code.ReservedBalance),
 		Effect: "APPLY_TO_ORDER", Currency: coupon.Currency(code.Currency).String(), Origin: originShown(code.Mask),
 	}
 	if c != nil && c.Voucher.GiftEffect != "" {
