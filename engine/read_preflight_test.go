@@ -151,3 +151,22 @@ func TestADraftWithoutCodesChangesWhole(t *testing.T) {
 	f("Summer", `{"name":"Autumn"}`, wire.KeyNotSupported)
 	f("Summer", `{"voucher":{"type":"DISCOUNT_VOUCHER","code_config":{"pattern":"MOON-########"}}}`, wire.KeyNotSupported)
 }
+
+// Without this a marketer checks a new least order on carts that follow the old one.
+func TestPreflightFollowsThePlannedRules(t *testing.T) {
+	w := newWorld(t, 1)
+	from := func(least int) string {
+		return `"validation_rules":["` + w.rule(fmt.Sprintf(`{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[%d]}}}`, least)).ID + `"]`
+	}
+	w.shop().TenPercent("Sale", ","+from(10000), "")
+	f := func(changes string, want int64) {
+		t.Helper()
+		if got := w.preflight("Sale", `{"orders":[{"amount":9000}],"changes":{`+changes+`}}`).Carts[0].DiscountAmount; got != want {
+			t.Errorf("%s: %d off, want %d", changes, got, want)
+		}
+	}
+	f("", 0)
+	f(from(8000), 900)
+	f(from(15000), 0)
+	f(`"validation_rules":null`, 900)
+}

@@ -61,15 +61,7 @@ func (e *Offers) MayGiveBy(c *core.Call, body catalog.Body) error {
 		return mayGive(c, nil, campaignGives(v, &catalog.Campaign{Project: b.Project, Voucher: b.Voucher, Publishing: b.Publishing}))
 	case *catalog.UpdateCampaign:
 		if old := v.Campaign(b.Campaign); old != nil {
-			now := b.On(old)
-			if !b.Rules.IsZero() {
-				now.Rules = nil
-				rules, _ := b.Rules.Get()
-				for _, rule := range rules {
-					now.Rules = append(now.Rules, catalog.RuleAssignment{Rule: rule})
-				}
-			}
-			return mayGive(c, campaignGives(v, old), campaignGives(v, now))
+			return mayGive(c, campaignGives(v, old), campaignGives(v, afterUpdate(old, b)))
 		}
 	case *catalog.SetCampaignEnabled:
 		if old := v.Campaign(b.Campaign); old != nil {

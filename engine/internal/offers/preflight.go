@@ -31,7 +31,7 @@ func (e *Offers) Preflight(ctx context.Context, c core.Call, ref string, req *wi
 		if err != nil {
 			return nil, fieldWithin(err, "changes.")
 		}
-		campaign = body.On(campaign)
+		campaign = afterUpdate(campaign, body)
 	}
 	v := e.core.Catalog.View()
 	p := ProjectOf(&c, v)

@@ -25,6 +25,7 @@ func (e *Offers) mayWithoutRelease(c *core.Call, n *core.Need) error {
 	case n == nil || r != nil && r.Met:
 		return nil
 	case r != nil && !SameNeed(r.Shown, n):
+		core.Needs(c, n)
 		return core.Fail(c, wire.KeyOutdatedCopy, "What the request is about has changed since it was made")
 	case r != nil:
 		r.Met = true
@@ -37,7 +38,7 @@ func (e *Offers) mayWithoutRelease(c *core.Call, n *core.Need) error {
 }
 
 var releaseReasons = map[string]string{
-	wire.RequestCampaign: "A second person releases a campaign that starts, or is to give more",
+	wire.RequestCampaign: "A second person releases a campaign that starts, gets other conditions, or may give more",
 	wire.RequestBudget:   "A second person releases such a budget",
 	wire.RequestCard:     "A second person releases a card with so much on it",
 	wire.RequestCodes:    "A second person releases a change of so many codes",

@@ -52,13 +52,7 @@ func (e *Offers) needOfCampaigns(v catalog.View, rules catalog.Releases, body ca
 			Active: !b.Inactive && !b.Draft, Draft: b.Draft, Voucher: b.Voucher, VouchersCount: b.VouchersCount, Limits: b.Limits, Schedule: b.Schedule,
 			TimeZone: b.TimeZone, Branches: b.Branches, Publishing: b.Publishing, Rules: assignmentsOf(append([]uint32{b.Rule}, b.MoreRules...))})
 	case *catalog.UpdateCampaign:
-		return edited(b.Campaign, func(old *catalog.Campaign) *catalog.Campaign {
-			now := b.On(old)
-			if rules, _ := b.Rules.Get(); !b.Rules.IsZero() {
-				now.Rules = assignmentsOf(rules)
-			}
-			return now
-		})
+		return edited(b.Campaign, func(old *catalog.Campaign) *catalog.Campaign { return afterUpdate(old, b) })
 	case *catalog.SetCampaignEnabled:
 		return edited(b.Campaign, func(old *catalog.Campaign) *catalog.Campaign {
 			now := *old
@@ -85,6 +79,15 @@ func (e *Offers) needOfCampaigns(v catalog.View, rules catalog.Releases, body ca
 		}
 	}
 	return nil
+}
+
+// afterUpdate is a campaign as an update would leave it, with the rules that it would follow.
+func afterUpdate(old *catalog.Campaign, b *catalog.UpdateCampaign) *catalog.Campaign {
+	now := b.On(old)
+	if rules, _ := b.Rules.Get(); !b.Rules.IsZero() {
+		now.Rules = assignmentsOf(rules)
+	}
+	return now
 }
 
 func assignmentsOf(rules []uint32) (all []catalog.RuleAssignment) {

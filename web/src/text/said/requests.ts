@@ -1,6 +1,6 @@
 // What the server says of releases, requests and kept codes.
 export const requests: Record<string, string> = {
-  'A second person releases a campaign that starts, or is to give more': 'Eine Kampagne, die startet oder mehr geben soll, gibt eine zweite Person frei',
+  'A second person releases a campaign that starts, gets other conditions, or may give more': 'Eine Kampagne, die startet, andere Bedingungen bekommt oder mehr geben kann, gibt eine zweite Person frei',
   'A second person releases such a budget': 'Ein solches Budget gibt eine zweite Person frei',
   'A second person releases a card with so much on it': 'Eine Karte mit so viel Guthaben gibt eine zweite Person frei',
   'A second person releases a change of so many codes': 'Eine Änderung so vieler Codes gibt eine zweite Person frei',
