@@ -314,3 +314,40 @@ func TestAFileGoesFromHandToHand(t *testing.T) {
 	n.has(n.want(200, "ivo", get, "/v1/campaigns/Runs/kept-codes", ""), `"free_count":0`, `"kept_count":3`, `"taken_count":1`, "Posters")
 	n.has(n.want(400, "sue", post, "/v1/publications", `{"customer":{"source_id":"bob"},"campaign":{"name":"Runs"}}`), "kept for a file")
 }
+
+// Without it a sale stays paused: the release of its change has outdated the request to go on, and nobody is asked any more.
+func TestAChangeAndAStartOfOnePersonAreBothReleased(t *testing.T) {
+	n := startTeam(t, allReleases)
+	waiting := func() (paths []string) {
+		var list wire.Requests
+		if err := json.Unmarshal([]byte(n.want(200, "olga", get, "/v1/requests", "")), &list); err != nil {
+			t.Fatal(err)
+		}
+		for _, r := range list.Data {
+			if r.Status == wire.RequestWaiting {
+				paths = append(paths, "/v1/requests/"+r.ID)
+			}
+		}
+		return paths
+	}
+	f := func(starter, budget string, first, wantAgain int) {
+		t.Helper()
+		n.want(200, "ivo", post, "/v1/campaigns/{RUNS}/disable", "")
+		both := [...]string{n.asks("ivo", put, "/v1/campaigns/{RUNS}", `{"limits":[{"scope":"per_campaign","discount_amount":`+budget+`}]}`),
+			n.asks(starter, post, "/v1/campaigns/{RUNS}/enable", "")}
+		n.want(200, "olga", post, both[first]+"/release", "")
+		n.want(409, "olga", post, both[1-first]+"/release", "") // it shows the campaign as it was
+		again := waiting()
+		if len(again) != wantAgain {
+			t.Fatalf("%d wait, want %d", len(again), wantAgain)
+		}
+		for _, request := range again {
+			n.has(n.want(200, "ivo", get, request, ""), `"after":`+budget, "für Sonntag", `"mine":true`)
+			n.want(200, "olga", post, request+"/release", "")
+			n.has(n.want(200, "olga", get, "/v1/campaigns/{RUNS}", ""), `"active":true`, `"discount_amount":`+budget)
+		}
+	}
+	f("ivo", "20000", 0, 1)
+	f("ivo", "30000", 1, 1)
+	f("ravi", "40000", 0, 0) // he has not asked to start that
+}

@@ -47,6 +47,7 @@
 //	saved_filters.go     filters of lists that members have named
 //	requests.go          what one person asks for: made, and read
 //	requests_decide.go   how another one decides it, and it is done once
+//	requests_again.go    a change and a start of one person do not outdate each other
 //
 // The page of a customer:
 //

@@ -137,7 +137,7 @@ func (e *People) carryOut(ctx context.Context, d *catalog.Document) (*catalog.Do
 	if !ok || known.SendAgain || e.statusOf(d, known) != wire.RequestReleased {
 		return d, nil
 	}
-	body := *known
+	body, companions := *known, e.companionsOf(d.Project, known)
 	result, err := e.doReleased(ctx, d, &body)
 	body.Status, body.Result = wire.RequestDone, result
 	if err != nil {
@@ -162,6 +162,7 @@ func (e *People) carryOut(ctx context.Context, d *catalog.Document) (*catalog.Do
 	}
 	if err == nil {
 		e.tellAsker(ctx, &own, over, &body)
+		e.askAgain(ctx, d.Project, &body, companions)
 	}
 	return over, err
 }
@@ -179,22 +180,27 @@ func (e *People) doReleased(ctx context.Context, d *catalog.Document, body *requ
 		body.Kept = export.KeptID
 		return export.ID, nil
 	}
+	return e.repeatAsAsker(ctx, &c, body)
+}
+
+// repeatAsAsker makes c the asker's, and makes her call. It does nothing unless that is the change which the request shows.
+func (e *People) repeatAsAsker(ctx context.Context, c *core.Call, body *requestBody) (result string, err error) {
 	repeat := e.repeater.Load()
 	if repeat == nil {
-		return "", core.Fail(&c, wire.KeyUnavailable, "No server is there to carry it out")
+		return "", core.Fail(c, wire.KeyUnavailable, "No server is there to carry it out")
 	}
 	var there bool
 	if v := e.core.Catalog.View(); body.Asker&catalog.ActorStaff == 0 {
-		c.Caller, there = e.ActsAs(d.Project, v.Key(body.Asker).ID)
+		c.Caller, there = e.ActsAs(c.Caller.Project, v.Key(body.Asker).ID)
 	} else {
 		c.Caller.Staff, core.Proof(&c.Caller).By = e.roleOf(v.Document(body.Person)), body.Asker
 		there = c.Caller.Staff != 0
 	}
 	if !there {
-		return "", core.Fail(&c, wire.KeyForbidden, askerIsGone)
+		return "", core.Fail(c, wire.KeyForbidden, askerIsGone)
 	}
 	core.Proof(&c.Caller).Release = &core.Release{Shown: &body.Need}
-	return (*repeat)(ctx, c, &body.Call.Repeat)
+	return (*repeat)(ctx, *c, &body.Call.Repeat)
 }
 
 // SentAgain reports that the call brings a file which was released. It gets the key of the request, so the file makes one job.

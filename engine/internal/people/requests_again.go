@@ -1,0 +1,57 @@
+package people
+
+import (
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Who asks to change a campaign and to start it wants both, but the release of one outdates the other. So the other is asked
+// for again in her name. It is a new request: who still has the old one before her eyes cannot release what she has not seen.
+
+// companionsOf are the waiting requests that belong to one which is about to be done.
+func (e *People) companionsOf(project uint32, released *requestBody) (all []*requestBody) {
+	if !editsCampaign(released) {
+		return nil
+	}
+	e.eachRequest(project, func(_ *catalog.Document, other *requestBody) {
+		if other.Status == wire.RequestWaiting && other.Asker == released.Asker && editsCampaign(other) && startsCampaign(other) != startsCampaign(released) &&
+			other.Need.Campaign == released.Need.Campaign && other.Need.Version == released.Need.Version {
+			all = append(all, other)
+		}
+	})
+	return all
+}
+
+func editsCampaign(body *requestBody) bool {
+	return body.Need.Campaign != 0 && body.Need.Kind != wire.RequestFile && body.Call != nil &&
+		!slices.ContainsFunc(body.Need.Changes, func(c wire.RequestChange) bool { return c.Field == "job" || c.Field == "conditions" })
+}
+
+func startsCampaign(body *requestBody) bool {
+	return slices.ContainsFunc(body.Need.Changes, func(c wire.RequestChange) bool { return c.Field == "active" && string(c.After) == "true" })
+}
+
+// askAgain asks for the companions of what was done, as the campaign is now. Where that fails they stay outdated, which their asker sees.
+func (e *People) askAgain(ctx context.Context, project uint32, done *requestBody, companions []*requestBody) {
+	for _, old := range companions {
+		v := e.core.Catalog.View()
+		if done.Status != wire.RequestDone || offers.VersionOf(v, v.Campaign(old.Need.Campaign)) == old.Need.Version {
+			return
+		}
+		c := core.OwnCall(project)
+		c.Key, c.Ask = old.Call.Key, &core.Ask{Reason: old.Reason, Again: old.Call.Repeat}
+		_, err := e.repeatAsAsker(ctx, &c, old) // it is refused, since the version is another one, and notes what it would do now
+		if need := core.NeedOf(&c); need != nil && need.Kind != "" {
+			core.Proof(&c.Caller).Release = nil
+			_, err = e.addRequest(ctx, &c, &requestBody{Need: *need, Reason: old.Reason, Call: old.Call})
+		}
+		if err != nil {
+			e.core.Log.Info("an outdated request is not asked for again", "campaign", old.Need.About.ID, "error", err)
+		}
+	}
+}
