@@ -44,6 +44,7 @@ type RefusalCountQuery struct {
 	Campaign  string // name or id
 	Key       string // error key
 	Operation string // wire.OperationRedemption or wire.OperationValidation
+	ByCause   bool   // each cause of a key has its row
 	Step      string // minute, hour or day; empty sums up the whole range
 	// After and Before bound the time, widened to whole minutes: After inclusive,
 	// Before not.
@@ -56,6 +57,9 @@ func (q RefusalCountQuery) values() url.Values {
 	set(v, "key", q.Key)
 	set(v, "operation", q.Operation)
 	set(v, "step", q.Step)
+	if q.ByCause {
+		v.Set("by", "cause")
+	}
 	return between(v, q.After, q.Before)
 }
 

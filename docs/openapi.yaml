@@ -3805,6 +3805,7 @@ paths:
         - $ref: '#/components/parameters/CampaignFilter'
         - $ref: '#/components/parameters/ErrorKeyFilter'
         - {name: operation, in: query, schema: {type: string, enum: [redemption, validation]}}
+        - {name: by, in: query, schema: {type: string, enum: [cause]}, description: 'Gives each cause of a key its row.'}
         - {name: step, in: query, schema: {type: string, enum: [minute, hour, day]}, description: 'How much time a row sums up; without it, the whole range.'}
         - $ref: '#/components/parameters/CreatedAfter'
         - $ref: '#/components/parameters/CreatedBefore'
@@ -9813,6 +9814,8 @@ components:
       properties:
         campaign: {$ref: '#/components/schemas/Campaign'}
         state: {type: string, enum: [running, scheduled, paused, draft, ended]}
+        paused_at: {type: string, format: date-time, description: 'When a paused campaign was paused, as long as the audit log has that.'}
+        paused_by: {$ref: '#/components/schemas/Actor'}
         attention: {type: string, enum: [used_up, no_codes, codes_off, runs_out, refused, few_codes, ends_soon], description: 'Why a running campaign needs somebody: the first of these that holds.'}
         used: {type: integer, description: 'Redemptions, less those that were rolled back.'}
         uses: {$ref: '#/components/schemas/Allowance'}
@@ -9823,6 +9826,7 @@ components:
         last_week: {type: integer, description: 'Those of the last week, until the same minute.'}
         refused: {type: integer, description: 'Refused redemptions and validations of the last seven days.'}
         refused_key: {type: string, description: 'Their most frequent reason.'}
+        refused_cause: {$ref: '#/components/schemas/RefusalCause'}
     Allowance:
       description: 'Allowance is a limit of a whole campaign, in uses or minor units, and how much of it is taken.'
       type: object
@@ -12627,6 +12631,7 @@ components:
         object: {type: string, const: refusal}
         key: {type: string, description: 'The key of the error that was answered.'}
         limit_scope: {$ref: '#/components/schemas/LimitScope'}
+        cause: {$ref: '#/components/schemas/RefusalCause'}
         validation_rule_id: {type: string, description: 'The validation rule that refused.'}
         code_last_four: {type: string, description: 'The last four characters of the code that was asked for; absent for a short one.'}
         voucher_id: {type: string}
@@ -12635,6 +12640,9 @@ components:
         order_source_id: {type: string}
         request_id: {type: string}
         created_at: {type: string, format: date-time}
+    RefusalCause:
+      type: string
+      description: 'What stood in the way, where the key does not say it: the scope of the limit that was reached, or least_amount, least_quantity, too_much, goods_missing or goods_excluded for the first thing that the cart lacked, or rule for another condition of a validation rule. More may come.'
     RefusalList:
       description: One page of a list.
       type: object
@@ -12673,6 +12681,7 @@ components:
         time: {type: string, format: date-time, description: 'When the step begins; absent when the whole range is one step.'}
         campaign_id: {type: string}
         key: {type: string}
+        cause: {$ref: '#/components/schemas/RefusalCause'}
         operation: {type: string, enum: [redemption, validation]}
         count: {type: integer, minimum: 0}
     Liability:

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -134,4 +135,34 @@ func TestSampleCartsHaveWhatACampaignIsFor(t *testing.T) {
 	if first.Lines[0].Name != "Socks" || lacksInWords(first.Lacks) != "not yet; item of Shoes" || last.DiscountAmount != 960 {
 		t.Errorf("%+v", out.Carts)
 	}
+}
+
+// Without this a marketer cannot tell whether a lower least order would help, and reads of a fresh code that it was used.
+func TestARefusalKeepsItsCause(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shoeShop()
+	from60 := w.rule(`{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[6000]}}}`).ID
+	w.shop().Campaign(`{"name":"Sale","validation_rules":["` + from60 + `"],"limits":[{"scope":"per_customer_per_campaign","redemptions":1}],
+		"voucher":{"type":"DISCOUNT_VOUCHER","discount":` + offShoes + `,"redemption":{"quantity":1}}}`)
+	w.shop().Add("Sale", "USED", `{}`)
+	w.shop().Add("Sale", "FRESH", `{}`)
+	buys := func(who, what string, n int) string {
+		return fmt.Sprintf(`,"customer":{"source_id":%q},"order":{"items":[{"source_id":%q,"quantity":%d}]}`, who, what, n)
+	}
+	w.shop().Redeem("USED", buys("ann", "boots", 2))
+	f := func(code, rest, key, want string) {
+		t.Helper()
+		w.shop().Refused(code, rest, key)
+		list, err := w.offers.Refusals(t.Context(), w.c, RefusalQuery{Limit: 1})
+		w.ok(err)
+		counts, err := w.offers.RefusalCounts(t.Context(), w.c, RefusalCountQuery{Key: key, ByCause: true})
+		w.ok(err)
+		if list.Data[0].Cause != want || !slices.ContainsFunc(counts.Data, func(c wire.RefusalCount) bool { return c.Cause == want && c.Count == 1 }) {
+			t.Errorf("%q and %+v, want %s", list.Data[0].Cause, counts.Data, want)
+		}
+	}
+	f("FRESH", buys("bob", "boots", 1), wire.KeyOrderRulesViolated, wire.CauseLeastAmount)
+	f("FRESH", buys("bob", "socks", 7), wire.KeyOrderRulesViolated, wire.CauseGoodsMissing)
+	f("FRESH", buys("ann", "boots", 2), wire.KeyQuantityExceeded, wire.ScopePerCustomerPerCampaign)
+	f("USED", buys("bob", "boots", 2), wire.KeyQuantityExceeded, wire.ScopePerCode)
 }

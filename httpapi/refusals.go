@@ -31,6 +31,7 @@ func countRefusals(x *exchange) error {
 		Campaign:  q.text("campaign"),
 		Key:       q.text("key"),
 		Operation: q.oneOf("operation", wire.OperationRedemption, wire.OperationValidation),
+		ByCause:   q.oneOf("by", "cause") != "",
 		Step:      q.oneOf("step", "minute", "hour", "day"),
 	}
 	find.After, find.Before = q.created()

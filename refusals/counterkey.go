@@ -7,7 +7,7 @@ import (
 )
 
 // counterKey names one counter, packed into two words so that a map hashes it as plain
-// memory: minute since 1970 and project; campaign, key and operation.
+// memory: minute since 1970 and project; campaign, cause, key and operation.
 type counterKey struct{ hi, lo uint64 }
 
 func newCounterKey(minute, project, campaign uint32, key uint16, op Operation) counterKey {
@@ -19,6 +19,13 @@ func (c counterKey) project() uint32      { return uint32(c.hi) }
 func (c counterKey) campaign() uint32     { return uint32(c.lo >> 32) }
 func (c counterKey) key() uint16          { return uint16(c.lo >> 8) }
 func (c counterKey) operation() Operation { return Operation(c.lo) }
+
+func (c counterKey) cause() uint8 { return uint8(c.lo >> 24) }
+
+// because is the counter of one cause; c has none.
+func (c counterKey) because(cause uint8) counterKey {
+	return counterKey{c.hi, c.lo | uint64(cause)<<24}
+}
 
 // folded is the counter that takes what has no room of its own: the same, with
 // the campaign unknown.

@@ -19,6 +19,8 @@ type CountQuery struct {
 	ByCampaign bool // Campaign filters, also when it is 0
 	Key        string
 	Operation  Operation // 0 is all
+	// ByCause gives each cause of a key its row. A node before v1.2.0 knows none.
+	ByCause bool `json:",omitempty"`
 	// From and Until are unix ms, widened to whole minutes; 0 is no bound.
 	From, Until int64
 	// StepMinutes sums up so many minutes to a row, counted from 1970; 0 sums up
@@ -34,11 +36,12 @@ type Count struct {
 	Time      int64 // unix ms at which its step begins; 0 for the whole range
 	Campaign  uint32
 	Key       string
+	Cause     string `json:",omitempty"`
 	Operation Operation
 	N         uint64
 }
 
-// Counts is an answer, ordered by time, campaign, key and operation.
+// Counts is an answer, ordered by time, campaign, key, operation and cause.
 type Counts struct {
 	Rows  []Count
 	Total uint64
@@ -80,7 +83,7 @@ func (s *store) counts(q *CountQuery, now int64) (*Counts, error) {
 		n := sum.rows[name]
 		out.Total += n
 		out.Rows = append(out.Rows, Count{Time: int64(name.minute()) * minuteMillis, Campaign: name.campaign(),
-			Key: s.names.texts[name.key()], Operation: name.operation(), N: n})
+			Key: s.names.texts[name.key()], Cause: causes[name.cause()], Operation: name.operation(), N: n})
 	}
 	return out, nil
 }
@@ -88,7 +91,8 @@ func (s *store) counts(q *CountQuery, now int64) (*Counts, error) {
 // order is by the text of the keys. A countMap is by their numbers.
 func (s *store) order(a, b counterKey) int {
 	return cmp.Or(cmp.Compare(a.minute(), b.minute()), cmp.Compare(a.campaign(), b.campaign()),
-		cmp.Compare(s.names.texts[a.key()], s.names.texts[b.key()]), cmp.Compare(a.operation(), b.operation()))
+		cmp.Compare(s.names.texts[a.key()], s.names.texts[b.key()]), cmp.Compare(a.operation(), b.operation()),
+		cmp.Compare(causes[a.cause()], causes[b.cause()]))
 }
 
 // begin sums up what is in memory and returns which files have the rest: one
@@ -154,6 +158,9 @@ func (m *summing) add(c counterKey, n uint64) {
 		step = minuteOf(q.Days[day])
 	}
 	name := newCounterKey(step, c.project(), c.campaign(), c.key(), c.operation())
+	if q.ByCause {
+		name = name.because(c.cause())
+	}
 	if _, ok := m.rows[name]; !ok && len(m.rows) == rowsMax {
 		m.over = true
 		return
@@ -168,7 +175,8 @@ func (m *summing) file(number uint64) error {
 	}
 	names := m.store.names
 	c := decodeSegment(b, func(minute, project, campaign uint32, key []byte, op Operation, n uint64) {
-		m.add(newCounterKey(minute, project, campaign, names.numbers[string(key)], op), n)
+		key, cause := splitKey(key)
+		m.add(newCounterKey(minute, project, campaign, names.numbers[string(key)], op).because(cause), n)
 	})
 	if !c.whole {
 		return errDamaged

@@ -3,8 +3,8 @@
 // storm of them must cost no log. But support asks why a customer was refused,
 // and a merchant asks how often.
 //
-// Two things are kept. Counters, by minute, project, campaign, operation and
-// error key, live on disk for RetentionDays. The newest Config.Records refusals
+// Two things are kept. Counters, by minute, project, campaign, operation,
+// error key and cause, live on disk for RetentionDays. The newest Config.Records refusals
 // of redemptions are kept whole in memory, in a ring; those of codes that do not exist
 // in one of their own, so that who guesses codes does not push the others out.
 //

@@ -150,6 +150,7 @@ func (s *store) gapLocked(g Gap) {
 // other versions wrote: Open is the one time when it may.
 func (s *store) into(m countMap) func(minute, project, campaign uint32, key []byte, op Operation, n uint64) {
 	return func(minute, project, campaign uint32, key []byte, op Operation, n uint64) {
-		m[newCounterKey(minute, project, campaign, s.names.add(string(key)), op)] += n
+		key, cause := splitKey(key)
+		m[newCounterKey(minute, project, campaign, s.names.add(string(key)), op).because(cause)] += n
 	}
 }

@@ -1,6 +1,8 @@
 package refusals
 
 import (
+	"bytes"
+	"slices"
 	"unicode/utf8"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -46,6 +48,8 @@ type Refusal struct {
 	RequestID string
 	// Scope is which limit was reached: a wire.Scope value, or empty.
 	Scope string
+	// Cause tells refusals of one key apart: one of causes, or empty.
+	Cause string
 	// Rule is the catalog's ordinal of the validation rule that refused; 0 for none.
 	Rule uint32
 }
@@ -63,6 +67,7 @@ type Record struct {
 	Order     string
 	RequestID string
 	Scope     string
+	Cause     string
 	Rule      uint32
 }
 
@@ -77,6 +82,23 @@ func scopeNumber(scope string) uint8 {
 		}
 	}
 	return 0
+}
+
+// causes are wire's, by their numbers in memory. Files carry the text. They are few, and so are the counters that they add.
+var causes = [...]string{"", wire.ScopePerCode, wire.ScopePerCustomerPerCode, wire.ScopePerCustomerPerCampaign,
+	wire.ScopePerCampaign, wire.ScopePerIdentifier, wire.ScopeSessionsPerCustomer, wire.ScopePerBranch,
+	wire.CauseLeastAmount, wire.CauseLeastQuantity, wire.CauseTooMuch, wire.CauseGoodsMissing, wire.CauseGoodsExcluded, wire.CauseRule}
+
+// causeNumber returns 0, which is none, for what is not known.
+func causeNumber(cause string) uint8 { return uint8(max(0, slices.Index(causes[:], cause))) }
+
+// causeSign stands in a file between the text of a key and that of its cause.
+const causeSign = "/"
+
+// splitKey reads the text of a key in a file.
+func splitKey(text []byte) (key []byte, cause uint8) {
+	key, after, _ := bytes.Cut(text, []byte(causeSign))
+	return key, causeNumber(string(after))
 }
 
 // tailChars is what may be shown of a code: enough to recognise one that is

@@ -96,7 +96,7 @@ func (r *Recorder) Note(n Refusal) {
 		n.Time = r.clock.UnixMilli()
 	}
 	key := r.names.number(n.Key)
-	r.counters.add(newCounterKey(minuteOf(n.Time), n.Project, n.Campaign, key, n.Operation))
+	r.counters.add(newCounterKey(minuteOf(n.Time), n.Project, n.Campaign, key, n.Operation).because(causeNumber(n.Cause)))
 	if n.Operation == Redemption {
 		r.rings.put(&n, key)
 	}

@@ -57,6 +57,7 @@ type slot struct {
 	rule     uint32
 	key      uint16
 	scope    uint8
+	cause    uint8
 	tail     uint8 // lengths of the texts, which lie in text one after the other
 	order    uint8
 	request  uint8
@@ -79,7 +80,7 @@ func (r *ring) put(n *Refusal, key uint16, ticket uint64) {
 func (s *slot) fill(n *Refusal, key uint16) {
 	s.time, s.code, s.voucher, s.customer = n.Time, n.CodeHash, n.Voucher, n.Customer
 	s.project, s.campaign, s.rule = n.Project, n.Campaign, n.Rule
-	s.key, s.scope = key, scopeNumber(n.Scope)
+	s.key, s.scope, s.cause = key, scopeNumber(n.Scope), causeNumber(n.Cause)
 	at := copy(s.text[:tailBytesMax], TailOf(n.Code))
 	s.tail = uint8(at)
 	s.order = uint8(copy(s.text[at:at+orderBytesMax], n.Order))
@@ -97,7 +98,7 @@ func (s *slot) read(ticket uint64, names *names) (rec Record, ok bool) {
 	tail, order := int(s.tail), int(s.tail)+int(s.order)
 	return Record{
 		Ticket: ticket, Time: s.time, Key: names.texts[s.key], Project: s.project, Campaign: s.campaign,
-		Voucher: s.voucher, Customer: s.customer, Scope: scopes[s.scope], Rule: s.rule,
+		Voucher: s.voucher, Customer: s.customer, Scope: scopes[s.scope], Cause: causes[s.cause], Rule: s.rule,
 		CodeTail: string(s.text[:tail]), Order: string(s.text[tail:order]),
 		RequestID: string(s.text[order : order+int(s.request)]),
 	}, true

@@ -17,7 +17,7 @@ import (
 //
 //	version u8 | kind u8 | stamp varint | body
 //
-// A block of counters carries the texts of the keys that it uses, so that it can
+// A block of counters carries the texts of the keys that it uses, each with its cause if it has one, so that it can
 // be read alone. Its rows are in order, each minute told as the step from the one
 // before it.
 const (
@@ -91,12 +91,19 @@ func appendCounts(dst []byte, stamp int64, m countMap, names *names) []byte {
 }
 
 func appendRows(b []byte, rows []counterKey, m countMap, names *names) []byte {
-	local := map[uint16]uint64{}
+	textOf := func(c counterKey) string {
+		if c.cause() == 0 {
+			return names.texts[c.key()]
+		}
+		return names.texts[c.key()] + causeSign + causes[c.cause()]
+	}
+	local := map[string]uint64{}
 	var texts []string
 	for _, c := range rows {
-		if _, ok := local[c.key()]; !ok {
-			local[c.key()] = uint64(len(texts))
-			texts = append(texts, names.texts[c.key()])
+		text := textOf(c)
+		if _, ok := local[text]; !ok {
+			local[text] = uint64(len(texts))
+			texts = append(texts, text)
 		}
 	}
 	b = binary.AppendUvarint(b, uint64(len(texts)))
@@ -110,7 +117,7 @@ func appendRows(b []byte, rows []counterKey, m countMap, names *names) []byte {
 		last = c.minute()
 		b = binary.AppendUvarint(b, uint64(c.project()))
 		b = binary.AppendUvarint(b, uint64(c.campaign()))
-		b = binary.AppendUvarint(b, local[c.key()])
+		b = binary.AppendUvarint(b, local[textOf(c)])
 		b = append(b, byte(c.operation()))
 		b = binary.AppendUvarint(b, m[c])
 	}

@@ -39,5 +39,6 @@ func Sum(nodes []*Counts) (*Counts, error) {
 }
 
 func byTime(a, b Count) int {
-	return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Campaign, b.Campaign), cmp.Compare(a.Key, b.Key), cmp.Compare(a.Operation, b.Operation))
+	return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Campaign, b.Campaign), cmp.Compare(a.Key, b.Key), cmp.Compare(a.Operation, b.Operation),
+		cmp.Compare(a.Cause, b.Cause))
 }

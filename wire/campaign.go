@@ -239,7 +239,7 @@ type CampaignLive struct {
 	// LastRedeemedAt is when something was redeemed last.
 	LastRedeemedAt Time           `json:"last_redeemed_at,omitzero"`
 	Refused        int64          `json:"refused"`
-	Refusals       []RefusalCount `json:"refusals"` // by key and operation
+	Refusals       []RefusalCount `json:"refusals"` // by key, operation and cause
 	// Seconds are the last two minutes, the newest last; that one still goes on.
 	Seconds []LiveSecond `json:"seconds"`
 	// P99Microseconds is the time within which 99 of 100 redemptions of all campaigns were on disk

@@ -49,6 +49,9 @@ type CampaignProgress struct {
 	Campaign  *Campaign `json:"campaign"`
 	State     string    `json:"state"`
 	Attention string    `json:"attention,omitempty"`
+	// PausedAt and PausedBy are of a paused campaign, as long as the audit log has that.
+	PausedAt Time   `json:"paused_at,omitzero"`
+	PausedBy *Actor `json:"paused_by,omitempty"`
 	// Used are its redemptions, less those that were rolled back.
 	Used int64 `json:"used"`
 	// Uses and Budget are the limits of uses and of money of which the smallest part is free.
@@ -64,6 +67,8 @@ type CampaignProgress struct {
 	// Refused are the refusals of the last seven days, and RefusedKey is their most frequent reason.
 	Refused    int64  `json:"refused"`
 	RefusedKey string `json:"refused_key,omitempty"`
+	// RefusedCause is the cause of that reason, as in Refusal.
+	RefusedCause string `json:"refused_cause,omitempty"`
 }
 
 // Allowance is a limit of a whole campaign, and how much of it is taken.

@@ -13,6 +13,8 @@ type Refusal struct {
 	// Key and LimitScope are those of the error that was answered.
 	Key        string `json:"key"`
 	LimitScope string `json:"limit_scope,omitempty"`
+	// Cause is a limit's scope or one of the Cause constants; empty where the key says all that is known.
+	Cause string `json:"cause,omitempty"`
 	// ValidationRuleID is the validation rule that refused.
 	ValidationRuleID string `json:"validation_rule_id,omitempty"`
 	// CodeLastFour are the last four characters of the code that was asked for;
@@ -63,7 +65,19 @@ type RefusalCount struct {
 	Time       Time   `json:"time,omitzero"`
 	CampaignID string `json:"campaign_id,omitempty"`
 	Key        string `json:"key"`
+	// Cause is that of Refusal, where causes are told apart.
+	Cause string `json:"cause,omitempty"`
 	// Operation is OperationRedemption or OperationValidation.
 	Operation string `json:"operation"`
 	Count     int64  `json:"count"`
 }
+
+// Causes tell refusals of one key apart. A limit that is reached has its scope for a cause.
+const (
+	CauseLeastAmount   = "least_amount"   // the cart was worth too little
+	CauseLeastQuantity = "least_quantity" // it had too few articles
+	CauseTooMuch       = "too_much"       // it was above a largest amount or quantity
+	CauseGoodsMissing  = "goods_missing"  // it had none of the goods that the code is for
+	CauseGoodsExcluded = "goods_excluded" // it had goods that the code does not go with
+	CauseRule          = "rule"           // another condition of a validation rule
+)

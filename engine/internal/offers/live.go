@@ -166,7 +166,7 @@ func (e *Offers) liveNow(ctx context.Context, c core.Call, campaign *catalog.Cam
 	if r := heard.refused; r != nil {
 		out.Refused = int64(r.Total)
 		for _, row := range r.Rows {
-			out.Refusals = append(out.Refusals, wire.RefusalCount{Key: row.Key, Operation: row.Operation.String(), Count: int64(row.N)})
+			out.Refusals = append(out.Refusals, wire.RefusalCount{Key: row.Key, Cause: row.Cause, Operation: row.Operation.String(), Count: int64(row.N)})
 		}
 	}
 	out.Seconds = seconds.add(now, redeemed, out.Refused)

@@ -38,7 +38,7 @@ func (e *Offers) paceHere(*struct{}) (*nodePace, error) {
 
 // hearNodes asks all nodes what they have refused, and how long redemptions take.
 func (e *Offers) hearNodes(ctx context.Context, project uint32, l *liveView, first chan struct{}) {
-	q := &refusals.CountQuery{Project: project, Campaign: l.campaign, ByCampaign: true}
+	q := &refusals.CountQuery{Project: project, Campaign: l.campaign, ByCampaign: true, ByCause: true}
 	var sums [][]uint64
 	t := time.NewTicker(liveEvery)
 	defer t.Stop()

@@ -76,6 +76,7 @@ func (e *Offers) CampaignOverview(ctx context.Context, c core.Call, q OverviewQu
 		row.Campaign = e.RenderCampaign(v, row.of)
 		out.Data = append(out.Data, row.CampaignProgress)
 	}
+	e.findPauses(&c, v, out.Data)
 	return out, nil
 }
 
@@ -132,4 +133,21 @@ func (r *progress) countIn(n *wire.CampaignStates) {
 	if r.Attention != "" {
 		n.Attention++
 	}
+}
+
+// findPauses says of paused campaigns who has paused them, and when. It goes through the audit log once, from its end.
+func (e *Offers) findPauses(c *core.Call, v catalog.View, rows []wire.CampaignProgress) {
+	open := map[string]*wire.CampaignProgress{}
+	for i := range rows {
+		if rows[i].State == wire.StatePaused {
+			open[rows[i].Campaign.ID] = &rows[i]
+		}
+	}
+	v.JournalBefore(0, func(r *catalog.Record) bool {
+		if row := open[r.Object]; row != nil && r.Kind == wire.EventCampaignDisabled {
+			row.PausedAt, row.PausedBy = wire.Time(r.Stamp), e.whoDid(c, v, r.Actor)
+			delete(open, r.Object)
+		}
+		return len(open) > 0
+	})
 }

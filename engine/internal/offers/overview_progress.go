@@ -4,6 +4,7 @@ import (
 	"context"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -59,7 +60,7 @@ func (s *survey) countRefusals(ctx context.Context) (incomplete bool, err error)
 		if s.refused[row.Campaign] == nil {
 			s.refused[row.Campaign] = map[string]int64{}
 		}
-		s.refused[row.Campaign][row.Key] += int64(row.N)
+		s.refused[row.Campaign][row.Key+" "+row.Cause] += int64(row.N)
 	}
 	return incomplete, err
 }
@@ -131,12 +132,14 @@ func (s *survey) count(ctx context.Context, r *progress) error {
 	if hasFixedCodes(m) {
 		s.countCodes(r, n.Held)
 	}
+	mostly := ""                                   // a key and its cause
 	for key, times := range s.refused[m.Ordinal] { // order: a tie goes to the first key of the alphabet
 		r.Refused += times
-		if most := s.refused[m.Ordinal][r.RefusedKey]; times > most || times == most && key < r.RefusedKey {
-			r.RefusedKey = key
+		if most := s.refused[m.Ordinal][mostly]; times > most || times == most && key < mostly {
+			mostly = key
 		}
 	}
+	r.RefusedKey, r.RefusedCause, _ = strings.Cut(mostly, " ")
 	return nil
 }
 

@@ -256,3 +256,18 @@ func BenchmarkOverviewOfManyCampaigns(b *testing.B) {
 		w.overview(offers.OverviewQuery{Limit: 50})
 	}
 }
+
+// Without it nobody can tell since when a sale stands still, or is told of an earlier pause.
+func TestAPausedCampaignSaysSinceWhen(t *testing.T) {
+	w := newWorld(t, 1)
+	w.sale("Sale", "")
+	for _, on := range []bool{false, true, false} {
+		w.Clock.Advance(time.Hour)
+		_, err := w.Offers.SetCampaignEnabled(w.Context(), w.Call, "Sale", on)
+		w.OK(err)
+		out, _ := w.overview(offers.OverviewQuery{})
+		if at := int64(out.Data[0].PausedAt); on && at != 0 || !on && at != w.Clock.UnixMilli() {
+			t.Errorf("running %v, paused at %d", on, at)
+		}
+	}
+}

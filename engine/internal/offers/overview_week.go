@@ -86,7 +86,7 @@ func sumBetween(spans []views.Bucket, from, until int64) wire.WeekSums {
 
 // refusedBetween counts what all nodes refused in a project. An overview is worth having without it.
 func (e *Offers) refusedBetween(ctx context.Context, c *core.Call, p *catalog.Project, from, until int64) (_ refusals.Counts, incomplete bool, _ error) {
-	found, missing, err := e.countsOfAll(ctx, &refusals.CountQuery{Project: p.Ordinal, From: from, Until: until})
+	found, missing, err := e.countsOfAll(ctx, &refusals.CountQuery{Project: p.Ordinal, From: from, Until: until, ByCause: true})
 	switch {
 	case errors.Is(err, refusals.ErrTooManyRows):
 		return refusals.Counts{}, true, nil

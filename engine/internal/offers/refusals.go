@@ -39,7 +39,7 @@ func (r *Redemption) note(op refusals.Operation, err error) {
 	}
 	r.E.Above.noteUnknown(r.C, e)
 	n := refusals.Refusal{Operation: op, Key: e.Key, Project: r.C.Caller.Project, Customer: r.customer.ID,
-		RequestID: r.C.RequestID, Scope: e.LimitScope}
+		RequestID: r.C.RequestID, Scope: e.LimitScope, Cause: causeOf(e)}
 	p := r.blamed
 	switch {
 	case p != nil:
@@ -61,6 +61,38 @@ func (r *Redemption) note(op refusals.Operation, err error) {
 		n.Order = r.req.Order.SourceID
 	}
 	r.E.RefusalLog.Note(n)
+}
+
+// causeOf says what stood in the way, as far as the key does not: the limit, or the first thing that the cart lacked.
+func causeOf(e *wire.Error) string {
+	switch {
+	case e.Key == wire.KeyQuantityExceeded || e.Key == wire.KeyBudgetExceeded || e.LimitScope == wire.ScopeSessionsPerCustomer:
+		return e.LimitScope
+	case e.Lacks != nil && (e.Key == wire.KeyOrderRulesViolated || e.Key == wire.KeyNoEffect):
+		if cause := causeOfNeed(&e.Lacks.Needs[0]); cause != "" {
+			return cause
+		}
+	}
+	if e.ValidationRuleID != "" {
+		return wire.CauseRule
+	}
+	return ""
+}
+
+func causeOfNeed(n *wire.Need) string {
+	switch {
+	case n.Kind == wire.NeedItem, n.Missing.Value > 0 && n.Actual.Value == 0 && len(n.Of) > 0:
+		return wire.CauseGoodsMissing
+	case n.Kind == wire.NeedNoItem, n.Kind == wire.NeedOnlyItems:
+		return wire.CauseGoodsExcluded
+	case n.Kind == wire.NeedAmount && n.Missing.Value > 0:
+		return wire.CauseLeastAmount
+	case n.Kind == wire.NeedQuantity && n.Missing.Value > 0:
+		return wire.CauseLeastQuantity
+	case n.Most.Set && n.Actual.Value > n.Most.Value:
+		return wire.CauseTooMuch
+	}
+	return ""
 }
 
 // RefusalQuery filters the refusals that the nodes remember. Empty fields
@@ -185,7 +217,7 @@ func (e *Offers) renderRefusal(v catalog.View, r *refusals.Record) wire.Refusal 
 	if named := v.ValidationRule(r.Rule); named != nil {
 		rule = named.ID
 	}
-	out := wire.Refusal{ValidationRuleID: rule, Object: "refusal", Key: r.Key, LimitScope: r.Scope, CodeLastFour: r.CodeTail,
+	out := wire.Refusal{ValidationRuleID: rule, Object: "refusal", Key: r.Key, LimitScope: r.Scope, Cause: r.Cause, CodeLastFour: r.CodeTail,
 		CampaignID: campaignID(v, r.Campaign), OrderSourceID: r.Order, RequestID: r.RequestID, CreatedAt: wire.Time(r.Time)}
 	if r.Voucher.Seq != 0 {
 		out.VoucherID = e.core.Secret.FormatID(coupon.PrefixVoucher, r.Voucher)
@@ -208,6 +240,8 @@ type RefusalCountQuery struct {
 	Campaign  string // name or id
 	Key       string // error key
 	Operation string // wire.OperationRedemption or wire.OperationValidation
+	// ByCause gives each cause of a key its row.
+	ByCause bool
 	// Step is minute, hour or day; empty sums up the whole range.
 	Step string
 	// After and Before bound the time, widened to whole minutes: [After, Before).
@@ -248,7 +282,7 @@ func (e *Offers) RefusalCounts(ctx context.Context, c core.Call, q RefusalCountQ
 	if !ok {
 		return nil, core.Field(&c, wire.KeyInvalidQueryParams, "operation", "must be redemption or validation")
 	}
-	cq := refusals.CountQuery{Project: p.Ordinal, Key: q.Key, Operation: op, StepMinutes: step,
+	cq := refusals.CountQuery{Project: p.Ordinal, Key: q.Key, Operation: op, StepMinutes: step, ByCause: q.ByCause,
 		From: int64(q.After), Until: int64(q.Before)}
 	if q.Step == "day" {
 		cq.Days = e.daysOfRefusals(p)
@@ -275,7 +309,7 @@ func (e *Offers) RefusalCounts(ctx context.Context, c core.Call, q RefusalCountQ
 	out.Total = int64(found.Total)
 	for _, row := range found.Rows {
 		out.Data = append(out.Data, wire.RefusalCount{Time: wire.Time(row.Time), CampaignID: campaignID(v, row.Campaign),
-			Key: row.Key, Operation: row.Operation.String(), Count: int64(row.N)})
+			Key: row.Key, Cause: row.Cause, Operation: row.Operation.String(), Count: int64(row.N)})
 	}
 	return out, nil
 }

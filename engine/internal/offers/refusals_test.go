@@ -54,7 +54,7 @@ func TestRefusalsAreRemembered(t *testing.T) {
 			t.Error("no customer")
 		}
 		r.CustomerID = ""
-		want := wire.Refusal{Object: "refusal", Key: wire.KeyQuantityExceeded, LimitScope: wire.ScopePerCode, CodeLastFour: "0001",
+		want := wire.Refusal{Object: "refusal", Key: wire.KeyQuantityExceeded, LimitScope: wire.ScopePerCode, Cause: wire.ScopePerCode, CodeLastFour: "0001",
 			VoucherID: v.ID, CampaignID: camp.ID, OrderSourceID: "o-7", RequestID: "trace-1", CreatedAt: wire.Time(basetest.Epoch + 60_000)}
 		if r != want {
 			t.Errorf("got  %+v\nwant %+v", r, want)
