@@ -45,6 +45,7 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
     value: text,
     onChange: (e: { currentTarget: HTMLInputElement }) => {
       setText(e.currentTarget.value)
+      if (isDay(e.currentTarget.value)) setHalf(false)
       if (!writing.current) give(e.currentTarget)
       else if (atOnce) giveMidway(whole(e.currentTarget.value))
     },
@@ -62,5 +63,5 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
       give(e.currentTarget)
     },
   } as const
-  return { field, half, midway }
+  return { field, half, midway, /** Another day stands in it, which the page has not got yet. */ rewritten: isDay(text) && text !== value }
 }

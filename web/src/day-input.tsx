@@ -10,8 +10,8 @@ type Props = Omit<TextInputProps, 'type' | 'value' | 'onChange'> & { value: stri
 /** A field for a day, such as 2026-11-30, or '' for none. */
 export function DayInput({ value, onDay, atOnce, error, ...rest }: Props) {
   const { t } = useText()
-  const { field, half, midway } = useDayField(value, onDay, atOnce)
-  return <TextInput {...rest} {...field} error={!midway && (half ? t.halfDay : error)} />
+  const { field, half, midway, rewritten } = useDayField(value, onDay, atOnce)
+  return <TextInput {...rest} {...field} error={!midway && (half ? t.halfDay : !rewritten && error)} />
 }
 
 /** The day that figures are of, and what its DayInput needs. It is '' while the field has none: those of another day must not stand below it. */

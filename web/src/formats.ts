@@ -32,8 +32,12 @@ export function formats(locale: string, project: { currency?: string | null; tim
   const count = new Intl.NumberFormat(locale)
   const percent = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 2 })
   const thousands = count.formatToParts(1_000_000).find((p) => p.type === 'group')?.value
+  const point = tenths.formatToParts(0).find((p) => p.type === 'decimal')?.value === ',' ? ',' : '.'
+  const field = (minor: number, in_: string = currency) => decimal(minor, in_).replace('.', point)
   return {
     zone,
+    /** The sign before the cents, in a field. */
+    point,
     currency,
     count: (n: number | undefined) => count.format(n ?? 0),
     percent: (n: number) => percent.format(n / 100),
@@ -56,16 +60,23 @@ export function formats(locale: string, project: { currency?: string | null; tim
     day: (at: string | undefined | null) => (at ? day.format(new Date(at)) : ''),
     /** The last day on which something holds that ends then: an end at midnight is the day before. */
     lastDay: (end: string) => day.format(Date.parse(end) - 1),
-    /** An amount as somebody types it. */
-    typed: (minor: number, in_: string = currency) => `${decimal(minor, in_)} ${in_}`,
-    /** The smallest units of what somebody has typed, or nothing where it could mean two things. Of a large sum, "5,000" is what the page itself would mean by it. */
-    amount: (typed: string, in_: string = currency, large = false): number | undefined => readAmount(typed, in_, large ? thousands : undefined),
+    /** An amount as the viewer types it into a field that shows the currency, and into one that does not. */
+    field,
+    typed: (minor: number, in_: string = currency) => `${field(minor, in_)} ${in_}`,
+    /** The smallest units of what somebody has typed, or nothing where it could mean two things. "5,000" is what the page itself would mean by it. */
+    amount: (typed: string, in_: string = currency): number | undefined => readAmount(typed, in_, thousands),
     /** Why it is no amount: the text for that, or that money is in another currency here. */
     notMoney: (typed: string, unclear: string, other: (currency: string) => string, in_: string = currency) => (isOtherMoney(typed, in_) ? other(in_) : unclear),
   }
 }
 
 export type Formats = ReturnType<typeof formats>
+
+/** A whole number, with or without signs between its thousands. */
+export function readWhole(typed: string): number | undefined {
+  const digits = typed.trim().replace(/^[1-9]\d{0,2}([.,\s’']\d{3})+$/, (all) => all.replace(/\D/g, ''))
+  return /^\d{1,9}$/.test(digits) ? Number(digits) : undefined
+}
 
 /** Currencies in which nobody pays with less than one, though the server counts hundredths (Unicode CLDR, currencyData). */
 const withoutCoins = new Set('AFN ALL AMD COP CRC CZK GYD HUF IDR IRR KPW LAK LBP MGA MMK MNT MUR NOK PKR RSD SEK SLL SOS SYP TWD TZS UZS YER'.split(' '))

@@ -61,17 +61,17 @@ export function Note({ tone = 'plain', action, children }: { tone?: Tone; action
 
 const AskForRelease = lazy(() => import('./pages/requests/ask'))
 
-/** An error says what happened, whether anything was done, and what to do. */
-export function Failed({ error, again }: { error: unknown; again?: () => void }) {
+/** An error says what happened, whether anything was done, and what to do. kept is what earlier steps have left, where "nothing was changed" would be untrue. */
+export function Failed({ error, again, kept }: { error: unknown; again?: () => void; kept?: ReactNode }) {
   const { t } = useText()
   const said = useSaid()
   const answer = error instanceof Refused ? error.answer : undefined
   const details = answer?.validation_rule_id ? answer.details : said(answer?.details) // those of a rule are the shop's words
-  if (error instanceof Refused && answer?.key === 'release_required' && error.request) return <Suspense><AskForRelease key={answer.request_id} refused={error} /></Suspense>
+  if (error instanceof Refused && answer?.key === 'release_required' && error.request) return <Suspense><AskForRelease key={answer.request_id} refused={error} kept={kept} /></Suspense>
   return (
     <Note tone="bad" action={again && <Button variant="default" onClick={again}>{t.again}</Button>}>
       <b>{answer ? sentence(t.errors[answer.key] ?? t.refusals[answer.key] ?? answer.message) : t.failed}</b> {answer ? sentence(details) : error instanceof Refused ? t.noAnswer : t.pageBroke}{' '}
-      {answer && (answer.outcome === 'not_done' ? t.nothingChanged : t.unknownChanged)}
+      {answer && (answer.outcome === 'not_done' ? (kept ?? t.nothingChanged) : t.unknownChanged)}
       {answer?.request_id && <span className="sub">{t.request} <span className="mono">{answer.request_id}</span></span>}
     </Note>
   )

@@ -42,5 +42,8 @@ export const replace = <Answer, Asked = void>(key: Key, act: Act<Asked, Answer>,
 /** A change with its own words for a screen reader. */
 export const saying = <Answer, Asked>(made: Change<Asked, Answer>, says: (answer: Answer) => string): Change<Asked, Answer> => ({ ...made, meta: { ...made.meta, says: (answer) => says(answer as Answer) } })
 
+/** A change of which nothing is said: it is on the way to another one, or the page says it. */
+export const quiet = <Answer, Asked>(made: Change<Asked, Answer>) => saying(made, () => '')
+
 /** Something to ask at the press of a button. It changes nothing. */
 export const question = <Answer, Asked = void>(act: Act<Asked, Answer>): Change<Asked, Answer> => ({ mutationFn: act, meta: { outdates: [] } })

@@ -1,6 +1,6 @@
 import { changesOf, codesOf, createOf, draftKey, kinds, type Amount, type Create, type Form } from '../pages/offers/form'
 import { read as readCampaign } from './campaigns'
-import { atOnce, change } from './change'
+import { atOnce, change, quiet } from './change'
 import { api, ask, Refused, type Campaign } from './client'
 
 /** What the server has of a wizard's form. */
@@ -88,7 +88,7 @@ async function saveDraft({ form, saved, zone, amount }: Asked): Promise<Saved> {
   return { ...now, body, rules, extra, at: Date.now(), stamp: stampOf(await readCampaign(now.id)) }
 }
 
-export const save = atOnce(saveDraft, 'campaigns', 'promotions', 'preflight')
+export const save = quiet(atOnce(saveDraft, 'campaigns', 'promotions', 'preflight'))
 
 /** The key has a second press make no second lot. */
 async function makeCodes(form: Form, id: string): Promise<void> {
@@ -116,7 +116,7 @@ export const start = change(async ({ form, id }: { form: Form; id: string }): Pr
 }, 'campaigns', 'codes', 'promotions')
 
 /** A draft with its one code, in one go. A code that is refused leaves no draft behind, whose name would be in the way. */
-export const withCode = atOnce(async (asked: Omit<Asked, 'saved'>): Promise<string> => {
+export const withCode = quiet(atOnce(async (asked: Omit<Asked, 'saved'>): Promise<string> => {
   const { id } = await saveDraft({ ...asked, saved: undefined })
   try {
     await makeCodes(asked.form, id)
@@ -125,4 +125,4 @@ export const withCode = atOnce(async (asked: Omit<Asked, 'saved'>): Promise<stri
     throw e
   }
   return id
-}, 'campaigns', 'codes')
+}, 'campaigns', 'codes'))

@@ -9,4 +9,4 @@ const keys = { list: (query: Query): Key => ['refusals', 'list', query], counts:
 
 export const list = (query: Query) => queryOptions({ queryKey: keys.list(query), queryFn: ({ signal }) => ask(api.GET('/v1/refusals', { signal, params: { query: filled(query) } })) })
 /** How often codes of a campaign were refused, by the reason. */
-export const counts = (campaign: string) => queryOptions({ queryKey: keys.counts(campaign), queryFn: ({ signal }) => ask(api.GET('/v1/refusals/counts', { signal, params: { query: { campaign } } })), refetchInterval: 5000 })
+export const counts = (campaign: string) => queryOptions({ queryKey: keys.counts(campaign), queryFn: ({ signal }) => ask(api.GET('/v1/refusals/counts', { signal, params: { query: { campaign, by: 'cause' } } })), refetchInterval: 5000 })

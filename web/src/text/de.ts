@@ -67,6 +67,8 @@ export const de: Text = {
   runningIt: 'Betrieb',
   technical: 'Technik',
   worked: 'Das hat geklappt.',
+  chosen: (names) => `Gewählt: ${names}.`,
+  removed: (name) => `Entfernt: ${name}.`,
 
   signIn: 'Anmelden',
   email: 'E-Mail-Adresse',

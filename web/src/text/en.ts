@@ -66,6 +66,8 @@ export const en = {
   runningIt: 'Running it',
   technical: 'Technical',
   worked: 'That has worked.',
+  chosen: (names: string) => `Chosen: ${names}.`,
+  removed: (name: string) => `Removed: ${name}.`,
 
   signIn: 'Sign in',
   email: 'E-mail address',

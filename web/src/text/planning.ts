@@ -25,6 +25,16 @@ export const en = {
   beginWith: (prefix: string) => `beginning with ${prefix}`,
   codes: plural('en', { one: 'one code', other: '# codes' }),
   noLimits: 'No limits',
+  started: (name: string) => `${name} is started.`,
+  paused: (name: string) => `${name} is paused.`,
+  pausedBy: (when: string, by: string) => `Paused ${by}: ${when}.`,
+  pausedAt: (when: string) => `Paused: ${when}.`,
+  budgetNow: (name: string, money: string) => `The budget of ${name} is now ${money}.`,
+  usesNow: (name: string, uses: string) => `${name} can now be used ${uses} times.`,
+  draftKept: 'The campaign is kept as a draft, and has not started.',
+  codeKept: (code: string) => `The code ${code} is kept as a draft. It does not work until it is started.`,
+  toDraft: 'See the draft',
+  leastElsewhere: (money: string) => `One of the conditions above asks for ${money}, and that still holds.`,
 }
 
 export const de: typeof en = {
@@ -51,4 +61,14 @@ export const de: typeof en = {
   beginWith: (prefix) => `beginnend mit ${prefix}`,
   codes: plural('de', { one: 'ein Code', other: '# Codes' }),
   noLimits: 'Keine Grenzen',
+  started: (name) => `${name} ist gestartet.`,
+  paused: (name) => `${name} ist angehalten.`,
+  pausedBy: (when, by) => `Angehalten ${by}: ${when}.`,
+  pausedAt: (when) => `Angehalten: ${when}.`,
+  budgetNow: (name, money) => `Das Budget von ${name} ist jetzt ${money}.`,
+  usesNow: (name, uses) => `${name} kann jetzt ${uses}-mal eingelöst werden.`,
+  draftKept: 'Die Kampagne bleibt als Entwurf gespeichert und ist nicht gestartet.',
+  codeKept: (code) => `Der Code ${code} bleibt als Entwurf gespeichert. Er gilt erst, wenn er gestartet ist.`,
+  toDraft: 'Zum Entwurf',
+  leastElsewhere: (money) => `Eine der Bedingungen oben verlangt ${money}, und das gilt weiter.`,
 }

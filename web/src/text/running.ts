@@ -239,7 +239,7 @@ export const de: typeof en = {
     cartsOlder: 'Der ältere behält ihn',
     badDays: 'Schreiben Sie eine ganze Zahl ab 1.',
     badSessions: 'Schreiben Sie eine ganze Zahl von 1 bis 1.000.',
-    goodwill: 'Darf der Support Kulanz auf Geschenkkarten gutschreiben?',
+    goodwill: 'Darf der Kundendienst Kulanz auf Geschenkkarten gutschreiben?',
     goodwillNone: 'Nein',
     goodwillSome: 'Ja, bis zu einer Summe',
     goodwillADay: 'Jede Person am Tag',

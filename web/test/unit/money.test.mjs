@@ -33,18 +33,23 @@ test('amounts are read as people type them', () => {
   reads('PLN', '12,50 zł', 1250)
   reads('EUR', '１２.５０', 1250)
   reads('KWD', '1.500 KWD', 1500)
-  for (const typed of ['', 'abc', '1.500', '1,500 €', '12.345', '1 50', '12 34', '12.50 x', '-5', '50 %', '€ 12 €', '1.5.2', '1,234,5']) reads('EUR', typed, undefined)
+  for (const typed of ['', 'abc', '1.500', '1.500 €', '12.345', '1 50', '12 34', '12.50 x', '-5', '50 %', '€ 12 €', '1.5.2', '1,234,5']) reads('EUR', typed, undefined)
   for (const typed of ['0.500 Ft', '1.50.000 Ft']) reads('HUF', typed, undefined)
 })
 
-test('a large sum is read as the page writes it', () => {
-  const reads = (locale, typed, want, currency = 'EUR') => assert.equal(module.formats(locale, { currency }).amount(typed, currency, true), want, `${typed} in ${locale}`)
+test('a number is read as the page writes it', () => {
+  const reads = (locale, typed, want, currency = 'EUR') => assert.equal(module.formats(locale, { currency }).amount(typed), want, `${typed} in ${locale}`)
   for (const typed of ['5,000 €', '€5,000', '€5,000.00', '5.000,00 €']) reads('en', typed, 500000)
   for (const typed of ['5.000 €', '5.000,00 €', '€5,000.00']) reads('de', typed, 500000)
   reads('en', '5.000', undefined)
   reads('de', '5,000', undefined)
   reads('en', '0,500', undefined)
   reads('de', '5.000', 5000, 'KWD')
+  for (const [locale, want] of [['de', '1610,50'], ['en', '1610.50'], ['de-CH', '1610.50'], ['ar-EG', '1610.50']]) {
+    assert.equal(module.formats(locale, { currency: 'EUR' }).field(161050), want)
+    reads(locale, want, 161050)
+  }
+  for (const [typed, want] of [['1.000', 1000], ['1,000', 1000], ['1 000', 1000], ['0', 0], ['1,5', undefined], ['0.500', undefined]]) assert.equal(module.readWhole(typed), want, typed)
 })
 
 test('another currency is refused, and told from a typing error', () => {

@@ -4,7 +4,7 @@ import * as requests from '../../api/requests'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
-import { useReason } from '../offers/terms'
+import { useReason } from '../offers/reason'
 import { day, useNear } from './near'
 
 export const freeOf = (a: Allowance) => Math.max(0, a.limit - a.used - a.locked)
@@ -55,7 +55,7 @@ export function useGoing() {
   const running = (p: Progress) => {
     if (p.attention === 'no_codes') return g.noCodes
     if (p.attention === 'codes_off') return g.codesOff(p.codes_off ?? 0)
-    if (p.attention === 'refused') return g.refused(f.count(p.refused), reason(p.campaign, p.refused_key ?? '').title)
+    if (p.attention === 'refused') return g.refused(f.count(p.refused), reason(p.campaign, { key: p.refused_key ?? '', cause: p.refused_cause }).title)
     if (p.attention === 'few_codes') return g.codesLeft(p.codes_left ?? 0)
     if (p.attention === 'ends_soon') return g.ends(near.end(p.campaign.expiration_date ?? '', true))
     const left = endOf(p) - Date.now()

@@ -9,7 +9,9 @@ import { useFormat } from '../../format'
 import { Blank, Failed, PageHead, stateOf } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
-import { useDates, useOffer, useReason } from '../offers/terms'
+import { byReason, useReason } from '../offers/reason'
+import { useDates, useOffer } from '../offers/terms'
+import { useTurn } from '../offers/turn'
 import { useGoingOnWaits } from '../requests/of-campaign'
 import { budgetOf, useBudgetFigure, usesOf } from './budget'
 import { Meter } from './meter'
@@ -32,6 +34,7 @@ export function Live() {
   const dates = useDates()
   const reason = useReason()
   const waits = useGoingOnWaits()
+  const turn = useTurn()
   const figure = useBudgetFigure()
   const { id: campaignId } = useParams({ from: '/in/live/$id' })
   const campaign = useQuery({ ...campaigns.one(campaignId), refetchInterval: 5000 })
@@ -50,8 +53,7 @@ export function Live() {
   const last = live.data.last_redeemed_at ?? ''
   const changed = c.updated_at ?? c.created_at
   const stopped = last > changed ? last : changed
-  const why = new Map<string, number>()
-  for (const r of live.data.refusals) why.set(r.key, (why.get(r.key) ?? 0) + r.count)
+  const why = byReason(live.data.refusals)
   return (
     <div className="live">
       <header>
@@ -74,11 +76,11 @@ export function Live() {
       </div>
       <footer className={paused ? undefined : 'selling'}>
         <div className="reasons">
-          {why.size > 0 && <span aria-hidden="true">{t.whyRefusedShort}</span>}
-          <ul aria-label={t.whyRefused}>{[...why].sort((a, b) => b[1] - a[1]).slice(0, 5).map(([key, n]) => <li key={key}><b>{f.count(n)}</b> {reason(c, key).title}</li>)}</ul>
+          {why.length > 0 && <span aria-hidden="true">{t.whyRefusedShort}</span>}
+          <ul aria-label={t.whyRefused}>{why.slice(0, 5).map((r) => <li key={r.id}><b>{f.count(r.count)}</b> {reason(c, r).title}</li>)}</ul>
           <SecondsTable live={live.data} />
         </div>
-        {may('offers', 'change') && stateOf(c) !== 'ended' && (paused ? <ActButton loud label={t.goOnSelling} change={campaigns.turn(campaignId, true)} /> : <ActButton danger loud label={t.pauseSale} question={`${t.pauseSaleSure} ${waits}`} change={campaigns.turn(campaignId, false)} />)}
+        {may('offers', 'change') && stateOf(c) !== 'ended' && (paused ? <ActButton loud label={t.goOnSelling} change={turn(c, true)} /> : <ActButton danger loud label={t.pauseSale} question={`${t.pauseSaleSure} ${waits}`} change={turn(c, false)} />)}
       </footer>
     </div>
   )

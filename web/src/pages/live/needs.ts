@@ -1,5 +1,6 @@
-import { useQuery } from '@tanstack/react-query'
+import { useQueries, useQuery } from '@tanstack/react-query'
 import * as beyond from '../../api/beyond-limit'
+import * as campaigns from '../../api/campaigns'
 import * as mails from '../../api/mails'
 import * as servers from '../../api/nodes'
 import { every, type Progress } from '../../api/overview'
@@ -9,10 +10,10 @@ import { useFormat } from '../../format'
 import { useMay, useProject, useSession } from '../../session'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
-import { useReason } from '../offers/terms'
-import { isReady } from '../requests/files'
-import { useRequestsOf } from '../requests/of-campaign'
-import { changeOf, nameOf, usePeople, useSubject } from '../requests/shown'
+import { useReason } from '../offers/reason'
+import { isLoaded, isReady } from '../requests/files'
+import { useLost, useRequestsOf, useWhyLost } from '../requests/of-campaign'
+import { changeOf, nameOf, starts, usePeople, useSubject, useSubjects } from '../requests/shown'
 import { freeOf, raiseOf, tightest, useGoing, useRemedy } from './going'
 import { useNear } from './near'
 
@@ -38,7 +39,7 @@ export function useTrouble() {
       case 'no_codes': return { when: g.now, head, more: g.noCodesWhy }
       case 'codes_off': return { when: g.now, urgent: true, head, more: g.codesOffWhy }
       case 'runs_out': return { when: a?.empty_at ? g.by(near.about(Date.parse(a.empty_at))) : g.now, urgent: true, head, more: lasts || free }
-      case 'refused': return { when: g.timesAWeek(f.count(p.refused)), urgent: true, head: g.refusedOften(f.count(p.refused)), more: g.mostly(reason(p.campaign, p.refused_key ?? '').title) }
+      case 'refused': return { when: g.timesAWeek(f.count(p.refused)), urgent: true, head: g.refusedOften(f.count(p.refused)), more: g.mostly(reason(p.campaign, { key: p.refused_key ?? '', cause: p.refused_cause }).title) }
       case 'few_codes': return { when: g.now, head, more: '' }
       case 'ends_soon': return { when: g.by(near.end(p.campaign.expiration_date ?? '')), head, more: free }
       default: return unhandled(attention, { when: g.now, head, more: '' })
@@ -107,6 +108,23 @@ export function useCampaignNeed() {
   }
 }
 
+/** Requests that nobody has refused, and that are not done: the viewer's own, and those whose campaign still stands still. */
+function useLostNeeds(): Need[] {
+  const { t } = useText()
+  const subjects = useSubjects()
+  const why = useWhyLost()
+  const lost = useLost().filter((r) => r.status !== 'declined' && r.about.id && (r.mine || starts(r)))
+  const found = useQueries({ queries: lost.map((r) => campaigns.one(r.about.id ?? '')) })
+  return lost.flatMap((r, i) => {
+    const c = found[i]?.data // none for one that is deleted
+    if (!c || (starts(r) && c.active !== false)) return []
+    return [{
+      key: r.id, when: t.going.now, urgent: starts(r), what: t.rq.cameTo(t.rq.states[r.status], subjects(r)), why: [starts(r) && t.going.stillPaused, why(r)].filter(Boolean).join(' '),
+      who: r.mine ? t.going.you : nameOf(r.asked_by), label: t.going.see, to: `/campaigns/${c.id}`,
+    }]
+  })
+}
+
 /** What needs somebody beside campaigns. Nothing is asked that the viewer may not read. */
 export function useOtherNeeds() {
   const { t } = useText()
@@ -123,7 +141,7 @@ export function useOtherNeeds() {
   const ofRequest = useRequestNeed()
   const since = (at: string) => g.since(near.moment(Date.parse(at)))
   const whoChanges = (area: string) => (may(area, 'change') ? g.you : g.admins)
-  const needs: Need[] = []
+  const needs = useLostNeeds()
   for (const n of nodes.data?.data ?? []) {
     const there = { when: g.now, urgent: true, who: g.operator, label: g.seeServers, to: '/servers' }
     if (servers.isUnwell(n)) needs.push({ ...there, key: `server ${n.name}`, what: g.server(n.name), why: g.serverWhy })
@@ -131,7 +149,7 @@ export function useOtherNeeds() {
   }
   for (const r of handed.data?.data ?? []) {
     if (r.may_decide) needs.push(ofRequest(r))
-    if (isReady(r)) needs.push({ ...ofRequest(r), when: g.now, who: g.you, why: g.fileWhy(nameOf(r.decided_by)) })
+    if (isReady(r) && !isLoaded(r)) needs.push({ ...ofRequest(r), when: g.now, who: g.you, why: g.fileWhy(nameOf(r.decided_by)) })
   }
   for (const h of hooks.data?.data ?? []) {
     if (h.failing_since) needs.push({ key: h.id, when: since(h.failing_since), what: g.webhook(new URL(h.target_url).host), why: g.webhookWhy(h.waiting ?? 1), who: whoChanges('access'), label: g.seeWebhooks, to: '/webhooks', search: { hook: h.id } })

@@ -1,10 +1,12 @@
-import { Button, Checkbox, Select, TextInput } from '@mantine/core'
+import { Button, Checkbox, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import * as automations from '../../api/automations'
 import * as customers from '../../api/customers'
 import type { components } from '../../api/schema'
+import { Select } from '../../dropdowns'
 import { useFormat } from '../../format'
+import { readWhole } from '../../formats'
 import { Failed, Note, PageHead } from '../../parts'
 import { useSaid } from '../../said'
 import { useMay } from '../../session'
@@ -38,19 +40,19 @@ const formOf = (all: All) => ({
   kinds: Object.fromEntries(kinds.map((kind) => [kind.name, oneOf(all, kind)])) as Record<Kind['name'], One>,
 })
 type Form = ReturnType<typeof formOf>
-const isNumber = (text: string) => /^\s*\d{1,9}\s*$/.test(text)
+const isNumber = (text: string) => readWhole(text) !== undefined
 
 /** Only what was changed is sent, so that nobody's other change is lost. */
 function changesOf(was: Form, now: Form): Update {
   const changes: Update = {
     ...(was.consent !== now.consent && { consent: now.consent }),
-    ...(was.anHour !== now.anHour && { messages_an_hour: Number(now.anHour) }),
+    ...(was.anHour !== now.anHour && { messages_an_hour: readWhole(now.anHour) ?? 0 }),
     ...(was.hour !== now.hour && { hour: Number(now.hour) }),
     ...(was.language !== now.language && { language: now.language.trim() }),
   }
   for (const { name } of kinds) {
     const { on, campaign, days, channel } = now.kinds[name]
-    if (JSON.stringify(was.kinds[name]) !== JSON.stringify(now.kinds[name])) changes[name] = on ? { ...(campaign && { campaign }), days: Number(days), channel } : null
+    if (JSON.stringify(was.kinds[name]) !== JSON.stringify(now.kinds[name])) changes[name] = on ? { ...(campaign && { campaign }), days: readWhole(days) ?? 0, channel } : null
   }
   return changes
 }

@@ -1,6 +1,8 @@
 import { Button, Tabs } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'
+import { useDoneBy } from '../service/names'
+import { useTurn } from './turn'
 import * as campaigns from '../../api/campaigns'
 import type { Campaign as Shown } from '../../api/client'
 import * as overview from '../../api/overview'
@@ -38,6 +40,7 @@ export function Campaign() {
   const campaign = useQuery(campaigns.one(campaignId))
   const summary = useQuery({ ...campaigns.summary(campaignId), refetchInterval: 5000 })
   const waits = useGoingOnWaits()
+  const turn = useTurn()
   const c = campaign.data
   if (campaign.error) return <Failed error={campaign.error} again={() => void campaign.refetch()} />
   if (!c) return null
@@ -57,11 +60,12 @@ export function Campaign() {
             {isPlain(c) && <Button variant="default" renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 1, draft: '', from: campaignId }} {...props} />}>{t.o.clone}</Button>}
             {draft && isPlain(c) ? <Button renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 6, draft: campaignId, from: '' }} {...props} />}>{t.o.goOn}</Button>
               : stateOf(c) === 'ended' && !draft ? null
-              : c.active === false ? <ActButton label={draft ? t.o.startNow : t.resume} change={campaigns.turn(campaignId, true)} /> : <ActButton label={t.pause} question={`${t.pauseSure} ${waits}`} change={campaigns.turn(campaignId, false)} />}
+              : c.active === false ? <ActButton label={draft ? t.o.startNow : t.resume} change={turn(c, true)} /> : <ActButton label={t.pause} question={`${t.pauseSure} ${waits}`} change={turn(c, false)} />}
             {!draft && <Button variant="default" onClick={() => open('settings')}>{t.o.edit}</Button>}
           </>
         )}
       </PageHead>
+      {!draft && stateOf(c) === 'paused' && <Paused campaign={c.id} />}
       <RequestsOf campaign={c.id} />
       <Tabs value={at} onChange={(next) => open(next ?? 'overview')} keepMounted={false} className="tabs">
         <Tabs.List aria-label={c.name}>{tabs.map(([name, label]) => <Tabs.Tab key={name} value={name}>{label}</Tabs.Tab>)}</Tabs.List>
@@ -89,6 +93,19 @@ function Lead({ c }: { c: Shown }) {
   if (conditions.pending) return '…'
   const terms = [offer(c), conditions.of(rulesOf(c)), c.exclusive && t.o.s.alone, places, isAhead && c.vouchers_count > 1 && t.plan.codes(c.vouchers_count), dates && t.o.s.inZone(dates, cityOf(f.zone))].filter(Boolean).join(', ')
   return [terms && `${terms}.`, c.description].filter(Boolean).join(' ')
+}
+
+/** Who has paused it, and when. */
+function Paused({ campaign }: { campaign: string }) {
+  const { t } = useText()
+  const f = useFormat()
+  const doneBy = useDoneBy()
+  const found = useQuery(overview.campaigns({ search: campaign, state: 'paused' }))
+  const p = found.data?.data.find((one) => one.campaign.id === campaign)
+  if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
+  if (!p?.paused_at) return null
+  const [by, when] = [doneBy(p.paused_by), f.near(p.paused_at)]
+  return <Note><b>{by ? t.plan.pausedBy(when, by) : t.plan.pausedAt(when)}</b> {t.going.pausedHow}.</Note>
 }
 
 /** The one thing that is wrong, with the button that mends it. */

@@ -1,9 +1,14 @@
-import { Button, MultiSelect, TextInput } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
+import { usePlainRules } from './plain-rules'
+import { useConditions } from './terms'
+import { quiet } from '../../api/change'
 import * as rules from '../../api/rules'
+import { MultiSelect } from '../../dropdowns'
 import { useFormat } from '../../format'
 import { Failed } from '../../parts'
 import { useText } from '../../text'
+import { UnitInput } from '../../unit-input'
 import { leastOf, type Form } from './form'
 import type { StepProps } from './steps'
 
@@ -12,7 +17,8 @@ export function useCommonRules() {
   const { t } = useText()
   const f = useFormat()
   const known = useQuery(rules.all)
-  const make = useMutation(rules.make)
+  const plain = usePlainRules()
+  const make = useMutation(quiet(rules.make))
   const withRule = async (form: Form, name: string, field: string, conditions: Record<string, unknown[]>) => {
     const says = (r: { rules: object }) => JSON.stringify(Object.values(r.rules).filter((one) => typeof one === 'object').map((one) => [one.name, one.conditions]))
     const wanted = { name, rules: { 1: { name: field, conditions } } }
@@ -27,28 +33,41 @@ export function useCommonRules() {
     settled: async (form: Form): Promise<Form | undefined> => {
       const least = f.amount(leastOf(form))
       if (!least) return form
-      const ids = await withRule(form, t.o.ruleFrom(f.money(least)), 'order.amount', { $more_than_or_equal: [least] })
+      const same = plain.find((r) => r.least === least && r.shown === t.o.ruleFrom(f.money(least)))
+      const ids = same ? [...new Set([...form.rules, same.id])] : await withRule(form, t.o.ruleFrom(f.money(least)), 'order.amount', { $more_than_or_equal: [least] })
       return ids && { ...form, rules: ids, least: '' }
     },
   }
 }
 
-export function LeastOrder({ form, wrong, label, onChange }: Omit<StepProps, 'set'> & { label: string; onChange: (least: string) => void }) {
+export function LeastOrder({ value, error, description, onChange }: { value: string; error: string | undefined; description?: string; onChange: (least: string) => void }) {
+  const { t } = useText()
   const f = useFormat()
-  return <TextInput label={label} value={form.least} error={wrong.least} inputMode="decimal" autoComplete="off" rightSection={<span className="unit">{f.currency}</span>} rightSectionWidth={48} onChange={(e) => onChange(e.currentTarget.value)} />
+  return <UnitInput label={t.o.fromAmount} description={description} value={value} error={error} inputMode="decimal" autoComplete="off" unit={f.currency} onChange={(e) => onChange(e.currentTarget.value)} />
 }
 
-/** The project's validation rules, a least order, and first orders. */
+/** The project's validation rules, a least order, and first orders. The field shows the least order that a rule asks for, and what is typed there takes its place. */
 export function Conditions({ form, wrong, set }: StepProps) {
   const { t } = useText()
   const known = useQuery(rules.all)
+  const f = useFormat()
   const common = useCommonRules()
-  const names = new Map([...form.rules.map((id) => [id, known.isPending ? '…' : t.going.furtherRules(1)] as const), ...(known.data?.data ?? []).map((r) => [r.id, r.name ?? r.id] as const)])
+  const plain = usePlainRules()
+  const leastOfRule = (id: string) => plain.find((r) => r.id === id)?.least ?? 0
+  const others = form.rules.filter((id) => !leastOfRule(id))
+  const ruled = Math.max(0, ...form.rules.map(leastOfRule))
+  const least = form.least || (ruled ? f.field(ruled) : '')
+  const elsewhere = useConditions().least(others)
+  const choose = (ids: string[]) => {
+    const added = ids.find((id) => leastOfRule(id) && !form.rules.includes(id))
+    set(added ? { rules: [...others, added], least: '' } : { rules: ids })
+  }
+  const names = new Map([...form.rules.map((id) => [id, known.isPending ? '…' : t.going.furtherRules(1)] as const), ...plain.map((r) => [r.id, r.shown] as const)])
   const error = common.error ?? known.error
   return (
     <>
-      <MultiSelect label={t.o.conditions} value={form.rules} error={wrong.rules} onChange={(ids) => set({ rules: ids })} data={[...names].map(([value, label]) => ({ value, label }))} searchable nothingFoundMessage={t.nothingFound} />
-      <LeastOrder form={form} wrong={wrong} label={t.o.fromAmount} onChange={(least) => set({ least })} />
+      <MultiSelect label={t.o.conditions} value={form.rules} error={wrong.rules} onChange={choose} data={[...names].map(([value, label]) => ({ value, label }))} searchable nothingFoundMessage={t.nothingFound} />
+      <LeastOrder value={least} error={wrong.least} description={elsewhere > (f.amount(least) ?? Infinity) ? t.plan.leastElsewhere(f.money(elsewhere)) : ''} onChange={(typed) => set({ least: typed, rules: others })} />
       <Button variant="default" onClick={() => void common.firstOrder(form).then((ids) => ids && set({ rules: ids }))}>{t.o.firstOrder}</Button>
       {error && <Failed error={error} />}
     </>

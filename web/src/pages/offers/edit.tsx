@@ -2,6 +2,7 @@ import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import * as campaigns from '../../api/campaigns'
+import { quiet } from '../../api/change'
 import { Refused, type Campaign } from '../../api/client'
 import { useFormat } from '../../format'
 import { Failed, Note, Section } from '../../parts'
@@ -22,7 +23,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
   const may = useMay()
   const sentence = useSentence()
   const [was, setWas] = useState(campaign) // the copy that the form was made from
-  const before = formOf(was, f.zone, f.typed)
+  const before = formOf(was, f)
   const [form, setForm] = useState(before)
   const [wrong, setWrong] = useState<Problems>({})
   const body = useFocusWrong(wrong)
@@ -31,10 +32,10 @@ export function Settings({ campaign }: { campaign: Campaign }) {
   const [theirs, setTheirs] = useState<Campaign>()
   const found = usePreflight(checked && campaign.id, checked ? { changes: checked } : {})
   const put = useMutation({
-    ...campaigns.save(campaign.id),
+    ...quiet(campaigns.save(campaign.id)), // a note says it
     onSuccess: (now) => {
       setWas(now)
-      setForm(formOf(now, f.zone, f.typed))
+      setForm(formOf(now, f))
       setChecked(undefined)
       setTheirs(undefined)
     },
@@ -59,7 +60,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
     if (!form) return
     setForm(form)
     const rules = form.who === 'some' ? form.rules : []
-    const changes = changesOf(createOf(before, f.zone, f.amount), createOf(form, f.zone, f.amount), JSON.stringify(rules) === JSON.stringify(before.rules) ? undefined : rules)
+    const changes = changesOf(createOf(before, f.zone, f.amount), createOf(form, f.zone, f.amount), String(rules.toSorted()) === String(before.rules.toSorted()) ? undefined : rules)
     if (changes.voucher) {
       const { code_config: _, ...voucher } = changes.voucher // settled when the codes were made
       changes.voucher = voucher
@@ -85,7 +86,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
       <div>
         <Section title={t.o.understood}><p className="pad">{sentence(form)}</p></Section>
         {checked && Object.keys(checked).length === 0 && <Note>{t.o.noChange}</Note>}
-        {theirs && <Conflict mine={form} theirs={theirs} onTheirs={() => { setWas(theirs); setForm(formOf(theirs, f.zone, f.typed)); setTheirs(undefined); setChecked(undefined); put.reset() }} onMine={() => checked && put.mutate(checked)} />}
+        {theirs && <Conflict mine={form} theirs={theirs} onTheirs={() => { setWas(theirs); setForm(formOf(theirs, f)); setTheirs(undefined); setChecked(undefined); put.reset() }} onMine={() => checked && put.mutate(checked)} />}
         {put.error && !theirs && <Failed error={put.error} />}
         {put.isSuccess && <Note tone="ok">{t.o.changed}</Note>}
         {checked && Object.keys(checked).length > 0 && !theirs && (
@@ -104,9 +105,9 @@ export function Settings({ campaign }: { campaign: Campaign }) {
 function OnlyNames({ campaign }: { campaign: Campaign }) {
   const { t } = useText()
   const f = useFormat()
-  const before = formOf(campaign, f.zone, f.typed)
+  const before = formOf(campaign, f)
   const [names, setNames] = useState<Partial<Form>>({})
-  const put = useMutation(campaigns.save(campaign.id))
+  const put = useMutation(quiet(campaigns.save(campaign.id)))
   const form = { ...before, ...names }
   const set = (changes: Partial<Form>) => {
     setNames({ ...names, ...changes })
@@ -130,7 +131,7 @@ function Conflict({ mine, theirs, onTheirs, onMine }: { mine: Form; theirs: Camp
   return (
     <Section title={t.o.changedMeanwhile} aside={f.time(theirs.updated_at)}>
       <dl className="versions">
-        <div><dt>{t.o.versionTheirs}</dt><dd>{sentence(formOf(theirs, f.zone, f.typed))}</dd></div>
+        <div><dt>{t.o.versionTheirs}</dt><dd>{sentence(formOf(theirs, f))}</dd></div>
         <div><dt>{t.o.versionMine}</dt><dd>{sentence(mine)}</dd></div>
       </dl>
       <div className="acts"><Button variant="default" onClick={onTheirs}>{t.o.takeTheirs}</Button><Button variant="default" onClick={onMine}>{t.o.saveMine}</Button></div>

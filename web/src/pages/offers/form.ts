@@ -1,5 +1,6 @@
 import type { components } from '../../api/schema'
 import type { Campaign } from '../../api/client'
+import { readWhole, type Formats } from '../../formats'
 import { endOf, instantOf, wallAt, type Wall } from '../../zone'
 
 type Schemas = components['schemas']
@@ -48,7 +49,7 @@ export const blank: Form = {
   ends: '', end: { date: '', time: '24:00' }, uses: '', usesMany: '', person: '', personSome: '', budgeted: '', budget: '', exclusive: false, count: '', text: '', prefix: '', rest: {},
 }
 
-export type Amount = (typed: string, currency?: string, large?: boolean) => number | undefined
+export type Amount = (typed: string, currency?: string) => number | undefined
 export type Off = { percent: number } | { money: number } | 'unit' | undefined
 
 /** Reads what is taken off with the unit that was typed. "unit" is a number that has none. */
@@ -66,14 +67,9 @@ export function readOff(form: Pick<Form, 'off' | 'unit'>, amount: Amount): Off {
 }
 
 /** A whole number of at least one. */
-export function readCount(typed: string): number | undefined {
-  const digits = typed.trim().replace(/^(\d{1,3})([.,\s’']\d{3})+$/, (all) => all.replace(/\D/g, ''))
-  const n = /^\d{1,9}$/.test(digits) ? Number(digits) : 0
-  return n > 0 ? n : undefined
-}
+export const readCount = (typed: string) => readWhole(typed) || undefined
 
-/** A budget is a large sum, and the page repeats it: "5,000" is five thousand. */
-export const readBudget = (form: Form, amount: Amount) => (form.budgeted === 'yes' ? amount(form.budget, undefined, true) : undefined)
+export const readBudget = (form: Form, amount: Amount) => (form.budgeted === 'yes' ? amount(form.budget) : undefined)
 
 /** The least order that is typed, and no rule yet. */
 export const leastOf = (form: Form) => (form.who === 'some' ? form.least.trim() : '')
@@ -166,8 +162,6 @@ export function changesOf(was: Create, now: Create, rules: string[] | undefined)
   return out
 }
 
-const byMoney = (money: (minor: number) => string, minor: number | null | undefined) => (minor ? money(minor) : '')
-
 const isAsked = (l: Limit, c: Campaign) => !l.period && ((l.scope === 'per_customer_per_campaign' && l.redemptions !== undefined) ||
   (l.scope === 'per_campaign' && (l.discount_amount !== undefined || (c.campaign_type === 'PROMOTION' && l.redemptions !== undefined))))
 
@@ -197,7 +191,7 @@ export function isPlain(c: Campaign): boolean {
 }
 
 /** The form of a campaign that is there: to go on with a draft, to edit, or to begin from a copy. */
-export function formOf(c: Campaign, zone: string, money: (minor: number) => string): Form {
+export function formOf(c: Campaign, { zone, typed, field, point }: Formats): Form {
   const tier = c.promotion?.tiers?.[0]
   const d = tier?.action?.discount ?? c.voucher?.discount
   const limit = (scope: string, measure: keyof Limit) => c.limits?.find((l) => l.scope === scope && !l.period && l[measure])?.[measure] as number | undefined
@@ -206,7 +200,7 @@ export function formOf(c: Campaign, zone: string, money: (minor: number) => stri
   const quantity = c.campaign_type === 'PROMOTION' ? limit('per_campaign', 'redemptions') : c.voucher?.redemption?.quantity
   const cap = d?.amount_limit ?? d?.aggregated_amount_limit
   const rules = (c.validation_rules_assignments?.data ?? []).flatMap((a) => a.rule_id ?? [])
-  const bare = (minor: number | null | undefined) => byMoney(money, minor).replace(/ [A-Z]{3}$/, '') // the field shows the currency
+  const bare = (minor: number | null | undefined) => (minor ? field(minor) : '') // the field shows the currency
   const pattern = c.voucher?.code_config?.pattern ?? ''
   return {
     ...blank,
@@ -214,7 +208,7 @@ export function formOf(c: Campaign, zone: string, money: (minor: number) => stri
     shownAs: c.display_name ?? '',
     shownIn: c.display_names ?? {},
     kind: c.campaign_type === 'PROMOTION' ? 'promotion' : c.voucher?.gift ? 'cards' : 'each',
-    off: c.voucher?.gift ? byMoney(money, c.voucher.gift.amount) : d?.percent_off ? `${d.percent_off} %` : byMoney(money, d?.amount_off),
+    off: c.voucher?.gift ? bare(c.voucher.gift.amount) : d?.percent_off ? `${String(d.percent_off).replace('.', point)} %` : d?.amount_off ? typed(d.amount_off) : '',
     capped: cap ? 'yes' : 'no',
     cap: bare(cap),
     products: d?.applicable_to?.length ? 'some' : 'all',

@@ -16,7 +16,8 @@ import { useMay } from '../../session'
 import { useText } from '../../text'
 import { ExportAll } from '../jobs/export-all'
 import { InFile } from '../requests/in-file'
-import { useReason } from './terms'
+import { byReason, useReason } from './reason'
+import { useConditions } from './terms'
 
 /** One page of a list of a campaign. The place in it is in the address. */
 function usePage(campaign: string) {
@@ -134,6 +135,8 @@ export function Refused({ campaign }: { campaign: Campaign }) {
   const { t } = useText()
   const f = useFormat()
   const reason = useReason()
+  const conditions = useConditions()
+  const rule = (r: { validation_rule_id?: string; created_at: string }) => conditions.asOf(r.validation_rule_id, r.created_at)
   const earlier = Boolean(useQuery(refusals.counts(campaign.id)).data?.data.length)
   const found = useQuery({ ...refusals.list(usePage(campaign.id)), placeholderData: keepPreviousData })
   return (
@@ -144,7 +147,7 @@ export function Refused({ campaign }: { campaign: Campaign }) {
           <tr key={`${r.request_id ?? ''} ${i}`}>
             <td className="nowrap a3">{f.time(r.created_at)}</td>
             <td className="a1 mono">{r.voucher_id ? <Link to="/codes/$id" params={{ id: r.voucher_id }}>…{r.code_last_four}</Link> : `…${r.code_last_four ?? ''}`}</td>
-            <td className="a5">{reason(campaign, r.key).title}</td>
+            <td className="a5">{reason(campaign, r).title}{rule(r) && <span className="sub">{t.going.because.ruleThen(rule(r))}</span>}</td>
           </tr>
         ))} />
       </Section>
@@ -159,18 +162,16 @@ export function WhyRefused({ campaign, linked }: { campaign: Campaign; linked?: 
   const reason = useReason()
   const place = useSearch({ from: '/in/campaigns/$id' })
   const counts = useQuery(refusals.counts(campaign.id))
-  const sums = new Map<string, number>()
-  for (const c of counts.data?.data ?? []) sums.set(c.key, (sums.get(c.key) ?? 0) + c.count)
-  const rows = [...sums].sort((a, b) => b[1] - a[1])
-  const all = rows.reduce((sum, [, n]) => sum + n, 0)
-  const most = rows[0]?.[1] ?? 1
+  const rows = byReason(counts.data?.data ?? [])
+  const all = rows.reduce((sum, r) => sum + r.count, 0)
+  const most = rows[0]?.count ?? 1
   return (
     <Section title={t.whyRefused} aside={linked && all > 0 ? <Link from="/campaigns/$id" to="." search={{ ...place, tab: 'refused' }}>{t.o.allRefusals(f.count(all))}</Link> : counts.data && t.sinceStart(f.time(counts.data.since))}>
       {counts.error && <Failed error={counts.error} again={() => void counts.refetch()} />}
       {counts.data && rows.length === 0 && <p className="dim pad">{t.nothingRefused}</p>}
       <table className="why reasons"><tbody>
-        {rows.map(([key, n]) => (
-          <tr key={key}><td className="num">{f.count(n)}</td><td className="hide-s"><meter min={0} max={most} value={n} aria-hidden="true" /></td><td>{reason(campaign, key).title}<span className="sub">{reason(campaign, key).because}</span></td></tr>
+        {rows.map((r) => (
+          <tr key={r.id}><td className="num">{f.count(r.count)}</td><td className="hide-s"><meter min={0} max={most} value={r.count} aria-hidden="true" /></td><td>{reason(campaign, r).title}<span className="sub">{reason(campaign, r).because}</span></td></tr>
         ))}
       </tbody></table>
     </Section>

@@ -1,7 +1,8 @@
 import { Button, Checkbox, Modal, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { useNavigate } from '@tanstack/react-router'
+import { Link, useNavigate } from '@tanstack/react-router'
 import { useState, type FormEvent } from 'react'
+import { saying } from '../../api/change'
 import { Refused } from '../../api/client'
 import { start, unsaved, withCode } from '../../api/drafts'
 import { DayInput } from '../../day-input'
@@ -28,7 +29,7 @@ export default function NewCodeDialog({ close }: { close: () => void }) {
   const [wrong, setWrong] = useState<Problems>({})
   const body = useFocusWrong(wrong)
   const common = useCommonRules()
-  const begin = useMutation({ ...start, onSuccess: (_, { id }) => navigate({ to: '/campaigns/$id', params: { id } }) })
+  const begin = useMutation({ ...saying(start, () => t.plan.started(form.name.trim())), onSuccess: (_, { id }) => navigate({ to: '/campaigns/$id', params: { id } }) })
   const make = useMutation({
     ...withCode,
     onSuccess: (id) => begin.mutate({ form, id }),
@@ -61,17 +62,17 @@ export default function NewCodeDialog({ close }: { close: () => void }) {
           <TextInput label={t.plan.code} description={t.plan.codeHelp} value={form.text} error={wrong.text} maxLength={128} autoComplete="off" spellCheck={false} data-autofocus
             onChange={(e) => set({ text: e.currentTarget.value, name: e.currentTarget.value })} />
           <TakesOff form={form} wrong={wrong} set={set} />
-          <LeastOrder form={form} wrong={wrong} label={t.o.fromAmount} onChange={(least) => set({ least, who: least.trim() ? 'some' : 'all' })} />
+          <LeastOrder value={form.least} error={wrong.least} onChange={(least) => set({ least, who: least.trim() ? 'some' : 'all' })} />
           <DayInput label={t.plan.lastDay} value={form.end.date} error={wrong.end} min="1000-01-01" onDay={(date) => set({ ends: date ? 'at' : 'never', end: { ...blank.end, date } })} />
           <TextInput label={t.plan.uses} value={form.usesMany} error={wrong.usesMany && t.plan.badUses} inputMode="numeric" autoComplete="off"
             onChange={(e) => set({ uses: e.currentTarget.value.trim() ? 'many' : 'ever', usesMany: e.currentTarget.value })} />
           <Checkbox label={t.plan.onceEach} description={t.o.personHelp} checked={form.person === 'some'} onChange={(e) => set({ person: e.currentTarget.checked ? 'some' : 'ever' })} />
         </fieldset>
         <p className="dim">{sentence(form) || t.plan.newCodeLead}</p>
-        {error && <Failed error={error} />}
+        {error && <Failed error={error} kept={make.data && <>{t.plan.codeKept(form.text.trim())} <Link to="/campaigns/$id" params={{ id: make.data }}>{t.plan.toDraft}</Link></>} />}
         <div className="acts end">
           {!make.isSuccess && <Button variant="default" onClick={toWizard}>{t.plan.more}</Button>}
-          <Button type="submit" loading={common.pending || make.isPending || begin.isPending}>{t.plan.make}</Button>
+          <Button type="submit" loading={common.pending || make.isPending || begin.isPending}>{make.isSuccess ? t.o.startNow : t.plan.make}</Button>
         </div>
       </form>
     </Modal>

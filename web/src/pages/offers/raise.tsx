@@ -1,12 +1,13 @@
-import { Button, Modal, TextInput } from '@mantine/core'
+import { Button, Modal } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import * as campaigns from '../../api/campaigns'
+import { saying } from '../../api/change'
 import type { Progress } from '../../api/overview'
-import { decimal } from '../../formats'
 import { useFormat } from '../../format'
 import { Failed } from '../../parts'
 import { useText } from '../../text'
+import { UnitInput } from '../../unit-input'
 import { limitOf, raiseOf, tightest } from '../live/going'
 import { readCount } from './form'
 
@@ -18,14 +19,14 @@ export function Raise({ of, close }: { of: Progress; close: () => void }) {
   const a = tightest(p)
   const found = limitOf(p)
   const enough = a?.missing ? a.limit + raiseOf(a.missing) : undefined
-  const [typed, setTyped] = useState(!enough ? '' : a?.money ? decimal(enough, f.currency) : String(enough))
+  const [typed, setTyped] = useState(!enough ? '' : a?.money ? f.field(enough) : String(enough))
   const [wrong, setWrong] = useState('')
   const c = p.campaign
-  const put = useMutation({ ...campaigns.save(c.id), onSuccess: close })
-  if (!a || !found) return null
   const g = t.going
-  const write = a.money ? f.money : f.count
-  const next = a.money ? f.amount(typed, undefined, true) : readCount(typed)
+  const write = a?.money ? f.money : f.count
+  const next = a?.money ? f.amount(typed) : readCount(typed)
+  const put = useMutation({ ...saying(campaigns.save(c.id), () => (a?.money ? t.plan.budgetNow : t.plan.usesNow)(c.name, write(next))), onSuccess: close })
+  if (!a || !found) return null
   const submit = (e: FormEvent) => {
     e.preventDefault()
     if (!next) return setWrong(a.money ? f.notMoney(typed, t.o.badMoney, t.otherMoney) : g.badUses)
@@ -38,7 +39,7 @@ export function Raise({ of, close }: { of: Progress; close: () => void }) {
     <Modal opened onClose={close} centered title={a.money ? g.raiseBudget : g.raiseLimit} closeButtonProps={{ 'aria-label': t.close }}>
       <form className="form wide" noValidate onSubmit={submit}>
         <p>{g.takenOf(write(a.used), write(a.limit))} {enough && g.enough(write(enough))}</p>
-        <TextInput label={a.money ? g.newBudget : g.newUses} value={typed} error={wrong} inputMode="decimal" autoComplete="off" data-autofocus rightSection={a.money && <span className="unit">{f.currency}</span>} rightSectionWidth={48}
+        <UnitInput label={a.money ? g.newBudget : g.newUses} value={typed} error={wrong} inputMode="decimal" autoComplete="off" data-autofocus unit={a.money ? f.currency : undefined}
           onChange={(e) => { setTyped(e.currentTarget.value); setWrong(''); put.reset() }} />
         <p className="dim" role="status">{more > 0 && `${g.thatIsMore(write(next), write(more))} ${more < (a.missing ?? 0) ? g.stillEarly : ''}`}</p>
         {put.error && <Failed error={put.error} />}

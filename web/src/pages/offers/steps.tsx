@@ -1,13 +1,15 @@
-import { Button, Checkbox, MultiSelect, SegmentedControl, TextInput } from '@mantine/core'
+import { Button, Checkbox, SegmentedControl, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import * as collections from '../../api/collections'
 import * as products from '../../api/products'
+import { MultiSelect } from '../../dropdowns'
 import { useFormat } from '../../format'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { languages } from '../../text/speech'
+import { UnitInput } from '../../unit-input'
 import { NewCollection } from '../products/collections'
 import { Conditions } from './conditions'
 import { Choice, When } from './fields'
@@ -67,13 +69,13 @@ export function GivesStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
   const f = useFormat()
   const off = readOff(form, f.amount)
-  if (form.kind === 'cards') return <TextInput label={t.o.onCard} value={form.off} error={wrong.off} inputMode="decimal" rightSection={<span className="unit">{f.currency}</span>} rightSectionWidth={48} onChange={(e) => set({ off: e.currentTarget.value })} />
+  if (form.kind === 'cards') return <UnitInput label={t.o.onCard} value={form.off} error={wrong.off} inputMode="decimal" unit={f.currency} onChange={(e) => set({ off: e.currentTarget.value })} />
   return (
     <>
       <TakesOff form={form} wrong={wrong} set={set} />
       {off && off !== 'unit' && 'percent' in off && (
         <Choice label={t.o.cap} value={form.capped} error={wrong.capped} onChange={(capped) => set({ capped })} options={[
-          { value: 'yes', label: t.o.capYes, more: <TextInput aria-label={t.o.capYes} value={form.cap} error={wrong.cap} inputMode="decimal" rightSection={<span className="unit">{f.currency}</span>} rightSectionWidth={48} onChange={(e) => set({ cap: e.currentTarget.value })} /> },
+          { value: 'yes', label: t.o.capYes, more: <UnitInput aria-label={t.o.capYes} value={form.cap} error={wrong.cap} inputMode="decimal" unit={f.currency} onChange={(e) => set({ cap: e.currentTarget.value })} /> },
           { value: 'no', label: t.o.capNo },
         ]} />
       )}
@@ -122,7 +124,7 @@ export function LimitsStep({ form, wrong, set }: StepProps) {
   const f = useFormat()
   if (form.kind === 'cards') return <p className="dim">{t.o.cardsNoLimits}</p>
   const count = (field: 'usesMany' | 'personSome', label: string) => (
-    <TextInput aria-label={label} value={form[field]} error={wrong[field]} inputMode="numeric" rightSection={<span className="unit">{t.o.times}</span>} rightSectionWidth={60} onChange={(e) => set({ [field]: e.currentTarget.value })} />
+    <UnitInput aria-label={label} value={form[field]} error={wrong[field]} inputMode="numeric" unit={t.o.times} onChange={(e) => set({ [field]: e.currentTarget.value })} />
   )
   return (
     <>
@@ -134,7 +136,7 @@ export function LimitsStep({ form, wrong, set }: StepProps) {
       <Choice label={t.o.person} value={form.person} error={wrong.person} onChange={(person) => set({ person })}
         options={[{ value: 'some', label: t.o.personSome, help: t.o.personHelp, more: count('personSome', t.o.personSome) }, { value: 'ever', label: t.o.personEver }]} />
       <Choice label={t.o.budget} value={form.budgeted} error={wrong.budgeted} onChange={(budgeted) => set({ budgeted })} options={[
-        { value: 'yes', label: t.o.budgetYes, more: <TextInput aria-label={t.o.budgetYes} value={form.budget} error={wrong.budget} inputMode="decimal" rightSection={<span className="unit">{f.currency}</span>} rightSectionWidth={48} onChange={(e) => set({ budget: e.currentTarget.value })} /> },
+        { value: 'yes', label: t.o.budgetYes, more: <UnitInput aria-label={t.o.budgetYes} value={form.budget} error={wrong.budget} inputMode="decimal" unit={f.currency} onChange={(e) => set({ budget: e.currentTarget.value })} /> },
         { value: 'no', label: t.o.budgetNo },
       ]} />
       <Checkbox label={t.o.exclusive} description={t.o.exclusiveHelp} checked={form.exclusive} onChange={(e) => set({ exclusive: e.currentTarget.checked })} />

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
+import { isFirst, isLeast } from './plain-rules'
 import * as branches from '../../api/branches'
 import type { Campaign } from '../../api/client'
 import * as rules from '../../api/rules'
@@ -7,7 +8,7 @@ import { useFormat } from '../../format'
 import { useGives } from '../../gives'
 import { useText } from '../../text'
 import { useNear } from '../live/near'
-import { linesOf, type Line } from '../rules/conditions'
+import { linesOf } from '../rules/conditions'
 import { useGoods, useGoodsPending, useLineSentence } from '../rules/sentence'
 
 type Assignment = components['schemas']['RuleAssignment']
@@ -49,9 +50,6 @@ export function useOffer() {
   }
 }
 
-const isFirst = (l: Line) => l.subject === 'customer.first_order'
-const isLeast = (l: Line) => l.subject === 'order.amount' && l.operator === '$more_than_or_equal'
-
 /** For whom and for which orders rules are: "for first orders". Those that only the API can write go by their names. */
 export function useConditions() {
   const { t } = useText()
@@ -61,14 +59,20 @@ export function useConditions() {
   const goodsPending = useGoodsPending()
   const g = t.going
   const known = (ids: string[]) => (all.data?.data ?? []).filter((r) => ids.includes(r.id)).map((r) => ({ name: r.name, lines: linesOf(r.rules, f.typed) }))
+  const leastOf = (ids: string[]) => Math.max(0, ...known(ids).flatMap((r) => r.lines ?? []).filter(isLeast).map((l) => f.amount(l.values[0] ?? '') ?? 0))
   return {
     /** Until then a description would leave something out, and so be untrue. */
     pending: all.isPending || goodsPending,
+    least: leastOf,
     firstOnly: (ids: string[]) => known(ids).some((r) => r.lines?.some(isFirst)),
+    /** They ask nothing else of a customer. */
+    onlyFirst: (ids: string[]) => known(ids).some((r) => r.lines?.some(isFirst)) && known(ids).every((r) => r.lines?.every((l) => isFirst(l) || l.subject.startsWith('order.'))),
+    /** What a rule said at an instant; nothing if it was changed since. */
+    asOf: (id: string | undefined, at: string) => (all.data?.data ?? []).filter((r) => r.id === id && Date.parse(r.updated_at ?? r.created_at) <= Date.parse(at)).map((r) => sentence(linesOf(r.rules, f.typed) ?? []) || r.name).join(''),
     of: (ids: string[]) => {
       const found = known(ids)
       const lines = found.flatMap((r) => r.lines ?? [])
-      const least = Math.max(0, ...lines.filter(isLeast).map((l) => f.amount(l.values[0] ?? '') ?? 0))
+      const least = leastOf(ids)
       const others = [sentence(lines.filter((l) => !isFirst(l) && !isLeast(l))), ...found.filter((r) => !r.lines).map((r) => r.name)].filter(Boolean).join(t.r.and)
       const unread = new Set(ids).size - found.length
       return [least > 0 && g.fromOrder(f.money(least)), lines.some(isFirst) && g.firstOrders, others && g.onlyIf(others), unread > 0 && g.furtherRules(unread)].filter(Boolean).join(', ')
@@ -92,32 +96,4 @@ export function usePlaces(c: Campaign) {
   const names = useQuery({ ...branches.all, enabled: ids.length > 0 }).data?.filter((b) => ids.includes(b.id)).map((b) => b.name) ?? []
   if (ids.length === 0) return ''
   return names.length === ids.length && ids.length <= namedMax ? t.going.onlyIn(new Intl.ListFormat(locale).format(names)) : t.going.inBranches(ids.length)
-}
-
-/** Why a code was refused: a title, and what of its campaign leads to that. */
-export function useReason() {
-  const { t } = useText()
-  const f = useFormat()
-  const names = useGoodsNames()
-  const conditions = useConditions()
-  const b = t.going.because
-  return (c: Campaign, key: string): { title: string; because: string } => {
-    const goods = names(termsOf(c).discount?.applicable_to ?? [])
-    const ids = rulesOf(c)
-    const [forGoods, byRules] = [goods && b.goods(goods), ids.length > 0 && !conditions.pending && b.rules(conditions.of(ids))]
-    const times = c.voucher?.redemption?.quantity
-    const own: Record<string, (string | false | null | undefined)[]> = {
-      order_rules_violated: [forGoods, byRules],
-      no_effect: [forGoods],
-      customer_rules_violated: [byRules, c.voucher?.holder_only && b.holder],
-      redemption_rules_violated: [byRules, Boolean(c.branch_ids?.length) && b.branches],
-      quantity_exceeded: [times ? b.times(times) : b.limit],
-      voucher_expired: [c.expiration_date && Date.parse(c.expiration_date) <= Date.now() && b.ended(f.lastDay(c.expiration_date))],
-      voucher_not_active: [c.start_date && b.begins(f.day(c.start_date))],
-    }
-    const title = key === 'order_rules_violated' && goods && ids.length === 0 ? b.noGoods(goods)
-      : key === 'customer_rules_violated' && conditions.firstOnly(ids) ? b.firstOnly
-      : (t.refusals[key] ?? t.errors[key] ?? t.going.otherReason)
-    return { title, because: own[key]?.filter(Boolean).join(' ') || (b.keys[key] ?? '') }
-  }
 }

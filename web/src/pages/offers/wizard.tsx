@@ -5,6 +5,7 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { useEffect, useState } from 'react'
 import { one } from '../../api/campaigns'
+import { saying } from '../../api/change'
 import { Refused, type Campaign } from '../../api/client'
 import { extraOf, save, savedOf, start, underWay, unsaved, type Saved } from '../../api/drafts'
 import { useFormat } from '../../format'
@@ -40,7 +41,7 @@ export function NewCampaign() {
     const { handed, ...kept } = unsaved.read()
     return <Wizard first={{ ...blank, ...kept }} stored={undefined} offered={Boolean(kept.name) && !handed} />
   }
-  const there = formOf(c, f.zone, f.typed)
+  const there = formOf(c, f)
   if (draft) return <Wizard first={{ ...there, ...extraOf(c), ...underWay.read(c) }} stored={savedOf(c, createOf({ ...there, ...extraOf(c) }, f.zone, f.amount), there.rules)} offered={false} />
   return <Wizard first={copyForm(c, there, t.o.copyOf(there.name))} stored={undefined} offered={false} />
 }
@@ -97,7 +98,7 @@ function Wizard({ first, stored, offered }: Props) {
     },
   })
   const begin = useMutation({
-    ...start,
+    ...saying(start, () => t.plan.started(form.name.trim())),
     onSuccess: (_, { id }) => navigate({ to: '/campaigns/$id', params: { id } }),
   })
   // Who comes to a step begins with its first field, and else with the step itself.
@@ -148,15 +149,15 @@ function Wizard({ first, stored, offered }: Props) {
               )
             })}
           </ol>
-          <p className="stepnow" id="step">{t.o.stepOf(at, last)}: {t.o.stepNames[at - 1]}</p>
+          <p className="stepnow" id="step" aria-live="polite">{t.o.stepOf(at, last)}: {t.o.stepNames[at - 1]}</p>
           <p className="saved" role="status">{saved ? t.o.savedAt(time.format(saved.at)) : form.name && t.o.keptHere}</p>
         </nav>
         <form ref={body} tabIndex={-1} aria-labelledby="step" noValidate onSubmit={(e) => { e.preventDefault(); if (at < last) void go(at + 1) }}>
-          {at === 1 && !saved && <Templates name={again ? '' : form.name} take={take} copy={(c) => { const there = formOf(c, f.zone, f.typed); take(copyForm(c, there, t.o.copyOf(there.name))) }} />}
+          {at === 1 && !saved && <Templates name={again ? '' : form.name} take={take} copy={(c) => { const there = formOf(c, f); take(copyForm(c, there, t.o.copyOf(there.name))) }} />}
           {Fields ? <div className="fields"><Fields form={form} wrong={wrong} set={set} /></div> : <Preflight found={preflight} shared={form.kind === 'shared'} onAlone={alone} />}
           {keep.error && !wrong.name && <Failed error={keep.error} />}
           {common.error && <Failed error={common.error} />}
-          {begin.error && <Failed error={begin.error} />}
+          {begin.error && <Failed error={begin.error} kept={t.plan.draftKept} />}
           <footer className="finish">
             {at > 1 && <Button variant="default" onClick={() => void go(at - 1)}>{t.o.back}</Button>}
             <span className="gap" />

@@ -1,4 +1,4 @@
-import { Button, Modal, Select, TextInput } from '@mantine/core'
+import { Button, Modal, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useState, type FormEvent } from 'react'
@@ -6,12 +6,13 @@ import * as campaigns from '../../api/campaigns'
 import * as products from '../../api/products'
 import type { components } from '../../api/schema'
 import { ActButton } from '../../confirm'
+import { Select } from '../../dropdowns'
 import { useFormat } from '../../format'
-import { decimal } from '../../formats'
 import { Blank, Failed, Waiting } from '../../parts'
 import { Search } from '../../search'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { UnitInput } from '../../unit-input'
 import { More } from '../service/parts'
 
 type Product = components['schemas']['Product']
@@ -58,14 +59,14 @@ function Edit({ product: p, close }: { product: Product | undefined; close: () =
   const f = useFormat()
   const [name, setName] = useState(p?.name ?? '')
   const [id, setId] = useState('')
-  const [price, setPrice] = useState(p?.price != null ? f.typed(p.price).replace(/ [A-Z]{3}$/, '') : '')
+  const [price, setPrice] = useState(p?.price != null ? f.field(p.price) : '')
   const [wrong, setWrong] = useState<{ price?: boolean; least?: boolean; most?: boolean }>({})
   const gives = useMay()('balances', 'change')
   const withCards = useQuery({ ...campaigns.withCards, enabled: gives })
   const [campaign, setCampaign] = useState(p?.gift_card?.campaign ?? '')
   const currency = withCards.data?.campaigns.find((c) => c.id === campaign)?.voucher?.gift?.currency ?? f.currency
   const [typed, setTyped] = useState<{ least?: string; most?: string }>({})
-  const shown = (minor: number | undefined) => (minor === undefined ? '' : decimal(minor, currency))
+  const shown = (minor: number | undefined) => (minor === undefined ? '' : f.field(minor, currency))
   const bounds = { least: typed.least ?? shown(p?.gift_card?.min_amount), most: typed.most ?? shown(p?.gift_card?.max_amount) }
   const make = useMutation({ ...products.make, onSuccess: close })
   const save = useMutation({ ...products.save(p?.id ?? ''), onSuccess: close })
@@ -86,15 +87,15 @@ function Edit({ product: p, close }: { product: Product | undefined; close: () =
       <form className="form" onSubmit={submit}>
         {!p && <TextInput label={t.g.inShop} value={id} onChange={(e) => setId(e.currentTarget.value)} maxLength={255} required data-autofocus />}
         <TextInput label={t.name} value={name} onChange={(e) => setName(e.currentTarget.value)} maxLength={1024} />
-        <TextInput label={t.g.price} value={price} error={wrong.price && f.notMoney(price, t.g.badPrice, t.otherMoney)} inputMode="decimal" onChange={(e) => setPrice(e.currentTarget.value)} rightSection={<span className="unit">{f.currency}</span>} rightSectionWidth={48} />
+        <UnitInput label={t.g.price} value={price} error={wrong.price && f.notMoney(price, t.g.badPrice, t.otherMoney)} inputMode="decimal" onChange={(e) => setPrice(e.currentTarget.value)} unit={f.currency} />
         {withCards.error && <Failed error={withCards.error} again={() => void withCards.refetch()} />}
         {!!withCards.data?.campaigns.length && (
           <Select label={t.sold.isCard} description={t.sold.isCardHelp} allowDeselect={false} value={campaign} onChange={(next) => setCampaign(next ?? '')}
             data={[{ value: '', label: t.sold.none }, ...withCards.data.campaigns.map((c) => ({ value: c.id, label: t.sold.cardsOf(c.name) }))]} />
         )}
         {gives && campaign && (['least', 'most'] as const).map((bound) => (
-          <TextInput key={bound} label={t.sold[bound]} value={bounds[bound]} error={wrong[bound] && f.notMoney(bounds[bound], t.g.badPrice, t.otherMoney, currency)} inputMode="decimal"
-            onChange={(e) => setTyped({ ...typed, [bound]: e.currentTarget.value })} rightSection={<span className="unit">{currency}</span>} rightSectionWidth={48} />
+          <UnitInput key={bound} label={t.sold[bound]} value={bounds[bound]} error={wrong[bound] && f.notMoney(bounds[bound], t.g.badPrice, t.otherMoney, currency)} inputMode="decimal"
+            onChange={(e) => setTyped({ ...typed, [bound]: e.currentTarget.value })} unit={currency} />
         ))}
         {error && <Failed error={error} />}
         <div className="acts end">

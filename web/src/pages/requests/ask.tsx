@@ -1,17 +1,17 @@
 import { Button, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { useState } from 'react'
+import { useState, type ReactNode } from 'react'
 import type { Refused } from '../../api/client'
 import * as requests from '../../api/requests'
 import { Failed, Note } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
 import './requests.css'
-import { outdatedBy, useSubjects } from './shown'
+import { changeOf, outdatedBy, starts, useSubjects } from './shown'
 
 /** What every form shows for a change that needs a second person. It stands inside the form, so it is none itself. */
-export default function AskForRelease({ refused }: { refused: Refused }) {
+export default function AskForRelease({ refused, kept }: { refused: Refused; kept?: ReactNode }) {
   const { t } = useText()
   const said = useSaid()
   const [reason, setReason] = useState('')
@@ -19,13 +19,14 @@ export default function AskForRelease({ refused }: { refused: Refused }) {
   const list = useQuery({ ...requests.all, staleTime: 0 }).data
   const subjects = useSubjects()
   const rivals = outdatedBy(/\/v1\/campaigns\/([^/?]+)/.exec(refused.request?.url ?? '')?.[1], list?.data ?? [])
-  if (list?.deciders.length === 0) return <Note tone="bad"><b>{t.rq.askTitle}</b> {t.rq.alone} {t.nothingChanged}</Note>
+    .filter((r) => !r.mine || changeOf(r, 'job') || starts(r) === Boolean(refused.request?.url.endsWith('/enable'))) // her own change and start go together
+  if (list?.deciders.length === 0) return <Note tone="bad"><b>{t.rq.askTitle}</b> {t.rq.alone} {kept ?? t.nothingChanged}</Note>
   if (ask.data === 'done') return <Note tone="ok">{t.u.saved}</Note>
   if (ask.data) return <Note tone="ok"><b>{t.rq.askedNow}</b> <Link to="/requests" ref={focus}>{t.rq.seeRequests}</Link></Note>
   return (
     <>
       <Note tone="warn">
-        <b>{t.rq.askTitle}</b> {said(refused.answer?.details)}. {t.nothingChanged}
+        <b>{t.rq.askTitle}</b> {said(refused.answer?.details)}. {kept ?? t.nothingChanged}
         {rivals.length > 0 && <p>{t.rq.alreadyWaits(subjects(...rivals))}</p>}
         <div className="ask-release">
           <TextInput label={t.rq.askWhy} value={reason} maxLength={500} autoComplete="off" ref={focus} onChange={(e) => setReason(e.currentTarget.value)}

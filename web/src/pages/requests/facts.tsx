@@ -12,6 +12,7 @@ import { useFormat } from '../../format'
 import { useGives } from '../../gives'
 import { useText } from '../../text'
 import { endOf, wallAt } from '../../zone'
+import { usePlainRules } from '../offers/plain-rules'
 import { useWhen } from '../offers/sentence'
 import { useOffer } from '../offers/terms'
 import { useRuleSentence } from '../rules/sentence'
@@ -29,6 +30,7 @@ function useValue(r: Request) {
   const offer = useOffer()
   const when = useWhen()
   const rule = useRuleSentence()
+  const plain = usePlainRules()
   const places = useQuery({ ...branches.all, enabled: Boolean(changeOf(r, 'limits')) }).data
   const limit = (l: Limit) => {
     const money = f.money(l.discount_amount ?? l.gift_amount ?? l.order_amount, r.currency)
@@ -46,6 +48,7 @@ function useValue(r: Request) {
     if (field === 'discount') return offer({ voucher: { discount: value } } as Campaign)
     if (field === 'gift') return gives({ gift: value as never })
     if (field === 'limits') return (value as Limit[]).map(limit).join('; ')
+    if (field === 'rules') return (value as string[]).map((name) => plain.find((one) => one.name === name)?.shown ?? name).join(', ')
     if (field === 'conditions') return rule(value as object)
     if (field === 'redemption') return Object.entries(value as Record<string, number | null>).map(([name, n]) => `${t.rq.fields[name] ?? name}: ${n === null ? t.rq.unlimited : f.count(n)}`).join('; ')
     return Array.isArray(value) ? value.join(', ') : JSON.stringify(value)

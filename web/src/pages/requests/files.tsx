@@ -19,9 +19,21 @@ import { changeOf, nameOf, usePeople } from './shown'
 /** A file that the viewer was given, and can still load. */
 export const isReady = (r: Request) => r.mine && r.kind === 'file' && r.status === 'done' && Date.parse(r.expires_at ?? '') > Date.now()
 
+const loadedName = 'scrip-loaded'
+/** So many files are remembered: they can be loaded for a day. */
+const loadedMax = 50
+const loaded = () => localStorage.getItem(loadedName)?.split(' ') ?? []
+
+/** This browser has loaded the file. */
+export const isLoaded = (r: Request) => loaded().includes(r.id)
+
 export function LoadFile({ request: r }: { request: Request }) {
   const { t } = useText()
-  return <ActButton label={t.rq.load} change={requests.file(r.id)} then={(file) => saveFile(`${r.about.name}.csv`, file)} />
+  const save = (file: Blob) => {
+    saveFile(`${r.about.name}.csv`, file)
+    localStorage.setItem(loadedName, [r.id, ...loaded()].slice(0, loadedMax).join(' '))
+  }
+  return <ActButton label={t.rq.load} change={requests.file(r.id)} then={save} />
 }
 
 /** The files of a campaign, and for who sees only the ends of its codes the way to one. */

@@ -15,7 +15,7 @@ import { useText } from '../../text'
 import { Facts } from './facts'
 import { isReady, LoadFile } from './files'
 import './requests.css'
-import { changeOf, goesOn, nameOf, outdatedBy, raiseOf, Subject, usePeople, useSubjects } from './shown'
+import { changeOf, goesOn, goTogether, isAskedAgain, nameOf, outdatedBy, raiseOf, Subject, usePeople, useSubjects } from './shown'
 
 /** What came of the last decision. Its request leaves the list, so the page says it. */
 type Outcome = { text: string; error?: unknown }
@@ -31,14 +31,14 @@ export function Requests() {
   const people = usePeople()
   const others = list.data?.deciders ?? []
   const waiting = all.filter((r) => r.status === 'waiting')
-  // Of two for one campaign the second is outdated by the first. To go on is asked for again with one press, so it comes last.
+  // A campaign is changed before it goes on.
   const forMe = waiting.filter((r) => r.may_decide).reverse().sort((a, b) => Number(goesOn(a) && rivalsOf(a, all).length > 0) - Number(goesOn(b) && rivalsOf(b, all).length > 0))
   const tell = (came: Outcome) => {
     setOutcome(came)
     if (came.error) void list.refetch() // it may have ended by that
   }
   const also = others.filter((d) => forMe.some((r) => r.asked_by.id !== d.id))
-  const groups = [[others.length > 0 ? t.rq.yours(people.oneOf(others)) : t.rq.yoursAlone, waiting.filter((r) => r.mine)], [t.rq.ofOthers, waiting.filter((r) => !r.mine && !r.may_decide)], [t.rq.earlier, all.filter((r) => r.status !== 'waiting')]] as const
+  const groups = [[others.length > 0 ? t.rq.yours(people.oneOf(others)) : t.rq.yoursAlone, waiting.filter((r) => r.mine)], [t.rq.ofOthers, waiting.filter((r) => !r.mine && !r.may_decide)], [t.rq.earlier, all.filter((r) => r.status !== 'waiting' && !(r.status === 'stale' && isAskedAgain(r, all)))]] as const
   return (
     <>
       <PageHead title={forMe.length > 0 ? t.rq.title(forMe.length) : t.requests} lead={also.length > 0 ? t.rq.others(people.oneOf(also)) : t.rq.lead} />
@@ -68,13 +68,15 @@ function ToDecide({ request: r, rivals, first, tell }: { request: Request; rival
   const what = subjects(r)
   const release = useMutation({ ...requests.release(r.id), onSuccess: () => tell({ text: t.rq.released(what) }), onError: (error) => tell({ text: t.rq.notDone(what), error }) })
   const more = raiseOf(r)
+  const [following, outdated] = [rivals.filter((other) => goTogether(r, other)), rivals.filter((other) => !goTogether(r, other))]
   const label = r.kind === 'file' ? t.rq.give(nameOf(r.asked_by)) : more ? t.rq.releaseMore(f.money(more, r.currency)) : t.rq.release
   return (
     <li>
       <header><h2 id={r.id}><Subject request={r} /></h2><span className="state">{t.rq.since(f.near(r.created_at))}</span></header>
       <p className="dim">{people.asked(r)}</p>
       <Facts request={r} />
-      {rivals.length > 0 && <p className="outdates">{t.rq.outdates(subjects(...rivals))}</p>}
+      {outdated.length > 0 && <p className="outdates">{t.rq.outdates(subjects(...outdated))}</p>}
+      {following.length > 0 && <p className="dim">{t.rq.follows(subjects(...following))}</p>}
       <footer>
         <Button variant={first ? 'filled' : 'default'} aria-describedby={r.id} loading={release.isPending} onClick={() => release.mutate()}>{label}</Button>
         <Refuse request={r} then={() => tell({ text: t.rq.refused(what) })} />

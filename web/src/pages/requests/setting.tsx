@@ -1,15 +1,16 @@
-import { Button, Checkbox, TextInput } from '@mantine/core'
+import { Button, Checkbox } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import type { Project } from '../../api/client'
 import * as projects from '../../api/projects'
 import * as requests from '../../api/requests'
 import { useFormat } from '../../format'
-import { decimal } from '../../formats'
+import { readWhole } from '../../formats'
 import { Failed, Note, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import './requests.css'
+import { UnitInput } from '../../unit-input'
 
 const bounds = ['budget_above', 'card_above', 'codes_above'] as const
 type Bound = (typeof bounds)[number]
@@ -20,7 +21,7 @@ export function Releases({ project }: { project: Project }) {
   const f = useFormat()
   const fixed = !useMay()('project', 'change')
   const was = project.releases
-  const typedOf = (name: Bound) => (was[name] === null ? null : name === 'codes_above' ? String(was[name]) : decimal(was[name], project.currency))
+  const typedOf = (name: Bound) => (was[name] === null ? null : name === 'codes_above' ? String(was[name]) : f.field(was[name]))
   const [campaigns, setCampaigns] = useState(was.campaigns)
   const [typed, setTyped] = useState<Record<Bound, string | null>>({ budget_above: typedOf('budget_above'), card_above: typedOf('card_above'), codes_above: typedOf('codes_above') })
   const [checked, setChecked] = useState(false)
@@ -30,7 +31,7 @@ export function Releases({ project }: { project: Project }) {
   const read = (name: Bound) => {
     const text = typed[name]?.trim()
     if (text === undefined) return null
-    return text === '0' ? 0 : name !== 'codes_above' ? f.amount(text) : /^\d{1,9}$/.test(text) ? Number(text) : undefined
+    return name === 'codes_above' ? readWhole(text) : f.amount(text)
   }
   const changed = bounds.filter((name) => read(name) !== was[name])
   const set = (name: Bound, text: string | null) => {
@@ -53,9 +54,9 @@ export function Releases({ project }: { project: Project }) {
             <div key={name}>
               <Checkbox label={t.rq.bounds[name]} checked={typed[name] !== null} onChange={(e) => set(name, e.currentTarget.checked ? '' : null)} />
               {typed[name] !== null && (
-                <TextInput className="bound" label={t.rq.above[name]} value={typed[name]} inputMode="decimal" autoComplete="off" onChange={(e) => set(name, e.currentTarget.value)}
+                <UnitInput className="bound" label={t.rq.above[name]} value={typed[name]} inputMode="decimal" autoComplete="off" onChange={(e) => set(name, e.currentTarget.value)}
                   error={checked && read(name) === undefined && (name === 'codes_above' ? t.rq.badCount : f.notMoney(typed[name], t.o.badMoney, t.otherMoney))}
-                  {...(name !== 'codes_above' && { rightSection: <span className="unit">{f.currency}</span>, rightSectionWidth: 48 })} />
+                  unit={name === 'codes_above' ? undefined : f.currency} />
               )}
             </div>
           ))}

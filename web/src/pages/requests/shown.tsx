@@ -25,6 +25,13 @@ export function raiseOf(r: Request): number | undefined {
 export const outdatedBy = (campaign: string | undefined, all: Request[]) =>
   all.filter((r) => campaign && r.about.id === campaign && r.status === 'waiting' && r.kind !== 'file' && !isOfList(r))
 
+/** A change and a start that one person has asked for: when one is released, the server asks for the other again. */
+export const goTogether = (a: Request, b: Request) => a.asked_by.id === b.asked_by.id && starts(a) !== starts(b) && ![a, b].some((r) => changeOf(r, 'job'))
+
+/** Somebody has asked for the same since. all has the newest first. */
+export const isAskedAgain = (r: Request, all: Request[]) =>
+  all.slice(0, all.indexOf(r)).some((later) => later.about.id === r.about.id && starts(later) === starts(r) && r.changes.every((c) => starts(r) || changeOf(later, c.field)))
+
 /** People by their names, and what one of them has said. */
 export function usePeople() {
   const { t, locale } = useText()

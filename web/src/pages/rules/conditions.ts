@@ -1,3 +1,4 @@
+import { readWhole } from '../../formats'
 import type { Amount } from '../offers/form'
 
 /** How the values of a condition are chosen. */
@@ -60,13 +61,11 @@ export function linesOf(rules: object, typed: (minor: number) => string): Line[]
   return lines.every((l) => l !== undefined) ? lines : undefined
 }
 
-const whole = (text: string) => (/^\d{1,9}$/.test(text.trim()) ? Number(text) : undefined)
-
 /** The values of a line as the API has them, or nothing for a line that is not finished. */
 function valuesOf(l: Line, amount: Amount): unknown[] | undefined {
   const kind = kindOf(l.subject)
   if (kind === 'yes') return [true]
-  const read = l.values.map((v) => (kind === 'money' ? amount(v) : kind === 'count' || kind === 'days' ? whole(v) : v.trim() || undefined))
+  const read = l.values.map((v) => (kind === 'money' ? amount(v) : kind === 'count' || kind === 'days' ? readWhole(v) : v.trim() || undefined))
   return read.length > 0 && read.every((v) => v !== undefined) ? read : undefined
 }
 

@@ -1,11 +1,13 @@
-import { ActionIcon, MultiSelect, Select, TagsInput, TextInput } from '@mantine/core'
+import { ActionIcon } from '@mantine/core'
 import { IconTrash } from '@tabler/icons-react'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import * as segments from '../../api/segments'
+import { MultiSelect, Select, TagsInput } from '../../dropdowns'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
+import { UnitInput } from '../../unit-input'
 import { kindOf, operatorsOf, subjectNames, type Line, type Subject } from './conditions'
 import { useGoods, useWeekdays } from './sentence'
 
@@ -47,7 +49,7 @@ function Values({ line, error, onChange }: Field) {
     case 'count': {
       const money = kind === 'money'
       const typed = line.values[0] ?? ''
-      return <TextInput label={t.r.value} value={typed} error={error && money ? f.notMoney(typed, error, t.otherMoney) : error} inputMode="decimal" rightSection={money && <span className="unit">{f.currency}</span>} rightSectionWidth={money ? 48 : 0} onChange={(e) => onChange([e.currentTarget.value])} />
+      return <UnitInput label={t.r.value} value={typed} error={error && money ? f.notMoney(typed, error, t.otherMoney) : error} inputMode="decimal" unit={money ? f.currency : undefined} onChange={(e) => onChange([e.currentTarget.value])} />
     }
     case 'yes':
       return null

@@ -1,14 +1,16 @@
-import { Button, Checkbox, Select, TagsInput, TextInput } from '@mantine/core'
+import { Button, Checkbox, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import type { Project } from '../../api/client'
 import * as projects from '../../api/projects'
 import type { components } from '../../api/schema'
+import { Select, TagsInput } from '../../dropdowns'
 import { useFormat } from '../../format'
-import { decimal, zones } from '../../formats'
+import { zones, type Formats } from '../../formats'
 import { Failed, Note, PageHead, Section } from '../../parts'
 import { useMay, useProject } from '../../session'
 import { useText } from '../../text'
+import { UnitInput } from '../../unit-input'
 import { Choice } from '../offers/fields'
 import { readCount, type Amount } from '../offers/form'
 import '../offers/offers.css'
@@ -21,12 +23,12 @@ type Allowed = Project['public_keys']['allow'][number]
 const daySeconds = 86_400
 const allowed: Allowed[] = ['redeem', 'reserve', 'publish', 'track', 'update_customer']
 
-const formOf = (p: Project) => ({
+const formOf = (p: Project, f: Formats) => ({
   shop: p.display_name ?? '', defaults: p.defaults, zone: p.time_zone || 'UTC', email: p.email_identity, twice: p.idempotency_source, cancels: p.cancel_rolls_back ? 'back' : 'not',
   questions: p.questions_stop_imports ? 'stop' : 'go', carts: p.sessions_take_over ? 'newer' : 'older',
   window: p.rollback_window_seconds === null ? 'ever' : 'days', days: p.rollback_window_seconds === null ? '' : String(p.rollback_window_seconds / daySeconds), sessions: String(p.sessions_per_customer),
-  goodwill: p.goodwill_a_day ? 'some' : 'none', aDay: p.goodwill_a_day ? decimal(p.goodwill_a_day, p.currency) : '',
-  sales: p.card_sales_a_day ? 'some' : 'none', sold: p.card_sales_a_day ? decimal(p.card_sales_a_day, p.currency) : '',
+  goodwill: p.goodwill_a_day ? 'some' : 'none', aDay: p.goodwill_a_day ? f.field(p.goodwill_a_day) : '',
+  sales: p.card_sales_a_day ? 'some' : 'none', sold: p.card_sales_a_day ? f.field(p.card_sales_a_day) : '',
   origins: p.public_keys.origins, allow: p.public_keys.allow,
   counts: p.evaluation === 2 ? 'goods' : 'all', shipping: p.not_goods.shipping, fees: p.not_goods.fees,
 })
@@ -72,14 +74,14 @@ function Edit({ project }: { project: Project }) {
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
-  const [was, setWas] = useState(() => formOf(project))
+  const [was, setWas] = useState(() => formOf(project, f))
   const [form, setForm] = useState(was)
   const [wrong, setWrong] = useState<{ days?: string; sessions?: string; aDay?: string; sold?: string }>({})
   const save = useMutation({
     ...projects.save,
     onSuccess: (now) => {
-      setWas(formOf(now))
-      setForm(formOf(now))
+      setWas(formOf(now, f))
+      setForm(formOf(now, f))
     },
   })
   const fixed = !may('project', 'change')
@@ -123,9 +125,9 @@ function Edit({ project }: { project: Project }) {
           <TextInput label={t.u.sessions} value={form.sessions} error={wrong.sessions} inputMode="numeric" onChange={(e) => set({ sessions: e.currentTarget.value })} />
           <Choice label={t.u.carts} value={form.carts} onChange={(carts) => set({ carts })} options={[{ value: 'newer', label: t.u.cartsNewer }, { value: 'older', label: t.u.cartsOlder }]} />
           <Choice label={t.u.goodwill} value={form.goodwill} onChange={(goodwill) => set({ goodwill })}
-            options={[{ value: 'none', label: t.u.goodwillNone }, { value: 'some', label: t.u.goodwillSome, more: <TextInput label={t.u.goodwillADay} description={t.u.goodwillHelp} value={form.aDay} error={wrong.aDay} inputMode="decimal" autoComplete="off" rightSection={<span className="unit">{f.currency}</span>} rightSectionWidth={48} onChange={(e) => set({ aDay: e.currentTarget.value })} /> }]} />
+            options={[{ value: 'none', label: t.u.goodwillNone }, { value: 'some', label: t.u.goodwillSome, more: <UnitInput label={t.u.goodwillADay} description={t.u.goodwillHelp} value={form.aDay} error={wrong.aDay} inputMode="decimal" autoComplete="off" unit={f.currency} onChange={(e) => set({ aDay: e.currentTarget.value })} /> }]} />
           <Choice label={t.sold.mayDay} value={form.sales} onChange={(sales) => set({ sales })}
-            options={[{ value: 'none', label: t.sold.mayDayNone }, { value: 'some', label: t.sold.mayDaySome, more: <TextInput label={t.sold.aDay} description={t.sold.aDayHelp} value={form.sold} error={wrong.sold} inputMode="decimal" autoComplete="off" rightSection={<span className="unit">{f.currency}</span>} rightSectionWidth={48} onChange={(e) => set({ sold: e.currentTarget.value })} /> }]} />
+            options={[{ value: 'none', label: t.sold.mayDayNone }, { value: 'some', label: t.sold.mayDaySome, more: <UnitInput label={t.sold.aDay} description={t.sold.aDayHelp} value={form.sold} error={wrong.sold} inputMode="decimal" autoComplete="off" unit={f.currency} onChange={(e) => set({ sold: e.currentTarget.value })} /> }]} />
           <TagsInput label={t.u.origins} description={t.u.originsHelp} disabled={fixed} value={form.origins} onChange={(origins) => set({ origins })} acceptValueOnBlur />
           {form.origins.length > 0 && (
             <Checkbox.Group label={t.u.allow} value={form.allow} onChange={(allow) => set({ allow: allow as Allowed[] })}>

@@ -10,6 +10,7 @@ import { useFormat } from '../../format'
 import { Failed, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useWhyRefused } from '../offers/reason'
 import { cityOf } from '../offers/sentence'
 import './money.css'
 import { useDoneBy } from './names'
@@ -40,11 +41,12 @@ export function Life({ code }: { code: Voucher }) {
   const customer = (id: string | undefined) => id && <CustomerLink customer={who(id)} />
   const order = useOrderLink()
   const event = useEventStep(code, uses.data?.redemption_entries ?? [], customer)
+  const whyRefused = useWhyRefused()
   const oldest = life.data?.next_cursor ? events.at(-1)?.created_at : undefined
   const isOthers = (r: Schemas['Refusal']) => r.key === 'customer_rules_violated' && code.holder_id && !code.is_referral_code && r.customer_id && r.customer_id !== code.holder_id
   const refusal = ([r, times]: [Schemas['Refusal'], number], i: number): Step => ({
     key: `${r.created_at} ${i}`, at: r.created_at, bad: true, Sign: IconX, title: t.closing.refused(times),
-    why: [(isOthers(r) ? t.tried.anothers : t.refusals[r.key])?.replace(/\.?$/, '.'), t.closing.nothingTaken].filter(Boolean).join(' '),
+    why: [(isOthers(r) ? t.tried.anothers : whyRefused(r)).replace(/\.?$/, '.'), t.closing.nothingTaken].filter(Boolean).join(' '),
     more: [
       customer(r.customer_id), order({ source_id: r.order_source_id }),
       r.request_id && <Link to="/redemptions" search={{ result: 'refused', campaign: '', customer: '', from: '', until: '', request: r.request_id, cursor: '' }}>{t.desk.requestId}</Link>,
@@ -101,7 +103,7 @@ function together(newestFirst: Schemas['Refusal'][], events: Schemas['Event'][])
   const runs: [Schemas['Refusal'], number][] = []
   for (const r of newestFirst) {
     const run = runs.at(-1)
-    const same = run && run[0].key === r.key && run[0].customer_id === r.customer_id && run[0].order_source_id === r.order_source_id
+    const same = run && run[0].key === r.key && run[0].cause === r.cause && run[0].customer_id === r.customer_id && run[0].order_source_id === r.order_source_id
     if (same && !events.some((e) => e.created_at > r.created_at && e.created_at <= run[0].created_at)) run[1]++
     else runs.push([r, 1])
   }

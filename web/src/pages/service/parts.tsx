@@ -1,9 +1,10 @@
-import { Button, Select } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import * as campaigns from '../../api/campaigns'
+import { Select } from '../../dropdowns'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 

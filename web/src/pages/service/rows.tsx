@@ -5,6 +5,7 @@ import { useFormat } from '../../format'
 import { currencyOf, tookOff, useWhat } from '../../redemption'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useWhyRefused } from '../offers/reason'
 import { useOrderName } from './names'
 import { toPay } from './order-lines'
 import { CodeName, CustomerLink } from './parts'
@@ -54,7 +55,7 @@ export function RedemptionRows({ redemptions, who }: { redemptions: Entry[]; who
 }
 
 export function RefusalRows({ refusals }: { refusals: Schemas['Refusal'][] }) {
-  const { t } = useText()
+  const why = useWhyRefused()
   const f = useFormat()
   const may = useMay()
   return (
@@ -65,7 +66,7 @@ export function RefusalRows({ refusals }: { refusals: Schemas['Refusal'][] }) {
           <tr key={`${r.created_at} ${r.request_id} ${i}`}>
             <td className="nowrap a3">{f.time(r.created_at)}</td>
             <td className="a1">{r.voucher_id && may('code') ? <Link to="/codes/$id" params={{ id: r.voucher_id }}><CodeName id={r.voucher_id} code={code} /></Link> : <span className="mono">{code}</span>}
-              <span className="sub">{t.refusals[r.key] ?? r.key}</span></td>
+              <span className="sub">{why(r)}</span></td>
             <td className="a2">{r.order_source_id && <Link to="/orders/$id" params={{ id: r.order_source_id }}>{r.order_source_id}</Link>}</td>
             <td className="a5 mono small dim">{r.request_id}</td>
           </tr>

@@ -36,7 +36,7 @@ export const counter: Record<string, string> = {
   'is {}, and the card has points': 'ist {1}, und die Karte hat Punkte',
 
   // Taking back, and changing an order.
-  'Somebody else redeemed it: support rolls it back': 'Das hat jemand anderes eingelöst: Der Support nimmt es zurück',
+  'Somebody else redeemed it: support rolls it back': 'Das hat jemand anderes eingelöst: Der Kundendienst nimmt es zurück',
   'It comes too late for the project\'s rollback_window_seconds': 'Die Frist des Projekts zum Zurücknehmen ist vorbei',
   'The journal kept being archived under the request; try again': 'Die Geschichte wurde dabei ins Archiv gelegt; versuchen Sie es noch einmal',
   'is for one voucher: give back a part of one of the redemptions of this order': 'gilt für einen Code: Geben Sie einen Teil von einer der Einlösungen dieser Bestellung zurück',

@@ -50,7 +50,7 @@ export const forms: Record<string, string> = {
   // Whoever asks.
   'Ask again with the same idempotency key': 'Fragen Sie noch einmal: Getan wird es nur einmal',
   'The role {} does not allow this': 'Die Rolle {1} erlaubt das nicht',
-  'It was redeemed more than two minutes ago: support rolls it back': 'Das ist mehr als zwei Minuten her: Der Support nimmt es zurück',
+  'It was redeemed more than two minutes ago: support rolls it back': 'Das ist mehr als zwei Minuten her: Der Kundendienst nimmt es zurück',
   'The role {}': 'Die Rolle {1}',
   '{} hands out codes of a campaign, and picks none': '{1} gibt Codes einer Kampagne aus und sucht keinen aus',
   '{} makes no cards with money or points': '{1} macht keine Karten mit Geld oder Punkten',

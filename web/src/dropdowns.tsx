@@ -1,0 +1,59 @@
+import { MultiSelect as Several, Select as One, TagsInput as Tags, getOptionsLockup, getParsedComboboxData, type ComboboxData, type MultiSelectProps, type SelectProps, type TagsInputProps } from '@mantine/core'
+import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react'
+import { useText } from './text'
+
+// The library's dropdowns, with what those of a browser have: they follow typed letters, and say what is chosen.
+
+const optionsOf = (data: ComboboxData | undefined) => Object.values(getOptionsLockup(getParsedComboboxData(data))).map((o) => ({ ...o, value: String(o.value) }))
+
+/** Letters that follow each other within so many milliseconds are one word. */
+const wordMillis = 1000
+
+/** One of several. Where it is not searched in, typed letters choose what begins with them. */
+export function Select(props: SelectProps) {
+  const [opened, setOpened] = useState(false)
+  const typed = useRef({ word: '', at: 0 })
+  if (props.searchable) return <One {...props} />
+  const press = (e: KeyboardEvent) => {
+    const last = typed.current
+    const before = e.timeStamp - last.at < wordMillis ? last.word : ''
+    const isLetter = e.key.length === 1 && !e.ctrlKey && !e.metaKey && !e.altKey && (e.key !== ' ' || before !== '')
+    if (e.key === 'Shift') return
+    typed.current = { word: isLetter ? before + e.key.toLowerCase() : '', at: e.timeStamp }
+    if (!isLetter && !(e.key === 'Enter' && opened && last.word)) return
+    e.preventDefault()
+    e.stopPropagation() // Enter would take what the arrows had reached
+    if (!isLetter) return setOpened(false)
+    const { word } = typed.current
+    const again = [...word].every((letter) => letter === word[0]) // the same letter again goes on to the next
+    const all = optionsOf(props.data).filter((o) => !o.disabled)
+    const from = Math.max(0, all.findIndex((o) => o.value === props.value) + Number(again))
+    const found = [...all.slice(from), ...all.slice(0, from)].find((o) => o.label.toLowerCase().startsWith(again ? word.charAt(0) : word))
+    if (found && found.value !== props.value) props.onChange?.(found.value, found)
+  }
+  return <One {...props} dropdownOpened={opened} onDropdownOpen={() => setOpened(true)} onDropdownClose={() => setOpened(false)} onKeyDownCapture={press} />
+}
+
+/** What a field of several values needs to be heard: all of them when it gets the focus, and each that goes. */
+function useSpoken({ value = [], description }: { value?: string[]; description?: ReactNode }, nameOf: (value: string) => string) {
+  const { t, locale } = useText()
+  const [gone, setGone] = useState<{ value: string; name: string }>()
+  const chosen = value.length > 0 && t.chosen(new Intl.ListFormat(locale).format(value.map(nameOf)))
+  return {
+    description: (description || chosen) && <>{description} <span className="hidden">{chosen}</span></>,
+    descriptionProps: description ? {} : { className: 'hidden' },
+    inputContainer: (field: ReactNode) => <>{field}<span className="hidden" aria-live="polite">{gone && !value.includes(gone.value) && t.removed(gone.name)}</span></>,
+    onRemove: (one: string) => setGone({ value: one, name: nameOf(one) }),
+    // Who holds the key to clear what she has typed does not mean what is chosen.
+    onKeyDown: (e: KeyboardEvent<HTMLInputElement>) => e.key === 'Backspace' && e.repeat && !e.currentTarget.value && e.preventDefault(),
+  }
+}
+
+export function MultiSelect(props: MultiSelectProps) {
+  const options = optionsOf(props.data)
+  return <Several searchable {...props} {...useSpoken(props, (value) => options.find((o) => o.value === value)?.label ?? value)} />
+}
+
+export function TagsInput(props: TagsInputProps) {
+  return <Tags {...props} {...useSpoken(props, (value) => value)} />
+}
