@@ -6346,7 +6346,7 @@ paths:
       operationId: addCard
       tags: [portal]
       summary: Add a gift card that the customer was given
-      description: 'An addition to the Voucherify API. A card with money and without a holder becomes hers. Whatever stands against that, the answer is not_applicable, and counts as a wrong guess.'
+      description: 'An addition to the Voucherify API. A card with money and a PIN, and without a holder, becomes hers. Whatever stands against that, the answer is not_applicable, and counts as a wrong guess.'
       security:
         - {customerSession: []}
         - {customerLink: []}
@@ -11406,7 +11406,7 @@ components:
       required: [code]
       properties:
         code: {type: string}
-        pin: {type: string, description: 'Of a card that has one.'}
+        pin: {type: string}
     PortalClaim:
       description: 'PortalClaim is the body of POST /portal/v1/claims.'
       type: object

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A customer may put a gift card in her own name if she knows all that it takes to spend it. She may have stolen it, too. So its
+// A customer may put a gift card in her own name if she knows its code and its PIN. She may have stolen it, too. So its
 // publication has a name by which it is known again, and the card that replaces it is not hers by itself.
 
 // CardToAdd finds the card that a customer has typed: one that is hers, or can become so.
@@ -43,7 +43,8 @@ func (e *Offers) RefuseToAdd(c *core.Call, req *wire.PortalCardAdd) error {
 }
 
 // mayBeAdded leaves out a blank card, which somebody else is going to buy, and one whose holder only the shop names. A
-// campaign's activity_duration_after_publishing would shorten its life.
+// campaign's activity_duration_after_publishing would shorten its life. Without a PIN whoever has seen or guessed a code could take
+// the card, and the answer would tell which codes exist.
 func (e *Offers) mayBeAdded(v *shard.CodeView, customer coupon.ID) bool {
 	switch campaign := e.core.Catalog.View().Campaign(v.Campaign); {
 	case !v.IsGift || v.InPoints():
@@ -53,7 +54,7 @@ func (e *Offers) mayBeAdded(v *shard.CodeView, customer coupon.ID) bool {
 	case campaign != nil && campaign.PublishedFor != "":
 		return false
 	}
-	return v.Balance > 0 && v.Mask&shard.SpecHolderOnly == 0
+	return v.Balance > 0 && v.Mask&shard.SpecHolderOnly == 0 && !v.PIN.IsZero()
 }
 
 // AddedName is the source_id of the publication by which a customer adds a card.

@@ -4,7 +4,7 @@ import { Chevron } from './chevron'
 import { go } from './place'
 import { useText } from './text'
 
-/** A gift card that she was given becomes hers by its code. The field for the PIN is always there: the server does not tell which cards have one. */
+/** A gift card that she was given becomes hers by its code and its PIN. */
 export function AddCard({ onChange }: { onChange: () => Promise<void> }) {
   const { t } = useText()
   const [code, setCode] = useState('')
@@ -33,7 +33,7 @@ export function AddCard({ onChange }: { onChange: () => Promise<void> }) {
       <p className="dim">{t.givenListed}</p>
       <form className="fields" onSubmit={(e) => void submit(e)}>
         <label>{t.cardCode}<input value={code} onChange={(e) => setCode(e.currentTarget.value)} maxLength={200} required {...asTyped} /></label>
-        <label>{t.cardPIN}<input value={pin} onChange={(e) => setPin(e.currentTarget.value)} maxLength={32} {...asTyped} /></label>
+        <label>{t.cardPIN}<input value={pin} onChange={(e) => setPin(e.currentTarget.value)} maxLength={32} required {...asTyped} /></label>
         {wrong && <p className="wrong" role="alert">{wrong}</p>}
         <button type="submit" className="big" disabled={busy}>{t.addCard}</button>
       </form>

@@ -52,9 +52,9 @@ export const en = {
   left: (what: string) => `${what} left`,
   given: 'Were you given a card?',
   givenHow: 'It pays without being on this page: show it at the till, or type its code when you order. The till also tells you what is on it.',
-  givenListed: 'If you add it, it is in your name, and you see it here. Do not add a card that you want to give away.',
+  givenListed: 'A card with a PIN you can add. It is in your name then, so add none that you want to give away. For a card without a PIN ask the shop.',
   cardCode: 'Code of the card',
-  cardPIN: 'PIN, if it has one',
+  cardPIN: 'PIN of the card',
   addCard: 'Add the card',
   notAdded: 'This card cannot be added. Check its code and its PIN. If both are right, ask the shop: it may be empty, or in another name.',
 
@@ -187,9 +187,9 @@ export const de: typeof en = {
   left: (what) => `noch ${what}`,
   given: 'Eine Karte geschenkt bekommen?',
   givenHow: 'Sie zahlt auch, ohne auf dieser Seite zu stehen: Zeigen Sie sie an der Kasse, oder tippen Sie ihren Code beim Bestellen ein. Die Kasse sagt Ihnen auch, wie viel darauf ist.',
-  givenListed: 'Wenn Sie sie hinzufügen, läuft sie auf Ihren Namen und steht hier. Fügen Sie keine Karte hinzu, die Sie verschenken wollen.',
+  givenListed: 'Eine Karte mit PIN können Sie hinzufügen. Sie läuft dann auf Ihren Namen, fügen Sie also keine hinzu, die Sie verschenken wollen. Bei einer Karte ohne PIN fragen Sie den Laden.',
   cardCode: 'Code der Karte',
-  cardPIN: 'PIN, falls sie eine hat',
+  cardPIN: 'PIN der Karte',
   addCard: 'Karte hinzufügen',
   notAdded: 'Diese Karte lässt sich nicht hinzufügen. Prüfen Sie Code und PIN. Stimmen beide, fragen Sie den Laden: Vielleicht ist sie leer oder läuft auf einen anderen Namen.',
 
