@@ -201,13 +201,13 @@ func (row *csvRow) withoutCard() {
 	row.money = slices.DeleteFunc(row.money, isOfCard)
 }
 
-// overfull is for a card that has more left than it had at first. Where somebody has named the column of what is left, it was topped up.
+// overfull is for a card that has more left than it had at first. Where somebody has named one of the two columns, it was topped up.
 func (v *VoucherCSV) overfull(row *csvRow) string {
 	g := row.out.Gift
 	if g == nil || v.how == nil || !g.Amount.Set || g.Balance.Or(0) <= g.Amount.Value || !v.how.Answered() {
 		return ""
 	}
-	if slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.meant && c.name == "gift_balance" }) {
+	if slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.meant && hasWord(" gift_balance gift_amount ", c.name) }) {
 		g.Amount = g.Balance
 		return ""
 	}

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -30,6 +31,19 @@ func (v *VoucherCSV) Unread(code *VoucherImport, cells []string) string {
 	if code.Discount == nil || code.HasHolder() {
 		return ""
 	}
+	return cmp.Or(v.namesSomebody(cells), forgetsUsers(code))
+}
+
+// forgetsUsers says of a limit for each customer that it begins anew.
+func forgetsUsers(code *VoucherImport) string {
+	if r := &code.Redemption; r.PerCustomer.Set && r.RedeemedQuantity.Or(0) > 0 && r.RedeemedBy != nil && len(*r.RedeemedBy) == 0 {
+		return "the list does not say who has used it, so these customers can use it again"
+	}
+	return ""
+}
+
+// namesSomebody finds a person beside a discount that is for anybody.
+func (v *VoucherCSV) namesSomebody(cells []string) string {
 	if named := v.says.named; named.column != nil {
 		return fmt.Sprintf("%s says %q, and anybody can use the code", named.column.header, shown(named.cell))
 	}

@@ -25,6 +25,8 @@ func offerSetterOf(name string) func(*csvRow, string) *FieldError {
 		return exceptProducts
 	case "except_collections":
 		return exceptCollections
+	case "minimum_items":
+		return csvAmount(func(r *csvRow) *Opt[int64] { return &r.leastItems })
 	case "segments":
 		return csvSegments
 	case "exclusive":
@@ -123,11 +125,17 @@ func csvAddressed(row *csvRow, cell string) *FieldError {
 // ExclusiveCampaign is the campaign that gets the codes of a list which go with no other discount: a code alone cannot say that.
 const ExclusiveCampaign = "Not with other discounts"
 
-// finishOffer says whose a discount is, and whether it goes with others. Cards pay beside all.
+// finishOffer says of how many items a discount is, whose it is, and whether it goes with others. Cards pay beside all.
 func (row *csvRow) finishOffer() *FieldError {
+	if d := row.out.Discount; row.leastItems.Or(0) > 0 && (d == nil || d.Buy != nil) {
+		return fieldErr(KeyInvalidPayload, "minimum_items", "is for a discount of the row that counts no items itself")
+	}
 	if row.out.Discount == nil && row.kindSoFar() != VoucherDiscount {
 		row.named = csvAside{}
 		return nil
+	}
+	if d := row.out.Discount; row.leastItems.Or(0) > 0 {
+		d.Buy = &DiscountBuy{Quantity: row.leastItems, Of: d.ApplicableTo}
 	}
 	if row.addressed != "" && !row.out.HasHolder() {
 		row.out.Holder = &Person{Email: row.addressed}

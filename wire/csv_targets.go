@@ -19,7 +19,7 @@ func exceptProducts(row *csvRow, cell string) *FieldError {
 }
 
 func exceptCollections(row *csvRow, cell string) *FieldError {
-	return csvList(func(r *csvRow) *[]string { return &r.conditions().ExceptCollections })(row, cell)
+	return csvNames(func(r *csvRow) *[]string { return &r.conditions().ExceptCollections })(row, cell)
 }
 
 func csvProducts(row *csvRow, cell string) *FieldError {
@@ -27,7 +27,14 @@ func csvProducts(row *csvRow, cell string) *FieldError {
 }
 
 func csvCollections(row *csvRow, cell string) *FieldError {
-	return row.targets(cell, csvList(func(r *csvRow) *[]string { return &r.collections }), exceptCollections)
+	return row.targets(cell, csvNames(func(r *csvRow) *[]string { return &r.collections }), exceptCollections)
+}
+
+// csvNames is csvList for names, between which people also put commas.
+func csvNames(at func(*csvRow) *[]string) func(*csvRow, string) *FieldError {
+	return func(row *csvRow, cell string) *FieldError {
+		return csvList(at)(row, strings.ReplaceAll(cell, ",", "|"))
+	}
 }
 
 // targets reads a list. In a column that somebody has named it is as people write it: all, shoes only, everything but wine.

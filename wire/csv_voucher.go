@@ -138,6 +138,7 @@ type csvRow struct {
 	exclusive, combinable Opt[bool]
 	addressed             string   // whom it is for, if it is a discount
 	named                 csvAside // or what else that column says
+	leastItems            Opt[int64]
 	lasts                 lasting
 	inPhrase              bool // its value or its end is read from several words
 	asides                []csvAside

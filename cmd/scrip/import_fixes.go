@@ -19,9 +19,9 @@ type correction struct{ text, says, asks string }
 
 // Corrections that stand for several, of which one is chosen next: there are more than letters.
 const (
-	forProducts  = "products, categories"
+	forProducts  = "which products, how many"
 	forOneFree   = "one free of several"
-	forCustomers = "who may use it"
+	forCustomers = "who may use it, where"
 )
 
 var corrections = []correction{
@@ -54,7 +54,7 @@ var corrections = []correction{
 
 const (
 	asksProducts    = "The ids that they have in your orders, with | between them"
-	asksCollections = "Their names, with | between them. The import makes a collection of each that Scrip does not have"
+	asksCollections = "Their names, with commas between them. The import makes a collection of each that Scrip does not have"
 	asksItems       = "How many items, with the free one: 2 for 2x1, 3 for 3 for 2, 6 for buy 5 get the 6th. For the second at half price: 2 50%"
 )
 
@@ -65,6 +65,7 @@ var correctionWays = map[string][]correction{
 		{"only for these categories or collections", "collections", asksCollections},
 		{"for all but these products", "except", asksProducts},
 		{"for all but these categories or collections", "except_collections", asksCollections},
+		{"only from so many items on", "minimum_items", "How many of what it is for the order must have"},
 		{"only if the order has one of these products", "with_products", asksProducts},
 		{"not at all if the order has one of these products", "without_products", asksProducts},
 	},
@@ -72,6 +73,7 @@ var correctionWays = map[string][]correction{
 		{"one customer", "holder", "The e-mail address, the phone with +, or the id that the customer has in your orders"},
 		{"a group, such as members", "segments", "Its name. The import makes a segment of it, if Scrip has none"},
 		{text: "anybody", says: "holder="},
+		{"only in some branches", "campaign", "The name of a campaign that you have made for these branches: docs/branches.md"},
 	},
 	forOneFree: {
 		{"the cheapest is free or reduced, once an order", "one_free_of", asksItems},
@@ -227,7 +229,8 @@ func worthWords(row *wire.ImportRow) string {
 		add(!oneFree && d.Effect == wire.EffectApplyToCheapest, "the cheapest item alone")
 		add(oneFree, "the cheapest item is free")
 		if d.Buy != nil {
-			add(d.Buy.Repeat.Or(1) == 1, "in an order of %d or more, once an order", d.Buy.Quantity.Value)
+			add(d.Buy.Repeat.Or(1) == 1, "in an order of %d or more", d.Buy.Quantity.Value)
+			add(d.Buy.Repeat.Or(1) == 1 && d.AggregatedQuantityLimit.Set, "once an order")
 			add(d.Buy.Repeat.Or(1) > 1, "one in every %d", d.Buy.Quantity.Value)
 		}
 		add(d.UnitType == promo.ShippingUnit, "free shipping")
@@ -255,6 +258,7 @@ func worthWords(row *wire.ImportRow) string {
 	add(row.Segments != nil, "only by customers in %s", strings.Join(row.Segments, " or "))
 	add(row.Only != nil, "for an order of nothing but %s", strings.Join(row.Only, " and "))
 	add(v.Campaign == wire.ExclusiveCampaign, "with no other discount")
+	add(v.Campaign != wire.ExclusiveCampaign && v.Campaign != "", "in the campaign %s", v.Campaign)
 	add(row.With != nil, "in an order with %s", strings.Join(row.With, " or "))
 	add(row.Without != nil, "in an order without %s", strings.Join(row.Without, " and "))
 	add(row.FirstOrder, "for a first order")
@@ -270,7 +274,7 @@ func targetWords(targets []wire.DiscountTarget) string {
 		if one.SourceID != "" {
 			names = append(names, "the product "+one.SourceID)
 		} else {
-			names = append(names, "all in "+one.ID)
+			names = append(names, fmt.Sprintf("the category %q", one.ID))
 		}
 	}
 	return strings.Join(names, " and ")

@@ -174,6 +174,9 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		if l.sense.Mixed && c.says(vocabulary.UsedWords) && q.kind != wire.QuestionDay && c.any(isNumber) && !l.sense.NamesPeople(c.at) {
 			q.add("spent")
 		}
+		if q.kind != wire.QuestionPerson && c.says(vocabulary.CustomerWords) && !c.says(vocabulary.Limit) && !c.isYesAndNo() {
+			l.addFields(q, "holder_source_id")
+		}
 		if c.most(isWeekdays) {
 			q.add("validity_day_of_week")
 		}
@@ -219,6 +222,8 @@ func (l *Codes) aboutState(q *question, kind gives) {
 		} else if !c.says(vocabulary.State) {
 			l.addFields(q, "single_use", "once_per_customer", "first_order")
 		}
+	case c.any(isYesOrNoInWords) && c.any(isDigits): // yes of a code for one use, and 84 of another
+		l.addFields(q, "redeemed_quantity")
 	default:
 		l.addFields(q, "applicable_to", "collections")
 	}

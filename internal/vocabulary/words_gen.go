@@ -283,10 +283,10 @@ const OnceCells = " once onetime onetimeuse oneuse singleuse single einmal einma
 const OneWords = " one once einmal "
 
 // PerWords: These stand before the person.
-const PerWords = " per pro par por "
+const PerWords = " per pro par por a "
 
 // CustomerWords: These are the person.
-const CustomerWords = " customer user person kunde client cliente klant "
+const CustomerWords = " customer cust user person kunde client personne cliente persona klant persoon "
 
 // EachWords: These stand for both: 1 each.
 const EachWords = " each "

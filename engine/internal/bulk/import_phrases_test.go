@@ -143,15 +143,26 @@ func TestABalanceBelowZeroIsAskedAbout(t *testing.T) {
 // Without this a correction to one product leaves a code to its whole department, or members and half prices have no way in.
 func TestCorrectionsNarrowACode(t *testing.T) {
 	w := newWorldOfGoods(t)
-	const file = "Code,Value,Max uses,Dept\nEARS,,9,treats\nSECOND,2nd half price,9,treats\nCLUB,10%,9,all\n"
+	const file = "Code,Value,Max uses,Dept\nEARS,,9,treats\nSECOND,2nd half price,9,treats\nCLUB,10%,9,all\nFOUR,10%,2 a persona,treats\nFIVE,10%,9,treats\n"
 	hints := wire.ImportHints{Answers: w.answerAll(file, map[string]string{"Dept": "collections"}),
-		Fix: []string{"EARS:one_free_in_every=3", "EARS:applicable_to=ear", "SECOND:one_free_of=2 50%", "CLUB:segments=Members"}}
+		Fix: []string{"EARS:one_free_in_every=3", "EARS:applicable_to=ear", "SECOND:one_free_of=2 50%", "CLUB:segments=Members", "FOUR:minimum_items=4", "FIVE:minimum_items=5"}}
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: hints}, file)
 	const cart = `,"order":{"items":[{"product_id":"ear","price":400,"quantity":3,"metadata":{"category":"treats"}},{"product_id":"chew","price":100,"quantity":1,"metadata":{"category":"treats"}}]}`
 	w.hasAll(w.Validate("EARS", cart), `"total_discount_amount":400,`)
+	w.hasAll(w.Validate("FOUR", cart+`,"customer":{"source_id":"two"}`), `"total_discount_amount":130,`)
+	w.hasAll(w.Validate("FIVE", cart), `"valid":false`)
 	w.hasAll(w.Validate("SECOND", cart), `"total_discount_amount":50,`)
 	w.hasAll(w.Validate("CLUB", cart+`,"customer":{"source_id":"one","metadata":{"group":"members"}}`), `"total_discount_amount":130,`)
 	w.hasAll(w.Validate("CLUB", cart+`,"customer":{"source_id":"two"}`), `"valid":false`)
+}
+
+// Without this a limit for each customer begins anew without a word, or a card that was topped up is refused.
+func TestWhatAnswersLeaveOpenIsSaid(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "Code,Type,Orig Value,Balance,Max uses,Times used,Per Cust\nUP-1,Gift card,50.00,120.50,,,\nEACH,Coupon,5.00,,100,7,1\nTWICE,Coupon,5.00,,100,0,2\n"
+	r := w.dry("", file, w.answerAll(file, map[string]string{"Orig Value": "gift_amount", "Per Cust": "redemption_per_customer"}))
+	w.hasAll(r.First, `"balance":12050`)
+	w.hasAll(r.Review, "EACH", "these customers can use it again", "!TWICE")
 }
 
 // newWorldOfGoods has a project that evaluates as new ones do.

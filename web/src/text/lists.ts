@@ -95,14 +95,14 @@ export const en = {
   fixes: {
     off: 'Switched off', on: 'Switched on', skip: 'Leave it out', minimum_order_amount: 'Least order', discount_amount_limit: 'The most that it takes off', redemption_quantity: 'Uses in all',
     'redemption_per_customer=1': 'Once for each customer', 'first_order=yes': 'First order only', 'exclusive=yes': 'Not with other discounts', redeemed_quantity: 'Uses so far', start_date: 'First day', expiration_date: 'Last day', gift_balance: 'Money left', value: 'What it gives',
-    applicable_to: 'Only some products', collections: 'Only some categories or collections', except: 'All but some products', except_collections: 'All but some categories or collections',
+    applicable_to: 'Only some products', collections: 'Only some categories or collections', minimum_items: 'Only from so many items on', except: 'All but some products', except_collections: 'All but some categories or collections',
     free_shipping: 'Free shipping', free_item: 'A free item', one_free_of: 'One free of several, once an order', one_free_in_every: 'One free in every few, as 3 for 2',
     validity_day_of_week: 'Days of the week', validity_hours: 'Hours', holder: 'Only one customer', segments: 'Only a group, such as members', 'holder=': 'For anybody', with_products: 'Only with a product in the order', without_products: 'Not with a product in the order', other: 'Another cell',
   } as Record<string, string>,
   forms: {
     with_products: 'Their ids in your orders, with | between them. One is enough', without_products: 'Their ids in your orders, with | between them',
     day: 'As 2027-02-28', money: 'As 20.00', redemption_quantity: 'A number, or unlimited', redeemed_quantity: 'A number', value: 'As 10% or 5.00 EUR', applicable_to: 'The ids that they have in your orders, with | between them', other: 'Nothing empties it',
-    collections: 'Their names, with | between them. The import makes a collection of each that Scrip does not have', free_item: 'The product, by the id that it has in your orders',
+    collections: 'Their names, with commas between them. The import makes a collection of each that Scrip does not have', free_item: 'The product, by the id that it has in your orders',
     one_free_of: 'Of how many items in one order the cheapest is free: 2 for 2x1, 6 for buy 5 get the 6th. For the second at half price: 2 50%', segments: 'Its name. The import makes a segment of it, if Scrip has none', validity_day_of_week: 'As Tuesday, Mon-Fri or weekends', validity_hours: 'As 15:00-17:30',
     holder: 'The e-mail address, the phone with +, or the id that the customer has in your orders',
   } as Record<string, string>,
@@ -110,6 +110,7 @@ export const en = {
   except: (what: string) => `Not for: ${what}`,
   nothingBut: (what: string) => `For an order of nothing but: ${what}`,
   cheapest: (items: number) => `Off the cheapest of ${items} items`,
+  leastItems: (items: number) => `From ${items} items on`,
   with: (what: string) => `In an order with: ${what}`,
   without: (what: string) => `In an order without: ${what}`,
   fields: {
@@ -212,14 +213,14 @@ export const de: typeof en = {
   fixes: {
     off: 'Ausgeschaltet', on: 'Eingeschaltet', skip: 'Weglassen', minimum_order_amount: 'Mindestbestellwert', discount_amount_limit: 'Was er höchstens abzieht', redemption_quantity: 'Einlösungen insgesamt',
     'redemption_per_customer=1': 'Einmal je Kunde', 'first_order=yes': 'Nur die erste Bestellung', 'exclusive=yes': 'Nicht mit anderen Rabatten', redeemed_quantity: 'Bisherige Einlösungen', start_date: 'Erster Tag', expiration_date: 'Letzter Tag', gift_balance: 'Restguthaben', value: 'Was er gibt',
-    applicable_to: 'Nur manche Produkte', collections: 'Nur manche Kategorien oder Sammlungen', except: 'Alles außer manchen Produkten', except_collections: 'Alles außer manchen Kategorien oder Sammlungen',
+    applicable_to: 'Nur manche Produkte', collections: 'Nur manche Kategorien oder Sammlungen', minimum_items: 'Erst ab so vielen Artikeln', except: 'Alles außer manchen Produkten', except_collections: 'Alles außer manchen Kategorien oder Sammlungen',
     free_shipping: 'Kostenloser Versand', free_item: 'Ein Gratisartikel', one_free_of: 'Einer von mehreren gratis, einmal je Bestellung', one_free_in_every: 'Jeder soundsovielte gratis, etwa 3 für 2',
     validity_day_of_week: 'Wochentage', validity_hours: 'Uhrzeiten', holder: 'Nur eine Person', segments: 'Nur eine Gruppe, etwa Mitglieder', 'holder=': 'Für alle', with_products: 'Nur mit einem Produkt in der Bestellung', without_products: 'Nicht mit einem Produkt in der Bestellung', other: 'Eine andere Zelle',
   },
   forms: {
     with_products: 'Ihre Kennungen in Ihren Bestellungen, mit | dazwischen. Eines genügt', without_products: 'Ihre Kennungen in Ihren Bestellungen, mit | dazwischen',
     day: 'Etwa 28.02.2027', money: 'Etwa 20,00', redemption_quantity: 'Eine Zahl oder unbegrenzt', redeemed_quantity: 'Eine Zahl', value: 'Etwa 10% oder 5,00 EUR', applicable_to: 'Ihre Kennungen in Ihren Bestellungen, mit | dazwischen', other: 'Ohne Eingabe wird sie geleert',
-    collections: 'Ihre Namen, mit | dazwischen. Der Import legt für jede, die Scrip nicht hat, eine Sammlung an', free_item: 'Das Produkt, nach seiner Kennung in Ihren Bestellungen',
+    collections: 'Ihre Namen, mit Kommas dazwischen. Der Import legt für jede, die Scrip nicht hat, eine Sammlung an', free_item: 'Das Produkt, nach seiner Kennung in Ihren Bestellungen',
     one_free_of: 'Von wie vielen Artikeln einer Bestellung der günstigste gratis ist: 2 für „2 für 1“. Für den zweiten zum halben Preis: 2 50%', segments: 'Ihr Name. Der Import legt dafür ein Segment an, wenn Scrip keines hat', validity_day_of_week: 'Etwa Dienstag, Mo-Fr oder Wochenende', validity_hours: 'Etwa 15:00-17:30',
     holder: 'Die E-Mail-Adresse, das Telefon mit + oder die Kennung der Person in Ihren Bestellungen',
   },
@@ -227,6 +228,7 @@ export const de: typeof en = {
   except: (what) => `Nicht für: ${what}`,
   nothingBut: (what) => `Für eine Bestellung mit nichts als: ${what}`,
   cheapest: (items) => `Auf den günstigsten von ${items} Artikeln`,
+  leastItems: (items) => `Ab ${items} Artikeln`,
   with: (what) => `In einer Bestellung mit: ${what}`,
   without: (what) => `In einer Bestellung ohne: ${what}`,
   fields: {

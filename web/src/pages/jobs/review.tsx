@@ -16,7 +16,7 @@ type Row = components['schemas']['ImportRow']
 /** Corrections that say all by their name. The others take a cell. */
 const isWhole = (what: string) => ['off', 'on', 'skip', 'free_shipping'].includes(what) || what.includes('=')
 /** Corrections whose cell is written as that of another. */
-const formOf: Record<string, string> = { start_date: 'day', expiration_date: 'day', except: 'applicable_to', except_collections: 'collections', one_free_in_every: 'one_free_of' }
+const formOf: Record<string, string> = { start_date: 'day', expiration_date: 'day', except: 'applicable_to', except_collections: 'collections', one_free_in_every: 'one_free_of', minimum_items: 'redeemed_quantity' }
 /** The campaign into which the server puts codes that go with no other discount. */
 const exclusiveCampaign = 'Not with other discounts'
 const ofLine = (row: Row) => `line ${row.line}:`
@@ -90,8 +90,8 @@ function Becomes({ row }: { row: Row }) {
   const terms = [
     v.discount?.unit_type !== shippingUnit && v.discount?.unit_type, ...only.map((some) => some && w.only(some.join(', '))),
     v.discount && (quantity === null ? w.noLimit : w.usesLeft(quantity - used)), each && w.each(each), row.least && w.least(written(row.least)), row.first_order && w.fixes['first_order=yes'],
-    v.discount?.buy && (v.discount.buy.repeat ?? 1) === 1 && w.onceAnOrder, ...(['except', 'with', 'without'] as const).map((how) => row[how] && w[how](row[how].join(', '))),
-    v.discount?.percent_off !== 100 && v.discount?.buy?.quantity && w.cheapest(v.discount.buy.quantity), row.segments && w.only(row.segments.join(', ')),
+    v.discount?.aggregated_quantity_limit && (v.discount.buy?.repeat ?? 1) === 1 && w.onceAnOrder, ...(['except', 'with', 'without'] as const).map((how) => row[how] && w[how](row[how].join(', '))),
+    v.discount?.percent_off !== 100 && v.discount?.buy?.quantity && (v.discount.aggregated_quantity_limit ? w.cheapest : w.leastItems)(v.discount.buy.quantity), row.segments && w.only(row.segments.join(', ')),
     row.only && w.nothingBut(row.only.join(', ')), 'campaign' in v && v.campaign === exclusiveCampaign && w.fixes['exclusive=yes'],
     v.start_date && w.from(f.day(v.start_date)), v.expiration_date && w.until(f.lastDay(v.expiration_date)),
   ]

@@ -209,6 +209,8 @@ export const files: Record<string, string> = {
   '{} says {}, and anybody can use the code': '{1} sagt {2}, und alle können den Code einlösen',
   'says what it is for, and not what it gives: correct what it gives': 'sagt, wofür er gilt, aber nicht, was er gibt: Korrigieren Sie, was er gibt',
   'the segment {} is made with the import. It has the customers with this name in a column group of their list, or as group in their metadata': 'Das Segment {1} wird mit dem Import angelegt. Es hat die Kunden mit diesem Namen in einer Spalte group ihrer Liste oder als group in ihren Metadaten',
+  'the list does not say who has used it, so these customers can use it again': 'Die Liste sagt nicht, wer ihn benutzt hat, also können diese Kunden ihn noch einmal einlösen',
+  'is for a discount of the row that counts no items itself': 'ist für einen Rabatt der Zeile, der nicht selbst Artikel zählt',
   'says what a discount is not for, and the row has none': 'sagt, wofür ein Rabatt nicht gilt, und die Zeile hat keinen',
   'is a heading or a note, and no code: to make it one, fill another cell of its row': 'Das ist eine Überschrift oder eine Notiz und kein Code: Soll es einer sein, füllen Sie eine weitere Zelle der Zeile',
   'is the number and the sum of the rows above, and no code': 'Das sind Anzahl und Summe der Zeilen darüber und kein Code',
