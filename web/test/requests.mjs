@@ -154,7 +154,7 @@ await test(async () => {
   const [download] = await Promise.all([ivo.waitForEvent('download'), ivo.getByRole('button', { name: 'Load the file' }).press('Enter')])
   const file = readFileSync(await download.path(), 'utf8')
   expect(`the file is ${file}`, file.includes('TRAIL-0001') && file.includes('TRAIL-0003') && !file.includes('TRAIL-0002'))
-  await ivo.getByRole('row', { name: /0003.*In a file: January issue/ }).waitFor()
+  await ivo.getByRole('row', { name: /0003.*In a file.*January issue/ }).waitFor()
   await shot(ivo, 'files')
 
   // Who makes a file is asked, and can undo it.

@@ -3,7 +3,7 @@ import * as beyond from '../../api/beyond-limit'
 import * as campaigns from '../../api/campaigns'
 import * as mails from '../../api/mails'
 import * as servers from '../../api/nodes'
-import { every, type Progress } from '../../api/overview'
+import { campaigns as progressOf, every, type Progress } from '../../api/overview'
 import * as requests from '../../api/requests'
 import * as webhooks from '../../api/webhooks'
 import { useFormat } from '../../format'
@@ -58,8 +58,22 @@ export function useMending() {
   }
 }
 
+/** By when some requests have to be decided, where a campaign needs them. */
+export function useDeadlines(waiting: requests.Request[]) {
+  const trouble = useTrouble()
+  const mending = useMending()
+  const ids = [...new Set(waiting.flatMap((r) => (r.about.type === 'campaign' && r.kind !== 'file' && r.about.id) || []))]
+  const all = useQueries({ queries: ids.map((id) => progressOf({ search: id, state: 'running' })) }).flatMap((found) => found.data?.data ?? [])
+  return (r: requests.Request) => {
+    const p = all.find((one) => mending(one).waits?.id === r.id)
+    if (!p?.attention) return undefined
+    const end = p.attention === 'ends_soon' ? p.campaign.expiration_date : tightest(p)?.empty_at
+    return { at: end ? Date.parse(end) : 0, words: trouble(p, p.attention).when }
+  }
+}
+
 /** A request as a line of the first page: who asks for how much, and why. */
-function useRequestNeed() {
+export function useRequestNeed() {
   const { t } = useText()
   const f = useFormat()
   const near = useNear()

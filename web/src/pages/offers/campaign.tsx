@@ -1,4 +1,6 @@
-import { Button, Tabs } from '@mantine/core'
+import { Button, Menu, Tabs } from '@mantine/core'
+import { useMediaQuery } from '@mantine/hooks'
+import { IconChevronDown } from '@tabler/icons-react'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'
 import { useDoneBy } from '../service/names'
@@ -15,7 +17,7 @@ import { useMay } from '../../session'
 import { useText } from '../../text'
 import { InBranches } from '../branches/campaign'
 import { useRemedy } from '../live/going'
-import { useMending, useTrouble } from '../live/needs'
+import { useMending, useRequestNeed, useTrouble } from '../live/needs'
 import { useNear } from '../live/near'
 import { RequestsOf, useGoingOnWaits } from '../requests/of-campaign'
 import { Settings } from './edit'
@@ -41,6 +43,8 @@ export function Campaign() {
   const summary = useQuery({ ...campaigns.summary(campaignId), refetchInterval: 5000 })
   const waits = useGoingOnWaits()
   const turn = useTurn()
+  const mending = useMending()
+  const { progress } = useProgress(campaignId)
   const c = campaign.data
   if (campaign.error) return <Failed error={campaign.error} again={() => void campaign.refetch()} />
   if (!c) return null
@@ -66,9 +70,9 @@ export function Campaign() {
         )}
       </PageHead>
       {!draft && stateOf(c) === 'paused' && <Paused campaign={c.id} />}
-      <RequestsOf campaign={c.id} />
+      <RequestsOf campaign={c.id} but={at === 'overview' && progress ? mending(progress).waits : undefined} />
       <Tabs value={at} onChange={(next) => open(next ?? 'overview')} keepMounted={false} className="tabs">
-        <Tabs.List aria-label={c.name}>{tabs.map(([name, label]) => <Tabs.Tab key={name} value={name}>{label}</Tabs.Tab>)}</Tabs.List>
+        <TabRow label={c.name} tabs={tabs} at={at} open={open} />
         <Tabs.Panel value="overview"><Attention campaign={c.id} raising={tab === 'raise'} open={open} /><Overview c={c} summary={summary.data} error={summary.error} /></Tabs.Panel>
         <Tabs.Panel value="codes"><Codes campaign={c} /></Tabs.Panel>
         <Tabs.Panel value="redemptions"><Redemptions campaign={campaignId} /></Tabs.Panel>
@@ -79,6 +83,34 @@ export function Campaign() {
       </Tabs>
     </>
   )
+}
+
+/** How many tabs a phone has room for. */
+const tabsOfPhone = 3
+
+/** The tabs in one row. Those for which a phone has no room are in a menu. */
+function TabRow({ label, tabs, at, open }: { label: string; tabs: [string, string, boolean][]; at: string; open: (tab: string) => void }) {
+  const { t } = useText()
+  const narrow = useMediaQuery('(max-width: 640px)', false, { getInitialValueInEffect: false })
+  const beyond = tabs.findIndex(([name]) => name === at) >= tabsOfPhone
+  const shown = tabs.filter(([name], i) => !narrow || name === at || i < tabsOfPhone - Number(beyond))
+  return (
+    <div className="tab-row">
+      <Tabs.List aria-label={label}>{shown.map(([name, text]) => <Tabs.Tab key={name} value={name}>{text}</Tabs.Tab>)}</Tabs.List>
+      {shown.length < tabs.length && (
+        <Menu position="bottom-end" withInitialFocusPlaceholder={false}>
+          <Menu.Target><button type="button">{t.o.moreTabs}<IconChevronDown size={14} aria-hidden="true" /></button></Menu.Target>
+          <Menu.Dropdown>{tabs.filter((one) => !shown.includes(one)).map(([name, text]) => <Menu.Item key={name} onClick={() => open(name)}>{text}</Menu.Item>)}</Menu.Dropdown>
+        </Menu>
+      )}
+    </div>
+  )
+}
+
+/** How a running campaign is going. */
+function useProgress(campaign: string) {
+  const found = useQuery(overview.campaigns({ search: campaign, state: 'running' }))
+  return { found, progress: found.data?.data.find((one) => one.campaign.id === campaign) }
 }
 
 /** What it gives, on which products, to whom, where and when. */
@@ -115,18 +147,18 @@ function Attention({ campaign, raising, open }: { campaign: string; raising: boo
   const trouble = useTrouble()
   const remedy = useRemedy()
   const mending = useMending()
-  const found = useQuery(overview.campaigns({ search: campaign, state: 'running' }))
-  const p = found.data?.data.find((one) => one.campaign.id === campaign)
+  const asked = useRequestNeed()
+  const { found, progress: p } = useProgress(campaign)
   if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
   if (!p?.attention) return null
   const { head, more } = trouble(p, p.attention)
   const { label, tab } = remedy(p)
   const { waits } = mending(p)
-  const action = waits ? waits.may_decide && <Button component={Link} to="/requests">{t.going.lookAndRelease}</Button>
+  const action = waits ? <Button component={Link} to="/requests" variant={waits.may_decide ? 'filled' : 'default'}>{asked(waits).label}</Button>
     : (tab === 'refused' ? may('redemptions') : may('offers', 'change')) && <Button onClick={() => open(tab)}>{label}</Button>
   return (
     <>
-      <Note tone="warn" action={action}><b>{head}</b> {more}</Note>
+      <Note tone="warn" action={action}><b>{head}</b> {more} {waits && asked(waits).why}</Note>
       {raising && may('offers', 'change') && found.isFetchedAfterMount && <Raise of={p} close={() => open('overview')} />}
     </>
   )

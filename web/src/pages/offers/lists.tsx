@@ -2,7 +2,7 @@ import { Button } from '@mantine/core'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { lazy, Suspense, useState, type ReactNode } from 'react'
-import type { Campaign } from '../../api/client'
+import type { Campaign, Voucher } from '../../api/client'
 import * as codes from '../../api/codes'
 import * as publications from '../../api/publications'
 import * as redemptions from '../../api/redemptions'
@@ -15,7 +15,7 @@ import { Search } from '../../search'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { ExportAll } from '../jobs/export-all'
-import { InFile } from '../requests/in-file'
+import { useFileOf } from '../requests/in-file'
 import { byReason, useReason } from './reason'
 import { useConditions } from './terms'
 
@@ -68,6 +68,8 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   const found = useQuery({ ...codes.list({ limit, cursor, search, campaign_id: campaign }), placeholderData: keepPreviousData })
   const state = useCodeState(found.data?.vouchers ?? [])
   const may = useMay()
+  const fileOf = useFileOf(campaign)
+  const where = (v: Voucher) => (v.holder_id ? t.o.handedOut : fileOf(v) ? t.rq.inAFile : v.redemption?.redeemed_quantity ? t.o.inUse : t.o.isFree)
   return (
     <>
       <Suspense><Files campaign={campaign} /></Suspense>
@@ -89,8 +91,8 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
       <List found={found} empty={!search ? t.noCodes : found.data?.next_cursor ? t.notYetFound : t.going.noSuchCode} why={search && (found.data?.next_cursor ? t.notYetFoundWhy : t.going.noSuchCodeHere)} head={<tr><th>{t.code}</th><th>{t.state}</th><th>{t.o.withWhom}</th><th className="num">{t.used}</th></tr>} rows={found.data?.vouchers.map((v) => (
       <tr key={v.id}>
         <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row mono">{v.code}</Link></td>
-        <td className="a2"><StateWord state={state(v)} /></td>
-        <td className="a3 whom">{!v.holder_id ? <><span className="dim">{t.o.withNobody}</span><InFile code={v} /></> : may('customers') ? <Link to="/customers/$id" params={{ id: v.holder_id }}>{t.o.withCustomer}</Link> : t.o.withCustomer}</td>
+        <td className="a2">{state(v) === 'running' ? where(v) : <><StateWord state={state(v)} />{fileOf(v) && <span className="sub">{t.rq.inAFile}</span>}</>}</td>
+        <td className="a3 whom">{!v.holder_id ? <span className="dim">{fileOf(v)?.purpose}</span> : may('customers') ? <Link to="/customers/$id" params={{ id: v.holder_id }}>{t.o.withCustomer}</Link> : t.o.withCustomer}</td>
         <td className="num a4">{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
       </tr>
     ))} />

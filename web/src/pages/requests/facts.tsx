@@ -13,6 +13,7 @@ import { useGives } from '../../gives'
 import { useText } from '../../text'
 import { endOf, wallAt } from '../../zone'
 import { usePlainRules } from '../offers/plain-rules'
+import { useNear } from '../live/near'
 import { useWhen } from '../offers/sentence'
 import { useOffer } from '../offers/terms'
 import { useRuleSentence } from '../rules/sentence'
@@ -146,6 +147,7 @@ function Most({ name, campaign, codes, spent = false }: { name: string; campaign
 function Left({ request: r, campaign }: { request: Request; campaign: string }) {
   const { t } = useText()
   const f = useFormat()
+  const near = useNear()
   const { before, after } = changeOf(r, 'budget') ?? {}
   const budget = useTaken(campaign, typeof before === 'number')
   const found = useQuery(overview.campaigns({ search: campaign, state: 'running' }))
@@ -157,7 +159,7 @@ function Left({ request: r, campaign }: { request: Request; campaign: string }) 
   const lasts = (of: unknown) => {
     const at = found.dataUpdatedAt + ((Date.parse(empty ?? '') - found.dataUpdatedAt) * free(of)) / free(before)
     const end = going?.campaign.expiration_date
-    return end && at >= Date.parse(end) ? t.rq.itsEnd(f.lastDay(end)) : at - found.dataUpdatedAt < foreseen ? f.near(at) : t.rq.overAYear
+    return end && at >= Date.parse(end) ? t.rq.itsEnd(f.lastDay(end)) : at - found.dataUpdatedAt < foreseen ? near.about(at) : t.rq.overAYear
   }
   return (
     <>

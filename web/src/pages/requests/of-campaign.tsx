@@ -39,12 +39,13 @@ export function useGoingOnWaits(): string {
   return useProject()?.releases.campaigns ? t.rq.goingOnWaits : ''
 }
 
-/** Says on the pages of a campaign where its requests stand. */
-export function RequestsOf({ campaign }: { campaign: string }) {
+/** Says on the pages of a campaign where its requests stand, but for one that the page tells of elsewhere. */
+export function RequestsOf({ campaign, but }: { campaign: string; but?: Request | undefined }) {
   const { t } = useText()
   const why = useWhyLost()
   const subjects = useSubjects()
-  const { waiting, lost } = useRequestsOf()(campaign)
+  const { waiting: all, lost } = useRequestsOf()(campaign)
+  const waiting = all.filter((r) => r.id !== but?.id)
   const more = <Link className="nowrap" to="/requests">{t.rq.toRequests}</Link>
   return (
     <>

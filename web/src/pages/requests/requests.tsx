@@ -12,6 +12,7 @@ import { Blank, Failed, Note, PageHead, Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useDeadlines } from '../live/needs'
 import { Facts } from './facts'
 import { isReady, LoadFile } from './files'
 import './requests.css'
@@ -31,8 +32,10 @@ export function Requests() {
   const people = usePeople()
   const others = list.data?.deciders ?? []
   const waiting = all.filter((r) => r.status === 'waiting')
-  // A campaign is changed before it goes on.
-  const forMe = waiting.filter((r) => r.may_decide).reverse().sort((a, b) => Number(goesOn(a) && rivalsOf(a, all).length > 0) - Number(goesOn(b) && rivalsOf(b, all).length > 0))
+  const deadlineOf = useDeadlines(waiting.filter((r) => r.may_decide))
+  // What cannot wait comes first. A campaign is changed before it goes on.
+  const rank = (r: Request) => deadlineOf(r)?.at ?? Number.MAX_SAFE_INTEGER - Number(!(goesOn(r) && rivalsOf(r, all).length > 0))
+  const forMe = waiting.filter((r) => r.may_decide).reverse().sort((a, b) => rank(a) - rank(b))
   const tell = (came: Outcome) => {
     setOutcome(came)
     if (came.error) void list.refetch() // it may have ended by that
@@ -45,7 +48,7 @@ export function Requests() {
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {outcome && <div ref={told} tabIndex={-1}><Came {...outcome} /></div>}
       {list.data && all.length === 0 && <Blank title={t.rq.none}><p>{t.rq.noneWhy}</p></Blank>}
-      {forMe.length > 0 && <ul className="requests">{forMe.map((r, i) => <ToDecide key={r.id} request={r} rivals={rivalsOf(r, all)} first={i === 0} tell={tell} />)}</ul>}
+      {forMe.length > 0 && <ul className="requests">{forMe.map((r, i) => <ToDecide key={r.id} request={r} rivals={rivalsOf(r, all)} deadline={deadlineOf(r)?.words} first={i === 0} tell={tell} />)}</ul>}
       {groups.map(([title, some]) => some.length > 0 && <Section key={title} title={title}><ul className="asked">{some.map((r) => <Row key={r.id} request={r} />)}</ul></Section>)}
     </>
   )
@@ -60,7 +63,7 @@ function Came({ text, error }: Outcome) {
   return error instanceof Refused && error.answer?.key === 'outdated_copy' ? <Note tone="bad"><b>{text}</b> {said(error.answer.details)}.</Note> : <Failed error={error} />
 }
 
-function ToDecide({ request: r, rivals, first, tell }: { request: Request; rivals: Request[]; first: boolean; tell: (o: Outcome) => void }) {
+function ToDecide({ request: r, rivals, deadline, first, tell }: { request: Request; rivals: Request[]; deadline: string | undefined; first: boolean; tell: (o: Outcome) => void }) {
   const { t } = useText()
   const f = useFormat()
   const people = usePeople()
@@ -72,7 +75,7 @@ function ToDecide({ request: r, rivals, first, tell }: { request: Request; rival
   const label = r.kind === 'file' ? t.rq.give(nameOf(r.asked_by)) : more ? t.rq.releaseMore(f.money(more, r.currency)) : t.rq.release
   return (
     <li>
-      <header><h2 id={r.id}><Subject request={r} /></h2><span className="state">{t.rq.since(f.near(r.created_at))}</span></header>
+      <header><h2 id={r.id}><Subject request={r} /></h2><span className={deadline ? 'state warn' : 'state'}>{deadline ?? t.rq.since(f.near(r.created_at))}</span></header>
       <p className="dim">{people.asked(r)}</p>
       <Facts request={r} />
       {outdated.length > 0 && <p className="outdates">{t.rq.outdates(subjects(...outdated))}</p>}
