@@ -3,7 +3,6 @@ package wire
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"unicode"
 )
@@ -21,9 +20,6 @@ func (v *VoucherCSV) RestsOn() string { return v.says.rests }
 func (v *VoucherCSV) Unread(code *VoucherImport, cells []string) string {
 	if v.odd != "" && !v.Corrected() {
 		return v.odd
-	}
-	if at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return c.meant && c.name == "status" }); at >= 0 && code.Active.Or(true) && (at >= len(cells) || strings.TrimSpace(cells[at]) == "") {
-		return fmt.Sprintf("%s is empty, and the code works", v.columns[at].header)
 	}
 	if spent := v.says.spent; spent.column != nil {
 		return fmt.Sprintf("%s says %q, and the card keeps its balance", spent.column.header, shown(spent.cell))

@@ -50,7 +50,7 @@ func meantColumn(header string, m *ColumnMeaning) csvColumn {
 		c.set = csvAnyHolder
 		return c
 	case MeansAddressed:
-		c.set, c.somebody = csvAddressed, NamesSomebody(plain)
+		c.set = csvAddressed
 		return c
 	case "validity_day_of_week", "validity_hours", "collections", "exclusive", "combinable":
 		c.set = offerSetterOf(m.Means)

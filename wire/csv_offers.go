@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -85,7 +86,7 @@ func csvAnyHolder(row *csvRow, cell string) *FieldError {
 	name := "holder_source_id"
 	switch cell = strings.TrimSpace(cell); {
 	case strings.Contains(cell, "@"):
-		name = "holder_email"
+		name, cell = "holder_email", cmp.Or(addressIn(cell), cell)
 	case strings.HasPrefix(cell, "+") && strings.Trim(cell, "+ -()/."+digits) == "":
 		name = "holder_phone"
 	}
@@ -109,17 +110,22 @@ func csvSegments(row *csvRow, cell string) *FieldError {
 // Segments are those that corrections name, after the last row.
 func (v *VoucherCSV) Segments() []string { return v.how.segments }
 
-// csvAddressed is for a column in which people stand beside cards and beside discounts, by name or by address.
+// csvAddressed is for a column in which people stand beside cards and beside discounts, by name or by address. No name is kept.
 func csvAddressed(row *csvRow, cell string) *FieldError {
-	if cell = strings.TrimSpace(cell); isAddress(cell) && !strings.Contains(cell, " ") {
-		row.addressed = cell
-	} else if !row.column.somebody {
-		row.metadata = append(row.metadata, csvMember{row.column.key, cell})
-	}
-	if row.addressed == "" && !limitsNothing(cell) && !isPlaceholder(cell) {
-		row.named = csvAside{row.column, strings.Clone(cell)}
+	if row.addressed = addressIn(cell); row.addressed == "" && !limitsNothing(cell) && !isPlaceholder(cell) {
+		row.named = csvAside{row.column, strings.Clone(strings.TrimSpace(cell))}
 	}
 	return nil
+}
+
+// addressIn returns the one e-mail address of a cell, also beside a name; "" for none, or for several.
+func addressIn(cell string) string {
+	all := slices.DeleteFunc(strings.FieldsFunc(cell, func(c rune) bool { return unicode.IsSpace(c) || strings.ContainsRune("()<>,;", c) }),
+		func(word string) bool { return !isAddress(word) })
+	if len(all) != 1 {
+		return ""
+	}
+	return all[0]
 }
 
 // ExclusiveCampaign is the campaign that gets the codes of a list which go with no other discount: a code alone cannot say that.
@@ -130,7 +136,7 @@ func (row *csvRow) finishOffer() *FieldError {
 	if d := row.out.Discount; row.leastItems.Or(0) > 0 && (d == nil || d.Buy != nil) {
 		return fieldErr(KeyInvalidPayload, "minimum_items", "is for a discount of the row that counts no items itself")
 	}
-	if row.out.Discount == nil && row.kindSoFar() != VoucherDiscount {
+	if row.how == nil || row.out.Discount == nil && row.kindSoFar() != VoucherDiscount {
 		row.named = csvAside{}
 		return nil
 	}

@@ -35,7 +35,7 @@ const (
 	MeansEmpty     = "empty"         // and where nothing does
 	MeansSkip      = "skip"          // rows in which something stands there are left out
 	MeansOwed      = "owed"          // of a balance below zero: the shop owes it
-	MeansAddressed = "addressed"     // a discount with an e-mail address there is for this address alone; other cells are a note
+	MeansAddressed = "addressed"     // a discount with an e-mail address there is for this address alone; other cells are left out
 	MeansPercent   = "percent_off"   // it is the discount, in per cent
 	MeansAmount    = "amount_off"    // or in money
 	MeansUnlimited = "unlimited"     // of the limit of uses: an empty cell is none

@@ -169,6 +169,9 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		if l.hasDiscounts(kind) && !l.hasCodes(c) {
 			l.addFields(q, "applicable_to", "collections")
 		}
+		if c.any(isKind) && !l.campaign {
+			q.add("voucher_type")
+		}
 	}
 	if !named {
 		if l.sense.Mixed && c.says(vocabulary.UsedWords) && q.kind != wire.QuestionDay && c.any(isNumber) && !l.sense.NamesPeople(c.at) {
@@ -227,7 +230,7 @@ func (l *Codes) aboutState(q *question, kind gives) {
 	default:
 		l.addFields(q, "applicable_to", "collections")
 	}
-	if c.says(vocabulary.KindWords) && len(c.values) > 1 && !l.campaign {
+	if (c.says(vocabulary.KindWords) || c.any(isKind)) && len(c.values) > 1 && !l.campaign {
 		q.add("voucher_type")
 	}
 }

@@ -103,12 +103,12 @@ func TestWhatStandsBetweenAndBelowTheCodes(t *testing.T) {
 	w.hasAll(w.dry("", cards+"ZZ-END,47.30\n", "").Review, "about as much as all cards above")
 
 	const file = "Code,Type,Value,Left,Who for,Max uses\nG-1,Gift voucher,$25,$12.50,Test One,\nG-2,Gift voucher,$25,$25,two@shop.example,\nFLYERS,,,,,\n" +
-		"ALL5,Coupon,5%,,anyone,9\nOWN5,Coupon,5%,,own@shop.example,1\nNEW5,Coupon,5%,,new customers,9\nBARE5,Coupon,5%,,,9\n"
+		"ALL5,Coupon,5%,,anyone,9\nOWN5,Coupon,5%,,Test Own (own@shop.example),1\nNEW5,Coupon,5%,,new customers,9\nBARE5,Coupon,5%,,,9\n"
 	answers := w.answerAll(file, map[string]string{"Who for": wire.MeansAddressed})
 	r := w.dry("", file, answers)
 	w.hasAll(r.Rejects, `"code":"FLYERS","reason":"left_out"`)
 	w.hasAll(r.Review, `Who for says \"new customers\", and anybody`, `!ALL5`, `!G-1`)
-	w.hasAll(r.First, `"email":"own@shop.example"`, `!"email":"two@`, `!"source_id":"Test One"`)
+	w.hasAll(r.First, `"email":"own@shop.example"`, `!"email":"two@`, `!Test One`)
 	if r = w.drySaying(file, wire.ImportHints{Answers: answers, Fix: []string{"ALL5:nonsense=1"}}); len(r.Refused) != 1 {
 		t.Error(r.Refused)
 	}
