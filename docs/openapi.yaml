@@ -10207,6 +10207,7 @@ components:
         cause: {type: string, enum: [SALE, SALE_CANCELED, GOODWILL, REPLACEMENT]}
         order_id: {type: string}
         other_voucher_id: {type: string}
+        return_id: {type: string, description: 'The return that says which goods came back. GET /v1/redemptions/{redemptionId} reads it.'}
     Transaction:
       description: 'Transaction is an entry of a card''s ledger. Their amounts sum up to the balance.'
       type: object

@@ -102,6 +102,8 @@ type EventWhy struct {
 	Cause          string `json:"cause,omitempty"`
 	OrderID        string `json:"order_id,omitempty"`
 	OtherVoucherID string `json:"other_voucher_id,omitempty"`
+	// ReturnID names the return that says which goods came back.
+	ReturnID string `json:"return_id,omitempty"`
 }
 
 // Actor is who made a change.

@@ -1,7 +1,9 @@
 package offers
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -25,17 +27,21 @@ func (e *Offers) Timeline(ctx context.Context, c core.Call, code string, p Page)
 		if !ok {
 			return nil, nil
 		}
-		ev.Cursor, ev.Why = e.cursorAfter(g, rec), e.whyOf(&c, rec)
+		why, err := e.whyOf(&c, g, rec)
+		if err != nil {
+			return nil, HistoryError(&c, err)
+		}
+		ev.Cursor, ev.Why = e.cursorAfter(g, rec), why
 		return &ev, nil
 	})
 	return out, err
 }
 
 // whyOf says why a balance was changed or a redemption rolled back, to who may read that in the ledger or among the redemptions.
-func (e *Offers) whyOf(c *core.Call, rec *shard.Record) *wire.EventWhy {
+func (e *Offers) whyOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.EventWhy, error) {
 	area, has := map[shard.Kind]staff.Area{shard.KindBalance: staff.Balances, shard.KindRollback: staff.Redemptions}[rec.Kind]
 	if !has || core.AsShopper(c) != nil || !c.Caller.May(area, staff.Read) {
-		return nil
+		return nil, nil
 	}
 	var d wire.TransactionDetails
 	e.nameCause(rec, &d)
@@ -46,8 +52,33 @@ func (e *Offers) whyOf(c *core.Call, rec *shard.Record) *wire.EventWhy {
 	if d.OtherVoucher != nil {
 		why.OtherVoucherID = d.OtherVoucher.ID
 	}
-	if why == (wire.EventWhy{}) {
-		return nil
+	var whole shard.Record
+	if found, err := reversalOf(g, rec, &whole); err != nil {
+		return nil, err
+	} else if found {
+		why.Reason = cmp.Or(why.Reason, string(shard.DetailOf(whole.Details, shard.TagReason)))
+		if whole.Kind == shard.KindReturn {
+			why.ReturnID = e.core.Secret.FormatID(coupon.PrefixRollback, whole.ID)
+		}
 	}
-	return &why
+	if why == (wire.EventWhy{}) {
+		return nil, nil
+	}
+	return &why, nil
+}
+
+// reversalOf reads the return of goods, or the rollback of an order, that a code's rollback is a part of.
+// Only that record has the reason, and one command writes it just before those of its codes.
+func reversalOf(g *core.ShardGroup, rec, whole *shard.Record) (bool, error) {
+	if rec.Kind != shard.KindRollback || rec.Flags&shard.RecordChild == 0 {
+		return false, nil
+	}
+	for seq := rec.Seq - 1; ; seq-- {
+		if ok, err := Record(g, seq, whole); !ok || whole.Stamp != rec.Stamp {
+			return false, err
+		}
+		if whole.Kind == shard.KindReturn || whole.Kind == shard.KindOrderRollback {
+			return slices.Contains(shard.Children(nil, whole), rec.ID), nil
+		}
+	}
 }
