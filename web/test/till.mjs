@@ -66,6 +66,7 @@ await test(async () => {
   await asks(olga, 'PUT', '/v1/project', { card_sales_a_day: 20000 })
   await scan(tim, 'PLASTIC-1')
   await tim.getByLabel('Amount on the card').fill('5')
+  await tim.getByLabel('Amount on the card').blur()
   await tim.locator('.wrong').getByText(/^It is sold for .*10\.00 to .*90\.00/).waitFor()
   expect('too little can be put on a card', (await tim.getByRole('button', { name: /^Activate/ }).count()) === 0)
   await scan(tim, 'TAKE-5') // in place of the press that activates it
@@ -90,6 +91,8 @@ await test(async () => {
   expect('a scan has redeemed', (await uses('TAKE-5')) === 0)
   await examine(tim, 'valid')
   await tim.getByLabel('Sum of the sale').fill('1.500')
+  expect('a sum is called wrong while it is typed', (await tim.locator('.wrong').count()) === 0)
+  await tim.getByLabel('Sum of the sale').blur()
   await tim.getByText('This could mean two sums.').waitFor()
   await tim.getByLabel('Sum of the sale').fill('20')
   await tim.getByText('15.00').waitFor()
@@ -230,6 +233,8 @@ await test(async () => {
   await tim.keyboard.type('1.25')
   await tim.getByRole('button', { name: /^Redeem .*1\.25$/ }).waitFor()
   await tim.keyboard.type('0')
+  await sum.blur()
+  await sum.focus()
   await tim.getByText('This could mean two sums.').waitFor()
   expect('a sum from before can be redeemed', (await redeem.count()) === 0 && (await tim.getByText('To pay').count()) === 0)
   await examine(tim, 'unclear sum')
@@ -244,6 +249,7 @@ await test(async () => {
   await asked
   expect('there is an offer before its answer', (await redeem.count()) === 0)
   await sum.fill('3.000')
+  await sum.blur()
   await tim.getByText('This could mean two sums.').waitFor()
   const late = tim.waitForResponse('**/v1/validations')
   answer()

@@ -34,7 +34,7 @@ export const orderOf = (lines: Line[]): Schemas['Order'] => ({
 })
 
 /** An article with the texts that a scanner may send for it. */
-export type Found = Article & { marks: string[] }
+export type Found = Article & { marks: string[]; /** The shop's number for it. */ number?: string }
 
 const marksOf = ({ id, source_id, metadata }: Product | Schemas['SKU']) =>
   [id, source_id, ...['barcode', 'ean', 'gtin', 'upc'].map((name) => (metadata as Record<string, unknown>)[name])].filter((mark) => typeof mark === 'string' || typeof mark === 'number').map((mark) => String(mark).toLowerCase())
@@ -48,9 +48,9 @@ export function articlesOf(products: Product[], collections: Collection[], curre
   return products.filter((p) => !p.gift_card).flatMap((p) => {
     const name = p.name ?? p.source_id ?? p.id
     return [
-      { name, of: within(p.id), price: p.price ?? undefined, item: { product_id: p.id }, marks: marksOf(p) },
+      { name, of: within(p.id), price: p.price ?? undefined, item: { product_id: p.id }, marks: marksOf(p), number: p.source_id ?? p.id },
       ...(p.skus?.data ?? []).map((s) => ({
-        name: variantOf(name, s.sku ?? s.source_id ?? s.id), of: within(p.id, s.id), item: { product_id: p.id, sku_id: s.id }, marks: marksOf(s),
+        name: variantOf(name, s.sku ?? s.source_id ?? s.id), of: within(p.id, s.id), item: { product_id: p.id, sku_id: s.id }, marks: marksOf(s), number: s.source_id ?? s.id,
         price: s.price === null ? (p.price ?? undefined) : (s.currency ?? currency) === currency ? s.price : undefined,
       })),
     ]
@@ -58,5 +58,16 @@ export function articlesOf(products: Product[], collections: Collection[], curre
 }
 
 export const exactly = (found: Found[], text: string) => found.find((a) => a.marks.includes(text.toLowerCase()))
-/** The server finds a text anywhere in a product. People mean its name or its number. */
-export const named = (found: Found[], text: string) => found.filter((a) => [a.name.toLowerCase(), ...a.marks.slice(1)].some((said) => said.includes(text.toLowerCase())))
+
+/** The server finds a text anywhere in a product. People mean its name or its number. Articles of one name get their numbers beside it. */
+export function named(found: Found[], text: string): Found[] {
+  const meant = found.filter((a) => [a.name.toLowerCase(), ...a.marks.slice(1)].some((said) => said.includes(text.toLowerCase())))
+  const once = meant.filter((a) => !repeatsProduct(a, meant))
+  return once.map((a) => (a.number && once.some((b) => b !== a && b.name === a.name) ? { ...a, name: `${a.name} (${a.number})` } : a))
+}
+
+/** The only variant that has the name of its product, and also its price, is that product once more. */
+function repeatsProduct(a: Found, all: Found[]) {
+  const [twin, ...more] = all.filter((b) => b !== a && b.name === a.name && b.item.product_id === a.item.product_id)
+  return a.item.sku_id !== undefined && twin !== undefined && more.length === 0 && twin.item.sku_id === undefined && twin.price === a.price
+}

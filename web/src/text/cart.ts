@@ -18,6 +18,8 @@ export const en = {
   onlyFor: (goods: string) => `For ${goods} only`,
   notFor: (goods: string) => `Not for ${goods}`,
   onlyAt: (branches: string) => `Only at ${branches}`,
+  endedAt: (day: string) => `Its last day was ${day}`,
+  beginsAt: (when: string) => `It begins on ${when}`,
 
   /** What a code asks. */
   of: (what: string, goods: string) => `${what} of ${goods}`,
@@ -71,6 +73,8 @@ export const de: CartText = {
   onlyFor: (goods) => `Nur für ${goods}`,
   notFor: (goods) => `Nicht für ${goods}`,
   onlyAt: (branches) => `Nur hier: ${branches}`,
+  endedAt: (day) => `Sein letzter Tag war der ${day}`,
+  beginsAt: (when) => `Er beginnt am ${when}`,
 
   of: (what, goods) => `${what} aus ${goods}`,
   from: (what) => `Ab ${what}`,

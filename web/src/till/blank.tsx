@@ -1,5 +1,6 @@
 import { useEffect, useState, type FormEvent } from 'react'
 import { api, ask, Refused, type Voucher } from '../api/client'
+import { useMidway } from '../midway'
 import { newKey } from './acts'
 import { cardTerms, type CardTerms } from './card-terms'
 import { MoneyInput } from './fields'
@@ -21,6 +22,7 @@ const answerMax = 15_000
 export function Blank({ card, format, goesOn, sells, next }: { card: Voucher; format: Format; /** Other things are on the counter. */ goesOn: boolean; sells: (code: string | undefined) => void; next: () => void }) {
   const { t } = useText()
   const [text, setText] = useState('')
+  const [midway, ends] = useMidway(text)
   const [step, setStep] = useState<Step>({ at: 'amount' })
   const [terms, setTerms] = useState<CardTerms | 'unknown'>()
   useEffect(() => void cardTerms(card).then(setTerms, () => setTerms('unknown')), [card]) // then the answer to the sale says what is wrong
@@ -74,9 +76,9 @@ export function Blank({ card, format, goesOn, sells, next }: { card: Voucher; fo
         ? <Result tone="bad" sign="no" title={t.notActivated} worth={t.notActivatedWhy[error.key] ?? whyOf(t, error)} words code={code}>{t.moneyBack}</Result>
         : <Result tone="shown" title={t.blank} code={code}>{t.blankWhy}</Result>}
       <form className="sum" onSubmit={(e: FormEvent) => e.preventDefault()}>
-        <label>{t.blankAmount}<MoneyInput currency={currency} value={text} onChange={(e) => setText(e.currentTarget.value)} autoFocus aria-invalid={sum.is !== 'empty' && !fits} aria-describedby={bounds ? 'bounds' : undefined} /></label>
-        {bounds && <p id="bounds" className={sum.is === 'clear' && !fits ? 'wrong' : 'hint'}>{bounds}</p>}
-        {sum.is === 'unclear' && <p className="wrong">{whyNoSum(t, format, text, currency)}</p>}
+        <label>{t.blankAmount}<MoneyInput currency={currency} value={text} onChange={(e) => setText(e.currentTarget.value)} autoFocus {...ends} aria-invalid={!midway && sum.is !== 'empty' && !fits} aria-describedby={bounds ? 'bounds' : undefined} /></label>
+        {bounds && <p id="bounds" className={!midway && sum.is === 'clear' && !fits ? 'wrong' : 'hint'}>{bounds}</p>}
+        {!midway && sum.is === 'unclear' && <p className="wrong" role="alert">{whyNoSum(t, format, text, currency)}</p>}
       </form>
       <div className="thumb">
         {fits && <button type="button" className="big" onClick={() => void sell({ amount: sum.amount, source_id: newKey() })}>{t.activate(format.money(sum.amount, currency))}</button>}

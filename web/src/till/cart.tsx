@@ -1,5 +1,6 @@
 import { useState, type FormEvent } from 'react'
 import { keyOf, ofCollection, other, unitsOf, type Article, type Collection } from '../cart/lines'
+import { useMidway } from '../midway'
 import { costOf, linesOf } from './basket'
 import { MoneyInput } from './fields'
 import { isOver, type Selling } from './sale'
@@ -61,14 +62,16 @@ function Price({ article, format, done }: { article: Article; format: Format; do
   const { t } = useText()
   const [text, setText] = useState('')
   const sum = readSum(text, format.amount)
+  const [midway, ends] = useMidway(text)
+  const bad = !midway && sum.is === 'unclear'
   const submit = (e: FormEvent) => {
     e.preventDefault()
     if (sum.is === 'clear') done({ ...article, price: sum.amount })
   }
   return (
     <form className="price" onSubmit={submit} onKeyDown={(e) => e.key === 'Escape' && done()}>
-      <label>{t.howMuch(article.name)}<MoneyInput currency={format.currency} value={text} onChange={(e) => setText(e.currentTarget.value)} autoFocus required aria-invalid={sum.is === 'unclear'} /></label>
-      {sum.is === 'unclear' && <p className="wrong" role="alert">{whyNoSum(t, format, text)}</p>}
+      <label>{t.howMuch(article.name)}<MoneyInput currency={format.currency} value={text} onChange={(e) => setText(e.currentTarget.value)} autoFocus required {...ends} aria-invalid={bad} /></label>
+      {bad && <p className="wrong" role="alert">{whyNoSum(t, format, text)}</p>}
       <div className="pair"><button type="submit" className="big plain">{t.addLine}</button><button type="button" className="big plain" onClick={() => done()}>{t.cancel}</button></div>
     </form>
   )

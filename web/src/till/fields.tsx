@@ -9,13 +9,16 @@ export function MoneyInput({ currency, ...input }: { currency: string } & Compon
   return <span className="money"><span aria-hidden="true" data-sign={sign} /><input inputMode="decimal" autoComplete="off" {...input} /></span>
 }
 
-/** Takes the focus once a scanner has certainly ended its line, unless somebody types or works in the cart. */
+/** After so many milliseconds a scanner has certainly ended its line. */
+export const focusAfter = 400
+
+/** Takes the focus soon, unless somebody types or works in the cart. */
 export function useFocusSoon<Element extends HTMLElement>() {
   const element = useRef<Element>(null)
   useEffect(() => {
     const soon = setTimeout(() => {
       if (!document.activeElement?.matches('input, .counter button')) element.current?.focus()
-    }, 400)
+    }, focusAfter)
     return () => clearTimeout(soon)
   }, [])
   return element

@@ -6,11 +6,12 @@ import { costOf } from './basket'
 import { Camera } from './camera'
 import { Cart } from './cart'
 import { useCatalog } from './catalog'
+import { focusAfter } from './fields'
 import { useOnline } from './online'
 import { Outcome, RestsAfterTaps } from './rest'
 import { Result } from './result'
 import { Returns } from './returns'
-import { isOver, useSale, type Selling } from './sale'
+import { isOver, useSale, type Selling, type Step } from './sale'
 import { listenToScanner } from './scanner'
 import { Bill, Shown } from './shown'
 import { Sign } from './sign'
@@ -31,6 +32,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
   const [camera, setCamera] = useState(false)
   const field = useRef<HTMLInputElement>(null)
   const soon = useRef(0)
+  const entered = useRef(false) // the articles that are listed were asked for with Enter
   const scan = useRef(sale.scan)
   scan.current = sale.scan
   const clear = () => {
@@ -39,6 +41,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
   }
   const take = (text: string, scanned = true) => {
     clear()
+    entered.current = true
     field.current?.blur() // the next key is for what is shown
     setCamera(false)
     scan.current(text, scanned)
@@ -48,17 +51,17 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
     const text = first()
     if (text) take(text)
   }, [])
-  // The button that was pressed is gone. The focus goes to the result, where a second Enter does nothing.
-  const atRest = sale.step.at === 'ready' || isOver(sale.step) ? sale.step.at : undefined
   useEffect(() => {
-    if (atRest && document.activeElement === document.body) document.querySelector<HTMLElement>('.verdict h1')?.focus({ preventScroll: true })
-  }, [atRest])
+    if (entered.current) document.querySelector<HTMLElement>('.choices button')?.focus()
+  }, [sale.choices])
+  useFocusKept(sale.step)
   const typed = (e: FormEvent) => {
     e.preventDefault()
     take(field.current?.value ?? '', false)
   }
   const search = (text: string) => {
     clearTimeout(soon.current)
+    entered.current = false
     if (text.length < 2) return sale.setChoices([])
     // Enter asks again, and says so if that fails.
     soon.current = setTimeout(() => void catalog.find(text).then((found) => field.current?.value.trim() === text && sale.setChoices(named(found, text)), () => undefined), searchAfter)
@@ -101,6 +104,22 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
       </RestsAfterTaps>
     </div>
   )
+}
+
+/** Gives the focus a place when what had it is gone. */
+function useFocusKept(step: Step) {
+  const give = (to: string) => document.activeElement === document.body && document.querySelector<HTMLElement>(to)?.focus({ preventScroll: true })
+  // After a press it goes to the result, where a second Enter does nothing.
+  const atRest = step.at === 'ready' || isOver(step) ? step.at : undefined
+  useEffect(() => {
+    if (atRest) give('.verdict h1')
+  }, [atRest])
+  // After an answer, such as a refusal, it goes to the way on.
+  useEffect(() => {
+    if (step.at !== 'answer' || !step.fresh) return
+    const soon = setTimeout(() => give('.verdict .thumb button'), focusAfter)
+    return () => clearTimeout(soon)
+  }, [step])
 }
 
 function Screen({ sale, format, toField }: { sale: Selling; format: Format; toField: () => void }) {

@@ -1,6 +1,7 @@
 import { useRef, useState, type FormEvent, type ReactNode } from 'react'
 import type { Voucher } from '../api/client'
 import { capital, cartWords } from '../cart/words'
+import { useMidway } from '../midway'
 import { codesOf } from './acts'
 import { costOf, restOf, toAsk } from './basket'
 import { Blank } from './blank'
@@ -37,6 +38,9 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
   const held = all.length > 1 && <Rows rows={all.map((u) => ({ what: w.nameOf(u.voucher), much: w.worth(u.voucher) ?? '', drop: () => sale.drop(u.code) }))} />
   /** The field for the sum keeps its place, and so its focus, whatever the answer is. */
   const screen = (result: ReactNode, below: ReactNode, sum: ReactNode = field) => <>{result}{sum}{below}</>
+  if (!fresh && answer.is === 'refused') { // nothing good is said of it while the next text is read
+    return screen(<Result tone="plain" title={canAsk(basket.sum) ? t.looking : t.sum}>{!canAsk(basket.sum) && t.sumNeeded}</Result>, <div className="thumb">{leave}</div>, basket.sum ? field : null)
+  }
   if (!fresh) {
     const title = answer.is === 'pin' ? t.pinNeeded : voucher ? (w.worth(voucher) ?? t.code) : t.sum
     return screen(<Result tone="plain" title={title} code={code}>{t.notYet} {canAsk(basket.sum) ? t.looking : t.sumNeeded}</Result>, <div className="thumb">{leave}</div>)
@@ -123,6 +127,7 @@ function Part({ of, rest, format, give, leave }: { of: string; rest: number; for
   const [text, setText] = useState('')
   const field = useFocusSoon<HTMLInputElement>()
   const sum = readSum(text, format.amount)
+  const [midway, ends] = useMidway(text)
   const wrong = sum.is === 'unclear' ? whyNoSum(t, format, text) : sum.is === 'clear' && sum.amount > rest ? t.moreThanSum(format.money(rest)) : undefined
   const submit = (e: FormEvent) => {
     e.preventDefault()
@@ -130,8 +135,8 @@ function Part({ of, rest, format, give, leave }: { of: string; rest: number; for
   }
   return (
     <form className="part" onSubmit={submit}>
-      <label>{t.howMuchOf(format.money(rest), of)}<MoneyInput currency={format.currency} ref={field} value={text} onChange={(e) => setText(e.currentTarget.value)} required aria-invalid={wrong !== undefined} /></label>
-      {wrong && <p className="wrong" role="alert">{wrong}</p>}
+      <label>{t.howMuchOf(format.money(rest), of)}<MoneyInput currency={format.currency} ref={field} value={text} onChange={(e) => setText(e.currentTarget.value)} required {...ends} aria-invalid={!midway && wrong !== undefined} /></label>
+      {!midway && wrong && <p className="wrong" role="alert">{wrong}</p>}
       <div className="pair"><button type="button" className="big plain" onClick={() => give(rest)}>{t.allOfIt}</button><button type="button" className="big plain" onClick={() => give(0)}>{t.nothingOfIt}</button></div>
       <div className="thumb"><button type="submit" className="big">{t.showGives}</button>{leave}</div>
     </form>
@@ -176,7 +181,8 @@ function Sum({ sale, fresh, format, focus }: Seen & { fresh: boolean; focus: boo
   const field = useRef<HTMLInputElement>(null)
   const { sum } = sale.basket
   const text = sum?.text ?? ''
-  const bad = sum?.is === 'unclear'
+  const [midway, ends] = useMidway(text)
+  const bad = !midway && sum?.is === 'unclear'
   const submit = (e: FormEvent) => {
     e.preventDefault()
     const next = document.querySelector<HTMLElement>('form.part input, .thumb .big:not(.plain)')
@@ -185,8 +191,8 @@ function Sum({ sale, fresh, format, focus }: Seen & { fresh: boolean; focus: boo
   }
   return (
     <form className="sum" onSubmit={submit}>
-      <label>{t.sum}<MoneyInput currency={format.currency} ref={field} value={text} onChange={(e) => sale.changeSum(readSum(e.currentTarget.value, format.amount))} autoFocus={focus} aria-invalid={bad} aria-describedby={bad ? 'sum-bad' : undefined} /></label>
-      {bad && <p id="sum-bad" className="wrong">{whyNoSum(t, format, text)}</p>}
+      <label>{t.sum}<MoneyInput currency={format.currency} ref={field} value={text} onChange={(e) => sale.changeSum(readSum(e.currentTarget.value, format.amount))} autoFocus={focus} {...ends} aria-invalid={bad} aria-describedby={bad ? 'sum-bad' : undefined} /></label>
+      {bad && <p id="sum-bad" className="wrong" role="alert">{whyNoSum(t, format, text)}</p>}
     </form>
   )
 }
@@ -232,8 +238,8 @@ function useWords(format: Format) {
     /** Why a code is refused, with the day where there is one. */
     refusal: ({ error, usedAt, voucher: v }: Of<'refused'>) => {
       if (usedAt) return t.usedAt(format.time(usedAt))
-      if (error?.key === 'voucher_expired' && v?.expiration_date && Date.parse(v.expiration_date) <= Date.now()) return t.endedAt(format.lastDay(v.expiration_date))
-      if (error?.key === 'voucher_not_active' && v?.start_date && Date.parse(v.start_date) > Date.now()) return t.beginsAt(format.time(v.start_date))
+      if (error?.key === 'voucher_expired' && v?.expiration_date && Date.parse(v.expiration_date) <= Date.now()) return t.cart.endedAt(format.lastDay(v.expiration_date))
+      if (error?.key === 'voucher_not_active' && v?.start_date && Date.parse(v.start_date) > Date.now()) return t.cart.beginsAt(format.time(v.start_date))
       return whyOf(t, error)
     },
   }
