@@ -35,7 +35,8 @@ async function till(olga) {
   for (const text of ['4001234567890', 'WEL-31', 'WEL-31']) await scan(tim, text)
   await line('size 31').getByText(/96\.00/).waitFor()
   await tim.getByLabel('Article, code or customer').fill('woolly <')
-  await button(/^Woolly <b>socks/).press('Enter')
+  await button('Show').press('Enter')
+  await button(/^Woolly <b>socks/).and(tim.locator(':focus')).press('Enter')
   await scan(tim, 'BOOTS-9HWD')
   await line('Trail boots').getByText(/−.*17\.98/).waitFor()
   await scan(tim, 'CARD-3TVA')
@@ -73,6 +74,13 @@ async function till(olga) {
   // Free shipping is not used up for nothing.
   await scan(tim, 'SHIP-FREE')
   await tim.getByText('It is for free shipping, and this sale has none').waitFor()
+  await button('Go on without it').and(tim.locator(':focus')).waitFor()
+  const asked = new Promise((done) => tim.route('**/v1/products?*', done, { times: 1 }))
+  await scan(tim, 'SHIP-FREE')
+  const held = await asked
+  await tim.getByRole('heading', { name: 'One moment' }).waitFor()
+  expect('a refused code is called unused', (await tim.getByText('Not used yet').count()) === 0)
+  await held.continue()
   await button('Go on without it').click()
   await button('Empty the cart').click()
 
@@ -92,6 +100,7 @@ async function till(olga) {
   await tim.getByRole('heading', { name: 'For Autumn shoes only' }).waitFor()
   const part = tim.getByLabel(/^How much of .*129\.00 is Autumn shoes/)
   await part.fill('130')
+  await part.blur()
   await tim.getByText('That is more than').waitFor()
   await part.fill('89,90')
   await examine(tim, 'part of a sum')
@@ -122,6 +131,7 @@ async function tryACode(olga) {
   await olga.getByRole('textbox', { name: 'Customer' }).fill('Juniper')
   await put(olga, 'size 31', 'Kids’ wellies, size 31')
   await put(olga, 'woolly <', 'Woolly <b>socks</b>')
+  await olga.locator('[aria-live]').getByText('Woolly <b>socks</b>: 1 in the cart').waitFor()
   await olga.getByRole('button', { name: 'Try it' }).press('Enter')
   await olga.getByRole('heading', { name: /^Not yet: it needs .*12\.00 more of Autumn shoes$/ }).waitFor()
   await olga.getByText(/48\.00 of .*60\.00 is in the cart/).waitFor()
@@ -144,6 +154,48 @@ async function tryACode(olga) {
   await olga.getByRole('button', { name: 'One more: Something else' }).waitFor()
 }
 
+/** One of two customers of a name calls about a campaign that has not begun, and that she may use once. */
+async function tooEarly(olga) {
+  const post = (path, body) => asks(olga, 'POST', `/v1/${path}`, body)
+  await post('customers', { source_id: 'jw2', name: 'Juniper Wadeley', email: 'juniper@customer.example' })
+  await post('vouchers/CARD-NONE', { type: 'GIFT_VOUCHER', gift: { amount: 1 } })
+  for (const voucher of ['CARD-3TVA', 'CARD-NONE']) await post('publications', { voucher, customer: { source_id: 'jw2' } })
+  await post('campaigns', { name: 'Thaw', start_date: '2090-01-04', limits: [{ scope: 'per_customer_per_campaign', redemptions: 1 }], voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 }, redemption: { quantity: 300 } } })
+  await post('campaigns/Thaw/vouchers/THAW15', {})
+  await olga.reload()
+  await olga.getByRole('textbox', { name: /^Code/ }).fill('thaw15')
+  await olga.getByRole('textbox', { name: 'Customer' }).fill('Juniper Wadeley')
+  await olga.getByLabel('Order amount').fill('1.500')
+  expect('an amount is called wrong while it is typed', (await olga.locator('[aria-invalid=true]').count()) === 0)
+  await olga.getByLabel('Order amount').fill('139')
+  await olga.keyboard.press('Enter')
+  await olga.getByRole('button', { name: /juniper@customer\.example/ }).press('Enter')
+  await olga.getByText('cannot be used. It begins on 4 Jan 2090.').waitFor()
+  await olga.getByRole('button', { name: 'Add goodwill: Gift card •••• 3TVA' }).waitFor()
+  await olga.getByText('All checks').press('Enter')
+  await olga.getByRole('row', { name: /of this customer in the campaign only once/ }).waitFor()
+  await olga.getByRole('row', { name: /at most 300 times/ }).waitFor()
+  expect('a code with limits is called unlimited', (await olga.getByText('unlimited').count()) === 0)
+}
+
+/** A card has paid for goods, and some came back. */
+async function cameBack(olga) {
+  const { redemptions: [paid] } = await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'CARD-3TVA' }], customer: { source_id: 'jw2' }, order: { source_id: '10590', items: [{ source_id: 'woolly', related_object: 'product' }] } })
+  await asks(olga, 'POST', `/v1/redemptions/${paid.id}/returns`, { items: [{ line: 0 }], reason: 'They itch' })
+  await olga.keyboard.press('Control+k')
+  await olga.getByRole('dialog').getByRole('combobox').fill('3TVA')
+  await olga.getByRole('option', { name: /^Order 10590 US\$12\.90/ }).waitFor()
+  await olga.getByRole('option', { name: /^Code •••• 3TVA/ }).click()
+  await olga.getByRole('listitem').filter({ hasText: /Came back: 1 × Woolly <b>socks<.b>.*They itch/ }).waitFor()
+  const size = olga.viewportSize()
+  await olga.setViewportSize({ width: 390, height: 844 })
+  await olga.locator('.head + .left').waitFor()
+  expect('on a phone the parts of a card are out of order', /left of.*What happened.*Statement/s.test(await olga.getByRole('main').innerText()))
+  await olga.getByRole('button', { name: 'More', expanded: false }).click()
+  await olga.getByRole('button', { name: 'Card is lost' }).waitFor()
+  await olga.setViewportSize(size)
+}
+
 async function check(olga) {
   const { id } = await asks(olga, 'GET', '/v1/campaigns/Boots 20')
   await olga.goto(`${address}/console/campaigns/${id}?tab=settings`)
@@ -162,5 +214,7 @@ await test(async () => {
   await stock(olga)
   await till(olga)
   await tryACode(olga)
+  await tooEarly(olga)
+  await cameBack(olga)
   await check(olga)
 })

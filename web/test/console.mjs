@@ -40,7 +40,7 @@ await test(async () => {
   await olga.getByText('This could mean two amounts.').waitFor()
   await olga.getByLabel('Order amount').fill('49,90')
   await olga.getByRole('button', { name: 'Try it' }).click()
-  await olga.getByRole('heading', { name: 'Refused: It has ended' }).waitFor()
+  await olga.getByRole('heading', { name: /^Refused: It(s last day was| ended on) \d/ }).waitFor()
   await examine(olga, 'try')
 
   // By keyboard alone: pause the campaign and let it go on.

@@ -6,13 +6,14 @@ type Schemas = components['schemas']
 export type Explanation = Schemas['ExplainResponse']
 export type Explained = Schemas['ExplainedRedeemable']
 export type Caller = { id: string; name: string }
+export type Person = { id?: string; name?: string | null; email?: string | null; source_id?: string | null }
 type Asked = { codes: string[]; pin: string; customer: string; order: Schemas['Order'] | undefined; now: string | undefined; branch: string; /** The viewer may look for customers. */ finds: boolean }
-export type Tried = { is: 'answer'; whole: Explanation; codes: Explained[]; caller: Caller | undefined; /** The id of the first code, if there is such a code. */ voucher: string | undefined } | { is: 'several customers' }
+export type Tried = { is: 'answer'; whole: Explanation; codes: Explained[]; caller: Caller | undefined; /** The id of the first code, if there is such a code. */ voucher: string | undefined } | { is: 'several customers'; people: Person[] }
 
 const find = async (text: string) => (await ask(api.POST('/v1/find', { body: { text } }))).data
 
 /** Who has this address or number; else who is called just so; else who has it in her name. */
-async function customersOf(text: string): Promise<{ id?: string; name?: string | null }[]> {
+async function customersOf(text: string): Promise<Person[]> {
   const found = (await find(text)).filter((f) => f.object === 'customer')
   if (found.length > 0) return found
   const { customers, has_more } = await ask(api.GET('/v1/customers', { params: { query: { limit: 100, search: text } } }))
@@ -26,7 +27,7 @@ const meant = async (text: string) => (await find(text)).find((f) => f.object ==
 /** What a customer would get, whose code and name are typed as she says them. */
 export const tryCodes = question(async ({ codes, pin, customer, order, now, branch, finds }: Asked): Promise<Tried> => {
   const [people, ids] = await Promise.all([customer && finds ? customersOf(customer) : [], Promise.all(codes.map(meant))])
-  if (people.length > 1) return { is: 'several customers' }
+  if (people.length > 1) return { is: 'several customers', people }
   const caller = people[0]?.id ? { id: people[0].id, name: people[0].name ?? customer } : undefined
   const redeemables = ids.map((id, i) => ({ object: 'voucher' as const, id, ...(pin && i === 0 ? { pin } : { scanned: true }) }))
   const whole = await ask(api.POST('/v1/explain', {

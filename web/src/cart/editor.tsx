@@ -1,4 +1,4 @@
-import { ActionIcon, Button, TextInput } from '@mantine/core'
+import { ActionIcon, Button } from '@mantine/core'
 import { useDebouncedValue } from '@mantine/hooks'
 import { IconMinus, IconPlus } from '@tabler/icons-react'
 import { useQuery } from '@tanstack/react-query'
@@ -8,6 +8,7 @@ import * as products from '../api/products'
 import { Select } from '../dropdowns'
 import { useFormat } from '../format'
 import { isTwoAmounts } from '../formats'
+import { MoneyInput } from '../money-input'
 import { Failed } from '../parts'
 import { useText } from '../text'
 import './cart.css'
@@ -23,21 +24,27 @@ export function CartEditor({ lines, onChange, currency, children, ref }: { lines
   const { t } = useText()
   const f = useFormat()
   const [adding, setAdding] = useState(false)
+  const [said, setSaid] = useState('')
   const opener = useRef<HTMLButtonElement>(null)
   const adder = useRef<Adder>(null)
+  const put = (what: Priced, by: number) => {
+    const all = change(lines, what, by)
+    const now = all.find((l) => keyOf(l) === keyOf(what))
+    setSaid(now ? t.tried.inCart(what.name, f.count(now.quantity)) : t.tried.outOfCart(what.name))
+    onChange(all)
+    return all
+  }
   useImperativeHandle(ref, () => ({
     finish: () => {
       const taken = adder.current ? adder.current.take() : []
       if (!taken?.[0]) return taken && lines
-      const all = change(lines, taken[0], 1)
-      onChange(all)
       setAdding(false)
-      return all
+      return put(taken[0], 1)
     },
   }))
   const step = (l: Line, by: number) => {
     if (l.quantity + by === 0) opener.current?.focus() // its buttons go
-    onChange(change(lines, l, by))
+    put(l, by)
   }
   return (
     <fieldset className="cart">
@@ -47,18 +54,19 @@ export function CartEditor({ lines, onChange, currency, children, ref }: { lines
           <li key={keyOf(l)}>
             <span>{l.name}<span className="sub">{[l.of, f.money(l.price, currency)].filter(Boolean).join(', ')}</span></span>
             <ActionIcon variant="default" aria-label={t.cart.less(l.name)} onClick={() => step(l, -1)}><IconMinus size={16} /></ActionIcon>
-            <output aria-label={l.name}>{l.quantity}</output>
+            <output aria-label={l.name} aria-live="off">{l.quantity}</output>
             <ActionIcon variant="default" aria-label={t.cart.more(l.name)} onClick={() => step(l, 1)}><IconPlus size={16} /></ActionIcon>
           </li>
         ))}
         {children}
       </ul>
+      <p className="hidden" aria-live="polite">{said}</p>
       <div className="foot">
         <Button ref={opener} variant="subtle" size="compact-sm" leftSection={<IconPlus size={16} />} aria-expanded={adding} onClick={() => setAdding(!adding)}>{t.tried.add}</Button>
         {lines.length > 0 && <b className="num">{f.money(totalOf(lines), currency)}</b>}
       </div>
       {adding && <Add ref={adder} currency={currency} onAdd={(article) => {
-        onChange(change(lines, article, 1))
+        put(article, 1)
         setAdding(false)
         opener.current?.focus()
       }} />}
@@ -80,8 +88,7 @@ function Add({ currency, onAdd, ref }: { currency: string; onAdd: (article: Pric
   const sets = useQuery(collections.all)
   const sums = [...(sets.data?.data ?? []).map((c) => ({ ...ofCollection(c), name: t.tried.something(c.name) })), other(t.tried.somethingElse)]
   const all = named([...articlesOf(found.data?.products ?? [], sets.data?.data ?? [], currency), ...sums.map((a) => ({ ...a, marks: [] }))], text)
-  const once = all.filter((a, i) => all.findIndex((b) => b.name === a.name && b.price === a.price) === i) // a product whose one variant has its name
-  const offered = new Map([...once, ...(chosen ? [chosen] : [])].map((a) => [keyOf(a), a]))
+  const offered = new Map([...all, ...(chosen ? [chosen] : [])].map((a) => [keyOf(a), a]))
   const price = f.amount(typed, currency)
   const priced = () => {
     setPressed(true)
@@ -106,7 +113,7 @@ function Add({ currency, onAdd, ref }: { currency: string; onAdd: (article: Pric
       <Select label={t.tried.what} data={[...offered].map(([value, a]) => ({ value, label: a.name }))} value={chosen ? keyOf(chosen) : null} onChange={pick} searchable searchValue={search} onSearchChange={setSearch} filter={({ options }) => options}
         placeholder={t.tried.somethingElse} nothingFoundMessage={t.tried.nothingFound} onKeyDown={onEnter} autoFocus />
       {(found.error ?? sets.error) && <Failed error={found.error ?? sets.error} />}
-      <TextInput ref={priceField} label={t.tried.price} value={typed} onChange={(e) => setTyped(e.currentTarget.value)} onFocus={(e) => e.currentTarget.select()} onKeyDown={onEnter} inputMode="decimal" autoComplete="off"
+      <MoneyInput ref={priceField} label={t.tried.price} value={typed} onText={setTyped} onFocus={(e) => e.currentTarget.select()} onKeyDownCapture={onEnter}
         error={pressed && price === undefined && f.notMoney(typed, isTwoAmounts(typed) ? t.badAmount : t.desk.sumUnclear, t.otherMoney, currency)} />
       <Button variant="default" onClick={add}>{t.tried.addIt}</Button>
     </div>

@@ -1,5 +1,5 @@
 import { Button, Modal } from '@mantine/core'
-import { useDisclosure } from '@mantine/hooks'
+import { useDisclosure, useMediaQuery } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import * as campaigns from '../api/campaigns'
@@ -35,30 +35,35 @@ export function Code() {
 
 function One({ v }: { v: Voucher }) {
   const { t } = useText()
-  const f = useFormat()
   const may = useMay()
   const { sees_codes } = useSession()
   const campaign = useQuery({ ...campaigns.one(v.campaign_id ?? ''), enabled: Boolean(v.campaign_id) && may('offers') }).data
   const state = useCodeState([v])(v)
+  const oneColumn = useMediaQuery('(max-width: 1100px)', false, { getInitialValueInEffect: false }) // as .cols
+  const [further, more] = useDisclosure(false)
+  const isCard = Boolean(v.gift ?? v.loyalty_card)
+  const takesGoodwill = v.gift && v.active !== false && may('goodwill', 'change')
+  const folds = takesGoodwill && (sees_codes || may('codes', 'change')) // on a phone, or its buttons push the balance down
   const title = v.gift ? t.story.card(cardEnd(v.id, v.code)) : v.code !== '…' ? v.code : v.campaign ? t.story.codeOf(v.campaign) : t.story.shortCode
   return (
     <>
       <PageHead crumb={v.campaign_id ? (may('offers') ? <Link to="/campaigns/$id" params={{ id: v.campaign_id }}>{v.campaign}</Link> : v.campaign) : may('codes') ? <Link to="/codes">{t.codes}</Link> : t.codes}
         title={title} state={<StateWord state={state} word={state === 'running' ? t.story.usable : state === 'paused' && v.active === false ? t.story.off : undefined} />} lead={<Lead v={v} campaign={campaign} />}>
-        {sees_codes && <Whole v={v} />}
-        {may('codes', 'change') && <ActButton label={v.active === false ? t.switchOn : t.switchOff} change={codes.turn(v.id, v.active === false)} />}
-        {v.gift && may('goodwill', 'change') && <LostCard card={v} />}
-        {v.gift && v.active !== false && may('goodwill', 'change') && <Goodwill card={v.id} currency={v.gift.currency} loud />}
+        {folds && <Button className="unfold" variant="default" aria-expanded={further} onClick={more.toggle}>{t.desk.moreActs}</Button>}
+        <div className={folds && !further ? 'further folded' : 'further'}>
+          {sees_codes && <Whole v={v} />}
+          {may('codes', 'change') && <ActButton label={v.active === false ? t.switchOn : t.switchOff} change={codes.turn(v.id, v.active === false)} />}
+          {v.gift && may('goodwill', 'change') && <LostCard card={v} />}
+        </div>
+        {takesGoodwill && <Goodwill card={v.id} currency={v.gift?.currency} loud />}
       </PageHead>
-      <div className={v.gift || v.loyalty_card ? 'cols of-card' : 'cols'}>
+      {isCard && oneColumn && <Balance v={v} />}
+      <div className="cols">
         <div><Life code={v} /></div>
         <div>
-          {(v.gift || v.loyalty_card) && (
+          {isCard && (!oneColumn || may('balances')) && (
             <Section title={may('balances') ? t.desk.statement : t.balance} aside={v.gift?.currency}>
-              <p className="left">
-                <span className="hidden">{t.balance} </span>
-                <b>{v.gift ? f.money(v.gift.balance, v.gift.currency) : t.desk.points(v.loyalty_card?.balance ?? 0)}</b> {v.gift && v.gift.amount !== 0 && t.closing.leftOf(f.money(v.gift.amount, v.gift.currency))}
-              </p>
+              {!oneColumn && <Balance v={v} />}
               {may('balances') && <Statement id={v.id} code={v.code} currency={v.gift?.currency} points={!v.gift} />}
             </Section>
           )}
@@ -66,6 +71,17 @@ function One({ v }: { v: Voucher }) {
         </div>
       </div>
     </>
+  )
+}
+
+function Balance({ v: { gift, loyalty_card } }: { v: Voucher }) {
+  const { t } = useText()
+  const f = useFormat()
+  return (
+    <p className="left">
+      <span className="hidden">{t.balance} </span>
+      <b>{gift ? f.money(gift.balance, gift.currency) : t.desk.points(loyalty_card?.balance ?? 0)}</b> {gift && gift.amount !== 0 && t.closing.leftOf(f.money(gift.amount, gift.currency))}
+    </p>
   )
 }
 

@@ -5,12 +5,13 @@ import { root } from '../../api/client'
 import * as codes from '../../api/codes'
 import * as customers from '../../api/customers'
 import * as find from '../../api/find'
+import * as orders from '../../api/orders'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { useMay, useSession } from '../../session'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
-import { useOrderName } from './names'
+import { cardEnd, useOrderName } from './names'
 
 type Found = components['schemas']['Found'] & { /** How it belongs to something else that was found. */ related?: string }
 export type Choice = { key: string; group: string; kind?: string | undefined; Sign: Icon; title: string; more?: string | undefined; go: () => unknown }
@@ -40,7 +41,8 @@ export function useChoices(text: string, pages: Page[]) {
     ...(inPart.data?.vouchers ?? []).map((v) => ({ object: 'voucher' as const, by: 'name' as const, id: v.id, code: v.code, campaign: v.campaign, type: v.type, amount: v.gift?.balance, currency: v.gift?.currency })),
   ]
   const { related, holderOf } = useRelated(found)
-  const things = [...found, ...related].filter((o, i, all) => o.object === 'refusal' || all.findIndex((one) => one.id === o.id) === i).map(useThing(text, holderOf))
+  const once = [...found, ...related].filter((o, i, all) => o.object === 'refusal' || all.findIndex((one) => one.id === o.id) === i)
+  const things = useOrderAmounts(once).map(useThing(text, holderOf))
   const has = (name: string) => name.toLowerCase().includes(text.toLowerCase())
   const results = [...things, ...pages.filter((p) => hits && has(p.name)).map((p): Choice => ({ key: p.to, group: t.desk.findPages, Sign: IconArrowRight, title: p.name, go: () => navigate({ to: p.to }) }))]
 
@@ -81,6 +83,15 @@ function useRelated(found: Found[]) {
   return { related, holderOf: (code: string | undefined) => holderOf(code)?.name }
 }
 
+/** Gives each order the amount of its goods. What the server finds with it is what was left to pay, which is nothing where a card has paid. */
+function useOrderAmounts(found: Found[]): Found[] {
+  const whole = useQueries({ queries: found.filter((o) => o.object === 'order').map((o) => orders.one(o.id ?? '')) })
+  return found.map((o) => {
+    const order = whole.find((q) => q.data?.id === o.id)?.data
+    return o.object === 'order' ? { ...o, amount: order?.amount, currency: order?.currency } : o
+  })
+}
+
 /** How something that was found looks, and where it leads. */
 function useThing(asked: string, holderOf: (code: string | undefined) => string | undefined) {
   const { t } = useText()
@@ -93,11 +104,11 @@ function useThing(asked: string, holderOf: (code: string | undefined) => string 
     const money = o.amount !== undefined && f.money(o.amount, o.currency)
     switch (o.object) {
       case 'voucher':
-        return { ...one, group: t.codes, Sign: money ? IconGift : IconTicket, title: o.code === '…' ? `#${id.slice(-4)}` : (o.code ?? ''), more: words(find.isDeleted(o) && t.closing.deleted, money ? t.desk.findCard(money) : o.campaign, holderOf(id)), go: () => navigate({ to: '/codes/$id', params: { id } }) }
+        return { ...one, group: t.codes, Sign: money ? IconGift : IconTicket, title: o.code === '…' || o.type === 'GIFT_VOUCHER' || find.isDeleted(o) ? cardEnd(id, o.code ?? '') : (o.code ?? ''), more: words(find.isDeleted(o) && t.closing.deleted, money ? t.desk.findCard(money) : o.campaign, holderOf(id)), go: () => navigate({ to: '/codes/$id', params: { id } }) }
       case 'customer':
         return { ...one, group: t.customers, Sign: IconAddressBook, title: o.name || o.source_id || t.desk.nameless, more: o.related ?? words(o.email, o.source_id), go: () => navigate({ to: '/customers/$id', params: { id } }) }
       case 'order':
-        return { ...one, group: t.orders, Sign: IconReceipt, title: nameOf(o), more: words(o.related, money, t.desk.orderStatus[o.status ?? ''], f.time(o.created_at)), go: () => navigate({ to: '/orders/$id', params: { id } }) }
+        return { ...one, group: t.orders, Sign: IconReceipt, ...(nameOf(o) === o.source_id ? { kind: undefined, title: t.closing.order(nameOf(o)) } : { title: nameOf(o) }), more: words(money, o.related, t.desk.orderStatus[o.status ?? ''], f.time(o.created_at)), go: () => navigate({ to: '/orders/$id', params: { id } }) }
       case 'campaign':
         return { ...one, group: t.campaigns, Sign: IconSpeakerphone, title: o.name ?? id, go: () => navigate({ to: '/campaigns/$id', params: { id } }) }
       case 'refusal':

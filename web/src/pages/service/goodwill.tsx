@@ -13,7 +13,7 @@ import { useProject, useSession } from '../../session'
 import { useText } from '../../text'
 
 /** Makes up for a mistake with money on a gift card. The server knows how much somebody may give today. */
-export function Goodwill({ card, currency, loud }: { card: string; currency?: string | undefined; /** It is the main thing of its page. */ loud?: boolean }) {
+export function Goodwill({ card, currency, loud, named }: { card: string; currency?: string | undefined; /** It is the main thing of its page. */ loud?: boolean; /** What the card is called, on a page that is not its own. */ named?: string }) {
   const { t } = useText()
   const f = useFormat()
   const session = useSession()
@@ -51,10 +51,11 @@ export function Goodwill({ card, currency, loud }: { card: string; currency?: st
   if (!project) return null // it says whether there is a limit
   if (!allowed) return <span className="dim">{t.desk.goodwillNotYet}</span>
   if (left === 0) return <span className="dim">{t.desk.goodwillNone}</span>
+  const title = named ? `${t.desk.goodwill}: ${named}` : t.desk.goodwill
   return (
     <>
-      <Button variant={loud ? 'filled' : 'default'} onClick={begin}>{t.desk.goodwill}</Button>
-      <Modal opened={open} onClose={box.close} title={t.desk.goodwill} closeButtonProps={{ 'aria-label': t.close }}>
+      <Button variant={loud ? 'filled' : 'default'} aria-label={named && title} onClick={begin}>{t.desk.goodwill}</Button>
+      <Modal opened={open} onClose={box.close} title={title} closeButtonProps={{ 'aria-label': t.close }}>
         <form className="form" onSubmit={submit}>
           <MoneyInput ref={sumField} label={t.amount} description={left === undefined ? undefined : t.desk.goodwillLeft(f.money(left))} value={sum} onText={setSum} error={wrong} required data-autofocus />
           <TextInput label={t.desk.reason} description={t.desk.goodwillReasonHelp} value={reason} onChange={(e) => setReason(e.currentTarget.value)} required autoComplete="off" />

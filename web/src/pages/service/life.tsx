@@ -4,6 +4,7 @@ import { Link } from '@tanstack/react-router'
 import { useState, type ReactNode } from 'react'
 import type { Voucher } from '../../api/client'
 import * as codes from '../../api/codes'
+import * as redemptions from '../../api/redemptions'
 import * as refusals from '../../api/refusals'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
@@ -14,13 +15,14 @@ import { useWhyRefused } from '../offers/reason'
 import { cityOf } from '../offers/sentence'
 import './money.css'
 import { useDoneBy } from './names'
+import { nameOf } from './order-lines'
 import { useNames } from './orders'
 import { CustomerLink, More } from './parts'
 import { RollBack } from './redemption'
 import { useCause, useOrderLink } from './statement'
 
 type Schemas = components['schemas']
-type Step = { key: string; at: string; Sign: Icon; title: string; why?: string | undefined; amount?: string; more: ReactNode[]; action?: ReactNode; bad?: boolean }
+type Step = { key: string; at: string; Sign: Icon; title: string; goods?: ReactNode; why?: string | undefined; amount?: string; more: ReactNode[]; action?: ReactNode; bad?: boolean }
 
 const signs: Record<string, Icon> = {
   'redemption.succeeded': IconCheck, 'redemption.rollback.succeeded': IconArrowBackUp, 'redemption.returned': IconArrowBackUp,
@@ -85,6 +87,7 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
     return {
       key: id, at: created_at, Sign: byHand ? { added: IconPlus, removed: IconMinus }[byHand] : (signs[type] ?? IconPencil),
       title: told ?? (byHand ? t.closing[byHand] : (t.desk.events[type] ?? t.events[type] ?? t.w.types[type] ?? t.closing.somethingElse)),
+      goods: why?.return_id && <Goods id={why.return_id} lines={use?.order?.items} />,
       amount: amount === undefined || changed ? '' : `${!isCard ? '' : amount < 0 || type === 'redemption.succeeded' ? '−' : '+'}${size(amount, data.currency)}`,
       why: changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : why?.reason, // that of a sale is the server's
       more: [
@@ -96,6 +99,17 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
       action: stands && may('roll_back', 'change') && <RollBack id={use.id} small />,
     }
   }
+}
+
+/** What a return has brought back. lines are those of its order, which know the names. */
+function Goods({ id, lines }: { id: string; lines: Schemas['OrderItemCalculated'][] | undefined }) {
+  const { t } = useText()
+  const f = useFormat()
+  const back = useQuery(redemptions.one(id))
+  if (back.error) return <Failed error={back.error} again={() => void back.refetch()} />
+  const items = back.data?.object === 'return' ? back.data.items.filter((it) => it.quantity > 0) : []
+  const said = items.map((it) => `${f.count(it.quantity)} × ${nameOf(lines?.[it.line] ?? it, t.desk.shipping) ?? t.desk.item}`)
+  return said.length > 0 && <p>{t.desk.goodsBack(said.join(', '))}</p>
 }
 
 /** Refusals of one customer and order for one reason, with nothing else between them, are one step: the newest, and how many. */
@@ -118,6 +132,7 @@ function Happened({ step: s }: { step: Step }) {
       <span className={s.bad ? 'sign bad' : 'sign'}><s.Sign size={14} stroke={2} aria-hidden="true" /></span>
       <div>
         <b>{s.title}</b>
+        {s.goods}
         {s.why && <p>{s.why}</p>}
         <span className="sub links">{s.more.filter(Boolean).map((one, i) => <span key={i}>{one}</span>)}</span>
         {s.action}

@@ -5,6 +5,7 @@ import { useRef, useState, type FormEvent } from 'react'
 import * as orders from '../../api/orders'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
+import { MoneyInput } from '../../money-input'
 import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
 import { edited, nameOf, priceOf, stillThere, wholeNumber } from './order-lines'
@@ -80,8 +81,8 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
     <form className="form wide" onSubmit={submit}>
       <p>{t.desk.changeLead}</p>
       {lines.length === 0 && (
-        <TextInput label={t.desk.costsNow} description={t.desk.costsBefore(f.money(o.amount, o.currency))} value={amount} error={tried && badMoney(amount)} disabled={done} inputMode="decimal" data-autofocus autoComplete="off"
-          onChange={(e) => { edit(); setAmount(e.currentTarget.value) }} />
+        <MoneyInput label={t.desk.costsNow} description={t.desk.costsBefore(f.money(o.amount, o.currency))} value={amount} error={tried && badMoney(amount)} disabled={done} data-autofocus
+          onText={(typed) => { edit(); setAmount(typed) }} />
       )}
       {lines.length > 0 && (
         <table>
@@ -104,7 +105,7 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
         <div key={n} className="taken">
           <TextInput label={t.desk.takes} description={n === 0 && t.desk.takesHelp} value={a.what} error={tried && !a.what.trim() && a.price.trim() && t.desk.takesHelp} disabled={done} maxLength={255} autoComplete="off" onChange={(e) => write(n, { what: e.currentTarget.value })} />
           <TextInput label={t.desk.quantity} value={a.quantity} error={!wholeNumber(a.quantity) && t.desk.wholeNumber} disabled={done} inputMode="numeric" autoComplete="off" onChange={(e) => write(n, { quantity: e.currentTarget.value })} />
-          <TextInput label={t.desk.price} value={a.price} error={tried && a.what.trim() && badMoney(a.price)} disabled={done} inputMode="decimal" autoComplete="off" onChange={(e) => write(n, { price: e.currentTarget.value })} />
+          <MoneyInput label={t.desk.price} value={a.price} error={tried && a.what.trim() && badMoney(a.price)} disabled={done} onText={(price) => write(n, { price })} />
         </div>
       ))}
       {lines.length > 0 && !done && <p><button type="button" className="link" onClick={() => setAdded([...added, blank])}>{t.desk.takesMore}</button></p>}

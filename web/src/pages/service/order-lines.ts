@@ -4,7 +4,7 @@ import { isShipping } from '../../cart/words'
 type Line = components['schemas']['OrderItemCalculated']
 
 /** shipping is the word for the product that every project knows as that. */
-export function nameOf(line: Line, shipping: string) {
+export function nameOf(line: Pick<Line, 'product_id' | 'sku_id' | 'source_id' | 'product' | 'sku'>, shipping: string) {
   const id = line.product_id || line.sku_id || line.source_id
   return line.product?.name || line.sku?.name || (isShipping(id) ? shipping : id)
 }

@@ -38,7 +38,9 @@ export function Checks({ codes, currency }: { codes: Explained[]; currency: stri
 /** The checks that say something: a discount has no balance, and a condition that fails is counted once, not again for its rule and its kind. */
 function tellingOf({ checks = [], terms }: Explained) {
   const failed = checks.filter((c) => c.need && c.passed === false)
+  const isBounded = checks.some((c) => c.unit === 'uses' && c.wanted_number !== undefined)
   return checks.filter((c) => {
+    if (c.unit === 'uses' && c.wanted_number === undefined) return !isBounded // "unlimited" is untrue beside a limit
     if (c.key === 'gift_amount_exceeded') return !terms?.discount
     if (c.name.startsWith('validation_rule ')) return c.passed ? failed.length > 0 : failed.length === 0
     return c.need || c.passed !== false || c.name !== c.key || !failed.some((one) => one.key === c.key)
@@ -58,7 +60,7 @@ function useCheckWords(currency: string) {
       case 'time':
         return n === undefined ? t.desk.anyTime : f.time(new Date(n).toISOString())
       case 'uses':
-        return n === undefined ? t.unlimited : wanted ? t.desk.fewerThan(f.count(n)) : t.desk.timesUsed(n)
+        return n === undefined ? t.unlimited : wanted ? t.tried.timesAtMost(n) : t.desk.timesUsed(n)
       case 'amount':
         return n !== undefined && c.wanted_number !== 0 && (wanted && c.key !== 'gift_amount_exceeded' ? t.atMost(f.money(n, currency)) : f.money(n, currency))
       case 'points':
@@ -69,11 +71,15 @@ function useCheckWords(currency: string) {
         return unhandled(c.unit, '')
     }
   }
-  const within = (words: Record<string, string>, name: string) => Object.entries(words).find(([part]) => name.includes(`_${part}`))?.[1]
+  /** The name of a limit's check ends with its scope, and with its period if it has one. */
+  const within = (name: string) => {
+    const [, scope = '', period = ''] = /_(per_\w+?)(?:_(day|week|month))?$/.exec(name) ?? []
+    return [t.tried.scopes[scope], t.tried.periods[period]].filter(Boolean).join(', ')
+  }
   return (c: Check) => {
     if (c.name.startsWith('validation_rule ')) return [t.tried.rulesHold, '', '']
     if (c.name === 'branch') return [t.tried.holdsHere, said(c.wanted), '']
-    if (!c.need) return [t.reasons[c.name] ?? [t.reasons[c.key] ?? t.tried.subjects.other, [within(t.tried.scopes, c.name), within(t.tried.periods, c.name)].filter(Boolean).join(', ')].filter(Boolean).join(': '), fact(c, 'wanted'), fact(c, 'actual')]
+    if (!c.need) return [t.reasons[c.name] ?? [t.reasons[c.key] ?? t.tried.subjects.other, within(c.name)].filter(Boolean).join(': '), fact(c, 'wanted'), fact(c, 'actual')]
     const subject = c.name.replace(/^rule \S+: /, '')
     const sort = /^(order|product|sku)\./.test(subject) ? 'order' : subject.startsWith('customer.') ? 'customer' : /^campaign\.|\.(count|gift)/.test(subject) ? 'limit' : 'other'
     if (c.need.kind === 'other') return [t.r.subjects[subject] ?? t.tried.subjects[sort], c.need.message, '']

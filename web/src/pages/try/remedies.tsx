@@ -14,6 +14,7 @@ import { useText } from '../../text'
 import { Goodwill } from '../service/goodwill'
 import { HandOut } from '../service/hand-out'
 import { useOffers } from '../service/may-get'
+import { cardEnd } from '../service/names'
 
 type Props = { caller: Caller | undefined; sentence: string | undefined; /** For a code that is mistyped nothing is given. */ makesUp: boolean; /** The campaign that was tried. */ beside: string | undefined }
 
@@ -59,9 +60,7 @@ function AnotherCode({ caller, beside }: { caller: Caller; beside: string | unde
   return <Way title={t.tried.another} text={text}>{error && <Failed error={error} />}<HandOut customer={customer} offer={loads ? undefined : fits} quiet /></Way>
 }
 
-/** Of more cards the customer's page has the rest. */
-const cardsShown = 2
-
+/** The card with the most money is the one that she is likely to have still. */
 function OnCards({ caller }: { caller: Caller }) {
   const { t } = useText()
   const f = useFormat()
@@ -69,10 +68,13 @@ function OnCards({ caller }: { caller: Caller }) {
   const held = useQuery(codes.list({ limit: 100, customer: caller.id }))
   if (held.error) return <li><Failed error={held.error} again={() => void held.refetch()} /></li>
   const cards = held.data?.vouchers.filter((v) => v.gift && (v.gift.currency ?? f.currency) === f.currency && stateOf(v) === 'running')
-  if (cards?.length === 0) return <Way title={t.tried.goodwill} text={t.tried.noCard} />
-  return cards?.slice(0, cardsShown).map((v) => (
-    <Way key={v.id} title={t.tried.goodwillOn(`•••• ${v.code.slice(-4)}`)} text={[t.tried.cardHas(f.money(v.gift?.balance)), left && t.tried.goodwillLeft(f.money(left))].filter(Boolean).join(' ')}>
-      <Goodwill card={v.id} />
+  if (!cards) return null
+  const [v] = cards.toSorted((a, b) => (b.gift?.balance ?? 0) - (a.gift?.balance ?? 0))
+  if (!v) return <Way title={t.tried.goodwill} text={t.tried.noCard} />
+  const end = cardEnd(v.id, v.code)
+  return (
+    <Way title={t.tried.goodwillOn(end)} text={[t.tried.cardHas(f.money(v.gift?.balance)), left && t.tried.goodwillLeft(f.money(left)), cards.length > 1 && t.tried.otherCards].filter(Boolean).join(' ')}>
+      <Goodwill key={v.id} card={v.id} named={t.story.card(end)} />
     </Way>
-  ))
+  )
 }

@@ -8,6 +8,7 @@ import { CartEditor, type Editor } from '../../cart/editor'
 import { orderOf, type Line } from '../../cart/lines'
 import { useFormat } from '../../format'
 import { isTwoAmounts } from '../../formats'
+import { MoneyInput } from '../../money-input'
 import { Failed, PageHead } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
@@ -15,6 +16,7 @@ import { instantOf } from '../../zone'
 import { cityOf } from '../offers/sentence'
 import { tryCodes } from '../../api/try'
 import { Holder } from './holder'
+import { Namesakes } from './namesakes'
 import './try.css'
 import { Details, Headline } from './verdict'
 
@@ -39,9 +41,10 @@ function Form({ code: first }: { code: string }) {
   const [form, setForm] = useState({ ...blank, code: first })
   const cart = useRef<Editor>(null)
   const result = useRef<HTMLDivElement>(null)
+  const button = useRef<HTMLButtonElement>(null)
   const open = useQuery(branches.all).data?.filter((b) => b.active) ?? []
   // On a phone the answer is below the form.
-  const tried = useMutation({ ...tryCodes, onSettled: () => void requestAnimationFrame(() => matchMedia('(max-width: 900px)').matches && result.current?.scrollIntoView()) })
+  const tried = useMutation({ ...tryCodes, onSettled: (said) => void requestAnimationFrame(() => said?.is !== 'several customers' && matchMedia('(max-width: 900px)').matches && result.current?.scrollIntoView()) })
   const answer = tried.data?.is === 'answer' ? tried.data : undefined
   const { others, lines } = form
   const currency = /^[A-Z]{3}$/.test(form.currency) ? form.currency : f.currency
@@ -52,7 +55,7 @@ function Form({ code: first }: { code: string }) {
     tried.reset()
     setForm({ ...form, ...changed })
   }
-  const field = (name: 'code' | 'customer' | 'pin' | 'time' | 'sum') => ({ value: form[name], onChange: (e: { currentTarget: { value: string } }) => set({ [name]: e.currentTarget.value }), autoComplete: 'off' })
+  const field = (name: 'code' | 'customer' | 'pin' | 'time') => ({ value: form[name], onChange: (e: { currentTarget: { value: string } }) => set({ [name]: e.currentTarget.value }), autoComplete: 'off' })
   const tryFor = (customer: string) => {
     setForm((now) => ({ ...now, customer }))
     const [date = '', time = ''] = form.time.split('T')
@@ -60,6 +63,10 @@ function Form({ code: first }: { code: string }) {
     if (!all) return
     const order = all.length > 0 ? { ...orderOf(all), currency } : amount === undefined ? undefined : { amount, currency }
     if (!bad || all.length > 0) tried.mutate({ codes: [form.code, ...others].map((code) => code.trim()).filter(Boolean), pin: form.pin, customer: customer.trim(), order, now: instantOf({ date, time }, f.zone), branch: form.branch, finds: may('customers') })
+  }
+  const choose = (customer: string) => {
+    button.current?.focus() // the one that was pressed goes
+    tryFor(customer)
   }
   const submit = (e: FormEvent) => {
     e.preventDefault()
@@ -73,10 +80,11 @@ function Form({ code: first }: { code: string }) {
         <form onSubmit={submit}>
           <TextInput label={t.code} description={t.tried.codeHelp} {...field('code')} {...mono} required autoFocus />
           <TextInput label={t.customer} description={may('customers') ? t.tried.customerHelp : t.customerHelp} {...field('customer')} error={tried.data?.is === 'several customers' && t.tried.severalCustomers} />
+          {tried.data?.is === 'several customers' && <Namesakes people={tried.data.people} choose={choose} />}
           {open.length > 0 && (
             <NativeSelect label={t.tried.where} value={form.branch} onChange={(e) => set({ branch: e.currentTarget.value })} data={[{ value: '', label: t.tried.noBranch }, ...open.map((b) => ({ value: b.id, label: b.name }))]} />
           )}
-          {lines.length === 0 && <TextInput label={t.orderAmount} description={t.tried.sumHelp} {...field('sum')} inputMode="decimal" error={bad && f.notMoney(form.sum, isTwoAmounts(form.sum) ? t.badAmount : t.desk.sumUnclear, t.otherMoney, currency)} />}
+          {lines.length === 0 && <MoneyInput label={t.orderAmount} description={t.tried.sumHelp} value={form.sum} onText={(sum) => set({ sum })} error={bad && f.notMoney(form.sum, isTwoAmounts(form.sum) ? t.badAmount : t.desk.sumUnclear, t.otherMoney, currency)} />}
           <CartEditor ref={cart} lines={lines} onChange={(changed) => set({ lines: changed })} currency={currency}>
             {others.map((code, i) => (
               <li key={i}>
@@ -94,12 +102,12 @@ function Form({ code: first }: { code: string }) {
               <TextInput label={t.currency} value={form.currency} placeholder={f.currency} onChange={(e) => set({ currency: e.currentTarget.value.toUpperCase() })} maxLength={3} autoComplete="off" />
             </div>
           </details>
-          <Button type="submit" fullWidth aria-busy={tried.isPending}>{tried.data ? t.tried.again : t.tryIt}</Button>
+          <Button ref={button} type="submit" fullWidth aria-busy={tried.isPending}>{tried.data ? t.tried.again : t.tryIt}</Button>
         </form>
         <div ref={result} className="tried">
           {tried.error && <Failed error={tried.error} />}
           <div role="status">{answer && <Headline answer={answer} currency={currency} />}</div>
-          {answer?.voucher && may('customers') && <Holder voucher={answer.voucher} caller={answer.caller?.id} tryFor={tryFor} />}
+          {answer?.voucher && may('customers') && <Holder voucher={answer.voucher} caller={answer.caller?.id} tryFor={choose} />}
           {answer ? <Details answer={answer} lines={lines} currency={currency} /> : !tried.error && <p className="to-come">{t.tried.toCome}</p>}
         </div>
       </div>

@@ -21,6 +21,7 @@ function useVerdict({ answer: { whole: { order }, codes }, currency }: Props) {
   const w = cartWords(t.cart, f, currency)
   const stops = codes.find((one) => refuses(one) && !one.lacks?.not_yet) ?? codes.find(refuses) ?? codes.find((one) => !one.valid)
   const { terms, gift } = stops ?? codes[0] ?? {}
+  const when = useWhen()
   const several = codes.length > 1
   const gives = gift ? t.giftCard(f.money(gift.balance, currency)) : w.gives(terms?.discount)
   const until = terms?.expiration_date && t.tried.until(f.lastDay(terms.expiration_date))
@@ -42,8 +43,22 @@ function useVerdict({ answer: { whole: { order }, codes }, currency }: Props) {
   if (several && stops.key === 'no_effect') return said('warn', t.tried.takesNothing(stops.code), [])
   if (several && !refuses(stops)) return said('warn', t.tried.notTogether(stops.code), [t.tried.notTogetherWhy])
   if (stops.key === 'not_found') return said('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [about, t.tried.readAgain], t.tried.tellUnknown)
-  const why = stops.key === 'customer_rules_violated' && failed(stops, 'not_the_holder') ? t.tried.anothers : (t.refusals[stops.key ?? ''] ?? t.tried.subjects.other)
+  const why = stops.key === 'customer_rules_violated' && failed(stops, 'not_the_holder') ? t.tried.anothers : (when(stops) ?? t.refusals[stops.key ?? ''] ?? t.tried.subjects.other)
   return said('bad', `${t.refusedAnswer}: ${why}`, [about], t.tried.tellRefused(why))
+}
+
+/** When a code begins or has ended, if it is refused for that. At midnight the day says enough. */
+function useWhen() {
+  const { t } = useText()
+  const f = useFormat()
+  return (one: Explained) => {
+    const bound = one.checks?.find((c) => c.key === one.key && c.unit === 'time' && c.passed === false)?.wanted_number
+    if (bound === undefined) return undefined
+    const at = new Date(bound).toISOString()
+    const isMidnight = f.day(at) !== f.lastDay(at)
+    if (one.key === 'voucher_not_active') return t.cart.beginsAt(isMidnight ? f.day(at) : f.time(at))
+    return isMidnight ? t.cart.endedAt(f.lastDay(at)) : t.tried.endedOn(f.time(at))
+  }
 }
 
 /** One sentence is the verdict. */
