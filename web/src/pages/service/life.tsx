@@ -83,13 +83,14 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
     const changed = type === 'order.updated'
     const cameBack = isCard && (type === 'redemption.rollback.succeeded' || type === 'redemption.returned') // in the word of the statement
     const told = byHand ? cause(why?.cause, amount ?? 0) : cameBack ? t.desk.entries.CREDITS_REFUND : undefined
+    const reason = why?.reason === 'till' ? t.desk.atTill : why?.reason // nobody has typed that: a till sends it
     const stands = use?.object === 'redemption' && use.status === 'SUCCEEDED'
     return {
       key: id, at: created_at, Sign: byHand ? { added: IconPlus, removed: IconMinus }[byHand] : (signs[type] ?? IconPencil),
       title: told ?? (byHand ? t.closing[byHand] : (t.desk.events[type] ?? t.events[type] ?? t.w.types[type] ?? t.closing.somethingElse)),
       goods: why?.return_id && <Goods id={why.return_id} lines={use?.order?.items} />,
       amount: amount === undefined || changed ? '' : `${!isCard ? '' : amount < 0 || type === 'redemption.succeeded' ? '−' : '+'}${size(amount, data.currency)}`,
-      why: changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : why?.reason, // that of a sale is the server's
+      why: changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : reason, // that of a sale is the server's
       more: [
         did(by), customer(data.customer_id), order(use?.order ?? (why?.order_id ? { id: why.order_id } : { source_id: data.order_id })),
         why?.other_voucher_id && <Link to="/codes/$id" params={{ id: why.other_voucher_id }}>{(amount ?? 0) < 0 ? t.lost.newCard : t.lost.oldCard}</Link>,
