@@ -192,7 +192,7 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 // look like come last, and may find no letter.
 var (
 	numberMeanings = []string{"redemption_quantity", "redeemed_quantity", wire.MeansPercent, wire.MeansAmount, "value", "gift_balance", "gift_amount", "minimum_order_amount",
-		"uses_left", "redemption_per_customer", "redeemed_amount", "spent", "discount_amount_limit", "holder_source_id", "start_date", "expiration_date", "loyalty_balance", "maximum_order_amount"}
+		"start_date", "expiration_date", "uses_left", "redemption_per_customer", "redeemed_amount", "spent", "discount_amount_limit", "holder_source_id", "loyalty_balance", "maximum_order_amount"}
 	wordMeanings = []string{"voucher_type", "status", "holder_source_id", "collections", "applicable_to", "once_per_customer", "single_use", "first_order", "combinable",
 		"validity_day_of_week", "validity_hours"}
 )

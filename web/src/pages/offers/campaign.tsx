@@ -142,7 +142,6 @@ function Paused({ campaign }: { campaign: string }) {
 
 /** The one thing that is wrong, with the button that mends it. */
 function Attention({ campaign, raising, open }: { campaign: string; raising: boolean; open: (tab: string) => void }) {
-  const { t } = useText()
   const may = useMay()
   const trouble = useTrouble()
   const remedy = useRemedy()
