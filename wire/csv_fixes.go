@@ -190,7 +190,7 @@ func (f *fix) replaces(c *csvColumn, cell string) bool {
 		figure, wrong := parseFigure(number)
 		return wrong == "" && (figure.percent || figure.currency != "")
 	}
-	if hasWord(" holder segments ", f.column.name) && hasWord(" holder_source_id holder_email holder_phone "+MeansAddressed+" ", c.name) {
+	if hasWord(" holder segments ", f.column.name) && (strings.HasPrefix(c.name, "holder_") && c.name != "holder_only" || c.name == MeansAddressed) {
 		return true
 	}
 	const targets = " applicable_to collections " // else a code for one product of a department would be for all of it, too

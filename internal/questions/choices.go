@@ -188,24 +188,21 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 	return q
 }
 
-// numberMeanings and wordMeanings are all that a column can be given, whatever the rule takes it for. Those that its cells do not
-// look like come last, and may find no letter.
+// These are all that a column can be given, whatever the rule takes it for. There are more than letters: the usual ones come first, then
+// those that its cells look like.
 var (
-	numberMeanings = []string{"redemption_quantity", "redeemed_quantity", wire.MeansPercent, wire.MeansAmount, "value", "gift_balance", "gift_amount", "minimum_order_amount",
-		"start_date", "expiration_date", "uses_left", "redemption_per_customer", "redeemed_amount", "spent", "discount_amount_limit", "holder_source_id", "loyalty_balance", "maximum_order_amount"}
-	wordMeanings = []string{"voucher_type", "status", "holder_source_id", "collections", "applicable_to", "once_per_customer", "single_use", "first_order", "combinable",
-		"validity_day_of_week", "validity_hours"}
+	usualMeanings = []string{"redemption_quantity", "redeemed_quantity", wire.MeansPercent, wire.MeansAmount, "value", "gift_balance", "gift_amount", "minimum_order_amount",
+		"once_per_customer", "start_date", "expiration_date", "voucher_type", "holder_source_id"}
+	numberMeanings = []string{"uses_left", "redemption_per_customer", "redeemed_amount", "spent", "discount_amount_limit", "loyalty_balance", "maximum_order_amount"}
+	wordMeanings   = []string{"collections", "applicable_to", "status", "single_use", "first_order", "combinable", "validity_day_of_week", "validity_hours"}
 )
 
 func (q *question) addMore() {
-	meanings := slices.Concat(wordMeanings, numberMeanings)
-	if c := q.of; 2*(c.count(isNumber)+c.count(isDay)) >= len(c.values) && !c.isYesAndNo() || q.kind == wire.QuestionNumber || q.kind == wire.QuestionDay {
-		meanings = slices.Concat(numberMeanings, wordMeanings)
+	meanings := slices.Concat(usualMeanings, wordMeanings, numberMeanings)
+	if c := q.of; 2*c.count(isNumber) >= len(c.values) && !c.isYesAndNo() || q.kind == wire.QuestionNumber {
+		meanings = slices.Concat(usualMeanings, numberMeanings, wordMeanings)
 	}
-	for i, means := range meanings {
-		if slices.Contains(meanings[:i], means) {
-			continue
-		}
+	for _, means := range meanings {
 		if !q.offers(means) && (means != "status" || q.kind != wire.QuestionState) && (means != "holder_source_id" || q.kind != wire.QuestionPerson) {
 			q.add(means).more = true
 		}

@@ -268,7 +268,7 @@ const WithoutWords = " not without ohne sans sin senza "
 const WithoutBegins = " exclu exce ausge "
 
 // UnlimitedCells: A code can be used without a limit.
-const UnlimitedCells = " unlimited nolimit infinite unbegrenzt unbeschränkt illimité illimitée sanslimite ilimitado sinlímite illimitato illimitati illimitata illimitate senzalimite senzalimiti nessunlimite onbeperkt sınırsız limitsiz korlátlan "
+const UnlimitedCells = " unlimited nolimit infinite unbegrenzt unbeschränkt beliebig beliebigoft unlimitiert illimité illimitée sanslimite ilimitado sinlímite illimitato illimitati illimitata illimitate senzalimite senzalimiti nessunlimite onbeperkt sınırsız limitsiz korlátlan "
 
 // NoneCells: Under the least or the most of an order, or the most that a code takes off: there is none.
 const NoneCells = " no nominimum nomin nomaximum nomax nocap any kein keine keiner ohne aucun aucune sans ninguno ninguna sinmínimo nessuna nessuno nessunminimo senzaminimo geen brak nenhum nenhuma "
@@ -533,7 +533,7 @@ var Orders = []Column{
 
 // Months are the sections whose names begin with "months".
 var Months = []Column{
-	{"january", " jan januar ene gen sty oca "},
+	{"january", " jan januar jän ene gen sty oca "},
 	{"february", " feb februar fév lut fev şub sub "},
 	{"march", " mar mär maerz mrt mae marzec már "},
 	{"april", " apr avr abr kwi nis ápr "},
