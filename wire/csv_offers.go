@@ -70,7 +70,7 @@ func csvOneFreeOf(row *csvRow, cell string) *FieldError {
 		}
 	}
 	if !ok || items < 1 || off == 0 {
-		return says(cell, "must count the items of an order with the free one: 2 for two for one, 6 for buy five and get the sixth, 2 50% for the second at half price")
+		return says(cell, "must count the items of an order with the free one: 2 for two for one, 6 for buy five and get the sixth. The second at half price is 2 50%")
 	}
 	row.given = &Discount{Type: DiscountPercent, PercentOff: Some(Percent(off)), Effect: "APPLY_TO_CHEAPEST", AggregatedQuantityLimit: Some[int64](1)}
 	if row.column.name == "one_free_in_every" {
