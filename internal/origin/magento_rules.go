@@ -54,6 +54,8 @@ func finishMagentoRule(r *row) (refused string) {
 	case "by_fixed":
 		r.out[effect] = ofEveryUnit
 		return r.takes(amountOff, r.theirs("discount_amount"))
+	case "buy_x_get_y":
+		return r.buysAndGets()
 	default:
 		return "has the action " + short(how) + ", which is no discount of an order here"
 	}

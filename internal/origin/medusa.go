@@ -50,6 +50,8 @@ func finishMedusa(r *row) (refused string) {
 		return "applies by itself, so make a promotion of it"
 	case r.theirs("usage_limit") == "0":
 		return "has a limit of 0, with which nobody can use it"
+	case what == "buyget":
+		return r.buysAndGets()
 	case what != "" && what != "standard":
 		return "is of the type " + short(what) + ", which is no discount of an order here"
 	case target != "order" && target != "items":

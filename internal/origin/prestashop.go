@@ -27,7 +27,7 @@ var prestashop = system{
 			says: "countries, carriers, customers, codes, products or shops that it is for, which the file does not name"},
 		{name: "reduction_product", how: lost, says: "the products that it is for"},
 		{name: "reduction_exclude_special", how: lost, says: "that it is not for reduced products"},
-		{name: "free_shipping", how: lost, says: "free shipping"},
+		{name: "free_shipping", how: loses, says: "free shipping; **lost** beside a discount"},
 		{name: "gift_product", how: lost, says: "a free product"},
 		{name: "partial_use", how: loses, says: "that what an order leaves of an amount becomes a new code"},
 		{name: "id_cart_rule", mark: 2, how: left, says: "not needed"},
@@ -37,7 +37,7 @@ var prestashop = system{
 		{name: "minimum_amount_tax", how: loses, says: "that the least amount is without tax"},
 		{name: "priority|minimum_amount_shipping|gift_product_attribute|highlight|date_add|date_upd", how: left, says: "not needed"},
 	},
-	sets:   []target{kind, used, discountType, value},
+	sets:   []target{kind, used, discountType, value, effect, unitType},
 	needs:  []string{"reduction_percent|reduction_amount"},
 	finish: finishPrestaShop,
 	notes: []string{"amounts are taken for the project's currency",
@@ -58,6 +58,10 @@ func finishPrestaShop(r *row) (refused string) {
 	}
 	percent, amount := r.theirs("reduction_percent"), r.theirs("reduction_amount")
 	r.ofMoney("minimum_amount")
+	ships := !neutral(r.theirs("free_shipping"))
+	if ships && !(neutral(percent) && neutral(amount)) {
+		r.lose("free_shipping", "free shipping")
+	}
 	switch {
 	case !neutral(percent):
 		return r.takes(percentOff, percent)
@@ -67,8 +71,8 @@ func finishPrestaShop(r *row) (refused string) {
 		}
 		r.ofMoney("reduction_amount")
 		return r.takes(amountOff, amount)
-	case yes(r.theirs("free_shipping")):
-		return "gives free shipping, which is no discount of an order here"
+	case ships:
+		return r.shipsFree()
 	}
 	return "gives no discount"
 }

@@ -29,6 +29,7 @@ const (
 	discountType
 	value
 	effect
+	unitType
 	start
 	end
 	holder
@@ -52,6 +53,7 @@ var targetNames = [targetsEnd]string{
 	end: "Expiration Date", holder: "Holder Source Id", holderEmail: "Holder Email", info: "Additional Info",
 	minimumAmount: "Minimum Order Amount", maximumAmount: "Maximum Order Amount", withProducts: "With Products",
 	withoutProducts: "Without Products", applicableTo: "Applicable To", onlyEmails: "Only Emails", firstOrder: "First Order",
+	unitType: "Discount Unit Type",
 }
 
 // Values of the columns of ours.
@@ -115,8 +117,8 @@ func (r *row) loseAt(i int, reason string) { r.losses = append(r.losses, loss{i,
 
 // mendedBy are the columns of ours in which a correction says what a column of theirs does not.
 var mendedBy = map[string]string{
-	"discountclass": ofProducts, "productskus": ofProducts, "appliesto": ofProducts, "actionsserialized": ofProducts,
-	"customerselection": "holder holder_email holder_phone holder_source_id only_emails", "minimumpurchaserequirements": "minimum_order_amount",
+	"discountclass": ofProducts + " free_item", "productskus": ofProducts, "appliesto": ofProducts, "actionsserialized": ofProducts,
+	"customerselection": "holder holder_email holder_phone holder_source_id only_emails", "minimumpurchaserequirements": "minimum_order_amount one_free_of one_free_in_every",
 }
 
 const ofProducts = "applicable_to collections"
@@ -277,6 +279,21 @@ func (r *row) takes(kindOfDiscount, off string) (refused string) {
 		return "gives no discount"
 	}
 	r.out[kind], r.out[discountType], r.out[value] = discount, kindOfDiscount, off
+	return ""
+}
+
+// shipsFree makes the row a code for free shipping: one unit of the product that every project knows as shipping.
+func (r *row) shipsFree() (refused string) {
+	r.out[kind], r.out[discountType], r.out[value], r.out[unitType], r.out[effect] = discount, "UNIT", "1", "prod_5h1pp1ng", "ADD_MISSING_ITEMS"
+	return ""
+}
+
+// buysAndGets is for "buy X, get Y", of which no file has the products. A correction can say what the code gives.
+func (r *row) buysAndGets() (refused string) {
+	if r.o.corrected == nil || !r.o.corrected(r.code(), "free_item one_free_of one_free_in_every discount") {
+		return "is for buying one thing and getting another, and the file does not say which: correct the row to a free item, or to one free of several"
+	}
+	r.out[kind] = discount
 	return ""
 }
 

@@ -14,7 +14,7 @@ var shopifyDiscounts = system{
 		{name: "Name", to: code, how: text, says: "the code"},
 		{name: "Value", to: value, says: "the discount: -15.0 is 15 per cent, or 15.00 off"},
 		{name: "Value Type", mark: 1, to: discountType, says: "`percentage` or `fixed_amount`"},
-		{name: "Type", says: "`Amount Off`; codes for free shipping, for \"buy X, get Y\" and of other apps are refused"},
+		{name: "Type", how: loses, says: "`Amount Off`, or `Free Shipping`, whose countries and highest rate are **lost**. `Buy X Get Y` needs a correction; codes of apps are refused"},
 		{name: "Times Used In Total", mark: 2, to: used, how: count, says: "how often it was used"},
 		{name: "Usage Limit Per Code", mark: 1, to: uses, how: limit, says: "how often the code can be used; empty for no limit"},
 		{name: "Applies Once Per Customer", mark: 1, to: perCustomer, says: "one use for each customer"},
@@ -29,25 +29,24 @@ var shopifyDiscounts = system{
 			says: "not read: which codes go together is a rule of the project"},
 		{name: "Context", how: left, says: "not needed"},
 	},
-	sets:   []target{kind, active, status, discountType, value, minimumAmount, perCustomer},
+	sets:   []target{kind, active, status, discountType, value, minimumAmount, perCustomer, effect, unitType},
 	needs:  []string{"Value Type", "Value"},
 	finish: finishShopify,
 }
 
 func finishShopify(r *row) (refused string) {
-	switch fold(r.theirs("Type")) {
-	case "", "amountoff":
+	gives := fold(r.theirs("Type"))
+	switch gives {
+	case "", "amountoff", "buyxgety":
 	case "freeshipping":
-		return "gives free shipping, which is no discount of an order here"
-	case "buyxgety":
-		return "is for buying one thing and getting another, and the file does not say which"
+		r.lose("Type", "free shipping may be for some countries or up to some rate, and the file does not say for which")
 	default:
 		return "is a discount of an app, and the file does not say which"
 	}
 	if strings.Contains(r.out[code], " ") {
 		return "is the title of an automatic discount, and no code: make a promotion of it"
 	}
-	if class := fold(r.theirs("Discount Class")); class != "" && class != "order" {
+	if class := fold(r.theirs("Discount Class")); class != "" && class != "order" && gives != "freeshipping" {
 		r.lose("Discount Class", r.o.sys.says("Discount Class"))
 	}
 	if least := r.theirs("Minimum Purchase Requirements"); !neutral(least) && strings.Trim(least, "0123456789") != "" {
@@ -71,10 +70,14 @@ func finishShopify(r *row) (refused string) {
 	default:
 		r.out[status] = state
 	}
-	switch what := fold(r.theirs("Value Type")); what {
-	case "percentage":
+	switch what := fold(r.theirs("Value Type")); {
+	case gives == "freeshipping":
+		return r.shipsFree()
+	case gives == "buyxgety":
+		return r.buysAndGets()
+	case what == "percentage":
 		return r.takes(percentOff, r.theirs("Value"))
-	case "fixedamount":
+	case what == "fixedamount":
 		return r.takes(amountOff, r.theirs("Value"))
 	default:
 		return "has the value type " + short(r.theirs("Value Type")) + ": what it gives is not in the file"

@@ -41,13 +41,13 @@ var woocommerceCoupons = system{
 		{name: "limit_usage_to_x_items", mark: 1, how: lost, says: "the number of items that it is for"},
 		{name: "exclude_sale_items", how: lost, says: "that it is not for items on sale"},
 		{name: "individual_use", mark: 1, how: lost, says: "that no other code goes with it, which is a rule of the project here"},
-		{name: "free_shipping", how: lost, says: "free shipping; a code that gives nothing else is refused"},
+		{name: "free_shipping", how: lost, says: "free shipping beside a discount. A code that gives nothing else keeps it, and loses the shipping zones that it is for"},
 		{name: "sc_restrict_to_new_user", to: firstOrder, how: onlyYes, says: "for a customer's first order"},
 		{name: "sc_disable_email_restriction", says: "`yes`: store credit can be used by anybody"},
 		{name: "date_created|date_created_gmt|date_modified|date_modified_gmt|date_expires_gmt|meta_data|_links|ID|post_author|post_parent|menu_order|sc_coupon_validity|validity_suffix|auto_generate_coupon|coupon_title_prefix|" +
 			"coupon_title_suffix|is_pick_price_of_product|sc_is_visible_storewide", how: left, says: "not needed"},
 	},
-	sets:   []target{kind, used, giftBalance, effect, start, end, onlyEmails, withProducts},
+	sets:   []target{kind, used, giftBalance, effect, unitType, start, end, onlyEmails, withProducts},
 	needs:  []string{"discount_type", "coupon_amount|amount"},
 	finish: finishWooCommerce,
 	notes: []string{"the codes end as in WooCommerce: when the day of their end begins",
@@ -80,10 +80,11 @@ func finishWooCommerce(r *row) (refused string) {
 		}
 	}
 	off := first(r.theirs("coupon_amount"), r.theirs("amount"))
-	if refused = shippingOnly(off, yes(r.theirs("free_shipping"))); refused != "" {
-		return refused
+	number, _ := decimal(off)
+	ships := !credit && yes(r.theirs("free_shipping")) && (off == "" || number == "0")
+	if r.couponProducts(ships || couponType(r) == "fixed_cart"); ships {
+		return r.shipsFree()
 	}
-	r.couponProducts()
 	switch how := couponType(r); how {
 	case "percent", "percent_product":
 		return r.takes(percentOff, off)
@@ -119,8 +120,7 @@ func couponType(r *row) string {
 
 // couponProducts carries over for which products a coupon is. A discount of the cart as a whole asks
 // for them in the cart, the others take something off them alone.
-func (r *row) couponProducts() {
-	cart := couponType(r) == "fixed_cart"
+func (r *row) couponProducts(cart bool) {
 	for _, by := range []struct {
 		ids, skus string
 		whole     target // of a discount of the cart
@@ -144,14 +144,6 @@ func (r *row) couponProducts() {
 			}
 		}
 	}
-}
-
-// shippingOnly refuses a code that gives free shipping and nothing else.
-func shippingOnly(off string, free bool) (refused string) {
-	if v, _ := decimal(off); free && (off == "" || v == "0") {
-		return "gives free shipping, which is no discount of an order here"
-	}
-	return ""
 }
 
 func yes(cell string) bool { flag, _ := yesNo(cell); return flag == works }
