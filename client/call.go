@@ -21,11 +21,12 @@ import (
 
 // call is one request as every attempt sends it.
 type call struct {
-	method string
-	path   string // escaped, from "/v1"
-	query  url.Values
-	body   []byte
-	upload *upload // instead of body
+	fileName string
+	method   string
+	path     string // escaped, from "/v1"
+	query    url.Values
+	body     []byte
+	upload   *upload // instead of body
 
 	changes  bool
 	key      string // of a POST that changes something

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -92,6 +93,9 @@ func (c *Client) ImportFile(ctx context.Context, campaign string, file io.Reader
 	return get[wire.Accepted](ctx, c, importCall(campaign, file, how, opts))
 }
 
+// FileName says what the file of ImportFile or ImportInto is called. The list of jobs shows it.
+func FileName(name string) Option { return func(q *call) { q.fileName = name } }
+
 // TryImport says how the server understands a file and what would come of it. It creates nothing.
 func (c *Client) TryImport(ctx context.Context, campaign string, file io.Reader, how wire.ImportHints) (*wire.ImportReport, error) {
 	q := importCall(campaign, file, how, nil)
@@ -126,7 +130,7 @@ func (u *upload) into(create *wire.CampaignCreate) (err error) {
 
 func importCall(campaign string, file io.Reader, how wire.ImportHints, opts []Option) *call {
 	q := changing(http.MethodPost, opts, importPath(campaign, "importCSV")...)
-	q.upload, q.transfer, q.query = newUpload("codes.csv", file), true, url.Values{}
+	q.upload, q.transfer, q.query = newUpload(cmp.Or(q.fileName, "codes.csv"), file), true, url.Values{}
 	for _, fix := range how.Fix {
 		q.query.Add("fix", fix)
 	}

@@ -10307,6 +10307,7 @@ components:
         answered: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'What the request, or an earlier one, has answered.'}
         inactive_count: {type: integer, description: 'How many of the codes are switched off.'}
         review: {type: array, items: {$ref: '#/components/schemas/ImportRow'}, description: 'The first 100 rows of a table of codes that have a remark or a correction, or would be rejected.'}
+        differing: {$ref: '#/components/schemas/ImportDiffering'}
         rejected_count: {type: integer}
         rejects: {type: array, items: {$ref: '#/components/schemas/ImportReject'}, description: 'Each kind of row that would not become a code, the most frequent first.'}
         refused: {type: array, items: {type: string}, description: 'Why nothing of the file would be imported, and what to say or to change. Empty for a file that would be.'}
@@ -10480,7 +10481,32 @@ components:
         smallest: {type: string}
         largest: {type: string}
         sum: {type: string, description: 'Of gift cards.'}
+        spendable: {type: string, description: 'The part of the sum on cards that are neither switched off nor ended; absent where that is all.'}
         inactive: {type: string, description: 'The part of the sum on cards that are switched off.'}
+    ImportDiffering:
+      description: 'ImportDiffering are the rows that say something else than their code, which an import does not change.'
+      type: object
+      required: [first, rows_count]
+      properties:
+        rows_count: {type: integer}
+        first: {type: array, items: {$ref: '#/components/schemas/ImportDifference'}, description: 'All differences of the first 50 rows. A job keeps as many as it has room for.'}
+    ImportDifference:
+      description: 'ImportDifference is one thing in which a row is not as its code.'
+      type: object
+      required: [code, row, stays, what]
+      properties:
+        code: {type: string}
+        what: {type: string, enum: [balance, active, last_day, limit, used, gives]}
+        row: {type: string, description: 'What the row says, as people write it: 12.50 EUR, 10% off, 2027-01-31.'}
+        stays: {type: string, description: 'What the code has.'}
+        voucher_id: {type: string, description: 'Absent for a code that is not there yet: it stays as an earlier row of the file has it.'}
+    ImportedFile:
+      description: 'ImportedFile is what a job keeps of its file of codes.'
+      type: object
+      properties:
+        name: {type: string, description: 'As the form called it.'}
+        code: {type: string, description: 'The first one.'}
+        differing: {$ref: '#/components/schemas/ImportDiffering'}
     ImportReject:
       description: 'ImportReject is one kind of row that is not created, with an example.'
       type: object
@@ -10488,6 +10514,7 @@ components:
       properties:
         count: {type: integer}
         row: {type: integer, description: 'Of the example. The header does not count.'}
+        line: {type: integer, description: 'Of that row, in a table of codes.'}
         code: {type: string}
         reason: {type: string, description: 'An error key, or left_out for a sum, and for a row that an answer or a correction leaves out.'}
         details: {type: string}
@@ -10537,6 +10564,8 @@ components:
         waits_for: {type: string, description: 'Ours: what keeps a job from going on, such as a full disk.'}
         questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'Ours: what nobody had answered about the file of an import. Samples of cells are left out.'}
         can_undo: {type: boolean, description: 'Ours: POST /v1/async-actions/{id}/undo takes back what the job has done.'}
+        file: {$ref: '#/components/schemas/ImportedFile', description: 'Ours: what tells an import of codes from others.'}
+        undone_at: {type: string, format: date-time, description: 'Ours: when a job that took back the codes of this one was done.'}
         pins_until: {type: string, format: date-time, description: 'Ours: until then GET /v1/async-actions/{id}/pins.csv has the PINs that the job has drawn.'}
         campaign: {type: string, description: 'Ours: the name of the campaign that the job is about. It has none if there are several.'}
         cancelled_at: {type: string, format: date-time, description: 'Ours: when somebody cancelled the job. It is FAILED a moment later, unless nothing was left to do.'}

@@ -44,6 +44,7 @@ type exchange struct {
 	minimal       bool   // Prefer: return=minimal
 	asked         *query // what a handler has read of the query string
 	reachedEngine bool   // the engine has the redemption, and counts its outcome
+	fileName      string // as a form calls its file
 	campaignPart  []byte // of a form, beside its file
 	code          string // the {code} of the path, once a handler has read it; for the log
 	started       time.Time

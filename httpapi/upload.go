@@ -56,7 +56,7 @@ func (x *exchange) importFile(req *engine.ImportRequest) error {
 	var job *wire.Accepted
 	var report *wire.ImportReport
 	err := x.takeFile(func(file io.Reader) (err error) {
-		if x.campaignPart != nil {
+		if req.Name = x.fileName; x.campaignPart != nil {
 			if req.Campaign != "" {
 				return refuseField(wire.KeyInvalidPayload, "campaign", "The path names the campaign already")
 			}
@@ -151,6 +151,7 @@ func (x *exchange) file(body *upload) (io.Reader, error) {
 		}
 		switch part.FormName() {
 		case "file":
+			x.fileName = part.FileName()
 			return &formFile{part, body}, nil
 		case "campaign": // which all codes of an import go to
 			if x.campaignPart, err = io.ReadAll(io.LimitReader(part, campaignPartBytesMax+1)); err != nil {

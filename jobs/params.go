@@ -68,6 +68,10 @@ type ImportParams struct {
 	Refused string `json:"refused,omitempty"`
 	// Questions are those about the file that nobody had answered.
 	Questions []wire.ImportQuestion `json:"questions,omitempty"`
+	// File is what people are told of it. Corrected are the digests of the rows that had corrections: in a later list such a row
+	// differs from its code on purpose. The job itself reads neither.
+	File      *wire.ImportedFile `json:"file,omitempty"`
+	Corrected []uint32           `json:"corrected,omitempty"`
 }
 
 // Maker is a job that made codes, and where to look for them.
@@ -95,6 +99,33 @@ func (p *ImportParams) Ask(open []wire.ImportQuestion) {
 			return
 		}
 	}
+}
+
+// Fit has the job keep as much for people as it has room for. Differences go first, from the last one.
+func (p *ImportParams) Fit() {
+	if p.File != nil && p.File.Differing != nil {
+		kept := *p.File.Differing
+		p.File.Differing = &kept
+	}
+	for _, err := p.Encode(); err != nil && p.File != nil; _, err = p.Encode() {
+		if d := p.File.Differing; d != nil && len(d.First) > 0 {
+			d.First = d.First[:len(d.First)-1]
+		} else {
+			p.File, p.Corrected = nil, nil
+		}
+	}
+}
+
+// KeptOf returns ImportParams.File and Corrected of a job.
+func KeptOf(job *catalog.Job) (file *wire.ImportedFile, corrected []uint32) {
+	var p struct {
+		File      *wire.ImportedFile
+		Corrected []uint32
+	}
+	if !bytes.Contains(job.Params, []byte(`"file":{`)) || json.Unmarshal(job.Params, &p) != nil {
+		return nil, nil // the job itself says what is wrong with its parameters
+	}
+	return p.File, p.Corrected
 }
 
 // QuestionsOf returns what a job keeps of open questions.

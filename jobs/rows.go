@@ -204,7 +204,7 @@ func (r *Runner) TryRows(ctx context.Context, name, kind string, p *ImportParams
 		}
 		if bad != nil {
 			report.Rejected++
-			rejects.add(row, object, bad.Key, Sentence(bad))
+			rejects.add(row, 0, object, bad.Key, Sentence(bad))
 		}
 		return nil
 	})

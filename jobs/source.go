@@ -62,6 +62,7 @@ type record struct {
 	remark    string
 	corrected bool
 	doubt     string // why its code may be worth something else than the list means
+	byHand    bool   // a correction names it
 }
 
 // openSource reads the file through once: its digest must be the one that was

@@ -33,11 +33,13 @@ type Asked struct {
 	Sums func() RowCheck
 	// Exists reports a code that the project has. What is wrong with its row does not matter: an import changes no code.
 	Exists func(code string) bool
+	// Corrected reports a row that stood so in an earlier list, where somebody corrected it: see ImportParams.Corrected.
+	Corrected func(row uint32) bool
 }
 
 // RowCheck says why a row would not become a code. Of a code that is there, or stands in the file before, differs says in what
-// the row is not the same, a line for each.
-type RowCheck func(*wire.VoucherImport) (bad *wire.Error, differs string)
+// the row is not the same.
+type RowCheck func(*wire.VoucherImport) (bad *wire.Error, differs []wire.ImportDifference)
 
 // Studied is what was found out about a file.
 type Studied struct {
@@ -104,6 +106,7 @@ func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersS
 		t.report.Refused = append(t.report.Refused, fmt.Sprintf("the rows name more than %d campaigns. To let the codes stand alone, say --drop campaign", CampaignsNamedMax))
 	}
 	p.Rows, p.Named, p.There = t.report.Rows, len(t.campaigns.all) > 0, t.there
+	p.Corrected, p.File = t.corrected, &wire.ImportedFile{Code: t.firstCode, Differing: t.report.Differing}
 	out := &Studied{Params: p, Report: t.done(&p), Campaigns: t.campaigns.all, Learned: learned, CommandBytes: t.commandBytes, Customers: t.customers, Collections: s.collections, Segments: s.segments}
 	for kind, s := range t.money {
 		if kind.of == "gift_cards" {
@@ -192,7 +195,7 @@ func (s *source) studyTable(p *ImportParams, t *tally, add func(record) error) e
 		again := false
 		err := s.table(p.Reading, study, func(rows *table.Table, codes *wire.VoucherCSV) error {
 			t.begin()
-			if t.header = s.header; t.check == nil {
+			if t.header, t.digest = s.header, s.rowDigest(codes); t.check == nil {
 				codes.Unseen()
 			}
 			if err := s.eachRow(codes, s.watching(t, codes, add)); err != nil {

@@ -44,10 +44,7 @@ func (t *tally) note() {
 	if len(r.Refused) > 0 { // then it is not known what the amounts are
 		return
 	}
-	if t.differing > 0 {
-		r.Notes = append(r.Notes, fmt.Sprintf("rows that differ from the code that is there, or from an earlier row: %d. An import changes no code", t.differing))
-		r.Notes = append(r.Notes, t.differences...)
-	}
+	t.noteDifferences()
 	if t.check == nil {
 		t.noteSums()
 	}
@@ -65,7 +62,7 @@ func (t *tally) noteSums() {
 		r.Notes = append(r.Notes, fmt.Sprintf("codes that are switched off: %d", r.Inactive))
 	}
 	for _, m := range r.Money {
-		text := fmt.Sprintf("%s: %d, from %s to %s", strings.ReplaceAll(m.Of, "_", " "), m.Count, m.Smallest, m.Largest)
+		text := fmt.Sprintf("%s: %d, from %s to %s", m.Kind(), m.Count, m.Smallest, m.Largest)
 		if m.Sum != "" {
 			text += ", together " + m.Sum
 		}

@@ -145,7 +145,7 @@ func (s *source) watching(t *tally, codes *wire.VoucherCSV, add func(record) err
 	s.talk.BeginMoney()
 	s.twice = newTwice()
 	return func(rec record) error {
-		rec.corrected = codes.Corrected() || codes.Freed()
+		rec.byHand, rec.corrected = codes.Corrected(), codes.Corrected() || codes.Freed()
 		if t.check != nil && rec.row <= exampleRowsMax {
 			s.watched.noteExamples()
 		}

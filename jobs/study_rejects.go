@@ -15,7 +15,7 @@ type rejectKinds map[string]*wire.ImportReject
 // rejectKindsMax bounds a report.
 const rejectKindsMax = 100
 
-func (k rejectKinds) add(row int64, object, key, details string) {
+func (k rejectKinds) add(row int64, line int, object, key, details string) {
 	kind := key + kindOf(details)
 	one := k[kind]
 	if one == nil {
@@ -23,7 +23,7 @@ func (k rejectKinds) add(row int64, object, key, details string) {
 			kind = "" // the others
 		}
 		if one = k[kind]; one == nil {
-			one = &wire.ImportReject{Row: row, Code: cutText(object, detailsBytesMax), Reason: key, Details: details}
+			one = &wire.ImportReject{Row: row, Line: line, Code: cutText(object, detailsBytesMax), Reason: key, Details: details}
 			k[kind] = one
 		}
 	}

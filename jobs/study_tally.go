@@ -18,11 +18,13 @@ type tally struct {
 	once   int64 // codes that can be used once since no cell says more
 	ended  int64 // codes that nobody can use any more
 
-	firstOnce   []string // the first of the codes that can be used once
-	there       []int64  // see ImportParams
-	unlisted    int64    // rows to look at for which the report has no room
-	differing   int64    // rows that say something else than the code that stays
-	differences []string // of the first of them
+	firstOnce []string // the first of the codes that can be used once
+	there     []int64  // see ImportParams
+	unlisted  int64    // rows to look at for which the report has no room
+	corrected []uint32 // see ImportParams
+	firstCode string
+
+	digest func() uint32 // of the row that was read last; nil for a list in JSON
 
 	commandBytes, customers int64 // see Studied
 
@@ -38,9 +40,6 @@ type sum struct{ count, smallest, largest, total, inactive, live, spendable int6
 
 // firstRows is how many rows a report shows as they will be.
 const firstRows = 5
-
-// differencesMax is of how many rows it says in what they differ.
-const differencesMax = 50
 
 func newTally(q *Asked) *tally {
 	t := &tally{q: q}
@@ -59,7 +58,7 @@ func (t *tally) begin() {
 	t.campaigns = campaignsFound{}
 	t.money, t.rejects, t.once, t.ended = make(map[moneyKind]*sum), make(rejectKinds), 0, 0
 	t.commandBytes, t.customers = 0, 0
-	t.firstOnce, t.differing, t.differences = nil, 0, nil
+	t.firstOnce, t.corrected, t.firstCode = nil, nil, ""
 	t.there, t.unlisted = nil, 0
 	if t.q.Check != nil {
 		t.check = t.q.Check()
@@ -85,6 +84,7 @@ func (t *tally) add(rec record) error {
 		}
 	}
 	t.report.Codes++
+	t.keepForLater(&rec)
 	t.weigh(&rec)
 	t.campaigns.add(rec.item)
 	if len(t.report.First) < firstRows {
@@ -111,7 +111,7 @@ func (t *tally) refuse(rec *record, code, key, details string) {
 	if t.isThere(rec.row, code, key) {
 		key, details = wire.KeyDuplicateFound, ThereAlready
 	}
-	if t.reject(rec.row, code, key, details); key != wire.KeyDuplicateFound {
+	if t.reject(rec, code, key, details); key != wire.KeyDuplicateFound {
 		t.review(rec, details)
 	}
 }
@@ -123,19 +123,6 @@ func (t *tally) isThere(row int64, code, key string) bool {
 	}
 	t.there = append(t.there, row)
 	return true
-}
-
-// ask checks a row, and notes in what it differs from the code that stays.
-func (t *tally) ask(check RowCheck, v *wire.VoucherImport) *wire.Error {
-	bad, differs := check(v)
-	if differs != "" {
-		if t.differing++; t.differing <= differencesMax {
-			for one := range strings.SplitSeq(differs, "\n") {
-				t.differences = append(t.differences, v.Code+": "+one)
-			}
-		}
-	}
-	return bad
 }
 
 // weigh adds what a code takes at most.
@@ -163,9 +150,9 @@ func (t *tally) weigh(rec *record) {
 	}
 }
 
-func (t *tally) reject(row int64, code, key, details string) {
+func (t *tally) reject(rec *record, code, key, details string) {
 	t.report.Rejected++
-	t.rejects.add(row, code, key, details)
+	t.rejects.add(rec.row, rec.line, code, key, details)
 }
 
 // sumUp adds what a code is worth.
@@ -243,6 +230,9 @@ func (t *tally) done(p *ImportParams) *wire.ImportReport {
 		one := wire.ImportMoney{Of: key.of, Count: s.count, Smallest: wire.Money(s.smallest, key.currency), Largest: wire.Money(s.largest, key.currency)}
 		if key.of == "gift_cards" {
 			one.Sum = wire.Money(s.total, key.currency)
+		}
+		if key.of == "gift_cards" && s.spendable < s.total {
+			one.Spendable = wire.Money(s.spendable, key.currency)
 		}
 		if s.inactive > 0 {
 			one.Inactive = wire.Money(s.inactive, key.currency)

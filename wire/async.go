@@ -90,6 +90,10 @@ type AsyncAction struct {
 	CanUndo bool `json:"can_undo,omitempty"`
 	// Questions are ours: what nobody had answered about the file of an import. A pointer, since programs compare values of this type.
 	Questions *[]ImportQuestion `json:"questions,omitempty"`
+	// File is ours: what tells an import of codes from others.
+	File *ImportedFile `json:"file,omitempty"`
+	// UndoneAt is ours: when a job that took back this one's codes was done.
+	UndoneAt Time `json:"undone_at,omitzero"`
 	// PINsUntil is ours: until then GET /v1/async-actions/{id}/pins.csv has the PINs that the job has drawn.
 	PINsUntil Time `json:"pins_until,omitzero"`
 	// Campaign is ours: the name of the campaign that the job is about. It has none if there are several.
@@ -98,6 +102,13 @@ type AsyncAction struct {
 	CreatedAt Time         `json:"created_at"`
 	UpdatedAt Time         `json:"updated_at,omitzero"`
 	Object    string       `json:"object"` // async_action
+}
+
+// ImportedFile is what a job keeps of its file of codes.
+type ImportedFile struct {
+	Name      string           `json:"name,omitempty"`
+	Code      string           `json:"code,omitempty"` // the first one
+	Differing *ImportDiffering `json:"differing,omitempty"`
 }
 
 // AsyncResult counts what a job did: requested = done + failed once it is over.

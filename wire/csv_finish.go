@@ -92,6 +92,9 @@ func (row *csvRow) finishGift() *FieldError {
 	row.gift.Amount, err = row.amountOr(row.gift.Amount)
 	if row.gift.Amount.Set || row.gift.Balance.Set {
 		row.out.Gift = &row.gift
+		if row.gift.Origin == "" && !row.gift.Balance.Set && row.how != nil && row.how.Answered() { // a balance says it by itself
+			row.gift.Origin = OriginBrought
+		}
 	}
 	return err
 }

@@ -57,9 +57,7 @@ func (v *VoucherCSV) readFixes() (bad string) {
 		return fmt.Sprintf("an import takes %d corrections, of %d bytes together: make the others in the file", FixesMax, FixBytesMax)
 	}
 	for place, text := range said {
-		where, cell, sets := strings.Cut(text, "=")
-		colon := strings.LastIndexByte(where, ':')
-		row, name := strings.ToLower(strings.TrimSpace(where[:max(colon, 0)])), strings.TrimSpace(where[colon+1:])
+		row, name, cell, sets := cutFix(text)
 		f := &fix{text: text, at: -1, cell: strings.TrimSpace(cell), place: place}
 		switch {
 		case row == "", !sets && !slices.Contains([]string{FixOn, FixOff, FixSkip, FixShipping, FixUndo}, name):
@@ -77,6 +75,27 @@ func (v *VoucherCSV) readFixes() (bad string) {
 		v.fixes.all, v.fixes.byRow[row+":"] = append(v.fixes.all, f), append(v.fixes.byRow[row+":"], f)
 	}
 	return ""
+}
+
+func cutFix(text string) (row, name, cell string, sets bool) {
+	where, cell, sets := strings.Cut(text, "=")
+	colon := strings.LastIndexByte(where, ':')
+	return strings.ToLower(strings.TrimSpace(where[:max(colon, 0)])), strings.TrimSpace(where[colon+1:]), cell, sets
+}
+
+// FixWithProducts returns a correction with what id makes of each product that it names.
+func FixWithProducts(text string, id func(said string) string) string {
+	_, name, cell, _ := cutFix(text)
+	if c, _ := newColumn(name, false); !hasWord(" except free_item ", name) && !hasWord(" applicable_to with_products without_products ", c.name) {
+		return text
+	}
+	products := strings.Split(cell, "|")
+	for i, one := range products {
+		if one = strings.TrimSpace(one); one != "" {
+			products[i] = id(one)
+		}
+	}
+	return strings.TrimSuffix(text, cell) + strings.Join(products, "|")
 }
 
 // placeFix finds the column that a correction names.

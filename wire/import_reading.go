@@ -121,6 +121,36 @@ type ImportReport struct {
 	Inactive int64 `json:"inactive_count,omitempty"`
 	// Review has the first rows of a table of codes that have a remark or a correction, or would be rejected.
 	Review []ImportRow `json:"review,omitempty"`
+	// Differing is absent where each row whose code is there says the same as that code.
+	Differing *ImportDiffering `json:"differing,omitempty"`
+}
+
+// ImportDiffering are the rows that say something else than their code, which an import does not change.
+type ImportDiffering struct {
+	Rows int64 `json:"rows_count"`
+	// First has all differences of the first of these rows.
+	First []ImportDifference `json:"first"`
+}
+
+// What a row and its code can differ in.
+const (
+	DiffersBalance = "balance"
+	DiffersActive  = "active"
+	DiffersLastDay = "last_day"
+	DiffersLimit   = "limit"
+	DiffersUsed    = "used"
+	DiffersGives   = "gives"
+)
+
+// ImportDifference is one thing in which a row is not as its code.
+type ImportDifference struct {
+	Code string `json:"code"`
+	What string `json:"what"`
+	// Row is what the row says, and Stays what the code has, as people write it: 12.50 EUR, 10%, 2027-01-31.
+	Row   string `json:"row"`
+	Stays string `json:"stays"`
+	// VoucherID is absent for a code that is not there yet: it stays as an earlier row of the file has it.
+	VoucherID string `json:"voucher_id,omitempty"`
 }
 
 // ImportRow is a row that somebody may want to correct.
@@ -182,6 +212,16 @@ type ImportMoney struct {
 	Sum      string `json:"sum,omitempty"` // of gift cards
 	// Inactive is the part of the sum on cards that are switched off.
 	Inactive string `json:"inactive,omitempty"`
+	// Spendable is the part on cards that are neither switched off nor ended; absent where that is all.
+	Spendable string `json:"spendable,omitempty"`
+}
+
+// Kind says in words what is counted. Discounts in per cent are not.
+func (m *ImportMoney) Kind() string {
+	if m.Of == "discounts" {
+		return "discounts in money"
+	}
+	return "gift cards"
 }
 
 // ReasonLeftOut stands in place of an error key for a row that is left out by an answer or a correction, or is a sum.
@@ -191,6 +231,7 @@ const ReasonLeftOut = "left_out"
 type ImportReject struct {
 	Count   int64  `json:"count"`
 	Row     int64  `json:"row"`
+	Line    int    `json:"line,omitempty"` // of that row, in a table of codes
 	Code    string `json:"code,omitempty"`
 	Reason  string `json:"reason"` // an error key, or ReasonLeftOut
 	Details string `json:"details"`

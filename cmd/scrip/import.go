@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -238,9 +239,9 @@ func (c *importCmd) upload(a *app, cl *client.Client, create *wire.CampaignCreat
 	defer func() { bar.end(); drawn.done() }()
 	from := &counting{file: file, bar: bar}
 	if create != nil {
-		return cl.ImportInto(a.ctx, create, from, how, client.Key(key))
+		return cl.ImportInto(a.ctx, create, from, how, client.Key(key), client.FileName(filepath.Base(c.File)))
 	}
-	return cl.ImportFile(a.ctx, c.Campaign, from, how, client.Key(key))
+	return cl.ImportFile(a.ctx, c.Campaign, from, how, client.Key(key), client.FileName(filepath.Base(c.File)))
 }
 
 // follow waits for a job with a bar. The job does not need us: it goes on when

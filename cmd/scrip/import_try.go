@@ -103,7 +103,7 @@ func showSums(t *table, r *wire.ImportReport) {
 		t.field("Switched off", r.Inactive)
 	}
 	for _, m := range r.Money {
-		t.row(strings.ReplaceAll(m.Of, "_", " "), fmt.Sprintf("%d, from %s to %s", m.Count, m.Smallest, m.Largest), sumOf(m.Sum))
+		t.row(m.Kind(), fmt.Sprintf("%d, from %s to %s", m.Count, m.Smallest, m.Largest), sumOf(m.Sum))
 	}
 	if r.Points > 0 {
 		t.field("Points", r.Points)
@@ -128,10 +128,13 @@ func showRejects(t *table, r *wire.ImportReport) {
 	}
 }
 
-// exampleOf has one number: the line where the reason tells it, or else the row.
+// exampleOf has one number: the line where it is known, or else the row.
 func exampleOf(no *wire.ImportReject) string {
 	if tellsLine.MatchString(no.Details) {
 		return strings.TrimPrefix(no.Code+", "+no.Details, ", ")
+	}
+	if no.Line > 0 {
+		return strings.TrimPrefix(fmt.Sprintf("%s, line %d: %s", no.Code, no.Line, no.Details), ", ")
 	}
 	return fmt.Sprintf("row %d, %s: %s", no.Row, no.Code, no.Details)
 }

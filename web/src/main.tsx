@@ -60,7 +60,7 @@ const routes = top.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/orders/$id', component: lazyRouteComponent(() => import('./pages/service/order'), 'Order') }),
     createRoute({ getParentRoute: () => inside, path: '/sold-beyond-limit', component: lazyRouteComponent(() => import('./pages/service/beyond-limit'), 'BeyondLimit'), validateSearch: texts('show', 'cursor') }),
     createRoute({ getParentRoute: () => inside, path: '/jobs', component: lazyRouteComponent(() => import('./pages/jobs/jobs'), 'Jobs'), validateSearch: texts('cursor') }),
-    createRoute({ getParentRoute: () => inside, path: '/jobs/import', component: lazyRouteComponent(() => import('./pages/jobs/import'), 'MoveIn'), validateSearch: texts('campaign') }),
+    createRoute({ getParentRoute: () => inside, path: '/jobs/import', component: lazyRouteComponent(() => import('./pages/jobs/import'), 'MoveIn'), validateSearch: (s): { campaign: string; of?: string } => ({ campaign: text(s['campaign']), ...(text(s['of']) && { of: text(s['of']) }) }) }),
     createRoute({ getParentRoute: () => inside, path: '/jobs/$id', component: lazyRouteComponent(() => import('./pages/jobs/job'), 'OneJob'), validateSearch: (s): { undoes?: string } => (text(s['undoes']) ? { undoes: text(s['undoes']) } : {}) }),
     createRoute({ getParentRoute: () => inside, path: '/servers', component: lazyRouteComponent(() => import('./pages/running/nodes'), 'Nodes') }),
     createRoute({ getParentRoute: () => inside, path: '/events', component: lazyRouteComponent(() => import('./pages/running/events'), 'Events'), validateSearch: texts('day', 'cursor') }),

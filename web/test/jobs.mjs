@@ -78,6 +78,27 @@ await test(async () => {
   expect('the rejected row is not in the file', readFileSync(await file.path(), 'utf8').includes('OLD-TEN'))
   expect('the balance is another', (await asks(olga, 'GET', '/v1/vouchers/OLD-CARD-1')).gift.balance === 1240)
 
+  // Next month's list says other things. She reads that first, and does it on the pages of the codes.
+  const imported = olga.url()
+  await olga.goto(`${address}/console/jobs/import`)
+  await choose('later.csv', 'code,voucher_type,value,gift_balance,expiration_date\nOLD-TEN,DISCOUNT_VOUCHER,12.5 %,,2031-05-01\nOLD-CARD-1,GIFT_VOUCHER,25.00,2.40,2031-04-03')
+  await olga.getByText(/OLD-CARD-1 has .12\.40 left; the list says .2\.40/).waitFor()
+  await examine(olga, 'a later list')
+  await olga.goto(await olga.getByRole('link', { name: 'OLD-TEN' }).first().evaluate((a) => a.href))
+  await olga.getByRole('button', { name: 'Change', exact: true }).click()
+  await olga.getByLabel('Per cent off').fill('12.5')
+  await olga.getByLabel('Last day').fill('2031-05-01')
+  await olga.getByRole('button', { name: 'Save' }).click()
+  await olga.getByText(/12\.5.*1 May 2031/).waitFor()
+  await asks(olga, 'POST', '/v1/vouchers/PAPER-1', { type: 'GIFT_VOUCHER', gift: { amount: 1240 } })
+  await olga.goto(`${address}/console/codes/PAPER-1`)
+  await olga.getByRole('button', { name: 'Take money off' }).click()
+  await olga.getByRole('dialog').getByLabel('Amount').fill('10')
+  await olga.getByRole('dialog').getByLabel('Reason').fill('Paid at the old till')
+  await olga.getByRole('dialog').getByRole('button', { name: 'Take money off' }).click()
+  await olga.locator('p.left').getByText(/^.2\.40$/).waitFor()
+  await olga.goto(imported)
+
   // All of it goes back but the code that somebody has used.
   await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'OLD-TEN' }], order: { amount: 1000 } })
   await olga.getByRole('button', { name: 'Undo' }).click()
@@ -96,6 +117,7 @@ await test(async () => {
   await olga.evaluate(() => localStorage.setItem('scrip-language', 'en'))
 
   await olga.goto(`${address}/console/jobs`)
+  await olga.getByRole('row', { name: /shop.*\.csv.*Undone|b>\.csv.*Undone/ }).waitFor()
   await olga.getByRole('button', { name: 'Make a file' }).click()
   const [codes] = await Promise.all([olga.waitForEvent('download'), olga.getByRole('link', { name: 'Download' }).click()])
   expect('the file has no codes', readFileSync(await codes.path(), 'utf8').includes('OLD-TEN'))

@@ -18,7 +18,7 @@
 //	import_earning.go    earning rules that come with a loyalty program
 //	import_lean.go       what a code has from its campaign and not for itself
 //	import_answers.go    what a project remembers of the answers about its lists; whether open questions stop an import
-//	import_differs.go    in what a row differs from the code that is there
+//	import_differs.go    in what a row differs from the code that is there; import_products.go products that corrections call by name
 //	import_key.go        when two files are the same import
 //	import_room.go       how much memory a file will take
 //	room.go              whether the memory has room for many codes, and what waits if not

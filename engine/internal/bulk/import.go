@@ -31,6 +31,8 @@ type ImportRequest struct {
 	// Kind is that of ImportRows for a list of customers, products or SKUs, and "" for one of codes. Of the rest such a list takes
 	// Format, DryRun and Answers.
 	Kind string
+	// Name is what the file of codes is called. Its job keeps it.
+	Name string
 	wire.ImportHints
 }
 
@@ -92,11 +94,15 @@ func (e *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 		return nil, nil, spoolError(&c, err, req.Format, limit)
 	}
 	put.Spool, put.Digest = name, digest
-	studied, err := e.Jobs.Runner.Study(ctx, name, e.asked(&c, req, found))
+	asked := e.asked(&c, req, found)
+	products := e.resolveProducts(&c, &asked.Reading.ImportHints)
+	studied, err := e.Jobs.Runner.Study(ctx, name, asked)
 	if err != nil {
 		e.Jobs.Runner.Discard(name)
 		return nil, nil, studyError(&c, err)
 	}
+	products.tell(studied.Report)
+	studied.Params.File.Name = strings.ToValidUTF8(req.Name[:min(len(req.Name), wire.IDBytesMax)], "")
 	e.stopAtQuestions(&c, studied.Report)
 	i := &fileImport{req: req, found: found, put: put, Studied: studied, size: size, collections: e.planCollections(&c, studied), segments: e.planSegments(&c, studied)}
 	if err := e.roomForFile(ctx, &c, i); err != nil {
@@ -277,6 +283,7 @@ func (e *Bulk) asked(c *core.Call, req *ImportRequest, campaign *catalog.Campaig
 		}
 	}
 	q := &jobs.Asked{Format: req.Format, Reading: how, Named: campaign == nil, Now: wire.Time(e.core.Clock.UnixMilli()), Memory: e.memory(c), Cased: p.CaseSensitive}
+	q.Corrected = e.correctedBefore(p)
 	q.Exists = func(code string) bool {
 		_, err := offers.RulesOf(p).ParseNew(code)
 		return err == nil && e.exists(p, code)
@@ -294,13 +301,13 @@ func (e *Bulk) asked(c *core.Call, req *ImportRequest, campaign *catalog.Campaig
 // remembers the codes of one reading.
 func (e *Bulk) rowCheck(c *core.Call, p *catalog.Project, campaign *catalog.Campaign) jobs.RowCheck {
 	before, said := make(map[coupon.Hash]struct{}), make(map[coupon.Hash]standing)
-	return func(row *wire.VoucherImport) (*wire.Error, string) {
+	return func(row *wire.VoucherImport) (*wire.Error, []wire.ImportDifference) {
 		code, err := offers.RulesOf(p).ParseNew(row.Code)
 		if err != nil {
-			return core.Fail(c, wire.KeyInvalidCode, err.Error()), ""
+			return core.Fail(c, wire.KeyInvalidCode, err.Error()), nil
 		}
 		if e.offers.IsID(code.Folded) {
-			return core.AsWire(c, offers.TakenByID(c)), ""
+			return core.AsWire(c, offers.TakenByID(c)), nil
 		}
 		of := campaign
 		if of == nil && row.Campaign != "" {
@@ -308,21 +315,21 @@ func (e *Bulk) rowCheck(c *core.Call, p *catalog.Project, campaign *catalog.Camp
 		}
 		says, err := e.checkRow(c, p, of, row)
 		if err != nil {
-			return core.AsWire(c, err), ""
+			return core.AsWire(c, err), nil
 		}
 		r := e.offers.ResolveText(p, row.Code, nil)
 		var l shard.Look
 		r.Look(&l)
 		if l.View.Found && !l.View.Deleted {
-			return core.Fail(c, wire.KeyDuplicateFound, jobs.ThereAlready), says.differences(standingOfCode(&l.View))
+			return core.Fail(c, wire.KeyDuplicateFound, jobs.ThereAlready), says.differences(standingOfCode(&l.View), e.wordsOf(p, of), e.offers.VoucherID(l.View.Slot, l.View.Ordinal))
 		}
 		if err := e.thereAsWritten(c, p, row); err != nil {
-			return core.AsWire(c, err), ""
+			return core.AsWire(c, err), nil
 		}
 		if _, twice := before[r.Query.Hash]; twice {
-			differs := ""
+			var differs []wire.ImportDifference
 			if first, kept := said[r.Query.Hash]; kept {
-				differs = says.differences(first)
+				differs = says.differences(first, e.wordsOf(p, of), "")
 			}
 			return core.Fail(c, wire.KeyDuplicateFound, "The code stands in the file twice"), differs
 		}
@@ -332,7 +339,7 @@ func (e *Bulk) rowCheck(c *core.Call, p *catalog.Project, campaign *catalog.Camp
 		if len(said) < standingsMax {
 			said[r.Query.Hash] = says
 		}
-		return nil, ""
+		return nil, nil
 	}
 }
 

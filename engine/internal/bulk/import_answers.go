@@ -101,16 +101,20 @@ func (e *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
 // withQuestions gives the job what is open, once all nodes can read that. What was answered cannot be left out.
 func (e *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportParams, open []wire.ImportQuestion) error {
 	answered := p.Reading != nil && p.Reading.Answered()
-	if len(open)+len(p.There) == 0 && !answered {
+	if len(open)+len(p.There) == 0 && p.File == nil && !answered {
 		return nil
 	}
 	switch err := e.core.VersionFor(ctx, answersSince); {
 	case err == nil:
+		file, corrected := p.File, p.Corrected
+		p.File, p.Corrected = nil, nil // the questions come first
 		p.Ask(questions.ForJob(open))
+		p.File, p.Corrected = file, corrected
+		p.Fit()
 	case answered || !errors.Is(err, core.ErrOlderNodes):
 		return core.Replication(c, err)
 	default:
-		p.There = nil
+		p.There, p.File, p.Corrected = nil, nil, nil
 	}
 	return nil
 }

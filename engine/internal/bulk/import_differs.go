@@ -1,12 +1,18 @@
 package bulk
 
 import (
+	"cmp"
 	"fmt"
-	"hash/crc32"
+	"slices"
+	"strconv"
 	"strings"
+	"sync"
 	"time"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -17,7 +23,7 @@ import (
 type standing struct {
 	balance, until, used int64
 	limit                int64  // of uses; 0 for none of its own
-	discount             uint32 // a checksum; 0 for none of its own
+	discount             string // as it is stored; "" for none of its own
 	currency             uint16
 	card, off            bool
 }
@@ -26,7 +32,7 @@ type standing struct {
 const standingsMax = 100_000
 
 func standingOfRow(row *wire.VoucherImport, spec *shard.Spec) standing {
-	s := standing{used: row.Redemption.RedeemedQuantity.Or(0), discount: crc32.ChecksumIEEE(spec.Discount), off: spec.Mask&shard.SpecDisabled != 0}
+	s := standing{used: row.Redemption.RedeemedQuantity.Or(0), discount: string(spec.Discount), off: spec.Mask&shard.SpecDisabled != 0}
 	if spec.Mask&shard.SpecUntil != 0 {
 		s.until = spec.Until
 	}
@@ -42,7 +48,7 @@ func standingOfRow(row *wire.VoucherImport, spec *shard.Spec) standing {
 }
 
 func standingOfCode(v *shard.CodeView) standing {
-	s := standing{used: v.Used, discount: crc32.ChecksumIEEE(v.Discount), off: v.Disabled, card: v.IsGift, balance: v.Balance, currency: v.Currency}
+	s := standing{used: v.Used, discount: string(v.Discount), off: v.Disabled, card: v.IsGift, balance: v.Balance, currency: v.Currency}
 	if v.Mask&shard.SpecUntil != 0 {
 		s.until = v.Until
 	}
@@ -52,32 +58,30 @@ func standingOfCode(v *shard.CodeView) standing {
 	return s
 }
 
-// differences says in what a row is not as the code that stays; a line for each, and "" for nothing.
-// What the row leaves open is not compared.
-func (row standing) differences(stays standing) string {
-	var all []string
-	say := func(what string, said, kept any) {
-		all = append(all, fmt.Sprintf("%s: %v in this row, and it stays %v", what, said, kept))
+// differences says in what a row is not as the code that stays. What the row leaves open is not compared, nor is what a discount
+// is for: lists do not say that as a code does.
+func (row standing) differences(stays standing, w words, id string) (all []wire.ImportDifference) {
+	compare := func(what string, said, kept any) {
+		if said != kept {
+			all = append(all, wire.ImportDifference{What: what, Row: fmt.Sprint(said), Stays: fmt.Sprint(kept), VoucherID: id})
+		}
 	}
-	if row.card && stays.card && (row.balance != stays.balance || row.currency != stays.currency) {
-		say("balance", row.money(), stays.money())
+	if row.card && stays.card {
+		compare(wire.DiffersBalance, row.money(), stays.money())
+	} else if row.card || row.discount != "" && (stays.card || stays.discount != "" && row.discount != stays.discount) {
+		compare(wire.DiffersGives, w.gives(row), w.gives(stays))
 	}
-	if row.off != stays.off {
-		say("active", !row.off, !stays.off)
-	}
+	compare(wire.DiffersActive, !row.off, !stays.off)
 	if row.until != 0 && stays.until != 0 && row.until != stays.until {
-		say("end", time.UnixMilli(row.until).UTC().Format(time.RFC3339), time.UnixMilli(stays.until).UTC().Format(time.RFC3339))
+		compare(wire.DiffersLastDay, w.lastDay(row.until), w.lastDay(stays.until))
 	}
-	if row.limit != 0 && stays.limit != 0 && row.limit != stays.limit {
-		say("uses in all", row.uses(), stays.uses())
+	if row.limit != 0 && stays.limit != 0 {
+		compare(wire.DiffersLimit, row.uses(), stays.uses())
 	}
-	if row.used != 0 && row.used != stays.used {
-		say("times used", row.used, stays.used)
+	if row.used != 0 {
+		compare(wire.DiffersUsed, row.used, stays.used)
 	}
-	if row.discount != 0 && (stays.card || stays.discount != 0 && row.discount != stays.discount) || row.card && !stays.card {
-		all = append(all, "this row gives something else")
-	}
-	return strings.Join(all, "\n")
+	return all
 }
 
 func (s standing) uses() any {
@@ -88,3 +92,70 @@ func (s standing) uses() any {
 }
 
 func (s standing) money() string { return wire.Money(s.balance, coupon.Currency(s.currency).String()) }
+
+// words writes days and discounts as the people of a project read them.
+type words struct {
+	zone     *time.Location
+	currency string
+}
+
+func (e *Bulk) wordsOf(p *catalog.Project, campaign *catalog.Campaign) words {
+	return words{e.offers.ZoneOf(p, cmp.Or(campaign, &catalog.Campaign{})), p.Currency}
+}
+
+// lastDay has the time, too, of an end within a day. Many systems end a day with its last second.
+func (w words) lastDay(until int64) string {
+	if until == shard.AlwaysUntil {
+		return "∞"
+	}
+	last := time.UnixMilli(until - 1).In(w.zone)
+	if last.Hour() == 23 && last.Minute() == 59 {
+		return last.Format(time.DateOnly)
+	}
+	return time.UnixMilli(until).In(w.zone).Format("2006-01-02 15:04")
+}
+
+func (w words) gives(s standing) string {
+	d, _, err := promo.DecodeDiscount([]byte(s.discount))
+	currency := w.currency
+	if d.Currency != 0 {
+		currency = d.Currency.String()
+	}
+	switch {
+	case s.card:
+		return s.money() + " on a card"
+	case err != nil:
+		return "something else"
+	case d.Kind == promo.Amount:
+		return wire.Money(d.AmountOff, currency) + " off"
+	case d.Kind == promo.Percent:
+		return strconv.FormatFloat(float64(d.PercentOff)/100, 'f', -1, 64) + "% off"
+	case d.Kind == promo.Fixed:
+		return wire.Money(d.FixedAmount, currency) + " as the price"
+	case strings.HasSuffix(d.UnitType, promo.ShippingSource):
+		return "free shipping"
+	}
+	return "a free product"
+}
+
+// importsComparedMax is how many imports of each kind are asked for their corrections.
+const importsComparedMax = 1000
+
+// correctedBefore is jobs.Asked.Corrected. It reads the jobs when the first row differs.
+func (e *Bulk) correctedBefore(p *catalog.Project) func(row uint32) bool {
+	rows := sync.OnceValue(func() map[uint32]bool {
+		v, all := e.core.Catalog.View(), map[uint32]bool{}
+		for _, job := range slices.Concat(v.FinishedJobs(wire.AsyncVoucherImport, importsComparedMax), v.FinishedJobs(wire.AsyncCampaignImport, importsComparedMax)) {
+			if job.Project != p.Ordinal || job.Created == 0 {
+				continue
+			}
+			if _, corrected := jobs.KeptOf(job); len(corrected) > 0 && e.undoneAt(job) == 0 {
+				for _, row := range corrected {
+					all[row] = true
+				}
+			}
+		}
+		return all
+	})
+	return func(row uint32) bool { return rows()[row] }
+}

@@ -44,6 +44,19 @@ func (e *Bulk) isUndoable(job *catalog.Job) bool {
 	return false
 }
 
+// undoneAt is when the codes that a job made were taken back; 0 for never.
+func (e *Bulk) undoneAt(job *catalog.Job) (at int64) {
+	for _, undo := range e.core.Catalog.View().FinishedJobs(wire.AsyncVouchersUndo, importsComparedMax) {
+		if undo.Project != job.Project || undo.Ordinal < job.Ordinal || undo.Status != catalog.JobDone {
+			continue
+		}
+		if of := howToDelete(undo).Undoes; of != nil && of.Job == job.Ordinal {
+			at = undo.FinishedAt
+		}
+	}
+	return at
+}
+
 // AsyncActions lists jobs.
 func (e *Bulk) AsyncActions(ctx context.Context, c core.Call, page offers.Page) (*wire.List[wire.AsyncAction], error) {
 	v, p, err := e.offers.BeginList(ctx, &c)
@@ -69,6 +82,9 @@ func (e *Bulk) renderJob(j *catalog.Job) *wire.AsyncAction {
 		out.Type = wire.AsyncVouchersUpdate
 	}
 	out.CanUndo, out.Campaign = e.isUndoable(j), e.campaignOfJob(j)
+	if out.File, _ = jobs.KeptOf(j); out.CanUndo {
+		out.UndoneAt = wire.Time(e.undoneAt(j))
+	}
 	if open := jobs.QuestionsOf(j); len(open) > 0 {
 		out.Questions = &open
 	}

@@ -232,6 +232,7 @@
 //	product.go                products and SKUs, and their prices
 //	known.go                  finds the products of an order's lines, for rules and discounts
 //	known_fill.go             name and price of a line that does not say them
+//	product_names.go          products by what people call them
 //	collection.go             collections of products; collection_category.go one of the products, or a segment of the customers, that have a word in their metadata
 //	schema.go                 which metadata objects may have
 //

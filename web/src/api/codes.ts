@@ -52,11 +52,14 @@ export async function wholeStatement(code: string, withUses: boolean) {
 }
 
 export const turn = (code: string, on: boolean) => change(() => ask(api.POST(on ? '/v1/vouchers/{code}/enable' : '/v1/vouchers/{code}/disable', at(code))), 'codes')
+export const edit = (code: string) => change((body: Schemas['VoucherUpdate']) => ask(api.PUT('/v1/vouchers/{code}', { ...at(code), body })), 'codes', 'gift-cards')
 export const drawPIN = (code: string) => change(() => ask(api.PUT('/v1/vouchers/{code}', { ...at(code), body: { draw_pin: true } })), 'codes')
 export const removePIN = (code: string) => change(() => ask(api.PUT('/v1/vouchers/{code}', { ...at(code), body: { pin: null } })), 'codes')
 export const endPINWait = (code: string) => change(() => ask(api.DELETE('/v1/vouchers/{code}/pin-wait', at(code))), 'codes')
 /** Puts money on a gift card. The key is that of all attempts: the money is given once. */
 export const give = (code: string) => change(({ key, ...body }: { key: string; amount: number; reason: string }) => ask(api.POST('/v1/vouchers/{code}/balance', { ...at(code), headers: { 'Idempotency-Key': key }, body: { ...body, goodwill: true } })), 'codes', 'gift-cards', 'session')
+/** Takes money off it, once for a key. */
+export const deduct = (code: string) => change(({ key, amount, reason }: { key: string; amount: number; reason: string }) => ask(api.POST('/v1/vouchers/{code}/balance', { ...at(code), headers: { 'Idempotency-Key': key }, body: { amount: -amount, reason } })), 'codes', 'gift-cards')
 /** Blocks a lost card, and answers with the one that has its money. Asked again it makes no other. */
 export const replaceCard = (code: string) => atOnce((reason: string) => ask(api.POST('/v1/vouchers/{code}/replacement', { ...at(code), body: { reason } })), 'codes', 'gift-cards', 'campaigns')
 

@@ -15,6 +15,7 @@ import { useMay, useSession } from '../session'
 import { useText } from '../text'
 import { endOf } from '../zone'
 import { useWhen } from './offers/sentence'
+import { ChangeCode, Deduct } from './service/change-code'
 import { DeletedCard } from './service/deleted-card'
 import { Goodwill } from './service/goodwill'
 import { Life } from './service/life'
@@ -53,6 +54,8 @@ function One({ v }: { v: Voucher }) {
         <div className={folds && !further ? 'further folded' : 'further'}>
           {sees_codes && <Whole v={v} />}
           {may('codes', 'change') && <ActButton label={v.active === false ? t.switchOn : t.switchOff} change={codes.turn(v.id, v.active === false)} />}
+          {may('codes', 'change') && <ChangeCode v={v} />}
+          {Boolean(v.gift?.balance) && may('balances', 'change') && may('goodwill', 'change') && <Deduct v={v} />}
           {v.gift && may('goodwill', 'change') && <LostCard card={v} />}
         </div>
         {takesGoodwill && <Goodwill card={v.id} currency={v.gift?.currency} loud />}

@@ -6,12 +6,14 @@ import { useEffect, useRef, useState } from 'react'
 import * as imports from '../../api/imports'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
-import { Failed, PageHead } from '../../parts'
+import { Failed, Note, PageHead } from '../../parts'
+import { useMay } from '../../session'
 import { useText } from '../../text'
 import { CampaignPick } from '../service/parts'
 import { Remembered, useWritten } from './asked'
+import { Differing } from './differing'
 import { Questions } from './open'
-import { commandOf, openCount } from './questions'
+import { commandOf, isUnread, openCount } from './questions'
 import { Figures, Understood } from './understood'
 import './jobs.css'
 
@@ -30,11 +32,11 @@ export function MoveIn() {
   const f = useFormat()
   const written = useWritten()
   const main = useRef<HTMLButtonElement>(null)
-  const { campaign } = route.useSearch()
+  const { campaign, of } = route.useSearch()
   const navigate = useNavigate({ from: '/jobs/import' })
   const [dropped, setDropped] = useState<Pick<imports.Import, 'file' | 'id'>>()
   const [hints, setHints] = useState(none)
-  const [list, setList] = useState<imports.List>('codes')
+  const [list, setList] = useState(imports.lists.find((one) => one === of) ?? 'codes')
   const whole = dropped && { ...dropped, list, campaign, hints }
   const [shown, setShown] = useState<components['schemas']['ImportReport']>()
   const tried = useQuery(imports.trial(whole))
@@ -76,9 +78,11 @@ export function MoveIn() {
         {whole && ready && <Button ref={main} loading={begin.isPending} onClick={() => begin.mutate(whole)}>{list === 'codes' ? t.j.create(count) : t.j.l.bring(count)}</Button>}
       </PageHead>
       {begin.error && <Failed error={begin.error} />}
+      {report?.differing && !isUnread(report) && <Differing rows={report.differing} />}
+      {report && <InUTC report={report} />}
       {!dropped && <SegmentedControl className="kinds" aria-label={t.j.l.what} value={list} onChange={setList} data={imports.lists.map((value) => ({ value, label: t.j.l.lists[value] }))} />}
       {!dropped && <Drop onFile={choose} help={list === 'codes' ? t.j.dropHelp : t.j.l.dropHelp} />}
-      <p className="hidden" role="status">{report && !tried.isFetching && (ready ? t.j.l.ready(count) : open > 0 && t.j.l.stillOpen(open))}</p>
+      <p className="hidden" role="status">{report && !tried.isFetching && (ready ? (report.differing ? t.j.later.differ(report.differing.rows_count) : t.j.l.ready(count)) : open > 0 && t.j.l.stillOpen(open))}</p>
       {told && <div className="tried" aria-busy={tried.isFetching}>{!asked && <Figures list={list} report={told.report} open={false} />}<Questions {...told} busy={tried.isFetching} />{asked && <Figures list={list} report={told.report} open={open > 0} />}</div>}
       {list === 'codes' && <div className="into"><CampaignPick label={t.j.into} value={campaign} onPick={(id) => { setHints({ ...hints, answers: [] }); void navigate({ search: { campaign: id } }) }} /><p className="sub">{t.j.intoHelp}</p></div>}
       {!dropped && <Remembered />}
@@ -87,6 +91,16 @@ export function MoveIn() {
       {told && <div className="tried" aria-busy={tried.isFetching}><Understood list={list} {...told} say={say} /></div>}
     </>
   )
+}
+
+/** Days would begin and end at other hours than in the shop. A new project has UTC until somebody chooses. */
+function InUTC({ report }: { report: components['schemas']['ImportReport'] }) {
+  const { t } = useText()
+  const may = useMay()
+  const codes = [...report.first, ...(report.review ?? []).flatMap((row) => row.as ?? [])]
+  const days = report.columns.some((c) => /^(start|expiration)_date$/.test(c.field ?? '')) || codes.some((v) => /T00:00:00/.test(`${v.start_date} ${v.expiration_date}`))
+  if (useFormat().zone !== 'UTC' || !days) return null
+  return <Note>{t.j.inUTC} {may('project', 'change') && <Link to="/settings">{t.j.setZone}</Link>}</Note>
 }
 
 /**

@@ -12,6 +12,7 @@ import { useMay } from '../../session'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
 import { Unanswered, useReason } from './asked'
+import { Differing } from './differing'
 import { lineOf } from './questions'
 import './jobs.css'
 
@@ -22,6 +23,7 @@ const reasonsMax = 10_000
 
 export function JobState({ job: j }: { job: Job }) {
   const { t } = useText()
+  if (j.undone_at) return <span className="state">{t.j.undone}</span>
   if (j.cancelled_at && j.status !== 'DONE') return <span className="state warn">{jobs.isOver(j) ? t.j.cancelled : t.j.cancelling}</span>
   switch (j.status) {
     case 'ENQUEUED':
@@ -69,10 +71,11 @@ export function OneJob() {
   })
   return (
     <>
-      <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={t.j.types[j.type] ?? j.type} state={<JobState job={j} />} lead={f.time(j.created_at)}>
+      <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={t.j.types[j.type] ?? j.type} state={<JobState job={j} />} lead={[j.file?.name, f.time(j.created_at)].filter(Boolean).join(', ')}>
         {!jobs.isOver(j) && !j.cancelled_at && may('offers', 'change') && <ActButton key={id} label={t.j.cancel} question={t.j.cancelSure} change={jobs.cancel(id)} />}
-        {j.can_undo && may('codes', 'change') && <ActButton key={id} label={t.j.undo} question={j.type === 'VOUCHERS.BULK_UPDATE' ? t.j.undoChange : t.j.undoSure} danger={j.type !== 'VOUCHERS.BULK_UPDATE'} change={jobs.undo(id)} then={(made) => navigate({ to: '/jobs/$id', params: { id: made.async_action_id }, search: { undoes: id } })} />}
+        {j.can_undo && may('codes', 'change') && <ActButton key={id} label={t.j.undo} question={j.type === 'VOUCHERS.BULK_UPDATE' ? t.j.undoChange : `${t.j.undoSure(r?.done_count ?? 0)} ${t.j.undoStays}`} danger={j.type !== 'VOUCHERS.BULK_UPDATE'} change={jobs.undo(id)} then={(made) => navigate({ to: '/jobs/$id', params: { id: made.async_action_id }, search: { undoes: id } })} />}
       </PageHead>
+      {j.file?.differing && <Differing rows={j.file.differing} />}
       {undoes && <p className="pad"><Link to="/jobs/$id" params={{ id: undoes }}>{t.j.undoes}</Link></p>}
       {!jobs.isOver(j) && (
         <>

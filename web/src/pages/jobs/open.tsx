@@ -3,7 +3,7 @@ import { IconX } from '@tabler/icons-react'
 import { useEffect, useRef } from 'react'
 import type { Hints } from '../../api/imports'
 import type { components } from '../../api/schema'
-import { useGives } from '../../gives'
+import { shippingUnit, useGives } from '../../gives'
 import { Note, Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
@@ -85,7 +85,7 @@ function Asked({ q, report, hints, say }: Shown & { q: Exclude<Question, { about
       <div>
         <b>{title}</b>
         <span className="sub">{q.column === usersColumn ? t.j.l.usersHelp : reason(q.details)}</span>
-        {code && <p className="loses">{(whole ? t.j.l.wholeWithout : t.j.worthWithout)(code.code ?? '', gives(code as Parameters<typeof gives>[0]), q.column)}</p>}
+        {code && <p className="loses">{(code.discount?.unit_type === shippingUnit && /shipping/.test(q.details) ? t.j.shipsAnywhere : whole ? t.j.l.wholeWithout : t.j.worthWithout)(code.code ?? '', gives(code as Parameters<typeof gives>[0]), q.column)}</p>}
       </div>
       <div className="acts" role="group" aria-label={title}>
         {row && <Button variant="default" onClick={correct}>{t.j.l.sayFor(row.code ?? '')}</Button>}

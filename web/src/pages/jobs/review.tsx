@@ -57,7 +57,7 @@ export function Review({ report, fixes, say }: { report: Report; fixes: string[]
               {fixes.filter((fix) => fix.startsWith(ofLine(row))).map((fix) => back(fix, worded(fix)))}
             </div>
             <Button id={`correct-${row.line}`} variant="subtle" aria-label={w.correctOf(row.code || w.line(row.line))} aria-expanded={open === row.line} onClick={() => setOpen(open === row.line ? undefined : row.line)}>{w.correct}</Button>
-            {open === row.line && <Correct focused first={/products/.test(row.doubt ?? row.rejected ?? '') ? 'applicable_to' : 'off'} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
+            {open === row.line && <Correct focused first={/one free of/.test(row.rejected ?? '') ? 'one_free_of' : /product/.test(row.doubt ?? row.rejected ?? '') ? 'applicable_to' : 'off'} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
           </li>
         ))}
       </ul>

@@ -6,6 +6,7 @@ import { Note, Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
 import { useReason, useWritten } from './asked'
+import { isDifference } from './differing'
 import type { Shown } from './open'
 import { isAsked, isUnread } from './questions'
 import { Review } from './review'
@@ -29,6 +30,7 @@ export function Figures({ list, report: r, open }: { list: List; report: Report;
         {r.points > 0 && <div><dt>{t.j.points}</dt><dd>{f.count(r.points)}</dd></div>}
         <div><dt>{open ? t.j.l.leftOutSoFar : t.j.leftOut}</dt><dd>{f.count(r.rejected_count)}<small>{t.j.rows(r.rejected_count).replace(/^\S+ /, '')}</small></dd></div>
       </dl>
+      {r.money.map((m) => m.spendable && <p key={m.spendable} className="dim pad">{t.j.canPay(written(m.spendable))}</p>)}
     </>
   )
 }
@@ -39,7 +41,7 @@ export function Understood({ list, report: r, hints, say }: Shown & { list: List
   const said = useSaid()
   const f = useFormat()
   const written = useWritten()
-  const notes = r.notes.filter((note) => !isAsked(note))
+  const notes = r.notes.filter((note) => !isAsked(note) && !isDifference(note))
   const columns = <Columns report={r} kept={list === 'codes' ? t.j.keptAs : t.j.l.keptAs} />
   if (isUnread(r)) return columns
   return (
@@ -138,7 +140,7 @@ export function Rejects({ report, help }: { report: Report; help?: string }) {
         {report.rejects.map((r) => (
           <li key={`${r.row} ${r.reason}`}>
             {reason(r.details)}
-            <span className="sub">{t.j.rows(r.count)}{!r.code && !r.details.startsWith('line ') && `. ${t.j.l.nthRow(r.row)}`}{r.code && <>. {t.j.example} <span className="mono">{r.code}</span></>}</span>
+            <span className="sub">{t.j.rows(r.count)}{!r.code && !r.details.startsWith('line ') && `. ${r.line ? t.j.l.line(r.line) : t.j.l.nthRow(r.row)}`}{r.code && <>. {t.j.example} <span className="mono">{r.code}</span></>}</span>
           </li>
         ))}
       </ul>

@@ -7,6 +7,7 @@ import { SavedFilters } from '../../saved'
 import { Search } from '../../search'
 import { useText } from '../../text'
 import { ExportAll } from '../jobs/export-all'
+import { ImportLink } from '../jobs/import-link'
 import { More } from './parts'
 
 export function Customers() {
@@ -21,6 +22,7 @@ export function Customers() {
       <PageHead title={t.customers} lead={data && (q ? t.matching(data.total) : t.total(data.total))}>
         <SavedFilters list="customers" />
         {(data?.total ?? 0) > 0 && <ExportAll of="customer" filters={q ? [{ $search: q }] : []} />}
+        <ImportLink of="customers" />
       </PageHead>
       <Search value={q} label={t.desk.searchCustomers} onSearch={(text) => void navigate({ search: { q: text, cursor: '' } })} />
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}

@@ -45,7 +45,6 @@ export const systems: Record<string, string> = {
   'Stripe promotion codes': 'Aktionscodes von Stripe',
   'Talon.One coupons': 'Gutscheine von Talon.One',
   'WooCommerce coupons': 'Gutscheine von WooCommerce',
-  'Amount Off; codes for free shipping, for "buy X, get Y" and of other apps are refused': 'Amount Off; Codes für freien Versand, „Kaufe X, bekomme Y“ und andere Apps werden ausgelassen',
   'percentage or fixed_amount': 'percentage oder fixed_amount',
   'The exports of the plugins by WebToffee and of Smart Coupons, and the fields of the REST API as columns. Products and customers go by their numbers in WooCommerce: name them so in your orders. Codes end when a day begins, as in WooCommerce.':
     'Die Exporte der Plugins von WebToffee und von Smart Coupons, und die Felder der REST-API als Spalten. Produkte und Kunden haben die Nummern aus WooCommerce: Nennen Sie sie in Ihren Bestellungen so. Codes enden wie in WooCommerce, wenn ein Tag beginnt.',

@@ -1,0 +1,74 @@
+package bulk
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Without this next month's changes are missed, or lost among codes that somebody corrected; and nobody knows which import to undo.
+func TestALaterListSaysWhatDiffers(t *testing.T) {
+	w := newWorld(t, 1)
+	bring := func(name, file string, fixes ...string) string {
+		job, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Name: name, Format: FormatCSV, ImportHints: wire.ImportHints{Fix: fixes}}, strings.NewReader(file))
+		w.OK(err)
+		w.awaitJobs()
+		return job.AsyncActionID
+	}
+	job := func(id string) *wire.AsyncAction {
+		found, err := w.AsyncAction(w.Context(), w.Call, id)
+		w.OK(err)
+		return found
+	}
+	const file = "Code,Discount,Limit\nFIVER,$5.00,9\nLEAKED,50%,9\n"
+	first := bring("December.csv", file, "line 3:off")
+	w.hasAll(w.dryWith(file), "!differ", `"row":1,"line":2`)
+	differs := `"differing":{"rows_count":1,"first":[{"code":"FIVER","what":"gives","row":"7.50 USD off","stays":"5.00 USD off","voucher_id":"` + w.Voucher("FIVER").ID + `"}]}`
+	later := strings.Replace(file, "5.00", "7.50", 1)
+	w.hasAll(w.dryWith(later), differs)
+	w.hasAll(w.dryWith(strings.Replace(file, "50%", "40%", 1)), `"row":"40% off"`)
+	second := bring("January.csv", later)
+	w.hasAll(job(second), differs)
+	w.hasAll(job(first), `"file":{"name":"December.csv","code":"FIVER"}`, "!undone_at")
+	_, err := w.UndoJob(w.Context(), w.Call, first)
+	w.OK(err)
+	w.awaitJobs()
+	w.hasAll(job(first), "undone_at")
+	w.hasAll(job(second), "!undone_at")
+}
+
+// Without this a code that names its product as people do is for no order.
+func TestACorrectionNamesAProduct(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "Code,Discount,Limit\nTEA,10%,9\n"
+	w.hasAll(w.dryWith(file, "TEA:applicable_to=Matcha"), `"source_id":"Matcha"`, "!no product here")
+	_, err := w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader("source_id,name\nm-1,Matcha Bio\nc-1,Cup\nc-2,Cup\n"))
+	w.OK(err)
+	w.awaitJobs()
+	for _, column := range []string{"applicable_to", "except", "with_products", "without_products", "free_item"} {
+		w.hasAll(w.dryWith(file, "TEA:"+column+"=matcha bio").Review, `"m-1"`, "!doubt")
+		w.hasAll(w.dryWith(file, "TEA:"+column+"=Sencha").Review, `"doubt":"no product here`)
+	}
+	w.hasAll(w.dryWith(file, "TEA:applicable_to=m-1|Cup").Review, `"doubt":"several products`)
+}
+
+// Without this a shop's free shipping and its 3 for 2 cannot move in.
+func TestShopsBringFreeShippingAndFreeItems(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "Name,Value,Value Type,Type,Discount Class,Times Used In Total,Usage Limit Per Code\nSHIP,-100.0,percentage,Free Shipping,shipping,4,\nTHREE,-100.0,percentage,Buy X Get Y,product,0,\n"
+	w.hasAll(w.dryWith(file), "some countries", "correct the row")
+	if got := w.importedAs("", FormatCSV, file, wire.ImportHints{Drop: []string{"Type"}, Fix: []string{"line 3:one_free_of=3", "THREE:applicable_to=tea"}}); !strings.HasPrefix(got, "2 created") {
+		t.Fatal(got)
+	}
+	w.hasAll(w.Voucher("SHIP"), `"unit_type":"prod_5h1pp1ng"`, `"unit_off":1,`)
+	w.hasAll(w.Voucher("THREE"), "APPLY_TO_CHEAPEST", `"source_id":"tea"`)
+}
+
+// Without this a full card of somebody's list counts as sold here, or one of a program no longer does.
+func TestACardOfAListWithAnswersIsBroughtAlong(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "Code,Gift amount\nFULL-1,$25.00\n"
+	w.hasAll(w.dryWith(file).First, "!"+wire.OriginBrought)
+	w.hasAll(w.dryWith(file, "FULL-1:on").First, wire.OriginBrought)
+}

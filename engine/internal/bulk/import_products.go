@@ -1,0 +1,69 @@
+package bulk
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// People know a product by its name, and orders by its id. A correction may have either.
+
+// productsNamed is what came of the products in the corrections of an import.
+type productsNamed struct {
+	notes  []string
+	doubts map[string]string // by what stands in the correction
+}
+
+// resolveProducts puts ids in the place of names. The job keeps these, so a product that is renamed meanwhile changes nothing.
+func (e *Bulk) resolveProducts(c *core.Call, how *wire.ImportHints) *productsNamed {
+	out := &productsNamed{doubts: map[string]string{}}
+	index := sync.OnceValue(func() offers.ProductNames { return e.offers.ProductNames(c.Caller.Project) })
+	id := func(said string) string {
+		ids, known := index().Find(said)
+		note := ""
+		switch {
+		case known:
+			return said
+		case len(ids) == 1:
+			said, note = ids[0], fmt.Sprintf("%q is the product with the id %s", said, ids[0])
+		case len(ids) > 1:
+			note = fmt.Sprintf("several products are called %q: write the id of one, such as %s", said, ids[0])
+			out.doubts[said] = note
+		default:
+			note = fmt.Sprintf("no product here has the id or the name %q: it counts only where an order has this id", said)
+			out.doubts[said] = note
+		}
+		if !slices.Contains(out.notes, note) {
+			out.notes = append(out.notes, note)
+		}
+		return said
+	}
+	how.Fix = slices.Clone(how.Fix)
+	for i, fix := range how.Fix[:min(len(how.Fix), wire.FixesMax)] {
+		how.Fix[i] = wire.FixWithProducts(fix, id)
+	}
+	return out
+}
+
+// tell says it in the notes, and beside each row that has such a product.
+func (n *productsNamed) tell(r *wire.ImportReport) {
+	r.Notes = append(r.Notes, n.notes...)
+	for i := range r.Review {
+		row := &r.Review[i]
+		named := slices.Concat(row.With, row.Without, row.Only, row.Except)
+		if row.As != nil && row.As.Discount != nil {
+			named = append(named, row.As.Discount.UnitType)
+			for _, target := range row.As.Discount.ApplicableTo {
+				named = append(named, target.SourceID)
+			}
+		}
+		if at := slices.IndexFunc(named, func(one string) bool { return n.doubts[one] != "" }); at >= 0 {
+			row.Doubt = strings.TrimSuffix(n.doubts[named[at]]+". "+row.Doubt, ". ")
+		}
+	}
+}

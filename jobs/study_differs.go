@@ -1,0 +1,74 @@
+package jobs
+
+import (
+	"fmt"
+	"hash/crc32"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/questions"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// differencesMax is of how many rows a report says in what they differ.
+const differencesMax = 50
+
+// ask checks a row, and notes in what it differs from the code that stays.
+func (t *tally) ask(check RowCheck, v *wire.VoucherImport) *wire.Error {
+	bad, differs := check(v)
+	if len(differs) == 0 || differs[0].VoucherID != "" && t.digest != nil && t.q.Corrected != nil && t.q.Corrected(t.digest()) {
+		return bad
+	}
+	if t.report.Differing == nil {
+		t.report.Differing = new(wire.ImportDiffering)
+	}
+	all := t.report.Differing
+	if all.Rows++; all.Rows <= differencesMax {
+		for _, one := range differs {
+			one.Code = strings.Clone(v.Code)
+			all.First = append(all.First, one)
+		}
+	}
+	return bad
+}
+
+// keepForLater notes what the job keeps of a row that becomes a code.
+func (t *tally) keepForLater(rec *record) {
+	if t.firstCode == "" {
+		t.firstCode = strings.Clone(cutText(rec.item.Code, wire.CodeBytesMax))
+	}
+	if rec.byHand && len(t.corrected) < wire.FixesMax {
+		t.corrected = append(t.corrected, t.digest())
+	}
+}
+
+// rowDigest sums up the row that was read last, as the file has it. Notes do not count, nor do secrets: a short one could be guessed from it.
+func (s *source) rowDigest(codes *wire.VoucherCSV) func() uint32 {
+	var unread []string
+	for _, c := range codes.Columns() {
+		if c.Field == "" || c.Field == wire.MeansPIN || questions.IsSecret(c.Name) || strings.HasPrefix(c.Field, "metadata.") {
+			unread = append(unread, strings.TrimSpace(c.Name))
+		}
+	}
+	return func() (sum uint32) {
+		for i, cell := range s.watched.cells {
+			if i < len(s.watched.header) && !slices.Contains(unread, strings.TrimSpace(s.watched.header[i])) {
+				sum = crc32.Update(sum, crc32.IEEETable, []byte(cell+"\x00"))
+			}
+		}
+		return sum
+	}
+}
+
+// noteDifferences says them in sentences, for who reads the notes alone.
+func (t *tally) noteDifferences() {
+	r := &t.report
+	if r.Differing == nil {
+		return
+	}
+	r.Notes = append(r.Notes, fmt.Sprintf("rows that differ from the code that is there, or from an earlier row: %d. An import changes no code", r.Differing.Rows))
+	for _, d := range r.Differing.First {
+		what := strings.NewReplacer("_", " ", wire.DiffersLimit, "uses in all", wire.DiffersUsed, "times used").Replace(d.What)
+		r.Notes = append(r.Notes, fmt.Sprintf("%s: %s: %s in this row, and it stays %s", d.Code, what, d.Row, d.Stays))
+	}
+}

@@ -1,0 +1,36 @@
+import { Link } from '@tanstack/react-router'
+import type { components } from '../../api/schema'
+import { useFormat } from '../../format'
+import { Note } from '../../parts'
+import { useText } from '../../text'
+import { useWritten } from './asked'
+
+/** The notes of a report that say the same in the server's words. */
+export const isDifference = (note: string) => / in this row, and it stays |^rows that differ from /.test(note)
+
+/** Rows that say something else than their codes. The codes open beside the page, which would forget its file. */
+export function Differing({ rows }: { rows: components['schemas']['ImportDiffering'] }) {
+  const { t, locale } = useText()
+  const f = useFormat()
+  const written = useWritten()
+  const w = t.j.later
+  const worded = (value: string) => {
+    const [, day, time] = /^(\d{4}-\d\d-\d\d)(?: (.+))?$/.exec(value) ?? []
+    if (day) return [new Date(day).toLocaleDateString(locale, { timeZone: 'UTC', dateStyle: 'long' }), time].filter(Boolean).join(', ')
+    const [, percent, money, rest = ''] = /^(?:([\d.]+)%|([\d.]+ [A-Z]{3}))? ?(.*)$/.exec(value) ?? []
+    const amount = percent ? f.percent(Number(percent)) : written(money)
+    return value === '∞' ? w.none : (w.gives[rest]?.(amount) ?? w.things[value] ?? (amount || value))
+  }
+  return (
+    <Note tone="warn">
+      <b>{w.differ(rows.rows_count)}</b> {w.help} {new Set(rows.first.map((d) => d.code)).size < rows.rows_count && rows.first.every((d) => d.voucher_id) && w.firstOnly}
+      <ul className="differing">
+        {rows.first.map((d, i) => (
+          <li key={i}>
+            {!d.voucher_id ? <span className="mono">{d.code}</span> : <Link to="/codes/$id" params={{ id: d.voucher_id }} target="_blank" className="mono">{d.code}</Link>} {d.what === 'active' ? (d.stays === 'true' ? w.on : w.off) : w.what[d.what]?.(worded(d.stays), worded(d.row))} {!d.voucher_id && w.twice}
+          </li>
+        ))}
+      </ul>
+    </Note>
+  )
+}

@@ -1,0 +1,66 @@
+// A later list that says something else than the codes that are there, and changing a code to what it says.
+import { plural } from './plural'
+
+type Both = (stays: string, row: string) => string
+
+export const en = {
+  differ: plural('en', { one: '# row says something else than its code.', other: '# rows say something else than their codes.' }),
+  help: 'An import changes no code. Where the list is right, open the code and change it.',
+  firstOnly: 'These are the first ones.',
+  twice: 'It stands in the list twice, and the first row counts.',
+  what: {
+    balance: (stays, row) => `has ${stays} left; the list says ${row}.`,
+    last_day: (stays, row) => `has the end ${stays}; the list says ${row}.`,
+    limit: (stays, row) => `has the limit ${stays}; the list says ${row}.`,
+    used: (stays, row) => `has been used ${stays} ×; the list says ${row} ×.`,
+    gives: (stays, row) => `gives ${stays}; the list says ${row}.`,
+  } as Record<string, Both>,
+  on: 'is switched on; the list has it off.',
+  off: 'is switched off; the list has it on.',
+  none: '“none”',
+  things: { 'free shipping': 'free shipping', 'a free product': 'a free product', 'something else': 'something else' } as Record<string, string>,
+  gives: { 'off': (x) => `${x} off`, 'on a card': (x) => `${x} on a card`, 'as the price': (x) => `${x} as the price` } as Record<string, (amount: string) => string>,
+  change: 'Change',
+  changeTitle: 'Change this code',
+  lastDayHelp: (zone: string) => `It counts whole, in ${zone}. Empty: no end of its own.`,
+  percent: 'Per cent off',
+  percentWrong: 'A number above 0, and 100 at most.',
+  money: 'Money off',
+  timesHelp: 'In all, with the uses so far. Empty: no limit.',
+  save: 'Save',
+  deduct: 'Take money off',
+  deductHelp: (left: string) => `The card has ${left}.`,
+  deductTooMuch: 'The card does not have that much.',
+  deducted: (taken: string, left: string) => `${taken} are taken off. The card has ${left} left.`,
+}
+
+export const de: typeof en = {
+  differ: plural('de', { one: '# Zeile sagt etwas anderes als ihr Code.', other: '# Zeilen sagen etwas anderes als ihre Codes.' }),
+  help: 'Ein Import ändert keinen Code. Wo die Liste recht hat, öffnen Sie den Code und ändern ihn.',
+  firstOnly: 'Das sind die ersten.',
+  twice: 'Er steht zweimal in der Liste, und die erste Zeile zählt.',
+  what: {
+    balance: (stays, row) => `hat noch ${stays}; die Liste sagt ${row}.`,
+    last_day: (stays, row) => `hat das Ende ${stays}; die Liste sagt ${row}.`,
+    limit: (stays, row) => `hat die Grenze ${stays}; die Liste sagt ${row}.`,
+    used: (stays, row) => `wurde ${stays}-mal benutzt; die Liste sagt ${row}-mal.`,
+    gives: (stays, row) => `gibt ${stays}; die Liste sagt ${row}.`,
+  },
+  on: 'ist eingeschaltet; in der Liste ist er aus.',
+  off: 'ist abgeschaltet; in der Liste ist er an.',
+  none: '„ohne“',
+  things: { 'free shipping': 'freien Versand', 'a free product': 'ein Produkt gratis', 'something else': 'etwas anderes' },
+  gives: { 'off': (x) => `${x} Rabatt`, 'on a card': (x) => `${x} auf einer Karte`, 'as the price': (x) => `${x} als Preis` },
+  change: 'Ändern',
+  changeTitle: 'Diesen Code ändern',
+  lastDayHelp: (zone) => `Er zählt ganz, in ${zone}. Leer: kein eigenes Ende.`,
+  percent: 'Rabatt in Prozent',
+  percentWrong: 'Eine Zahl über 0, höchstens 100.',
+  money: 'Rabatt in Geld',
+  timesHelp: 'Insgesamt, mit den bisherigen Einlösungen. Leer: keine Grenze.',
+  save: 'Speichern',
+  deduct: 'Guthaben abziehen',
+  deductHelp: (left) => `Die Karte hat ${left}.`,
+  deductTooMuch: 'So viel hat die Karte nicht.',
+  deducted: (taken, left) => `${taken} sind abgezogen. Die Karte hat noch ${left}.`,
+}
