@@ -82,7 +82,7 @@ await test(async () => {
   const imported = olga.url()
   await olga.goto(`${address}/console/jobs/import`)
   await choose('later.csv', 'code,voucher_type,value,gift_balance,expiration_date\nOLD-TEN,DISCOUNT_VOUCHER,12.5 %,,2031-05-01\nOLD-CARD-1,GIFT_VOUCHER,25.00,2.40,2031-04-03')
-  await olga.getByText(/OLD-CARD-1 has .12\.40 left; the list says .2\.40/).waitFor()
+  await olga.getByText(/OLD-CARD-1 has \D+12\.40 left; the list says \D+2\.40/).waitFor()
   await examine(olga, 'a later list')
   await olga.goto(await olga.getByRole('link', { name: 'OLD-TEN' }).first().evaluate((a) => a.href))
   await olga.getByRole('button', { name: 'Change', exact: true }).click()
@@ -96,7 +96,7 @@ await test(async () => {
   await olga.getByRole('dialog').getByLabel('Amount').fill('10')
   await olga.getByRole('dialog').getByLabel('Reason').fill('Paid at the old till')
   await olga.getByRole('dialog').getByRole('button', { name: 'Take money off' }).click()
-  await olga.locator('p.left').getByText(/^.2\.40$/).waitFor()
+  await olga.locator('p.left').getByText(/^\D+2\.40$/).waitFor()
   await olga.goto(imported)
 
   // All of it goes back but the code that somebody has used.

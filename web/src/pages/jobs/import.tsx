@@ -100,7 +100,7 @@ function InUTC({ report }: { report: components['schemas']['ImportReport'] }) {
   const codes = [...report.first, ...(report.review ?? []).flatMap((row) => row.as ?? [])]
   const days = report.columns.some((c) => /^(start|expiration)_date$/.test(c.field ?? '')) || codes.some((v) => /T00:00:00/.test(`${v.start_date} ${v.expiration_date}`))
   if (useFormat().zone !== 'UTC' || !days) return null
-  return <Note>{t.j.inUTC} {may('project', 'change') && <Link to="/settings">{t.j.setZone}</Link>}</Note>
+  return <Note action={may('project', 'change') && <Button variant="default" renderRoot={(props) => <Link to="/settings" {...props} />}>{t.j.setZone}</Button>}>{t.j.inUTC}</Note>
 }
 
 /**
