@@ -14,7 +14,7 @@ export function useCodeState(codes: Voucher[]): (v: Voucher) => State {
   return (v) => {
     const own = stateOf(v)
     const limit = v.redemption?.quantity
-    if (own === 'running' && v.gift?.balance === 0) return 'usedUp'
+    if (own === 'running' && v.gift?.balance === 0) return 'noMoney' // spent, taken back, or not sold yet
     if (own === 'running' && limit != null && (v.redemption?.redeemed_quantity ?? 0) >= limit) return 'usedUp'
     const campaign = found.find((c) => c.data?.id === v.campaign_id)?.data
     const its = campaign ? stateOf(campaign) : 'running'

@@ -80,7 +80,7 @@ export function Failed({ error, again, kept }: { error: unknown; again?: () => v
 /** The server's details may be a part of a sentence. */
 const sentence = (text: string | undefined) => (text && !/[.!?]$/.test(text) ? `${text}.` : text)
 
-export type State = 'running' | 'scheduled' | 'paused' | 'usedUp' | 'ended'
+export type State = 'running' | 'scheduled' | 'paused' | 'usedUp' | 'noMoney' | 'ended'
 
 /** The state of something that has a switch, a beginning and an end. */
 export function stateOf(o: { active?: boolean; start_date?: string; expiration_date?: string }): State {
@@ -95,6 +95,7 @@ const shapes: Record<State | 'draft', ReactNode> = {
   running: <circle cx="5" cy="5" r="4" fill="currentColor" />,
   scheduled: <circle cx="5" cy="5" r="3.25" fill="none" stroke="currentColor" strokeWidth="1.5" />,
   usedUp: <path d="M1.5 1.5h7v7h-7z" fill="currentColor" />,
+  noMoney: <path d="M2.25 2.25h5.5v5.5h-5.5z" fill="none" stroke="currentColor" strokeWidth="1.5" />,
   paused: <path d="M2 1h2v8H2zM6 1h2v8H6z" fill="currentColor" />,
   ended: <path d="M1.5 1.5h7v7h-7z" fill="currentColor" />,
 }

@@ -190,7 +190,7 @@ async function cameBack(olga) {
   const size = olga.viewportSize()
   await olga.setViewportSize({ width: 390, height: 844 })
   await olga.locator('.head + .left').waitFor()
-  expect('on a phone the parts of a card are out of order', /left of.*What happened.*Statement/s.test(await olga.getByRole('main').innerText()))
+  expect('on a phone the parts of a card are out of order', /\d on the card.*What happened.*Statement/s.test(await olga.getByRole('main').innerText()))
   await olga.getByRole('button', { name: 'More', expanded: false }).click()
   await olga.getByRole('button', { name: 'Card is lost' }).waitFor()
   await olga.setViewportSize(size)

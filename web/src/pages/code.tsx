@@ -40,6 +40,8 @@ function One({ v }: { v: Voucher }) {
   const { sees_codes } = useSession()
   const campaign = useQuery({ ...campaigns.one(v.campaign_id ?? ''), enabled: Boolean(v.campaign_id) && may('offers') }).data
   const state = useCodeState([v])(v)
+  const newest = useQuery({ ...codes.statement(v.id, ''), enabled: state === 'noMoney' && may('balances') }).data?.data[0]
+  const canceled = state === 'noMoney' && newest?.details.cause === 'SALE_CANCELED'
   const oneColumn = useMediaQuery('(max-width: 1100px)', false, { getInitialValueInEffect: false }) // as .cols
   const [further, more] = useDisclosure(false)
   const isCard = Boolean(v.gift ?? v.loyalty_card)
@@ -49,7 +51,7 @@ function One({ v }: { v: Voucher }) {
   return (
     <>
       <PageHead crumb={v.campaign_id ? (may('offers') ? <Link to="/campaigns/$id" params={{ id: v.campaign_id }}>{v.campaign}</Link> : v.campaign) : may('codes') ? <Link to="/codes">{t.codes}</Link> : t.codes}
-        title={title} state={<StateWord state={state} word={state === 'running' ? t.story.usable : state === 'paused' && v.active === false ? t.story.off : undefined} />} lead={<Lead v={v} campaign={campaign} />}>
+        title={title} state={<StateWord state={state} word={canceled ? t.story.causes.SALE_CANCELED : state === 'running' ? t.story.usable : state === 'paused' && v.active === false ? t.story.off : undefined} />} lead={<Lead v={v} campaign={campaign} />}>
         {folds && <Button className="unfold" variant="default" aria-expanded={further} onClick={more.toggle}>{t.desk.moreActs}</Button>}
         <div className={folds && !further ? 'further folded' : 'further'}>
           {sees_codes && <Whole v={v} />}
@@ -77,13 +79,14 @@ function One({ v }: { v: Voucher }) {
   )
 }
 
+/** The balance alone: gift.amount falls with what is taken off and rises with top-ups, so the card may never have had it. */
 function Balance({ v: { gift, loyalty_card } }: { v: Voucher }) {
   const { t } = useText()
   const f = useFormat()
   return (
     <p className="left">
       <span className="hidden">{t.balance} </span>
-      <b>{gift ? f.money(gift.balance, gift.currency) : t.desk.points(loyalty_card?.balance ?? 0)}</b> {gift && gift.amount !== 0 && t.closing.leftOf(f.money(gift.amount, gift.currency))}
+      <b>{gift ? f.money(gift.balance, gift.currency) : t.desk.points(loyalty_card?.balance ?? 0)}</b> {gift && t.closing.onCard}
     </p>
   )
 }

@@ -222,6 +222,7 @@ export const de: Text = {
   done: 'Fertig',
 
   usedUp: 'Aufgebraucht',
+  noMoney: 'Leer',
   changeRole: 'Rolle ändern',
   save: 'Speichern',
   signOutsThem: (who) => `${who} muss sich neu anmelden.`,

@@ -221,6 +221,7 @@ export const en = {
   done: 'Done',
 
   usedUp: 'Used up',
+  noMoney: 'Empty',
   changeRole: 'Change the role',
   save: 'Save',
   signOutsThem: (who: string) => `${who} has to sign in again.`,

@@ -9,6 +9,7 @@ import { beginOf, dayOf, isDay } from '../../days'
 import { FileButton } from '../../file-button'
 import { useFormat } from '../../format'
 import { Failed, PageHead, Section } from '../../parts'
+import { useMay } from '../../session'
 import { saveSheet } from '../../sheet'
 import { useText } from '../../text'
 import './branches.css'
@@ -21,6 +22,7 @@ type Schemas = components['schemas']
 export function Branches() {
   const { t, locale } = useText()
   const f = useFormat()
+  const may = useMay()
   const asked = useSearch({ from: '/in/branches' })
   const navigate = useNavigate({ from: '/branches' })
   const today = dayOf(Date.now(), f.zone)
@@ -35,7 +37,7 @@ export function Branches() {
   const save = async () => saveSheet(`${t.br.fileName}-${day}.csv`, dayRows(await shown(branches.day(day)), t.br), locale)
   return (
     <>
-      <PageHead title={t.branches} lead={t.br.lead}>{day && <FileButton label={t.br.file} save={save} />}</PageHead>
+      <PageHead title={t.branches} lead={may('access') ? t.br.lead : t.br.leadSums}>{day && <FileButton label={t.br.file} save={save} />}</PageHead>
       <div className="filters">
         <DayInput label={t.br.day} {...field} max={today} error={!day && t.closing.noDay} />
         <div className="acts">
@@ -72,7 +74,7 @@ function Sums({ day, total }: { day: Schemas['DaySums']; total: Schemas['DayRow'
         <tbody>{rows}</tbody>
         <tfoot><Row name={t.br.all} row={total} /></tfoot>
       </table>
-      <p className="sub">{total.rollbacks + total.cards_canceled > 0 && t.br.undoneThere} {total.gift_amount !== 0 && t.br.changedOrders}</p>
+      <p className="sub">{total.rollbacks + total.cards_canceled > 0 && t.br.undoneThere} {total.cards_canceled > 0 && t.br.soldBackWhole} {total.gift_amount !== 0 && t.br.changedOrders}</p>
     </Section>
   )
 }

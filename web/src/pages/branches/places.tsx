@@ -29,7 +29,7 @@ export function Places() {
   const at = (till: Till) => [...cashiers, ...ofKeys].filter((c) => till.member_ids.includes(c.value) || till.key_ids.includes(c.value)).map((c) => c.label).join(', ')
   const close = () => edit(undefined)
   return (
-    <Section title={t.br.list}>
+    <Section title={may('access') ? t.br.list : t.br.listBranches}>
       {[list, tills, members, programs].map((q, i) => q.error && <Failed key={i} error={q.error} again={() => void q.refetch()} />)}
       {list.data?.length === 0 && <p className="dim pad">{t.br.none}</p>}
       <ul className="life places">

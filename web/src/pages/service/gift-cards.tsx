@@ -40,7 +40,7 @@ export function GiftCards() {
         <>
           <Section title={t.desk.movements} aside={final ? t.desk.finalSince : t.asOf(f.time(of.owed.as_of))}>
             <Movements rows={sums.map((row) => [row.currency, row])} />
-            <p className="sub pad">{t.closing.howBooked}</p>
+            <div className="pad">{[t.closing.whatIsOther, t.closing.howCanceled, t.closing.howBooked].map((note) => <p key={note} className="sub">{note}</p>)}</div>
           </Section>
           {(of.owed.origins?.length ?? 0) > sums.length && (
             <Section title={t.desk.byOrigin}><Movements rows={(of.owed.origins ?? []).map((row) => [`${t.desk.origins[row.origin] ?? row.origin}, ${row.currency}`, row])} /></Section>
