@@ -15,6 +15,7 @@ await test(async () => {
   await olga.getByRole('link', { name: 'Sledge hour' }).click()
   const free = olga.locator('.huge b').first()
   await free.and(olga.getByText('1', { exact: true })).waitFor()
+  await olga.getByRole('term').filter({ hasText: /^Since \d/ }).waitFor() // the nine came before anybody looked
   await examine(olga, 'live')
   await redeem()
   await free.and(olga.getByText('0', { exact: true })).waitFor() // without a reload

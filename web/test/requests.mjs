@@ -33,6 +33,7 @@ await test(async () => {
   const club = await campaign(olga, 'Trail club', ['TRAIL-0001', 'TRAIL-0002', 'TRAIL-0003'], { join_once: true, limits: [{ scope: 'per_campaign', discount_amount: 3600000 }] })
   const draft = await campaign(olga, 'Spring draft', ['SPRING-0001'], { draft: true, metadata: { draft: { count: '1' } } })
   const posters = await campaign(olga, 'Posters', ['POSTER-0001', 'POSTER-0002'])
+  const knives = await campaign(olga, 'Knives', ['KNIVES10'], { voucher: { ...tenOff, redemption: { quantity: null } }, limits: [{ scope: 'per_customer_per_campaign', redemptions: 1 }] })
   await campaign(olga, 'Next year', ['LATER-0001'], { start_date: '2099-01-02' })
   const rule = await asks(olga, 'POST', '/v1/validation-rules', { name: 'New ones', rules: { 1: { name: 'customer.first_order', conditions: { $is: [true] } }, logic: '1' } })
   await campaign(olga, 'Welcome', ['WELCOME-0001'], { validation_rules: [rule.id] })
@@ -43,6 +44,10 @@ await test(async () => {
   // Releases take two people.
   await olga.goto(`${address}/console/settings`)
   await olga.getByText('This takes two owners or admins').waitFor()
+  await asks(olga, 'POST', '/staff/v1/members', { email: 'jens@shop.example', name: 'Jens', role: 'admin' })
+  await olga.reload()
+  await olga.getByText('Jens has to accept the invitation first.').waitFor()
+  await olga.getByText('budgets have their own box').waitFor()
   const [ravi, ivo, sam] = [await colleague(olga, 'Ravi', 'admin', { locale: 'de-DE' }), await colleague(olga, 'Ivo', 'marketer'), await colleague(olga, 'Sam', 'support')]
   await olga.reload()
   await olga.getByText('Another owner or admin').waitFor()
@@ -66,7 +71,7 @@ await test(async () => {
 
   // Every form offers to ask.
   await ivo.goto(`${address}/console/campaigns/new?draft=${draft}&step=9`)
-  await ivo.getByRole('button', { name: /^Start/ }).press('Enter')
+  await ivo.getByRole('button', { name: 'Ask for release…' }).press('Enter')
   await ivo.getByRole('textbox', { name: 'Why is it needed?' }).and(ivo.locator(':focus')).waitFor()
   await ivo.keyboard.type('The flyer is out')
   await shot(ivo, 'wizard')
@@ -101,7 +106,7 @@ await test(async () => {
   await asking(ivo, 'PUT', `/v1/campaigns/${draft}`, { limits: [{ scope: 'per_campaign', discount_amount: 2000000 }] })
   await ivo.goto(`${address}/console/campaigns/${draft}`)
   await ivo.getByText('Waits for a second person: Budget for Spring draft.').waitFor()
-  await ivo.getByRole('button', { name: 'Go on', exact: true }).press('Enter')
+  await ivo.getByRole('button', { name: 'Ask to go on…' }).press('Enter')
   await ivo.getByText('A second person has to release this.').waitFor()
   expect('the question leaves the title no room', (await ivo.getByRole('heading', { level: 1 }).boundingBox()).width > 100)
   await shot(ivo, 'second')
@@ -123,11 +128,27 @@ await test(async () => {
   // A new code that may not start yet is kept.
   await ivo.goto(`${address}/console/codes`)
   await ivo.getByRole('button', { name: 'New code' }).press('Enter')
-  await (await opened(ivo)).getByRole('textbox', { name: 'Code' }).fill('EVE')
+  await (await opened(ivo)).getByRole('textbox', { name: 'Code' }).fill('EVE 10')
+  await ivo.getByText('This code has a blank.').waitFor()
+  await shot(ivo, 'blank')
+  await ivo.getByRole('dialog').getByRole('textbox', { name: 'Code' }).fill('EVE')
   await ivo.getByLabel('What does it take off?').fill('10 %')
   await ivo.keyboard.press('Enter')
   await ivo.getByText('The code EVE is kept as a draft.').waitFor()
   await shot(ivo, 'kept')
+
+
+  // One code for everybody is in no file, and she learns why she sees only its end. A guest who has it is asked to sign in.
+  await ivo.goto(`${address}/console/campaigns/${knives}?tab=codes`)
+  await ivo.getByText('Your role sees only the end of a code').waitFor()
+  expect('a file of one shared code is offered', (await ivo.getByRole('button', { name: 'Ask for the file' }).count()) === 0)
+  await shot(ivo, 'shared')
+  await ivo.getByRole('link', { name: 'Try a code' }).click()
+  await ivo.getByRole('textbox', { name: /^Code/ }).fill('KNIVES10')
+  await ivo.getByLabel('Order amount').fill('50')
+  await ivo.keyboard.press('Enter')
+  await ivo.getByText('Please sign in, and enter it again.').waitFor()
+  await shot(ivo, 'guest')
 
   // A dropdown follows typed letters.
   await olga.goto(`${address}/console/redemptions`)

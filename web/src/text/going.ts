@@ -227,7 +227,7 @@ export const en = {
   },
 
   noSuchCode: 'No such code',
-  noSuchCodeWhy: 'Blanks, dashes and capitals do not matter in a whole code. Ask for the last four characters, or for the customer’s address.',
+  noSuchCodeWhy: 'Dashes do not matter in a whole code, but one that was made with a blank needs it. Ask for the last four characters, or for the customer’s address.',
   noSuchCodeHere: 'Other campaigns may have it: the page Codes looks in all of them.',
   findNothing: 'No such code, and no such number, address or campaign.',
 }
@@ -458,7 +458,7 @@ export const de: typeof en = {
   },
 
   noSuchCode: 'Diesen Code gibt es nicht',
-  noSuchCodeWhy: 'Bei einem ganzen Code kommt es nicht auf Leerzeichen, Striche und Großbuchstaben an. Fragen Sie nach den letzten vier Zeichen oder nach der Adresse des Kunden.',
+  noSuchCodeWhy: 'Bei einem ganzen Code kommt es nicht auf Striche an, aber einer, der mit Leerzeichen angelegt wurde, braucht es. Fragen Sie nach den letzten vier Zeichen oder nach der Adresse des Kunden.',
   noSuchCodeHere: 'Vielleicht gehört er zu einer anderen Kampagne: Die Seite Codes sucht in allen.',
   findNothing: 'Diesen Code gibt es nicht, auch keine solche Nummer, Adresse oder Kampagne.',
 }

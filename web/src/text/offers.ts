@@ -115,6 +115,7 @@ export const en = {
 
   codeText: 'The code',
   codeTextHelp: 'Letters and digits that are easy to say and to type. Capitals make no difference.',
+  codeHasBlank: 'This code has a blank. A checkout finds it only if the blank is typed and sent, too. Better leave it out.',
   needsCode: 'Write the code that customers type.',
   codeCount: 'How many codes?',
   codeCountHelp: 'You can make more later.',
@@ -360,6 +361,7 @@ export const de: typeof en = {
 
   codeText: 'Der Code',
   codeTextHelp: 'Buchstaben und Ziffern, die man leicht sagt und tippt. Groß oder klein ist gleich.',
+  codeHasBlank: 'Dieser Code hat ein Leerzeichen. Ein Shop findet ihn nur, wenn es mitgetippt und mitgesendet wird. Lassen Sie es besser weg.',
   needsCode: 'Schreiben Sie den Code, den Kunden tippen.',
   codeCount: 'Wie viele Codes?',
   codeCountHelp: 'Sie können später mehr machen.',

@@ -12,10 +12,10 @@ import { useText } from '../../text'
 import { byReason, useReason } from '../offers/reason'
 import { useDates, useOffer } from '../offers/terms'
 import { useTurn } from '../offers/turn'
-import { useGoingOnWaits } from '../requests/of-campaign'
+import { useAsking, useGoingOnWaits } from '../requests/of-campaign'
 import { budgetOf, useBudgetFigure, usesOf } from './budget'
 import { Meter } from './meter'
-import { Bars, SecondsTable } from './seconds'
+import { Bars, LastMinute, SecondsTable } from './seconds'
 import './live.css'
 
 /** The pace is that of the last ten seconds. */
@@ -34,6 +34,7 @@ export function Live() {
   const dates = useDates()
   const reason = useReason()
   const waits = useGoingOnWaits()
+  const asking = useAsking()
   const turn = useTurn()
   const figure = useBudgetFigure()
   const { id: campaignId } = useParams({ from: '/in/live/$id' })
@@ -69,7 +70,7 @@ export function Live() {
         <dl className="row">
           <div><dt><i />{t.used}</dt><dd>{budget ? figure(budget, budget.used) : f.count(usesOf(s))}</dd></div>
           <div><dt><i className="reserved" />{t.reserved}</dt><dd>{budget ? figure(budget, budget.reserved) : f.count(s.redemptions.total_locked)}</dd></div>
-          <div><dt>{t.lastMinute}</dt><dd>{f.count(live.data.seconds.slice(-60).reduce((sum, one) => sum + one.redeemed, 0))}</dd></div>
+          <LastMinute seconds={live.data.seconds} />
           <div><dt>{t.refused}</dt><dd>{f.count(live.data.refused)}</dd></div>
         </dl>
         <Bars seconds={live.data.seconds} />
@@ -80,7 +81,7 @@ export function Live() {
           <ul aria-label={t.whyRefused}>{why.slice(0, 5).map((r) => <li key={r.id}><b>{f.count(r.count)}</b> {reason(c, r).title}</li>)}</ul>
           <SecondsTable live={live.data} />
         </div>
-        {may('offers', 'change') && stateOf(c) !== 'ended' && (paused ? <ActButton loud label={t.goOnSelling} change={turn(c, true)} /> : <ActButton danger loud label={t.pauseSale} question={`${t.pauseSaleSure} ${waits}`} change={turn(c, false)} />)}
+        {may('offers', 'change') && stateOf(c) !== 'ended' && (paused ? <ActButton loud label={asking?.goOn ?? t.goOnSelling} change={turn(c, true)} /> : <ActButton danger loud label={t.pauseSale} question={`${t.pauseSaleSure} ${waits}`} change={turn(c, false)} />)}
       </footer>
     </div>
   )

@@ -8,16 +8,29 @@ type Live = components['schemas']['CampaignLive']
 /** The server has two minutes. A bar is for five seconds by the clock, so that it keeps its height while it moves on. */
 const [barMillis, bars] = [5000, 24]
 
+/** The server counts by second only from when somebody looks. This is when it began, if it has fewer seconds than are wanted. */
+const begunAt = (seconds: Live['seconds'], wanted: number) => (seconds.length < wanted ? seconds[0]?.time : undefined)
+
+/** What was used in the last minute, or in as much of it as was counted. */
+export function LastMinute({ seconds }: { seconds: Live['seconds'] }) {
+  const { t } = useText()
+  const f = useFormat()
+  const begun = begunAt(seconds, 60)
+  return <div><dt>{begun ? t.usedSince(f.seconds(begun)) : t.lastMinute}</dt><dd>{f.count(seconds.slice(-60).reduce((sum, one) => sum + one.redeemed, 0))}</dd></div>
+}
+
 /** What was used lately, as plain bars that can be read from across the room. */
 export function Bars({ seconds }: { seconds: Live['seconds'] }) {
   const { t } = useText()
+  const f = useFormat()
+  const begun = begunAt(seconds, (bars * barMillis) / 1000)
   const barOf = (time: string) => Math.floor(Date.parse(time) / barMillis)
   const last = barOf(seconds.at(-1)?.time ?? '')
   const sums = Array.from({ length: bars }, (_, i) => seconds.filter((s) => barOf(s.time) === last - bars + 1 + i).reduce((sum, s) => sum + s.redeemed, 0))
   const most = Math.max(1, ...sums)
   return (
     <figure className="seconds">
-      <figcaption>{t.byFiveSeconds}</figcaption>
+      <figcaption>{begun ? t.byFiveSecondsSince(f.seconds(begun)) : t.byFiveSeconds}</figcaption>
       <div aria-hidden="true">{sums.map((n, i) => <i key={i} style={{ height: `${(100 * n) / most}%` }} />)}</div>
     </figure>
   )

@@ -19,7 +19,7 @@ import { InBranches } from '../branches/campaign'
 import { useRemedy } from '../live/going'
 import { useMending, useRequestNeed, useTrouble } from '../live/needs'
 import { useNear } from '../live/near'
-import { RequestsOf, useGoingOnWaits } from '../requests/of-campaign'
+import { RequestsOf, useAsking, useGoingOnWaits } from '../requests/of-campaign'
 import { Settings } from './edit'
 import { isPlain } from './form'
 import { History, LastChanges } from './history'
@@ -42,6 +42,7 @@ export function Campaign() {
   const campaign = useQuery(campaigns.one(campaignId))
   const summary = useQuery({ ...campaigns.summary(campaignId), refetchInterval: 5000 })
   const waits = useGoingOnWaits()
+  const asking = useAsking()
   const turn = useTurn()
   const mending = useMending()
   const { progress } = useProgress(campaignId)
@@ -64,7 +65,7 @@ export function Campaign() {
             {isPlain(c) && <Button variant="default" renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 1, draft: '', from: campaignId }} {...props} />}>{t.o.clone}</Button>}
             {draft && isPlain(c) ? <Button renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 6, draft: campaignId, from: '' }} {...props} />}>{t.o.goOn}</Button>
               : stateOf(c) === 'ended' && !draft ? null
-              : c.active === false ? <ActButton label={draft ? t.o.startNow : t.resume} change={turn(c, true)} /> : <ActButton label={t.pause} question={`${t.pauseSure} ${waits}`} change={turn(c, false)} />}
+              : c.active === false ? <ActButton label={draft ? (asking?.start ?? t.o.startNow) : (asking?.goOn ?? t.resume)} change={turn(c, true)} /> : <ActButton label={t.pause} question={`${t.pauseSure} ${waits}`} change={turn(c, false)} />}
             {!draft && <Button variant="default" onClick={() => open('settings')}>{t.o.edit}</Button>}
           </>
         )}

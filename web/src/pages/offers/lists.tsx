@@ -17,7 +17,7 @@ import { useText } from '../../text'
 import { ExportAll } from '../jobs/export-all'
 import { useFileOf } from '../requests/in-file'
 import { byReason, useReason } from './reason'
-import { useConditions } from './terms'
+import { hasSharedCode, useConditions } from './terms'
 
 /** One page of a list of a campaign. The place in it is in the address. */
 function usePage(campaign: string) {
@@ -69,7 +69,7 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   const state = useCodeState(found.data?.vouchers ?? [])
   const may = useMay()
   const fileOf = useFileOf(campaign)
-  const where = (v: Voucher) => (v.holder_id ? t.o.handedOut : fileOf(v) ? t.rq.inAFile : v.redemption?.redeemed_quantity ? t.o.inUse : t.o.isFree)
+  const where = (v: Voucher) => (v.holder_id ? t.o.handedOut : fileOf(v) ? t.rq.inAFile : v.redemption?.redeemed_quantity ? t.o.inUse : hasSharedCode(c) ? t.story.usable : t.o.isFree)
   return (
     <>
       <Suspense><Files campaign={campaign} /></Suspense>

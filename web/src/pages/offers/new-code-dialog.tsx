@@ -9,11 +9,13 @@ import { DayInput } from '../../day-input'
 import { useFormat } from '../../format'
 import { Failed } from '../../parts'
 import { useText } from '../../text'
+import { useAsking } from '../requests/of-campaign'
 import { LeastOrder, useCommonRules } from './conditions'
 import { useFocusWrong } from './fields'
 import { blank, type Form } from './form'
 import { problemsOf, type Problems } from './problems'
 import { useSentence } from './sentence'
+import { SharedCodeInput } from './shared-code'
 import { TakesOff } from './steps'
 import './offers.css'
 
@@ -24,6 +26,7 @@ export default function NewCodeDialog({ close }: { close: () => void }) {
   const { t } = useText()
   const f = useFormat()
   const sentence = useSentence()
+  const asking = useAsking()
   const navigate = useNavigate()
   const [form, setForm] = useState(begun)
   const [wrong, setWrong] = useState<Problems>({})
@@ -59,7 +62,7 @@ export default function NewCodeDialog({ close }: { close: () => void }) {
     <Modal opened onClose={close} centered title={t.plan.newCode} closeButtonProps={{ 'aria-label': t.close }}>
       <form ref={body} className="form wide" noValidate onSubmit={(e) => void submit(e)}>
         <fieldset className="form wide bare" disabled={make.isSuccess}>
-          <TextInput label={t.plan.code} description={t.plan.codeHelp} value={form.text} error={wrong.text} maxLength={128} autoComplete="off" spellCheck={false} data-autofocus
+          <SharedCodeInput label={t.plan.code} description={t.plan.codeHelp} value={form.text} error={wrong.text} data-autofocus
             onChange={(e) => set({ text: e.currentTarget.value, name: e.currentTarget.value })} />
           <TakesOff form={form} wrong={wrong} set={set} />
           <LeastOrder value={form.least} error={wrong.least} onChange={(least) => set({ least, who: least.trim() ? 'some' : 'all' })} />
@@ -72,7 +75,7 @@ export default function NewCodeDialog({ close }: { close: () => void }) {
         {error && <Failed error={error} kept={make.data && <>{t.plan.codeKept(form.text.trim())} <Link to="/campaigns/$id" params={{ id: make.data }}>{t.plan.toDraft}</Link></>} />}
         <div className="acts end">
           {!make.isSuccess && <Button variant="default" onClick={toWizard}>{t.plan.more}</Button>}
-          <Button type="submit" loading={common.pending || make.isPending || begin.isPending}>{make.isSuccess ? t.o.startNow : t.plan.make}</Button>
+          <Button type="submit" loading={common.pending || make.isPending || begin.isPending}>{make.isSuccess ? (asking?.start ?? t.o.startNow) : t.plan.make}</Button>
         </div>
       </form>
     </Modal>

@@ -15,6 +15,7 @@ import { Conditions } from './conditions'
 import { Choice, When } from './fields'
 import { kinds, readOff, readPrefix, type Form } from './form'
 import type { Problems } from './problems'
+import { SharedCodeInput } from './shared-code'
 
 export type StepProps = { form: Form; wrong: Problems; set: (changes: Partial<Form>) => void }
 
@@ -147,7 +148,7 @@ export function LimitsStep({ form, wrong, set }: StepProps) {
 export function CodesStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
   if (form.kind === 'promotion') return <p className="dim">{t.o.noCodesNeeded}</p>
-  if (form.kind === 'shared') return <TextInput label={t.o.codeText} description={t.o.codeTextHelp} value={form.text} error={wrong.text} maxLength={128} autoComplete="off" spellCheck={false} onChange={(e) => set({ text: e.currentTarget.value })} />
+  if (form.kind === 'shared') return <SharedCodeInput label={t.o.codeText} description={t.o.codeTextHelp} value={form.text} error={wrong.text} onChange={(e) => set({ text: e.currentTarget.value })} />
   const prefix = readPrefix(form.prefix)
   return (
     <>

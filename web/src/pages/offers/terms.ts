@@ -97,3 +97,7 @@ export function usePlaces(c: Campaign) {
   if (ids.length === 0) return ''
   return names.length === ids.length && ids.length <= namedMax ? t.going.onlyIn(new Intl.ListFormat(locale).format(names)) : t.going.inBranches(ids.length)
 }
+
+/** The campaign is one code that many people use: nobody is handed it, and no file keeps it. */
+export const hasSharedCode = (c: Campaign) =>
+  c.type === 'STANDALONE' || (c.type !== 'AUTO_UPDATE' && c.vouchers_count === 1 && c.voucher?.discount !== undefined && !c.voucher.holder_only && c.voucher.redemption?.quantity !== 1)

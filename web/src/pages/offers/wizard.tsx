@@ -20,7 +20,7 @@ import { problemsOf, type Problems } from './problems'
 import { useAnswers, useSentence, useWhen } from './sentence'
 import { CodesStep, GivesStep, KindStep, LimitsStep, WhoStep } from './steps'
 import { Templates } from './templates'
-import { RequestsOf } from '../requests/of-campaign'
+import { RequestsOf, useAsking } from '../requests/of-campaign'
 import './offers.css'
 
 const last = 6
@@ -60,6 +60,7 @@ function Wizard({ first, stored, offered }: Props) {
   const sentence = useSentence()
   const when = useWhen()
   const answers = useAnswers()
+  const asking = useAsking()
   const { step, draft } = useSearch({ from: '/in/campaigns/new' })
   const navigate = useNavigate({ from: '/campaigns/new' })
   const [form, setForm] = useState(first)
@@ -163,7 +164,7 @@ function Wizard({ first, stored, offered }: Props) {
             <span className="gap" />
             {at < last && <Button type="submit" loading={keep.isPending || common.pending}>{t.o.nextStep}</Button>}
             {at === last && <Button variant="default" renderRoot={(props) => <Link to="/campaigns/$id" params={{ id: saved?.id ?? '' }} {...props} />}>{t.o.keepDraft}</Button>}
-            {at === last && <Button loading={begin.isPending} disabled={!saved || keep.isPending || keep.isError} onClick={() => saved && begin.mutate({ form, id: saved.id })}>{begins ? t.o.startAt(begins) : t.o.startNow}</Button>}
+            {at === last && <Button loading={begin.isPending} disabled={!saved || keep.isPending || keep.isError} onClick={() => saved && begin.mutate({ form, id: saved.id })}>{asking?.start ?? (begins ? t.o.startAt(begins) : t.o.startNow)}</Button>}
           </footer>
         </form>
       </div>

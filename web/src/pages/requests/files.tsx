@@ -11,8 +11,9 @@ import { ActButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { Failed, Section } from '../../parts'
 import { saveFile } from '../../save'
-import { useMay } from '../../session'
+import { useMay, useSession } from '../../session'
 import { useText } from '../../text'
+import { hasSharedCode } from '../offers/terms'
 import './requests.css'
 import { changeOf, nameOf, usePeople } from './shown'
 
@@ -38,16 +39,23 @@ export function LoadFile({ request: r }: { request: Request }) {
 
 /** The files of a campaign, and for who sees only the ends of its codes the way to one. */
 export default function Files({ campaign }: { campaign: string }) {
+  const { t } = useText()
   const may = useMay()
+  const { sees_codes } = useSession()
+  const c = useQuery(campaigns.one(campaign))
   const kept = useQuery(exports.kept(campaign))
   const list = useQuery(requests.all).data
   const mine = (list?.data ?? []).filter((r) => r.mine && r.kind === 'file' && r.about.id === campaign)
   if (kept.error) return <Failed error={kept.error} again={() => void kept.refetch()} />
-  if (!kept.data || !list) return null
-  const asks = may('offers', 'change') && !may('exports', 'change') && list.deciders.length > 0
+  if (c.error) return <Failed error={c.error} again={() => void c.refetch()} />
+  if (!c.data || !kept.data || !list) return null
+  const shared = hasSharedCode(c.data)
+  const waiting = mine.find((r) => r.status === 'waiting')
+  const asks = may('offers', 'change') && !may('exports', 'change') && list.deciders.length > 0 && (!shared || waiting !== undefined)
   return (
     <>
-      {asks && <AskForFile campaign={campaign} kept={kept.data} deciders={list.deciders} waiting={mine.find((r) => r.status === 'waiting')} />}
+      {shared && !sees_codes && <p className="dim pad">{t.rq.sharedMasked}</p>}
+      {asks && <AskForFile campaign={campaign} kept={kept.data} deciders={list.deciders} waiting={waiting} />}
       <FileList campaign={campaign} kept={kept.data} ready={mine.filter(isReady)} />
     </>
   )
@@ -62,7 +70,6 @@ function AskForFile({ campaign, kept, deciders, waiting }: { campaign: string; k
   const box = useRef<HTMLDivElement>(null)
   const stay = () => box.current?.focus() // the button that was pressed is gone
   const ask = useMutation({ ...requests.askForFile, onSuccess: stay })
-  const shared = useQuery(campaigns.one(campaign)).data?.type === 'STANDALONE'
   if (!waiting && kept.free_count === 0) return kept.taken_count > 0 && kept.files.length === 0 && <p className="dim pad">{t.rq.noneFree}</p>
   return (
     <div ref={box} tabIndex={-1}>
@@ -74,11 +81,11 @@ function AskForFile({ campaign, kept, deciders, waiting }: { campaign: string; k
           <ActButton label={t.rq.takeBack} change={requests.withdraw(waiting.id)} then={stay} />
         </div>
       ) : (
-        <form className="handover" onSubmit={(e) => { e.preventDefault(); ask.mutate({ campaign_id: campaign, reason, keep_codes: keep && !shared }) }}>
+        <form className="handover" onSubmit={(e) => { e.preventDefault(); ask.mutate({ campaign_id: campaign, reason, keep_codes: keep }) }}>
           <h2><IconFileText size={18} stroke={1.6} aria-hidden="true" />{t.rq.askFile}</h2>
           <p className="dim">{t.rq.askFileLead(people.oneOf(deciders))}</p>
           <TextInput label={t.rq.purpose} value={reason} maxLength={100} autoComplete="off" onChange={(e) => setReason(e.currentTarget.value)} />
-          {!shared && <Checkbox checked={keep} onChange={(e) => setKeep(e.currentTarget.checked)} label={t.rq.keep(kept.free_count)} description={<KeepHelp kept={kept} />} />}
+          <Checkbox checked={keep} onChange={(e) => setKeep(e.currentTarget.checked)} label={t.rq.keep(kept.free_count)} description={<KeepHelp kept={kept} />} />
           {ask.error && <Failed error={ask.error} />}
           <Button type="submit" loading={ask.isPending}>{t.rq.askFileButton}</Button>
         </form>

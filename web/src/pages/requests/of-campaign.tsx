@@ -39,6 +39,12 @@ export function useGoingOnWaits(): string {
   return useProject()?.releases.campaigns ? t.rq.goingOnWaits : ''
 }
 
+/** What the buttons that start a campaign are called, if a second person has to release that. */
+export function useAsking() {
+  const { t } = useText()
+  return useProject()?.releases.campaigns ? t.rq.asking : undefined
+}
+
 /** Says on the pages of a campaign where its requests stand, but for one that the page tells of elsewhere. */
 export function RequestsOf({ campaign, but }: { campaign: string; but?: Request | undefined }) {
   const { t } = useText()

@@ -4,12 +4,14 @@ import { useState, type FormEvent } from 'react'
 import type { Project } from '../../api/client'
 import * as projects from '../../api/projects'
 import * as requests from '../../api/requests'
+import * as team from '../../api/team'
 import { useFormat } from '../../format'
 import { readWhole } from '../../formats'
 import { Failed, Note, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import './requests.css'
+import { usePeople } from './shown'
 import { UnitInput } from '../../unit-input'
 
 const bounds = ['budget_above', 'card_above', 'codes_above'] as const
@@ -48,8 +50,8 @@ export function Releases({ project }: { project: Project }) {
     <Section title={t.rq.settings}>
       <form noValidate onSubmit={submit} className="pad">
         <fieldset className="bare releases" disabled={fixed || (alone && !any)} aria-label={t.rq.settings}>
-          <p className="dim">{alone ? (any ? t.rq.alone : t.rq.needsTwo) : t.rq.settingsHelp}</p>
-          <Checkbox label={t.rq.campaigns} checked={campaigns} onChange={(e) => { setCampaigns(e.currentTarget.checked); save.reset() }} />
+          {alone ? <Alone releases={any} /> : <p className="dim">{t.rq.settingsHelp}</p>}
+          <Checkbox label={t.rq.campaigns} description={t.rq.campaignsHelp} checked={campaigns} onChange={(e) => { setCampaigns(e.currentTarget.checked); save.reset() }} />
           {bounds.map((name) => (
             <div key={name}>
               <Checkbox label={t.rq.bounds[name]} checked={typed[name] !== null} onChange={(e) => set(name, e.currentTarget.checked ? '' : null)} />
@@ -67,4 +69,14 @@ export function Releases({ project }: { project: Project }) {
       </form>
     </Section>
   )
+}
+
+/** What has to happen before somebody else can release. */
+function Alone({ releases }: { releases: boolean }) {
+  const { t } = useText()
+  const people = usePeople()
+  const members = useQuery(team.all)
+  const invited = (members.data?.data ?? []).filter((m) => m.state === 'invited' && (m.role === 'owner' || m.role === 'admin'))
+  if (members.error) return <Failed error={members.error} again={() => void members.refetch()} />
+  return <p className="dim">{invited.length > 0 ? t.rq.acceptFirst(people.oneOf(invited.map((m) => ({ type: 'staff', name: m.name || m.email })))) : releases ? t.rq.alone : t.rq.needsTwo}</p>
 }

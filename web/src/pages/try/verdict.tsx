@@ -35,7 +35,9 @@ function useVerdict({ answer: { whole: { order }, codes }, currency }: Props) {
   const name = terms?.campaign ? `“${terms.campaign}”` : t.tried.theCode
   if (needs) {
     const lacks = w.lacks(needs)
-    return said('warn', several ? t.tried.notYetOf(stops.code, lacks) : t.tried.notYet(lacks), [gives && t.tried.after(name, gives), until], `${t.tried.tellNeeds(lacks)}${gives && ` ${t.tried.tellGives(gives)}`}`)
+    const ofCart = needs.filter((n) => n.kind !== 'customer')
+    const tell = [t.tried.tellGood, ofCart.length > 0 && t.tried.tellNeeds(w.lacks(ofCart)), ofCart.length < needs.length && t.tried.tellSignIn, gives && t.tried.tellGives(gives)]
+    return said('warn', several ? t.tried.notYetOf(stops.code, lacks) : t.tried.notYet(lacks), [gives && t.tried.after(name, gives), until], tell.filter(Boolean).join(' '))
   }
   const about = [several && t.tried.codeLine(stops.code), terms?.campaign && name, gives].filter(Boolean).join(' · ')
   const where = inWords(failed(stops, 'branch')?.wanted)
@@ -44,7 +46,7 @@ function useVerdict({ answer: { whole: { order }, codes }, currency }: Props) {
   if (several && !refuses(stops)) return said('warn', t.tried.notTogether(stops.code), [t.tried.notTogetherWhy])
   if (stops.key === 'not_found') return said('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [about, t.tried.readAgain], t.tried.tellUnknown)
   const why = stops.key === 'customer_rules_violated' && failed(stops, 'not_the_holder') ? t.tried.anothers : (when(stops) ?? t.refusals[stops.key ?? ''] ?? t.tried.subjects.other)
-  return said('bad', `${t.refusedAnswer}: ${why}`, [about], t.tried.tellRefused(why))
+  return said('bad', `${t.refusedAnswer}: ${why}`, [about], stops.key === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : t.tried.tellRefused(why))
 }
 
 /** When a code begins or has ended, if it is refused for that. At midnight the day says enough. */
