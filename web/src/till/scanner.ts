@@ -58,9 +58,15 @@ export function listenToScanner(onScan: (text: string) => void, codeField: () =>
   const onTap = () => {
     text = ''
   }
+  // An Enter behind new text is not the second end of the last scan.
+  const onInput = (e: Event) => {
+    if (e.isTrusted) ended = -Infinity
+  }
+  document.addEventListener('input', onInput, true)
   document.addEventListener('keydown', onKey, true)
   document.addEventListener('pointerdown', onTap, true)
   return () => {
+    document.removeEventListener('input', onInput, true)
     document.removeEventListener('keydown', onKey, true)
     document.removeEventListener('pointerdown', onTap, true)
   }
