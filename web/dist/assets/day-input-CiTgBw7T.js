@@ -1,1 +1,0 @@
-import{Cn as e,Kn as t}from"./index-D2aVeuN6.js";import{t as n}from"./day-field-B3EC8vB4.js";import{P as r}from"./unhandled-BM3BPiOd.js";var i=r();function a({value:r,onDay:a,error:o,...s}){let{t:c}=e(),{field:l,half:u}=n(r,a);return i.jsx(t,{...s,...l,error:u?c.halfDay:o})}export{a as t};

@@ -1,1 +1,0 @@
-import{Hn as e}from"./index-D2aVeuN6.js";import{T as t,w as n}from"./unhandled-BM3BPiOd.js";var r=e({queryKey:{all:[`nodes`]}.all,queryFn:({signal:e})=>t(n.GET(`/staff/v1/nodes`,{signal:e})),refetchInterval:5e3}),i=e=>!e.reached||!e.ready||!!e.refuses||!!e.disk_low;export{i as n,r as t};
