@@ -304,7 +304,7 @@ var calls = map[string]struct {
 	"refusals.list": {"/v1/refusals?limit=5&cursor=c&campaign=spring&key=not_found&code=1234&customer=ann&order_source_id=o&request_id=r&created_at[after]=1970-01-01T00:00:00.001Z", "",
 		"Refusals {Limit:5 Cursor:c Campaign:spring Key:not_found Code:1234 Customer:ann Order:o RequestID:r After:1970-01-01T00:00:00.001Z Before:}", 200},
 	"refusals.counts": {"/v1/refusals/counts?campaign=spring&key=not_found&operation=validation&step=hour&created_at[before]=1970-01-01T00:00:00.002Z", "",
-		"RefusalCounts {Campaign:spring Key:not_found Operation:validation Step:hour After: Before:1970-01-01T00:00:00.002Z}", 200},
+		"RefusalCounts {Campaign:spring Key:not_found Operation:validation ByCause:false Step:hour After: Before:1970-01-01T00:00:00.002Z}", 200},
 
 	"project.get":     {"/v1/project", "", "Project", 200},
 	"project.update":  {"/v1/project", `{"idempotency_source":"tracking_id"}`, "UpdateProject tracking_id", 200},
