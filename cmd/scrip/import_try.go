@@ -103,7 +103,7 @@ func showSums(t *table, r *wire.ImportReport) {
 		t.field("Switched off", r.Inactive)
 	}
 	for _, m := range r.Money {
-		t.row(m.Kind(), fmt.Sprintf("%d, from %s to %s", m.Count, m.Smallest, m.Largest), sumOf(m.Sum))
+		t.row(strings.ReplaceAll(m.Of, "_", " "), fmt.Sprintf("%d, from %s to %s", m.Count, m.Smallest, m.Largest), sumOf(m.Sum))
 	}
 	if r.Points > 0 {
 		t.field("Points", r.Points)
