@@ -84,6 +84,7 @@ test('what a customer did has the described types', async () => {
   const { voucher } = await voucherify.distributions.publications.create({ campaign: { name: 'active' }, customer })
   await voucherify.redemptions.redeem(voucher.code, { customer, order })
   const types = async (filter) => (await voucherify.customers.listActivity('active', filter)).data.map((one) => one.type)
+  await eventually(async () => (await types()).includes('customer.redemption.succeeded')) // lists follow the log
   const all = await types()
   assert.ok(all.includes('customer.publication.succeeded') && all.includes('customer.redemption.succeeded'), all.join())
   assert.deepEqual(all.filter((type) => !type.startsWith('customer.')), [])
