@@ -93,7 +93,8 @@ func TestListsAreFiltered(t *testing.T) {
 		customers(CustomerQuery{Page: Page{Filters: `{"source_id":{"conditions":{"$is":"bo"}},"name":{"conditions":{"$is":"Ann"}}}`}}, "")
 		customers(CustomerQuery{Page: Page{Filters: `{"summary.orders.total_amount":{"conditions":{"$more_than":"500"}}}`}}, "bo")
 
-		for text, want := range map[string]string{"Shop.Example": "bo", "BO@": "bo", "customer": "", `"`: ""} {
+		id := string(orders.Data[0].CustomerID)
+		for text, want := range map[string]string{"Shop.Example": "bo", "BO@": "bo", "customer": "", `"`: "", id: "bo", id[len(id)-8:]: "bo", id[len(id)-5:]: ""} {
 			search := Page{Order: "source_id"}
 			search.AddFilter(`{"$search":` + string(wire.AppendText(nil, text)) + `}`)
 			customers(CustomerQuery{Page: search}, want)

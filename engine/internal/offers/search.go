@@ -3,6 +3,7 @@ package offers
 import (
 	"bytes"
 	"encoding/json"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -52,10 +53,23 @@ func (s search) isIn(value any) bool {
 		return slices.ContainsFunc(value, s.isIn)
 	case map[string]any:
 		for key, member := range value {
-			if !slices.Contains(words, key) && s.isIn(member) {
+			if !slices.Contains(words, key) && s.isIn(member) && !s.isChanceIn(key, member) {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// drawn is an id that Scrip has made, in small letters.
+var drawn = regexp.MustCompile(`^[a-z_]+_[0-9a-z]{16,}$`)
+
+// idPartMin is the least that is taken for a piece of an id. Four letters that somebody reads out are in one id of some ten thousand.
+const idPartMin = 6
+
+// isChanceIn says whether the text is in a member only because ids have all sorts of letters.
+func (s search) isChanceIn(key string, member any) bool {
+	id, _ := member.(string)
+	isID := key == "id" || strings.HasSuffix(key, "_id") && key != "source_id"
+	return isID && len(s.text) < idPartMin && !strings.Contains(s.text, "_") && drawn.MatchString(strings.ToLower(id))
 }
