@@ -1,5 +1,6 @@
-import { MultiSelect as Several, Select as One, TagsInput as Tags, getOptionsLockup, getParsedComboboxData, type ComboboxData, type MultiSelectProps, type SelectProps, type TagsInputProps } from '@mantine/core'
-import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react'
+import { MultiSelect as Several, Select as One, TagsInput as Tags, defaultOptionsFilter, getOptionsLockup, getParsedComboboxData, type ComboboxData, type ComboboxParsedItem, type MultiSelectProps, type SelectProps, type TagsInputProps } from '@mantine/core'
+import { useDebouncedValue } from '@mantine/hooks'
+import { useRef, useState, type FormEvent, type KeyboardEvent, type ReactNode } from 'react'
 import { useText } from './text'
 
 // The library's dropdowns, with what those of a browser have: they follow typed letters, and say what is chosen.
@@ -9,11 +10,45 @@ const optionsOf = (data: ComboboxData | undefined) => Object.values(getOptionsLo
 /** Letters that follow each other within so many milliseconds are one word. */
 const wordMillis = 1000
 
-/** One of several. Where it is not searched in, typed letters choose what begins with them. */
+/** A hand has paused for so many milliseconds before it hears what its text has found. */
+const foundAfter = 500
+
+/** What a field that is searched in needs for keys alone: it says what the typed text has found, and Enter takes that. */
+function useSearched({ data, filter, nothingFoundMessage }: Pick<SelectProps, 'data' | 'filter' | 'nothingFoundMessage'>) {
+  const { t } = useText()
+  const [search, setSearch] = useState('')
+  const found = search ? optionsOf((filter ?? defaultOptionsFilter)({ options: getParsedComboboxData(data) as ComboboxParsedItem<string>[], search, limit: Infinity }) as ComboboxData).filter((o) => !o.disabled) : []
+  // A list that the server has not narrowed down yet has others, too. One alone may be found by its barcode.
+  const first = found.find((o) => o.label.toLowerCase().includes(search.toLowerCase())) ?? (found.length === 1 ? found[0] : undefined)
+  const [said] = useDebouncedValue(!search ? '' : first ? t.matches(found.length, first.label) : found.length > 0 ? t.matchesMany(found.length) : (nothingFoundMessage ?? t.nothingFound), foundAfter)
+  return {
+    said,
+    onInput: (e: FormEvent<HTMLInputElement>) => setSearch(e.currentTarget.value.trim()),
+    onOptionSubmit: () => setSearch(''),
+    onBlurCapture: () => setSearch(''),
+    onKeyDownCapture: (e: KeyboardEvent<HTMLInputElement>) => {
+      const options = [...(document.getElementById(e.currentTarget.getAttribute('aria-controls') ?? '')?.querySelectorAll<HTMLElement>('[role="option"]') ?? [])]
+      if (e.key !== 'Enter' || !search || options.some((o) => o.hasAttribute('data-combobox-selected'))) return // the arrows have reached one
+      e.preventDefault() // half a text submits no form
+      options.find((o) => o.getAttribute('value') === first?.value)?.click()
+    },
+  }
+}
+
+/** One of several. */
 export function Select(props: SelectProps) {
+  return props.searchable ? <Searched {...props} /> : <Listed {...props} />
+}
+
+function Searched(props: SelectProps) {
+  const { said, ...keys } = useSearched(props)
+  return <One {...props} {...keys} inputContainer={(field) => <>{field}<span className="hidden" aria-live="polite">{said}</span></>} />
+}
+
+/** Typed letters choose what begins with them. */
+function Listed(props: SelectProps) {
   const [opened, setOpened] = useState(false)
   const typed = useRef({ word: '', at: 0 })
-  if (props.searchable) return <One {...props} />
   const press = (e: KeyboardEvent) => {
     const last = typed.current
     const before = e.timeStamp - last.at < wordMillis ? last.word : ''
@@ -35,14 +70,14 @@ export function Select(props: SelectProps) {
 }
 
 /** What a field of several values needs to be heard: all of them when it gets the focus, and each that goes. */
-function useSpoken({ value = [], description }: { value?: string[]; description?: ReactNode }, nameOf: (value: string) => string) {
+function useSpoken({ value = [], description }: { value?: string[]; description?: ReactNode }, nameOf: (value: string) => string, found?: ReactNode) {
   const { t, locale } = useText()
   const [gone, setGone] = useState<{ value: string; name: string }>()
   const chosen = value.length > 0 && t.chosen(new Intl.ListFormat(locale).format(value.map(nameOf)))
   return {
     description: (description || chosen) && <>{description} <span className="hidden">{chosen}</span></>,
     descriptionProps: description ? {} : { className: 'hidden' },
-    inputContainer: (field: ReactNode) => <>{field}<span className="hidden" aria-live="polite">{gone && !value.includes(gone.value) && t.removed(gone.name)}</span></>,
+    inputContainer: (field: ReactNode) => <>{field}<span className="hidden" aria-live="polite">{found || (gone && !value.includes(gone.value) && t.removed(gone.name))}</span></>,
     onRemove: (one: string) => setGone({ value: one, name: nameOf(one) }),
     // Who holds the key to clear what she has typed does not mean what is chosen.
     onKeyDown: (e: KeyboardEvent<HTMLInputElement>) => e.key === 'Backspace' && e.repeat && !e.currentTarget.value && e.preventDefault(),
@@ -51,7 +86,8 @@ function useSpoken({ value = [], description }: { value?: string[]; description?
 
 export function MultiSelect(props: MultiSelectProps) {
   const options = optionsOf(props.data)
-  return <Several searchable {...props} {...useSpoken(props, (value) => options.find((o) => o.value === value)?.label ?? value)} />
+  const { said, ...keys } = useSearched(props)
+  return <Several searchable {...props} {...keys} {...useSpoken(props, (value) => options.find((o) => o.value === value)?.label ?? value, said)} />
 }
 
 export function TagsInput(props: TagsInputProps) {

@@ -119,7 +119,7 @@ async function put(page, text, name) {
   await page.getByRole('button', { name: 'Add a product or a sum' }).press('Enter')
   await page.getByRole('combobox', { name: 'Product or collection' }).and(page.locator(':focus')).fill(text)
   await page.getByRole('option', { name }).waitFor()
-  await page.keyboard.press('ArrowDown')
+  await page.locator('[aria-live]', { hasText: 'Enter takes' }).waitFor({ state: 'attached' })
   await page.keyboard.press('Enter')
   await page.getByLabel('Price of one').and(page.locator(':focus')).waitFor()
   await page.keyboard.press('Enter')

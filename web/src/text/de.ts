@@ -68,6 +68,8 @@ export const de: Text = {
   technical: 'Technik',
   worked: 'Das hat geklappt.',
   chosen: (names) => `Gewählt: ${names}.`,
+  matches: plural<[first: string]>('de', { one: 'Ein Treffer. Enter nimmt {2}.', other: '# Treffer. Enter nimmt {2}, die Pfeiltasten führen zu den anderen.' }),
+  matchesMany: plural('de', { one: 'Ein Treffer.', other: '# Treffer. Die Pfeiltasten führen zu ihnen.' }),
   removed: (name) => `Entfernt: ${name}.`,
 
   signIn: 'Anmelden',

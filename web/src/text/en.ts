@@ -67,6 +67,8 @@ export const en = {
   technical: 'Technical',
   worked: 'That has worked.',
   chosen: (names: string) => `Chosen: ${names}.`,
+  matches: plural<[first: string]>('en', { one: 'One match. Enter takes {2}.', other: '# matches. Enter takes {2}, the arrow keys lead to the others.' }),
+  matchesMany: plural('en', { one: 'One match.', other: '# matches. The arrow keys lead to them.' }),
   removed: (name: string) => `Removed: ${name}.`,
 
   signIn: 'Sign in',

@@ -31,6 +31,7 @@ export const en = {
 
   takesOff: (money: string) => `Valid: it takes ${money} off`,
   takeOff: (money: string) => `Valid: they take ${money} off`,
+  withoutCart: 'Tried without a sum or a cart.',
   gives: (what: string) => `Valid: ${what}`,
   notYet: (what: string) => `Not yet: it needs ${what}`,
   notYetOf: (code: string, what: string) => `Not yet: ${code} needs ${what}`,
@@ -119,6 +120,7 @@ export const de: typeof en = {
 
   takesOff: (money) => `Gültig: Er zieht ${money} ab`,
   takeOff: (money) => `Gültig: Sie ziehen ${money} ab`,
+  withoutCart: 'Ohne Summe und Warenkorb geprüft.',
   gives: (what) => `Gültig: ${what}`,
   notYet: (what) => `Noch nicht. Nötig: ${what}`,
   notYetOf: (code, what) => `Noch nicht. Nötig für ${code}: ${what}`,

@@ -30,7 +30,7 @@ function useVerdict({ answer: { whole: { order }, codes }, currency }: Props) {
   if (!stops) {
     const off = order ? (order.initial_amount ?? order.amount) - order.total_amount : 0
     const title = off > 0 ? (several ? t.tried.takeOff : t.tried.takesOff)(f.money(off, currency)) : gives ? t.tried.gives(gives) : t.validAnswer
-    return said('ok', title, [order && t.toPay(f.money(order.total_amount, currency), f.money(order.total_amount + off, currency)), until])
+    return said('ok', title, [order ? t.toPay(f.money(order.total_amount, currency), f.money(order.total_amount + off, currency)) : t.tried.withoutCart, until])
   }
   const name = terms?.campaign ? `“${terms.campaign}”` : t.tried.theCode
   if (needs) {
