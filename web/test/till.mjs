@@ -50,7 +50,7 @@ await test(async () => {
   await tim.goto(`${address}/console/welcome#${token}`)
   await tim.getByLabel('New password').fill('another good password')
   await tim.getByRole('button', { name: 'Set the password and sign in' }).click()
-  await tim.getByRole('heading', { name: 'Try your scanner' }).waitFor() // his first page is the till
+  await tim.getByRole('heading', { name: 'Try your scanner' }).and(tim.locator(':focus')).waitFor() // his first page is the till
   await examine(tim, 'new till')
   await scan(tim, 'QAYWZMß?1890')
   await tim.getByText('Your scanner sent “QAYWZMß?1890”').waitFor()
@@ -157,7 +157,9 @@ await test(async () => {
   await tim.getByRole('button', { name: 'Show', exact: true }).click()
   await tim.getByRole('heading', { name: /20\.00 on the card/ }).waitFor()
   await tim.reload()
+  await tim.getByText('This sale was still open').waitFor()
   await tim.getByLabel('Sum of the sale').fill('100')
+  await tim.getByText('This sale was still open').waitFor({ state: 'detached' })
   await tim.getByRole('button', { name: /^Redeem both, .*25\.00$/ }).waitFor()
 
   // When the result appears, no button takes a second tap, and Undo is never where Redeem was.

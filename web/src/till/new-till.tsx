@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState, type FormEvent } from 'react'
 import { listenToScanner } from './scanner'
 import { play } from './sound'
 import { useText } from './text'
@@ -11,34 +11,48 @@ const stored = 'scrip-till-scanner'
 /** Whether somebody has tried the scanner of this till, or said that there is none. */
 export const scannerKnown = () => localStorage.getItem(stored) !== null
 
+/** What was scanned or typed. */
+export type Entered = { text: string; scanned: boolean }
+
 /** A scanner that is set to another keyboard sends other characters, and every code would be refused. */
-export function NewTill({ onDone }: { onDone: (scanned?: string) => void }) {
+export function NewTill({ onDone }: { onDone: (first?: Entered) => void }) {
   const { t } = useText()
   const [got, setGot] = useState<string>()
   const good = got?.toUpperCase() === said
-  const done = (how: string, scanned?: string) => {
+  const done = (how: string, first?: Entered) => {
     localStorage.setItem(stored, how)
-    onDone(scanned)
+    onDone(first)
+  }
+  const [title, field] = [useRef<HTMLHeadingElement>(null), useRef<HTMLInputElement>(null)]
+  useEffect(() => title.current?.focus(), [title])
+  const typed = (e: FormEvent) => {
+    e.preventDefault()
+    const text = field.current?.value.trim() ?? ''
+    if (text.toUpperCase() === said) setGot(text) // by a slow scanner
+    else done(good ? 'right' : 'none', text ? { text, scanned: false } : undefined)
   }
   const wasRight = useRef(false)
   useEffect(
     () =>
       listenToScanner((text) => {
         const right = text.toUpperCase() === said
-        if (wasRight.current && !right) return done('right', text) // the first sale has begun
+        if (wasRight.current && !right) return done('right', { text, scanned: true }) // the first sale has begun
         wasRight.current = right
         setGot(text)
         play(right ? 'done' : 'refused')
-      }, () => null),
+      }, () => field.current),
     [],
   )
   return (
     <>
       <div className={got === undefined ? 'result plain' : good ? 'result done' : 'result bad'} role="status">
-        <h1>{good ? t.newTillGood : t.newTill}</h1>
+        <h1 ref={title} tabIndex={-1}>{good ? t.newTillGood : t.newTill}</h1>
         <p>{got === undefined ? t.newTillWhy : good ? '' : t.newTillOther(got)}</p>
         {!good && <div className="paper"><img src="./scanner-barcode.svg" alt={said} width="300" /><img src="./scanner-qr.svg" alt={said} width="140" /></div>}
       </div>
+      <form className="code" onSubmit={typed}>
+        <input ref={field} aria-label={t.newTillTyped} placeholder={t.newTillTyped} autoCapitalize="characters" autoComplete="off" autoCorrect="off" spellCheck={false} enterKeyHint="go" maxLength={200} />
+      </form>
       <div className="thumb">
         {good ? <button type="button" className="big" onClick={() => done('right')}>{t.start}</button> : <button type="button" className="big plain" onClick={() => done('none')}>{t.newTillSkip}</button>}
       </div>

@@ -7,6 +7,7 @@ import { Camera } from './camera'
 import { Cart } from './cart'
 import { useCatalog } from './catalog'
 import { focusAfter } from './fields'
+import type { Entered } from './new-till'
 import { useOnline } from './online'
 import { Outcome, RestsAfterTaps } from './rest'
 import { Result } from './result'
@@ -25,7 +26,7 @@ const searchAfter = 300
 const choicesMax = 6
 
 /** The cart, and beside it the answer: a frame means "shown", a filled field "final". */
-export function Sale({ place, format, first, onSignedOut }: { place: Place; format: Format; /** What was scanned before the page was there. It is handed over once. */ first: () => string | undefined; onSignedOut: () => void }) {
+export function Sale({ place, format, first, onSignedOut }: { place: Place; format: Format; /** What was entered before the page was there. It is handed over once. */ first: () => Entered | undefined; onSignedOut: () => void }) {
   const { t } = useText()
   const catalog = useCatalog(place.currency, useOnline())
   const sale = useSale(place, catalog, onSignedOut)
@@ -48,8 +49,8 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
   }
   useEffect(() => listenToScanner((text) => take(text), () => field.current), [])
   useEffect(() => {
-    const text = first()
-    if (text) take(text)
+    const one = first()
+    if (one) take(one.text, one.scanned)
   }, [])
   useEffect(() => {
     if (entered.current) document.querySelector<HTMLElement>('.choices button')?.focus()
@@ -96,6 +97,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
         <Cart sale={sale} collections={catalog.collections} format={format} onPriced={onPriced} />
       </div>
       <RestsAfterTaps className="verdict">
+        {sale.reopened && <p className="aside" aria-live="assertive">{t.stillOpen(sale.basket.codes.map((c) => tail(c.code)).join(', '))} <button type="button" onClick={sale.next}>{t.newSale}</button></p>}
         {sale.aside.length > 0 && <p className="aside" role="status">{t.setAside(sale.aside.map(tail).join(', '))}</p>}
         {sale.unsold && <p className="aside" role="status">{t.stillBlank(tail(sale.unsold))}</p>}
         <Screen sale={sale} format={format} toField={toField} />

@@ -46,6 +46,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const { t } = useText()
   const [step, stepNow, setStep] = useCurrent(begin)
   const [basket, basketNow, setBasket] = useCurrent(() => keptBasket(place.project))
+  const [kept] = useState(basket) // as the page has found it
   const [last, setLast] = useState<Last | undefined>(() => JSON.parse(localStorage.getItem(storedLast) ?? 'null') ?? undefined)
   const { left, free, lookAgain, forgetFree } = useLeft()
   const [aside, setAside] = useState<string[]>([]) // codes that were left over when this sale began
@@ -245,6 +246,8 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   }
   return {
     step, basket, last, left, free, pricing, choices, next, scan, add, setChoices,
+    /** The sale is from before the page was opened, and nobody has touched it since. */
+    reopened: basket === kept && kept.codes.length > 0 && step.at === 'answer',
     aside: aside.filter((code) => !basket.codes.some((c) => c.code === code)),
     unsold: basket.codes.some((c) => c.code === unsold) ? undefined : unsold,
     /** Notes that a blank card is being activated, or with undefined that this was refused. */

@@ -3,7 +3,7 @@ import { api, ask, Refused, root, workIn, type Project, type Session } from '../
 import { formats } from '../formats'
 import { Day } from './day'
 import { forgetBasket } from './kept'
-import { NewTill, scannerKnown } from './new-till'
+import { NewTill, scannerKnown, type Entered } from './new-till'
 import { useOnline } from './online'
 import { Sale } from './sale-page'
 import { Sign } from './sign'
@@ -30,11 +30,11 @@ export function Till() {
   const [who, setWho] = useState<Who>({ is: 'asking' })
   const [trying, setTrying] = useState(!scannerKnown())
   const [showsDay, showDay] = useState(false)
-  const scanned = useRef<string>(undefined) // at the end of the scanner's test
-  const takeScanned = () => {
-    const text = scanned.current
-    scanned.current = undefined
-    return text
+  const entered = useRef<Entered>(undefined) // at the end of the scanner's test
+  const takeEntered = () => {
+    const first = entered.current
+    entered.current = undefined
+    return first
   }
   const find = useCallback(async () => {
     try {
@@ -87,12 +87,12 @@ export function Till() {
       {rights['redeem'] !== 'change' ? (
         <div className="result plain"><h1>{t.till}</h1><p>{t.notYours}</p><p><a href={new URL('console/', root).href}>{t.toConsole}</a></p></div>
       ) : trying ? (
-        <NewTill onDone={(text) => {
-          scanned.current = text
+        <NewTill onDone={(first) => {
+          entered.current = first
           setTrying(false)
         }} />
       ) : (
-        <Sale key={who.project.id} place={{ project: who.project.id, currency: format.currency }} format={format} first={takeScanned} onSignedOut={signedOut} />
+        <Sale key={who.project.id} place={{ project: who.project.id, currency: format.currency }} format={format} first={takeEntered} onSignedOut={signedOut} />
       )}
     </main>
   )
