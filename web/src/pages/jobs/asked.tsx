@@ -90,8 +90,11 @@ function useWorded() {
     if (q.rows) return q.kind === 'kind' ? undefined : t.j.l.gaps[a.means]?.[1]
     return a.rows && `${w.cards(a.rows)}${a.money && !a.spendable ? `, ${written(a.money)}` : ''}${q.kind === 'state' ? '' : `. ${w.others}`}`
   }
-  const money = ({ spendable: [one, other] = [] }: Choice) => one && (other ? w.payEither(written(one), written(other)) : /[1-9]/.test(one) ? w.pay(written(one)) : w.payNothing)
-  const follows = (q: Question, a: Choice) => [concerns(q, a), money(a)].flatMap((text) => text || [])
+  const money = (q: Question, { means, spendable: [one, other] = [] }: Choice) => {
+    const none = q.kind === 'worth' && means !== 'gift_balance' ? w.oweNothing : w.payNothing
+    return one && (other ? w.payEither(written(one), written(other)) : /[1-9]/.test(one) ? w.pay(written(one)) : none)
+  }
+  const follows = (q: Question, a: Choice) => [concerns(q, a), money(q, a)].flatMap((text) => text || [])
   const seen = (q: Question) => q.kind === 'amounts' || q.kind === 'dates'
     ? `${q.column}: ${q.values?.[0]?.value ?? ''}`
     : (q.values ?? []).map((v) => `${v.code ? `${v.code}: ` : ''}${v.value || w.empty} (${f.count(v.rows)}${v.new ? `, ${w.fresh}` : ''})`).join(' · ')
@@ -112,22 +115,23 @@ export function Asks({ q, answer }: { q: Question; answer: (letters: string, uni
   const only = onlyColumn(q)
   const values = q.values?.slice(0, q.kind === 'state' ? undefined : cellsMax) ?? only?.samples?.map((value) => ({ value, rows: 1 })) ?? []
   const column = q.column ?? only?.column
+  const nothing = only && q.answers.find((a) => a.means === 'nothing' && !given.includes(a.id))
   return (
     <li className={column || values.length > 0 ? 'asks' : 'asks whole'} data-open={!q.answer}>
       {(column || values.length > 0) && <Cells q={q} column={column} values={values} />}
       <div role="group" aria-label={title(q)}>
         <b>{title(q)}</b>
         {q.rows && <span className="sub">{t.j.l.concerns(q.rows)}</span>}
-        {q.kind === 'state' && <span className="sub">{t.j.q.others}</span>}
+        {(q.kind === 'state' || q.supposes) && <span className="sub">{q.kind === 'state' && t.j.q.others} {q.supposes && t.j.q.supposes(written(q.supposes))}</span>}
         {q.kind === 'secret' && <span className="sub">{t.j.q.secretHelp}</span>}
-        {q.supposes && <span className="sub">{t.j.q.supposes(written(q.supposes))}</span>}
         {q.remembered && <span className="sub">{t.j.q.before}</span>}
         {ticks.length > 0 && <Ticks key={given} label={title(q)} given={given} answer={answer} ticks={ticks.map((a) => ({ value: a.id, label: [label(q, a), follows(q, a).join('. ')].filter(Boolean).join(': ') }))} />}
         <div className="ways">
-          {waysOf(q, only !== undefined).filter((a) => !ticks.includes(a)).map((a) => (
+          {waysOf(q, only !== undefined).filter((a) => !ticks.includes(a) && a !== nothing).map((a) => (
             <button key={a.unit?.answer.endsWith('b') ? `${a.id} in cents` : a.id} type="button" className="way" aria-pressed={given.includes(a.id)} onClick={() => answer(a.id, a.unit?.answer)}>{label(q, a)} {follows(q, a).map((text) => <span key={text} className="sub">{text} </span>)}</button>
           ))}
         </div>
+        {nothing && <Button className="else" variant="subtle" size="compact-sm" onClick={() => answer(nothing.id)}>{t.j.q.more}</Button>}
         {q.more && <Other key={`other ${given}`} meanings={q.more.map((a) => ({ value: a.id, label: field(a.means === 'holder_source_id' ? 'whose' : a.means) }))} answer={answer} />}
       </div>
     </li>
@@ -151,10 +155,11 @@ function Ticks({ label, ticks, given, answer }: { label: string; ticks: Option[]
 /** The meanings that the rule has not guessed. Arrow keys go through them without answering. */
 function Other({ meanings, answer }: { meanings: Option[]; answer: (letters: string) => void }) {
   const { t } = useText()
-  const [chosen, setChosen] = useState('')
+  const [chosen, setChosen] = useState<string>()
+  if (chosen === undefined) return <Button className="else" variant="subtle" size="compact-sm" onClick={() => setChosen('')}>{t.j.q.more}</Button>
   return (
     <form className="other" onSubmit={(e) => { e.preventDefault(); answer(chosen) }}>
-      <NativeSelect aria-label={t.j.q.more} value={chosen} onChange={(e) => setChosen(e.currentTarget.value)} data={[{ value: '', label: `${t.j.q.more}…` }, ...meanings]} />
+      <NativeSelect autoFocus aria-label={t.j.q.more} value={chosen} onChange={(e) => setChosen(e.currentTarget.value)} data={[{ value: '', label: `${t.j.q.more}…` }, ...meanings]} />
       {chosen && <Button type="submit" variant="default">{t.j.l.apply}</Button>}
     </form>
   )

@@ -84,11 +84,11 @@ export function MoveIn() {
       {!dropped && <Drop onFile={choose} help={list === 'codes' ? t.j.dropHelp : t.j.l.dropHelp} />}
       <p className="hidden" role="status">{report && !tried.isFetching && (ready ? (report.differing ? t.j.later.differ(report.differing.rows_count) : t.j.l.ready(count)) : open > 0 && t.j.l.stillOpen(open))}</p>
       {told && <div className="tried" aria-busy={tried.isFetching}>{!asked && <Figures list={list} report={told.report} open={false} />}<Questions {...told} busy={tried.isFetching} />{asked && <Figures list={list} report={told.report} open={open > 0} />}</div>}
-      {list === 'codes' && <div className="into"><CampaignPick label={t.j.into} value={campaign} onPick={(id) => { setHints({ ...hints, answers: [] }); void navigate({ search: { campaign: id } }) }} /><p className="sub">{t.j.intoHelp}</p></div>}
-      {!dropped && <Remembered />}
       {tried.error && <Failed error={tried.error} again={() => void tried.refetch()} />}
       {dropped && !report && tried.isFetching && <p className="reading" role="status"><Loader size="sm" /> {t.j.reading(dropped.file.name)}</p>}
       {told && <div className="tried" aria-busy={tried.isFetching}><Understood list={list} {...told} say={say} /></div>}
+      {list === 'codes' && <div className="into"><CampaignPick label={t.j.into} placeholder={t.j.intoNone} value={campaign} onPick={(id) => { setHints({ ...hints, answers: [] }); void navigate({ search: { campaign: id } }) }} /></div>}
+      {!dropped && <Remembered />}
     </>
   )
 }

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react'
 import type { Hints } from '../../api/imports'
 import type { components } from '../../api/schema'
 import { shippingUnit, useGives } from '../../gives'
-import { Note, Section } from '../../parts'
+import { Note } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
 import { Asks, useReason, useWritten } from './asked'
@@ -45,7 +45,7 @@ export function Questions({ report, hints, say, busy }: Shown & { busy: boolean 
   ]
   if (asked.length + all.length + settled.length === 0) return null
   return (
-    <Section title={t.j.questions} aside={open.length + asked.length > 0 && (asked.some((q) => q.answers.some((a) => a.spendable)) ? t.j.l.sumsSoFar : t.j.questionsAside)}>
+    <section className="questions" aria-label={t.j.questions}>
       {wrong.length > 0 && <Note tone="bad"><b>{wrong.every((q) => q.details.startsWith('the correction ')) ? t.j.l.wrongFix : t.j.mustChange}</b>{wrong.map((q) => <p key={q.details}>{said(q.details)}</p>)}</Note>}
       <ul className="asked">
         {asked.map((q) => <Asks key={q.id} q={q} answer={answer(q.id)} />)}
@@ -57,7 +57,8 @@ export function Questions({ report, hints, say, busy }: Shown & { busy: boolean 
           </li>
         ))}
       </ul>
-    </Section>
+      {asked.filter((q) => !q.answer).length > 1 && asked.some((q) => q.answers.some((a) => a.spendable)) && <p className="sub pad">{t.j.l.sumsSoFar}</p>}
+    </section>
   )
 }
 

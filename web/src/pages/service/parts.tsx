@@ -34,10 +34,10 @@ export function More({ cursor, next, go }: { cursor: string; next: string | unde
   )
 }
 
-type Pick = { value: string; onPick: (id: string) => void; label: string; type?: string; required?: boolean }
+type Pick = { value: string; onPick: (id: string) => void; label: string; placeholder?: string; type?: string; required?: boolean }
 
 /** Chooses a campaign by a part of its name. The server looks: there may be thousands. */
-export function CampaignPick({ value, onPick, label, type, required }: Pick) {
+export function CampaignPick({ value, onPick, label, placeholder, type, required }: Pick) {
   const { t } = useText()
   const [typed, setTyped] = useState('')
   const [text] = useDebouncedValue(typed, 200)
@@ -47,7 +47,7 @@ export function CampaignPick({ value, onPick, label, type, required }: Pick) {
   const options = new Map((found.data?.campaigns ?? []).map((c) => [c.id, c.name]))
   if (chosen.data) options.set(chosen.data.id, chosen.data.name)
   return (
-    <Select label={label} searchable clearable={!required} required={required ?? false} value={value || null} onChange={(id) => onPick(id ?? '')} onSearchChange={setTyped} filter={({ options: all }) => all}
+    <Select label={label} placeholder={placeholder} searchable clearable={!required} required={required ?? false} value={value || null} onChange={(id) => onPick(id ?? '')} onSearchChange={setTyped} filter={({ options: all }) => all}
       data={[...options].map(([id, name]) => ({ value: id, label: name }))} nothingFoundMessage={t.desk.noSuchCampaign} clearButtonProps={{ 'aria-label': t.desk.clear }} />
   )
 }
