@@ -13,7 +13,7 @@ import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
 import { cardEnd, useOrderName } from './names'
 
-type Found = components['schemas']['Found'] & { /** How it belongs to something else that was found. */ related?: string }
+type Found = components['schemas']['Found'] & { /** Why it is listed, where that cannot be seen. */ related?: string | undefined }
 export type Choice = { key: string; group: string; kind?: string | undefined; Sign: Icon; title: string; more?: string | undefined; go: () => unknown }
 export type Page = { name: string; to: string }
 
@@ -23,6 +23,7 @@ const relatedMost = 2
 const partLeast = 3
 
 const words = (...all: (string | null | undefined | false)[]) => all.filter(Boolean).join(' · ')
+const isIn = (code: string, text: string) => code.toLowerCase().includes(text.replace(/\s+/g, '-').toLowerCase())
 
 /** What a text leads to, the most certain first, and what one can do next. settled: nothing more is looked for. */
 export function useChoices(text: string, pages: Page[]) {
@@ -35,10 +36,12 @@ export function useChoices(text: string, pages: Page[]) {
   const looksOn = hits !== undefined && text.length >= partLeast && hits.every((o) => o.by === 'name' || o.by === 'last_four')
   const named = useQuery({ ...find.named(text), enabled: looksOn && may('customers') })
   const inPart = useQuery({ ...find.inPart(text), enabled: looksOn && sees_codes && may('codes') })
+  const shows = (v: { code?: string; type?: string }) => isIn(v.type === 'GIFT_VOUCHER' ? (v.code ?? '').slice(-4) : (v.code ?? ''), text)
   const found: Found[] = [
     ...(hits ?? []),
     ...(named.data?.customers ?? []).map((c) => ({ object: 'customer' as const, by: 'name' as const, id: c.id, name: c.name, email: c.email, source_id: c.source_id })),
-    ...(inPart.data?.vouchers ?? []).map((v) => ({ object: 'voucher' as const, by: 'name' as const, id: v.id, code: v.code, campaign: v.campaign, type: v.type, amount: v.gift?.balance, currency: v.gift?.currency })),
+    ...(inPart.data?.vouchers ?? []).toSorted((a, b) => Number(shows(b)) - Number(shows(a))).map((v) => ({ object: 'voucher' as const, by: 'name' as const, id: v.id, code: v.code, campaign: v.campaign, type: v.type, amount: v.gift?.balance, currency: v.gift?.currency,
+      related: shows(v) ? undefined : isIn(v.code ?? '', text) ? t.desk.findHidden(text) : t.desk.findElsewhere(text) })),
   ]
   const { related, holderOf } = useRelated(found)
   const once = [...found, ...related].filter((o, i, all) => o.object === 'refusal' || all.findIndex((one) => one.id === o.id) === i)
@@ -104,7 +107,7 @@ function useThing(asked: string, holderOf: (code: string | undefined) => string 
     const money = o.amount !== undefined && f.money(o.amount, o.currency)
     switch (o.object) {
       case 'voucher':
-        return { ...one, group: t.codes, Sign: money ? IconGift : IconTicket, title: o.code === '…' || o.type === 'GIFT_VOUCHER' || find.isDeleted(o) ? cardEnd(id, o.code ?? '') : (o.code ?? ''), more: words(find.isDeleted(o) && t.closing.deleted, money ? t.desk.findCard(money) : o.campaign, holderOf(id)), go: () => navigate({ to: '/codes/$id', params: { id } }) }
+        return { ...one, group: t.codes, Sign: money ? IconGift : IconTicket, title: o.code === '…' || o.type === 'GIFT_VOUCHER' || find.isDeleted(o) ? cardEnd(id, o.code ?? '') : (o.code ?? ''), more: words(find.isDeleted(o) && t.closing.deleted, money ? t.desk.findCard(money) : o.campaign, holderOf(id), o.related), go: () => navigate({ to: '/codes/$id', params: { id } }) }
       case 'customer':
         return { ...one, group: t.customers, Sign: IconAddressBook, title: o.name || o.source_id || t.desk.nameless, more: o.related ?? words(o.email, o.source_id), go: () => navigate({ to: '/customers/$id', params: { id } }) }
       case 'order':
