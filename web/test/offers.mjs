@@ -20,7 +20,7 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Next' }).click()
   await olga.getByLabel('Per cent').check()
   await olga.getByLabel('No, it is never more than').first().check()
-  await olga.getByRole('textbox', { name: 'No, it is never more than' }).fill('3,50')
+  await olga.getByRole('textbox', { name: 'Upper limit' }).fill('3,50')
   await olga.getByRole('button', { name: 'Next' }).click()
 
   // A least order that is typed counts, without a further press.

@@ -97,8 +97,8 @@ function Table({ rows }: { rows: overview.Progress[] | undefined }) {
         {!rows && <Waiting columns={6} />}
         {rows?.map((p) => (
           <tr key={p.campaign.id} className={p.state === 'ended' ? 'over' : undefined}>
-            <td className="a1"><Link to="/campaigns/$id" params={{ id: p.campaign.id }} className="row">{p.campaign.name}</Link><span className="sub hide-s">{conditions.pending ? '…' : [offer(p.campaign), conditions.of(rulesOf(p.campaign))].filter(Boolean).join(', ')}</span></td>
-            <td className="a2"><StateWord state={p.state} /><span className="sub hide-s">{dates(p)}</span></td>
+            <td className="a1"><Link to="/campaigns/$id" params={{ id: p.campaign.id }} className="row">{p.campaign.name}</Link><span className="sub">{conditions.pending ? '…' : [offer(p.campaign), conditions.of(rulesOf(p.campaign))].filter(Boolean).join(', ')}</span></td>
+            <td className="a2"><StateWord state={p.state} /><span className="sub">{dates(p)}</span></td>
             <td className={p.attention ? 'how urgent' : 'how'}>{going(p)}</td>
             <td className="taken-of" data-l={g.uses}>{p.uses ? <Taken of={p.uses} write={f.count} /> : <>{f.count(p.used)}<span className="sub hide-s">{g.noLimit}</span></>}</td>
             <td className={p.budget ? 'taken-of' : 'none dim'} data-l={g.budget}>{p.budget ? <Taken of={p.budget} write={f.wholeMoney} /> : '–'}</td>

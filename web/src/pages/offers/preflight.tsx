@@ -112,7 +112,7 @@ function Carts({ found, asked, onAlone }: { found: Found; asked: Asked; onAlone:
 }
 
 /** So many campaigns are named: more are counted. */
-const namedMax = 5
+const namedMax = 3
 
 /** The offers with which it adds up, and the cart of which they leave the least. */
 function AddsUp({ carts, onAlone }: { carts: Found['carts']; onAlone: () => void }) {

@@ -76,7 +76,7 @@ export function GivesStep({ form, wrong, set }: StepProps) {
       <TakesOff form={form} wrong={wrong} set={set} />
       {off && off !== 'unit' && 'percent' in off && (
         <Choice label={t.o.cap} value={form.capped} error={wrong.capped} onChange={(capped) => set({ capped })} options={[
-          { value: 'yes', label: t.o.capYes, more: <UnitInput aria-label={t.o.capYes} value={form.cap} error={wrong.cap} inputMode="decimal" unit={f.currency} onChange={(e) => set({ cap: e.currentTarget.value })} /> },
+          { value: 'yes', label: t.o.capYes, more: <UnitInput aria-label={t.o.capField} value={form.cap} error={wrong.cap} inputMode="decimal" unit={f.currency} onChange={(e) => set({ cap: e.currentTarget.value })} /> },
           { value: 'no', label: t.o.capNo },
         ]} />
       )}
