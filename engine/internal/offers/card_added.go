@@ -15,7 +15,11 @@ import (
 
 // CardToAdd finds the card that a customer has typed: one that is hers, or can become so.
 func (e *Offers) CardToAdd(ctx context.Context, c *core.Call, req *wire.PortalCardAdd) (*shard.CodeView, error) {
-	ref, l, err := e.FindCode(ctx, c, strings.TrimSpace(req.Code))
+	code, err := e.codeMeant(c, strings.TrimSpace(req.Code))
+	if err != nil {
+		return nil, err
+	}
+	ref, l, err := e.FindCode(ctx, c, code)
 	if err != nil && !core.IsKey(err, wire.KeyNotFound) {
 		return nil, err
 	}
@@ -35,7 +39,19 @@ func (e *Offers) CardToAdd(ctx context.Context, c *core.Call, req *wire.PortalCa
 	return &l.View, nil
 }
 
-// RefuseToAdd is the same whatever stands against a card, and counts as a wrong guess.
+// codeMeant is the one code that has the characters of a text, whatever its blanks and dashes. Of several none is chosen: a
+// request tries its PIN on one card.
+func (e *Offers) codeMeant(c *core.Call, text string) (string, error) {
+	v := e.core.Catalog.View()
+	found, err := e.readOut(c, v, ProjectOf(c, v), text)
+	if err != nil || len(found) != 1 || !strings.EqualFold(AsSaid(found[0].Code), AsSaid(text)) { // not one that an id has found
+		return text, err
+	}
+	return found[0].Code, nil
+}
+
+// RefuseToAdd is the same whatever stands against a card, and counts as a wrong guess. It counts the text as it was typed:
+// two spellings that were one guess would tell that the card exists.
 func (e *Offers) RefuseToAdd(c *core.Call, req *wire.PortalCardAdd) error {
 	typed := e.ResolveText(ProjectOf(c, e.core.Catalog.View()), strings.TrimSpace(req.Code), nil)
 	e.Above.WrongGuess(c, e.guess(&typed, req.PIN))

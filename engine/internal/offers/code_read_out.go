@@ -13,7 +13,7 @@ import (
 )
 
 // A customer on the phone reads out letters and digits, and nobody hears a dash or a capital. Who may
-// list codes, and shop staff, find hers all the same, by a bounded number of looks: for each place that dashes may
+// list codes, shop staff, and a customer who adds a card find hers all the same, by a bounded number of looks: for each place that dashes may
 // have, and among the codes that end so. It takes every character of the code, so nothing is
 // learned of one that is not known. Redemptions never come here.
 
@@ -33,6 +33,9 @@ func withoutGroups(text string) string {
 		return r
 	}, text)
 }
+
+// AsSaid is what counts of a PIN or a code that somebody has typed in groups.
+func AsSaid(text string) string { return withoutGroups(coupon.AsTyped(text)) }
 
 // readOut returns the codes that somebody may mean by a text, the one of the very text first.
 func (e *Offers) readOut(c *core.Call, v catalog.View, p *catalog.Project, text string) ([]wire.Voucher, error) {

@@ -75,7 +75,7 @@ func (e *Offers) pinWaits(v *shard.CodeView) bool {
 
 // tryPIN asks the shard. tried stays as it is if the card has got another PIN meanwhile.
 func (e *Offers) tryPIN(ctx context.Context, c *core.Call, v *shard.CodeView, pin string, tried *triedPIN) error {
-	q := shard.TryPIN{Ordinal: v.Ordinal, Project: v.Project, Typed: e.core.Secret.TypedPIN(pin, v.PIN.Salt)}
+	q := shard.TryPIN{Ordinal: v.Ordinal, Project: v.Project, Typed: e.core.Secret.TypedPIN(AsSaid(pin), v.PIN.Salt)}
 	reply, err := e.ProposeChange(ctx, c, e.core.ShardOf(v.Slot), nil, func(index uint64) []byte {
 		return shard.AppendTryPIN(e.core.Command(c, shard.KindTryPIN, v.Slot, core.Identity{}, index), &q)
 	})
@@ -108,7 +108,7 @@ func (e *Offers) guess(code *codeRef, pin string) uint64 {
 	if pin == "" {
 		return code.Query.Hash.Lo
 	}
-	return code.Query.Hash.Lo ^ e.core.Secret.TypedPIN(pin, 0).Hash
+	return code.Query.Hash.Lo ^ e.core.Secret.TypedPIN(AsSaid(pin), 0).Hash
 }
 
 // pinDetails says what to do about a refusal for the PIN.

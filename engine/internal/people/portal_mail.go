@@ -8,10 +8,10 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -94,7 +94,7 @@ func (e *People) enterByCode(ctx context.Context, c core.Call, s Shopper, ticket
 	if left := tries.left(); left > 0 {
 		return "", tooManyFor(&c, left, "The code was wrong too often. Ask for another one")
 	}
-	if !hmac.Equal([]byte(e.portalCode(said)), []byte(strings.ReplaceAll(code, " ", ""))) {
+	if !hmac.Equal([]byte(e.portalCode(said)), []byte(offers.AsSaid(code))) {
 		tries.failed()
 		return "", core.Field(&c, wire.KeyUnauthorized, "code", "is not right")
 	}
