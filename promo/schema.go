@@ -38,6 +38,9 @@ type schemaProperty struct {
 	Lte         json.Number       `json:"lte"`
 	Gt          json.Number       `json:"gt"`
 	Gte         json.Number       `json:"gte"`
+	// DisplayName and DisplayNames are what customers read of a consent. They decide nothing here.
+	DisplayName  string            `json:"display_name"`
+	DisplayNames map[string]string `json:"display_names"`
 }
 
 // schemaTypes are the types of a property, with the words for a value that is another.

@@ -20,4 +20,6 @@ type Consent struct {
 	CreatedAt   Time   `json:"created_at"`
 	UpdatedAt   Time   `json:"updated_at,omitzero"`
 	Object      string `json:"object"` // consent
+	// DisplayName is what a customer reads, in her language.
+	DisplayName string `json:"display_name,omitempty"`
 }

@@ -14,6 +14,14 @@ import (
 // customer's metadata that the metadata schema of customers calls a boolean. So rules and
 // segments can ask for it, and it is erased with the customer.
 
+// consentProperty is what a property of a schema says of a consent.
+type consentProperty struct {
+	Type         string   `json:"type"`
+	Array        bool     `json:"array"`
+	DisplayName  string   `json:"display_name"`
+	DisplayNames wire.Raw `json:"display_names"`
+}
+
 // Consents lists what customers can agree to.
 func (e *Offers) Consents(ctx context.Context, c core.Call) (*wire.Consents, error) {
 	out := &wire.Consents{Groups: wire.List[wire.ConsentGroup]{DataRef: wire.ListData, Data: []wire.ConsentGroup{}},
@@ -25,20 +33,45 @@ func (e *Offers) Consents(ctx context.Context, c core.Call) (*wire.Consents, err
 	if err != nil {
 		return nil, err
 	}
-	var properties map[string]struct {
-		Type  string `json:"type"`
-		Array bool   `json:"array"`
-	}
+	var properties map[string]consentProperty
 	if err := json.Unmarshal(schema.Properties, &properties); err != nil {
 		return nil, core.AsWire(&c, err)
 	}
 	for _, name := range slices.Sorted(maps.Keys(properties)) {
 		if p := properties[name]; p.Type == "boolean" && !p.Array {
-			out.Consents.Data = append(out.Consents.Data, wire.Consent{ID: name, Name: name, CreatedAt: schema.CreatedAt, UpdatedAt: schema.UpdatedAt, Object: "consent"})
+			out.Consents.Data = append(out.Consents.Data, wire.Consent{ID: name, Name: name, CreatedAt: schema.CreatedAt, UpdatedAt: schema.UpdatedAt, Object: "consent",
+				DisplayName: displayNameIn(&c, p.DisplayName, json.RawMessage(p.DisplayNames))})
 		}
 	}
 	out.Consents.Total = int64(len(out.Consents.Data))
 	return out, nil
+}
+
+// consentNamesSince is the version of the log whose nodes read a schema with names for customers.
+const consentNamesSince = 3
+
+// checkConsentNames checks the names for customers that properties have. They wait for older nodes, which would enforce no
+// schema that has them.
+func (e *Offers) checkConsentNames(ctx context.Context, c *core.Call, said wire.Raw) error {
+	var properties map[string]struct {
+		Name  json.RawMessage `json:"display_name"`
+		Names json.RawMessage `json:"display_names"`
+	}
+	_ = json.Unmarshal(said, &properties) // promo.ReadSchema refuses what is of another type, here and below
+	for _, id := range slices.Sorted(maps.Keys(properties)) {
+		p, name := properties[id], ""
+		if p.Name == nil && p.Names == nil {
+			continue
+		}
+		_ = json.Unmarshal(p.Name, &name)
+		if _, err := compileDisplayNames(c, name, wire.Raw(p.Names)); err != nil {
+			return err
+		}
+		if err := e.core.VersionFor(ctx, consentNamesSince); err != nil {
+			return core.Replication(c, err)
+		}
+	}
+	return nil
 }
 
 // UpdateConsents keeps what a customer agrees to, and what not.

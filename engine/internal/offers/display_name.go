@@ -68,9 +68,13 @@ func patchDisplayNames(c *core.Call, req *wire.CampaignUpdate, body *catalog.Upd
 
 // DisplayName is what the caller's reader calls a campaign; "" where it has no name for her.
 func DisplayName(c *core.Call, m *catalog.Campaign) string {
-	names := promo.Message{Text: m.DisplayName}
-	if len(m.DisplayNames) > 0 && json.Unmarshal(m.DisplayNames, &names.In) != nil {
-		return m.DisplayName // the others are of a later version
+	return displayNameIn(c, m.DisplayName, m.DisplayNames)
+}
+
+func displayNameIn(c *core.Call, name string, byLanguage json.RawMessage) string {
+	names := promo.Message{Text: name}
+	if len(byLanguage) > 0 && json.Unmarshal(byLanguage, &names.In) != nil {
+		return name // the others are of a later version
 	}
 	return names.For(Languages(c))
 }

@@ -115,6 +115,9 @@ func (e *Offers) PutMetadataSchema(ctx context.Context, c core.Call, ref string,
 	if ref == "" && req.RelatedObject == "" {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "related_object", "is required: it says which objects have such metadata")
 	}
+	if err := e.checkConsentNames(ctx, &c, req.Properties); err != nil {
+		return nil, err
+	}
 	d, err := e.UpsertDocument(ctx, &c, schemaKind, Upsert{ref: ref, Key: req.RelatedObject, Said: req,
 		Edit: func(body []byte) ([]byte, error) {
 			var s schemaContent
