@@ -7837,6 +7837,7 @@ components:
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: consent}
+        display_name: {type: string, description: 'What a customer reads, in a language of Accept-Language.'}
     CustomEventPerson:
       description: 'CustomEventPerson names the customer of an event.'
       type: object
@@ -9652,6 +9653,8 @@ components:
         lte: {type: [number, 'null']}
         gt: {type: [number, 'null']}
         gte: {type: [number, 'null']}
+        display_name: {type: [string, 'null'], maxLength: 100, description: 'What customers read of a consent.'}
+        display_names: {type: [object, 'null'], additionalProperties: {type: string, maxLength: 100}, description: 'The same by the tags of languages.'}
     MetadataSchemaList:
       description: One page of a list.
       type: object
@@ -11403,6 +11406,7 @@ components:
         refusal: {$ref: '#/components/schemas/Error', description: 'Why it could not be used now.'}
         display_name: {type: string, description: 'Of the campaign, in a language of Accept-Language.'}
         terms: {$ref: '#/components/schemas/Terms', description: 'What it is for, and what it asks of an order.'}
+        activity_duration_after_publishing: {type: string, description: 'An ISO 8601 duration, as P7D: how long her code lasts once she has claimed it.'}
     WalletCode:
       description: 'WalletCode is a code of the customer. What is over stays, with the reason.'
       type: object
@@ -11416,6 +11420,7 @@ components:
         display_name: {type: string, description: 'Of the campaign, in a language of Accept-Language.'}
         terms: {$ref: '#/components/schemas/Terms', description: 'What it is for, and what it asks of an order.'}
         program: {$ref: '#/components/schemas/WalletProgram'}
+        time_zone: {type: string, description: 'Of a loyalty card: the last day of its points is a day there.'}
     WalletProgram:
       description: 'WalletProgram is what the points of a member buy.'
       type: object

@@ -77,6 +77,8 @@ type WalletOffer struct {
 	DisplayName string `json:"display_name,omitempty"`
 	// Terms say what it is for, and what it asks of an order.
 	Terms *Terms `json:"terms,omitempty"`
+	// ActivityDurationAfterPublishing is how long her code lasts once she has claimed it, as P7D.
+	ActivityDurationAfterPublishing string `json:"activity_duration_after_publishing,omitempty"`
 }
 
 // WalletCode is a code of the customer's. What is over stays, with the reason.
@@ -94,6 +96,8 @@ type WalletCode struct {
 	Terms       *Terms `json:"terms,omitempty"`
 	// Program is that of a loyalty card.
 	Program *WalletProgram `json:"program,omitempty"`
+	// TimeZone is that of a loyalty card: the last day of its points is a day there.
+	TimeZone string `json:"time_zone,omitempty"`
 }
 
 // WalletProgram is what the points of a member buy.

@@ -2,12 +2,12 @@
 import { createServer } from 'node:http'
 import { address, asks, examine, expect, owner, person, provoked, test } from './browser.mjs'
 
-const phone = { viewport: { width: 360, height: 760 }, isMobile: true, hasTouch: true }
+const phone = { viewport: { width: 360, height: 760 }, isMobile: true, hasTouch: true, timezoneId: 'Asia/Tokyo' } // the shop is on UTC
 
 await test(async () => {
   const olga = await owner()
   for (const who of ['ann', 'bob']) await asks(olga, 'POST', '/v1/customers', { source_id: who, name: `${who} <b>example</b>` })
-  await asks(olga, 'POST', '/v1/campaigns', { name: 'Spring', description: 'Spring for everybody', type: 'AUTO_UPDATE', claimable: true, voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 10 } } })
+  await asks(olga, 'POST', '/v1/campaigns', { name: 'Spring', description: 'Spring for everybody', type: 'AUTO_UPDATE', claimable: true, activity_duration_after_publishing: 'P7D', voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 10 } } })
   await asks(olga, 'POST', '/v1/vouchers/ANNS-CARD', { type: 'GIFT_VOUCHER', gift: { amount: 5000 }, holder_id: 'ann' })
   await asks(olga, 'POST', '/v1/vouchers/ANNS-OLD', { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 }, holder_id: 'ann', expiration_date: '2025-12-24T00:00:00Z' })
   await asks(olga, 'POST', '/v1/vouchers/BOBS-CARD', { type: 'GIFT_VOUCHER', gift: { amount: 7000 }, holder_id: 'bob' })
@@ -38,21 +38,22 @@ await test(async () => {
   expect('a name is taken for HTML', (await ann.getByText('ann <b>example</b>').count()) === 1)
   expect("she sees another's card", !(await ann.locator('body').innerText()).includes('70'))
   const wallet = (await ann.locator('main').innerText()).replace(/\s+/g, ' ')
-  expect(`money is first, then what ends soon: ${wallet}`, /Money on your cards \S*44\.14 \S*6\.14 Your card of .*, in 20 days · …TTLE \S*38\.00 .* …CARD Ends soon 20% Welcome back At most \S*15\.00 · Only at Harbour · From \S*60\.00 Until \w+day, in 2 days \S*6\.14 .*To claim.* Loyalty card 273 points Enough for: A coffee At 500 you get: A cake Were you given a card\? Empty, used and ended 2$/.test(wallet))
+  expect(`money is first, then what ends soon: ${wallet}`, /Money on your cards \S*44\.14 \S*6\.14 Your card of .*, in 20 days · …TTLE \S*38\.00 .* …CARD Ends soon 20% Welcome back At most \S*15\.00 · Only at Harbour · From \S*60\.00 Until \w+day( at \d\d:\d\d)?, in 2 days To claim .* Valid for 7 days from when you claim it Claim Loyalty card 273 points Enough for: A coffee At 500 you get: A cake Were you given a card\? Empty, used and ended 2$/.test(wallet))
   await ann.getByText('Empty, used and ended').tap()
-  await ann.getByText('Ended on 23 Dec 2025').waitFor()
+  await ann.getByText('Ended on 24 Dec 2025 at 09:00').waitFor()
   await ann.getByText(/Last used on .*, order 10590/).waitFor()
   await asks(olga, 'POST', '/v1/vouchers/FROM-GRAN', { type: 'GIFT_VOUCHER', gift: { amount: 2500 }, pin: '4711' })
   await ann.getByText('Were you given a card?').tap()
-  await ann.getByLabel('Code of the card').fill('from-gran')
+  await ann.getByLabel('Code of the card').fill('from gran')
   await ann.getByLabel('PIN of the card').fill('0815')
   await ann.getByRole('button', { name: 'Add the card' }).tap()
   await ann.getByText('This card cannot be added.').waitFor()
   provoked(400)
   await examine(ann, 'wallet')
-  await ann.getByLabel('PIN of the card').fill('4711')
+  await ann.getByLabel('PIN of the card').fill('47 11')
   await ann.getByRole('button', { name: 'Add the card' }).tap()
   await ann.getByRole('heading', { name: /25\.00/ }).waitFor()
+  await ann.getByText('Card added').waitFor()
   await ann.goBack()
   await ann.getByRole('button', { name: 'Claim: 10% off' }).tap()
   await ann.getByText('Show this at the till').waitFor()
@@ -97,13 +98,14 @@ await test(async () => {
   await later.getByLabel('City').fill('Ulm')
   await later.getByRole('button', { name: 'Save' }).click()
   await later.getByText('Saved').waitFor()
-  await later.getByLabel('letters').click()
+  await later.getByLabel('The shop may send me offers').click()
   await later.locator('input:checked').waitFor() // when the server said so
   const saved = later.waitForEvent('download')
   await later.getByRole('button', { name: 'Download all that is known of you' }).click()
   expect('her data have another name', (await saved).suggestedFilename() === 'my-data.json')
   await examine(later, 'profile')
   await later.getByRole('button', { name: 'Deutsch' }).click()
+  await later.getByLabel('Der Laden darf mir Angebote').waitFor()
   await later.getByRole('link', { name: 'Zurück' }).click()
   await later.getByText('Wieder da').waitFor()
   await later.goto(`${address}/my/you`)

@@ -3,6 +3,7 @@ package people
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/wire"
@@ -37,6 +38,7 @@ func TestACustomerAddsACardThatSheWasGiven(t *testing.T) {
 	refused(ann, "SHORT", "4711")
 	refused(ann, "SEEN", "")
 	refused(ann, given.ID, "1234")
+	refused(ann, given.ID[:6]+" "+given.ID[6:], "1234")
 	refused(ann, "PIN", "")
 	refused(ann, "PIN", "0815")
 	for range 2 { // and the retry
@@ -57,6 +59,36 @@ func TestACustomerAddsACardThatSheWasGiven(t *testing.T) {
 		if w.OK(err); next.HolderID != holder {
 			t.Errorf("the card in the place of %s is for %q", code, next.HolderID)
 		}
+	}
+}
+
+// Without it the right code and PIN are refused for a blank, or a PIN is tried on a card that was not meant.
+func TestACardIsAddedAsPeopleTypeIt(t *testing.T) {
+	w := newPortal(t)
+	for _, code := range []string{"OMA-5521-XKPD", "OPA-7788-QRST", "AB-CDEFGH", "ABC-DEFGH"} {
+		w.Create(code, `{"gift":{"amount":1000},"pin":"482913"}`)
+	}
+	ann := w.enters("ann")
+	w.OK(w.Offers.AwaitViews(t.Context()))
+	w.OK(ann.adds("oma 5521 xkpd", "482 913"))
+	w.OK(ann.adds("opa7788qrst", "482–913"))
+	w.Wants(ann.adds("oma 5521 xkpd", "482 914"), wire.KeyNotApplicable)
+	w.Wants(ann.adds("ABCDEFGH", "482913"), wire.KeyNotApplicable)
+	w.OK(ann.adds("AB-CDEFGH", "482913"))
+	if hers := ann.wallet().Codes; len(hers) != 3 {
+		t.Errorf("she has %+v", hers)
+	}
+}
+
+// Without it her page promises days on which a till refuses the code.
+func TestHerCodeHasNoDatesBeyondItsCampaign(t *testing.T) {
+	w := newPortal(t)
+	w.Campaign(`{"name":"Short","start_date":"2090-02-01T00:00:00Z","expiration_date":"2090-03-01T00:00:00Z","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1000}}}`)
+	w.Add("Short", "LONG", `{"holder_id":"ann","start_date":"2090-01-01T00:00:00Z","expiration_date":"2091-01-01T00:00:00Z"}`)
+	hers := w.enters("ann").wallet().Codes[0].Voucher
+	from, until := time.Date(2090, 2, 1, 0, 0, 0, 0, time.UTC), time.Date(2090, 3, 1, 0, 0, 0, 0, time.UTC)
+	if int64(hers.StartDate) != from.UnixMilli() || int64(hers.ExpirationDate) != until.UnixMilli() {
+		t.Errorf("she has %+v", hers)
 	}
 }
 

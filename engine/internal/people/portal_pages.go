@@ -3,6 +3,7 @@ package people
 import (
 	"context"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
@@ -67,7 +68,8 @@ func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 func walletOffer(q *offers.Qualification, o *offers.Offer, refusal *wire.Error) wire.WalletOffer {
 	c := q.View.Campaign(o.Campaign)
 	return wire.WalletOffer{CampaignID: c.ID, Name: c.Name, Description: c.Description, Voucher: q.E.RenderCampaignVoucher(c),
-		StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End), Refusal: refusal, DisplayName: offers.DisplayName(q.C, c), Terms: q.TermsForShopper()}
+		StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End), Refusal: refusal, DisplayName: offers.DisplayName(q.C, c), Terms: q.TermsForShopper(),
+		ActivityDurationAfterPublishing: c.PublishedFor}
 }
 
 func (e *People) walletCode(ctx context.Context, q *offers.Qualification, o *offers.Offer, refusal *wire.Error) (out wire.WalletCode, err error) {
@@ -76,11 +78,13 @@ func (e *People) walletCode(ctx context.Context, q *offers.Qualification, o *off
 	out = wire.WalletCode{Voucher: q.E.RenderVoucher(q.View, &l.View), Refusal: refusal, Terms: q.TermsForShopper()}
 	if c := q.View.Campaign(o.Campaign); c != nil {
 		out.Description, out.DisplayName = c.Description, offers.DisplayName(q.C, c)
+		withinCampaign(out.Voucher, c)
 	}
 	if refusal != nil && refusal.ValidationRuleID == "" && refusal.Key == coupon.RedemptionRules.Key() {
 		out.Refusal = nil // the code is fine: a checkout says what points are spent on, or names her device
 	}
 	if l.View.InPoints() {
+		out.TimeZone = e.offers.ZoneOfCode(q.View, &l.View).String()
 		if out.Program, err = e.Program(ctx, q.C, &l.View); err != nil {
 			return out, err
 		}
@@ -97,6 +101,16 @@ func (e *People) walletCode(ctx context.Context, q *offers.Qualification, o *off
 		out.Barcode = string(drawn.SVG())
 	}
 	return out, nil
+}
+
+// withinCampaign leaves a code the dates at which a till takes it: its own do not reach beyond those of its campaign.
+func withinCampaign(v *wire.Voucher, c *catalog.Campaign) {
+	if start := wire.Time(c.Start); start != 0 && start > v.StartDate {
+		v.StartDate = start
+	}
+	if end := wire.Time(c.End); end != 0 && end < v.ExpirationDate {
+		v.ExpirationDate = end
+	}
 }
 
 // Claim gives the customer a code of a campaign that lets her. It is hers when this returns, and a

@@ -18,7 +18,7 @@ export function AddCard({ onChange }: { onChange: () => Promise<void> }) {
     try {
       const { id } = await ask(api.POST('/portal/v1/cards', { body: { code, pin } }))
       await onChange()
-      go(`codes/${id}`)
+      go(`codes/${id}`, 'added')
     } catch (failure) {
       const answer = failure instanceof Refused ? failure.answer : undefined
       setWrong(!answer ? t.noNetwork : answer.key === 'not_applicable' ? t.notAdded : (t.reasons[answer.key] ?? answer.message))

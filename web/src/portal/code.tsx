@@ -1,6 +1,6 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { Code } from './entry'
-import { isBlocked, isOver } from './sorted'
+import { isBlocked, isOver, pointsEndSoon } from './sorted'
 import { Statement } from './statement'
 import { useText } from './text'
 import { useWords, type Format } from './words'
@@ -19,18 +19,25 @@ export function CodePage({ code, format }: Seen) {
   const card = Boolean(v.gift ?? v.loyalty_card)
   const [worth, name, over, when] = [words.worth(v), words.name(code), isOver(code), words.when(v, card)]
   const limit = v.redemption?.quantity
+  const dated = Boolean(v.expiration_date) || words.begins(v)
+  const stuck = Boolean(v.gift?.balance) && (over || isBlocked(code))
+  const why = v.gift?.balance === 0 ? t.reasons['gift_amount_exceeded'] : refusal?.key === 'voucher_expired' && v.expiration_date ? t.endedAt(words.lastDay(v.expiration_date)) : words.why(refusal)
+  const [added] = useState(history.state === 'added')
+  useEffect(() => history.replaceState(null, ''), []) // it is said once
   return (
     <>
+      {added && <p className="added" role="status">{t.added}</p>}
       <div className="head">
-        <h1 tabIndex={-1}>{card ? <><small>{name}</small> <span className="large">{v.gift ? worth.figure : worth.words}</span></> : worth.words}</h1>
+        <h1 tabIndex={-1}>{card ? <><small>{name}</small> <span className={stuck ? 'large void' : 'large'}>{v.gift ? worth.figure : worth.words}</span></> : worth.words}</h1>
         {[...new Set([name, code.description])].map((line) => line && line !== (card ? name : worth.words) && <p key={line}>{line}</p>)}
         <ul className="terms">
           {words.conditions(code.terms).map((one) => <li key={one}><b>{one}</b></li>)}
-          {!over && <li className={when.urgent ? 'soon' : 'dim'}>{when.text}{words.begins(v) && v.expiration_date && `. ${t.until(format.lastDay(v.expiration_date))}`}{limit != null && !card && `, ${t.usesLeft(Math.max(0, limit - (v.redemption?.redeemed_quantity ?? 0)))}`}</li>}
-          {words.pointsEnd(v) && <li className="soon">{words.pointsEnd(v)}</li>}
+          {!over && (dated || !v.loyalty_card) && <li className={when.urgent ? 'soon' : 'dim'}>{when.text}</li>}
+          {!over && limit != null && !v.loyalty_card && <li className="dim">{t.usesLeft(Math.max(0, limit - (v.redemption?.redeemed_quantity ?? 0)))}</li>}
+          {!over && words.pointsEnd(code) && <li className={pointsEndSoon(code, format.now) ? 'soon' : 'dim'}>{words.pointsEnd(code)}</li>}
         </ul>
       </div>
-      {(over || refusal) && <p className="offline" role="status">{v.gift?.balance === 0 ? t.reasons['gift_amount_exceeded'] : words.why(refusal)}</p>}
+      {(over || refusal) && <p className="offline" role="status">{why}{stuck && `. ${t.moneyStuck(worth.figure)}`}</p>}
       <Rewards code={code} format={format} />
       {over || isBlocked(code) ? <p className="dim mono">{v.code}</p> : covered ? <button type="button" className="big" onClick={() => setCovered(false)}>{t.payWithIt}</button> : <Ticket code={code} />}
       {card && <Statement card={v} format={format} />}

@@ -1,6 +1,8 @@
+import { wallAt } from '../zone'
+
 const day = 86_400_000
 
-/** Days as a customer says them, by the clocks of the shop. */
+/** Days as a customer says them, by the clocks of a zone. */
 export function days(locale: string, timeZone: string, now: number) {
   const written = (options: Intl.DateTimeFormatOptions, in_ = locale) => new Intl.DateTimeFormat(in_, { timeZone, ...options })
   const numbers = written({ year: 'numeric', month: 'numeric', day: 'numeric' }, 'en')
@@ -14,6 +16,18 @@ export function days(locale: string, timeZone: string, now: number) {
     until: (at: number) => Math.round((dateOf(at).getTime() - dateOf(now).getTime()) / day),
     /** This year is not named. A date does not break at the end of a line. */
     date: (at: number) => (dateOf(at).getUTCFullYear() === dateOf(now).getUTCFullYear() ? short : long).format(at).replaceAll(' ', '\u00a0'),
+    /** An end at midnight, or in the minute before it, leaves the whole day. */
+    endsDay: (at: number) => ['00:00', '23:59'].includes(wallAt(at, timeZone).time),
+    beginsDay: (at: number) => wallAt(at, timeZone).time === '00:00',
     weekday: (at: number) => written({ weekday: 'long' }).format(at),
   }
+}
+
+const units = ['year', 'month', 'week', 'day', 'hour', 'minute', 'second']
+
+/** An ISO 8601 duration in words: P7D is "7 days". */
+export function duration(locale: string, iso: string): string {
+  const counts = /^P(?:(\d+)Y)?(?:(\d+)M)?(?:(\d+)W)?(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:(\d+)S)?)?$/.exec(iso)?.slice(1) ?? []
+  const parts = units.flatMap((unit, i) => (Number(counts[i]) > 0 ? [new Intl.NumberFormat(locale, { style: 'unit', unit, unitDisplay: 'long' }).format(Number(counts[i]))] : []))
+  return new Intl.ListFormat(locale).format(parts)
 }

@@ -9,7 +9,7 @@ export type Code = Schemas['WalletCode'] & { /** The name of the reward for whic
 export type Offer = Schemas['WalletOffer']
 export type Use = { voucher: string; at: string; order?: string }
 /** What the page shows, as it was when the server last answered. */
-export type Known = { session: Session; wallet: Wallet; uses: Use[] }
+export type Known = { session: Session; wallet: Wallet; uses: Use[]; /** By how many milliseconds the clock of the server is ahead of hers. */ ahead?: number }
 
 /** A frame of another site gets no cookie. There the link's token is in memory, and with each request. */
 export const inFrame = window.top !== window
@@ -63,7 +63,7 @@ export async function load(): Promise<Known> {
   const [session, wallet, list] = await Promise.all([ask(api.GET('/portal/v1/session')), ask(api.GET('/portal/v1/wallet')), ask(api.GET('/portal/v1/redemptions', { params: { query: { limit: 100 } } }))])
   const uses = list.redemptions.flatMap((r) => (r.object === 'redemption' && r.status === 'SUCCEEDED' && r.voucher ? [{ voucher: r.voucher.id, at: r.date, order: r.order?.source_id ?? undefined }] : []))
   const rewards = new Map(list.redemptions.flatMap((r) => (r.object === 'redemption' && r.reward?.voucher ? [[r.reward.voucher.id, r.reward.name]] : [])))
-  const known = { session, wallet: { ...wallet, codes: wallet.codes.map((c) => ({ ...c, reward: rewards.get(c.voucher.id) })) }, uses }
+  const known = { session, wallet: { ...wallet, codes: wallet.codes.map((c) => ({ ...c, reward: rewards.get(c.voucher.id) })) }, uses, ahead: Date.parse(wallet.as_of) - Date.now() }
   remember(known)
   if (!inFrame) localStorage.setItem(storedProject, session.project_id)
   return known

@@ -6,13 +6,13 @@ const every = 3000
 const atTheTill = 300_000
 const later = 30_000
 
-/** Asks anew when she comes back to the page, and again and again while she shows a code. */
+/** Asks anew when she comes back to the page, now and then while it is open, and often while she shows a code. */
 export function useFresh(place: string, entered: boolean, refresh: () => Promise<void>) {
   useEffect(() => {
     if (!entered || place === 'you') return undefined
     let [since, over, asking, soon] = [Date.now(), false, false, 0]
     const wait = () => {
-      if (!over && place !== '') soon = setTimeout(() => void look(), Date.now() - since < atTheTill ? every : later)
+      if (!over) soon = setTimeout(() => void look(), place !== '' && Date.now() - since < atTheTill ? every : later)
     }
     const look = async () => {
       clearTimeout(soon)
@@ -27,7 +27,8 @@ export function useFresh(place: string, entered: boolean, refresh: () => Promise
       void look()
     }
     document.addEventListener('visibilitychange', back)
-    if (place !== '') void look()
+    if (place === '') wait()
+    else void look()
     return () => {
       over = true
       clearTimeout(soon)

@@ -16,8 +16,9 @@ export function usePlace(): string {
   }, read)
 }
 
-export function go(place: string) {
-  history.pushState(null, '', base + place)
+/** The page to which she goes finds what is handed over in history.state. */
+export function go(place: string, handed?: 'added') {
+  history.pushState(handed ?? null, '', base + place)
   dispatchEvent(new Event(moved))
   scrollTo(0, 0)
 }

@@ -5,8 +5,10 @@ import { Chevron } from './chevron'
 import { CodePage } from './code'
 import { enter, inFrame, load, project, remember, remembered, type Known } from './entry'
 import { useFresh } from './fresh'
+import { useNow } from './now'
 import { to, usePlace } from './place'
 import { You } from './profile'
+import { aged } from './sorted'
 import { useText } from './text'
 import { WalletPage } from './wallet'
 
@@ -15,7 +17,9 @@ type Door = 'opening' | 'in' | 'nobody' | 'link gone' | 'offline'
 export function Portal() {
   const { t, language, locale } = useText()
   const place = usePlace()
-  const [known, setKnown] = useState<Known | undefined>(remembered)
+  const [loaded, setKnown] = useState<Known | undefined>(remembered)
+  const now = useNow(loaded)
+  const known = loaded && { ...loaded, wallet: aged(loaded.wallet, now) }
   const [door, setDoor] = useState<Door>('opening')
   const refresh = useCallback(async (otherwise: Door = 'nobody') => {
     try {
@@ -49,15 +53,17 @@ export function Portal() {
   useFresh(place, door === 'in', refresh)
   // Who does not see the page hears where she has come to.
   useEffect(() => {
-    document.title = [(place !== '' && document.querySelector('h1')?.textContent) || t.title, known?.session.shop].filter(Boolean).join(' · ')
-  }, [t, known, place])
+    document.title = [(place !== '' && document.querySelector('h1')?.textContent) || t.title, loaded?.session.shop].filter(Boolean).join(' · ')
+  }, [t, loaded, place])
   const was = useRef(place)
   useEffect(() => {
     if (was.current !== place) document.querySelector('h1')?.focus({ preventScroll: true })
     was.current = place
   }, [place])
-  const session = known?.session
-  const format = useMemo(() => formats(locale, session), [locale, session])
+  const currency = loaded?.session.currency ?? null
+  // Days and times are those of her own clock, wherever the shop is.
+  const written = useMemo(() => formats(locale, { currency, time_zone: new Intl.DateTimeFormat().resolvedOptions().timeZone }), [locale, currency])
+  const format = { ...written, now }
   if (!known) return door === 'opening' ? null : <Nobody door={door} onIn={() => void refresh()} />
   const code = known.wallet.codes.find((c) => place === `codes/${c.voucher.id}`)
   return (

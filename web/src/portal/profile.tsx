@@ -4,8 +4,9 @@ import { useDayField } from '../day-field'
 import { picture, takeFocus } from './code'
 import { remember, type Known } from './entry'
 import { OtherLanguages } from '../text/speech'
+import { stuckSumsOf, sumsOf } from './sorted'
 import { useText } from './text'
-import type { Format } from './words'
+import { useWords, type Format } from './words'
 
 type Profile = { name: string; email: string; phone: string; birthdate: string; line_1: string; postal_code: string; city: string }
 type Consent = { id: string; name: string; given: boolean }
@@ -20,7 +21,7 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
       const { line_1 = '', postal_code = '', city = '' } = c.address ?? {}
       setProfile({ name: c.name ?? '', email: c.email ?? '', phone: c.phone ?? '', birthdate: c.birthdate ?? '', line_1: line_1 ?? '', postal_code: postal_code ?? '', city: city ?? '' })
       const metadata = c.metadata as Record<string, unknown>
-      setConsents(all.consents.data.map((one) => ({ id: one.id, name: one.name, given: metadata[one.id] === true })))
+      setConsents(all.consents.data.map((one) => ({ id: one.id, name: one.display_name || one.name, given: metadata[one.id] === true })))
     }, () => setSaid(t.noNetwork))
   }, [t])
   const change = async (act: () => Promise<unknown>, then: () => unknown) => {
@@ -109,15 +110,15 @@ function Delete({ known, format, onSure }: { known: Known; format: Format; onSur
   const { t } = useText()
   const [open, setOpen] = useState<boolean>()
   const [agreed, setAgreed] = useState(false)
-  const sums = new Map<string, number>()
-  for (const { voucher: v } of known.wallet.codes) if (v.gift?.balance) sums.set(v.gift.currency ?? format.currency, (sums.get(v.gift.currency ?? format.currency) ?? 0) + v.gift.balance)
-  const loses = [...sums].map(([currency, sum]) => format.money(sum, currency)).join(' + ')
+  const { sums } = useWords(format)
+  const [loses, stuck] = [sums(sumsOf(known.wallet.codes)), sums(stuckSumsOf(known.wallet.codes))]
+  const givesUp = [loses && t.removeLoses(loses), stuck && t.removeLosesStuck(stuck)].filter(Boolean).join(' ')
   if (!open) return <button type="button" className="big plain" autoFocus={open === false} onClick={() => setOpen(true)}>{t.remove}</button>
   return (
     <div className="sure" role="group" aria-label={t.remove}>
       <p tabIndex={-1} ref={takeFocus}>{t.removeWhy}</p>
-      {loses && <label className="consent"><input type="checkbox" checked={agreed} onChange={() => setAgreed(!agreed)} />{t.removeLoses(loses)}</label>}
-      <button type="button" className="big danger" disabled={loses !== '' && !agreed} onClick={onSure}>{t.removeSure}</button>
+      {givesUp && <label className="consent"><input type="checkbox" checked={agreed} onChange={() => setAgreed(!agreed)} />{givesUp}</label>}
+      <button type="button" className="big danger" disabled={givesUp !== '' && !agreed} onClick={onSure}>{t.removeSure}</button>
       <button type="button" className="big plain" onClick={() => setOpen(false)}>{t.cancel}</button>
     </div>
   )

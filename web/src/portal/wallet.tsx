@@ -4,7 +4,7 @@ import { AddCard } from './add-card'
 import { Chevron } from './chevron'
 import type { Code, Known, Offer, Use } from './entry'
 import { go, to } from './place'
-import { sorted, sumsOf } from './sorted'
+import { isBlocked, pointsEndOf, sorted, sumsOf } from './sorted'
 import { useText } from './text'
 import { useWords, type Format } from './words'
 
@@ -13,13 +13,14 @@ type Page = { known: Known; format: Format; onChange: () => Promise<void> }
 /** Money first, then what ends soon. What is over is one line at the end. */
 export function WalletPage({ known, format, onChange }: Page) {
   const { t } = useText()
+  const words = useWords(format)
   const { offers, codes } = known.wallet
-  const { cards, soon, others, points, past } = sorted(codes, Date.now())
-  const rows = (list: Code[]) => <ul className="mine">{list.map((c) => <Mine key={c.voucher.id} code={c} among={list} format={format} />)}</ul>
+  const { cards, soon, others, points, past } = sorted(codes, format.now)
+  const rows = (list: Code[]) => <ul className="mine">{list.map((c) => (c.voucher.loyalty_card ? <PointsThatEnd key={c.voucher.id} code={c} format={format} /> : <Mine key={c.voucher.id} code={c} among={list} format={format} />))}</ul>
   return (
     <>
       <h1 tabIndex={-1}>{t.title}</h1>
-      {cards.length > 0 && <Part title={t.money} beside={sumsOf(cards).map(([currency, sum]) => format.money(sum, currency)).join(' + ')}>{rows(cards)}</Part>}
+      {cards.length > 0 && <Part title={t.money} beside={words.sums(sumsOf(cards))}>{rows(cards)}</Part>}
       {soon.length > 0 && <Part title={t.endsSoon}>{rows(soon)}</Part>}
       {others.length > 0 && <Part title={cards.length + soon.length > 0 ? t.moreOfYours : t.yours}>{rows(others)}</Part>}
       {offers.length > 0 && <Part title={t.toClaim}>{offers.map((o) => <ToClaim key={o.campaign_id} offer={o} format={format} onChange={onChange} />)}</Part>}
@@ -65,7 +66,7 @@ function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'kno
       <div>
         <b>{gives}</b>
         <p>{offer.display_name || offer.description || offer.name}</p>
-        <p>{[...words.conditions(offer.terms), words.when(offer).text].join(' · ')}</p>
+        <p>{[...words.conditions(offer.terms), ...words.lasts(offer)].join(' · ')}</p>
         {later && <p>{words.why(offer.refusal)}</p>}
         {error && <p className="wrong" role="alert">{t.claimFailed} {error === true ? t.noNetwork : words.why(error)}</p>}
       </div>
@@ -75,21 +76,41 @@ function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'kno
 }
 
 function Mine({ code, among, format }: { code: Code; among: Code[]; format: Format }) {
+  const { t } = useText()
   const words = useWords(format)
   const { voucher: v, refusal } = code
   const when = words.when(v, Boolean(v.gift))
   const name = words.name(code)
-  const conditions = [...words.cap(v), ...words.conditions(code.terms)]
+  const conditions = [...(name === words.worth(v).words ? [] : words.cap(v)), ...words.conditions(code.terms)]
   return (
     <li>
       <a {...to(`codes/${v.id}`)}>
-        <span className="figure">{words.worth(v).figure}</span>
+        <span className={isBlocked(code) ? 'figure void' : 'figure'}>{words.worth(v).figure}</span>
         <span>
           <b>{name}</b>
           {conditions.length > 0 && <small>{conditions.join(' · ')}</small>}
           <small><span className={when.urgent ? 'soon' : undefined}>{when.text}</span>{(v.gift || among.some((other) => other !== code && words.name(other) === name)) && <Tail code={v.code} />}</small>
-          {refusal && !words.begins(v) && <small>{words.why(refusal)}</small>}
+          {refusal && (isBlocked(code) || !words.begins(v)) && <small>{words.why(refusal)}{v.gift && isBlocked(code) && `. ${t.notInSum}`}</small>}
         </span>
+        <Chevron />
+      </a>
+    </li>
+  )
+}
+
+/** The points that are lost next, or all of a card that ends before them. */
+function PointsThatEnd({ code, format }: { code: Code; format: Format }) {
+  const { t } = useText()
+  const words = useWords(format)
+  const { voucher: v } = code
+  const end = pointsEndOf(code)
+  const own = end !== undefined && !(v.expiration_date && Date.parse(v.expiration_date) <= end)
+  const points = (own ? v.loyalty_card?.next_expiration_points : v.loyalty_card?.balance) ?? 0
+  return (
+    <li>
+      <a {...to(`codes/${v.id}`)}>
+        <span className="figure">{format.count(points)}</span>
+        <span><b>{t.pointsOf(points, words.name(code))}</b><small><span className="soon">{words.when(own ? { expiration_date: new Date(end).toISOString() } : v, true).text}</span></small></span>
         <Chevron />
       </a>
     </li>
@@ -116,7 +137,7 @@ function Points({ code, format }: { code: Code; format: Format }) {
         {enough.length > 0 && <small className="enough">{t.enoughFor(words.names(enough.toReversed()))}</small>}
         {next && <small>{t.atPoints(format.count(next.points), next.name)}</small>}
         {next && <progress aria-hidden="true" max={next.points} value={next.points - next.missing} />}
-        {words.pointsEnd(v) && <small>{words.pointsEnd(v)}</small>}
+        {words.pointsEnd(code) && <small>{words.pointsEnd(code)}</small>}
         {refusal && <small>{words.why(refusal)}</small>}
       </a>
     </Part>
@@ -130,7 +151,7 @@ function Past({ code, uses, format }: { code: Code; uses: Use[]; format: Format 
   const { voucher: v, refusal } = code
   const empty = v.gift?.balance === 0
   const use = uses.find((u) => u.voucher === v.id)
-  const ended = refusal?.key === 'voucher_expired' && v.expiration_date && !empty ? t.endedAt(format.lastDay(v.expiration_date)) : ''
+  const ended = refusal?.key === 'voucher_expired' && v.expiration_date && !empty ? t.endedAt(words.lastDay(v.expiration_date)) : ''
   const used = use ? [(v.gift ? t.lastUsedAt : t.usedAt)(format.day(use.at)), use.order && t.order(use.order)].filter(Boolean).join(', ') : ''
   const title = empty ? t.emptyCard : [...new Set([words.worth(v).words, words.name(code)])].join(' · ')
   return <li><a {...to(`codes/${v.id}`)}><span><b>{title}{v.gift && <Tail code={v.code} />}</b><small>{[ended, used].filter(Boolean).join('. ') || (empty ? words.name(code) : words.why(refusal))}</small></span><Chevron /></a></li>

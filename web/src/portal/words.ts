@@ -1,12 +1,13 @@
 import type { ApiError, Voucher } from '../api/client'
 import { capOf, cartWords, capital, isFreeShipping, type Terms } from '../cart/words'
 import type { formats } from '../formats'
-import { days } from './days'
-import type { Code } from './entry'
-import { cardSoonDays, soonDays } from './sorted'
+import { days, duration } from './days'
+import type { Code, Offer } from './entry'
+import { cardSoonDays, pointsEndOf, soonDays } from './sorted'
 import { useText } from './text'
 
-export type Format = ReturnType<typeof formats>
+export type Format = ReturnType<typeof formats> & { now: number }
+type When = { text: string; urgent?: boolean }
 type Gives = Pick<Voucher, 'discount' | 'gift' | 'loyalty_card'>
 type Dates = { start_date?: string; expiration_date?: string }
 
@@ -17,9 +18,9 @@ const week = 7
 /** What a customer reads of a code or an offer. */
 export function useWords(f: Format) {
   const { t, locale } = useText()
-  const calendar = days(locale, f.zone, Date.now())
+  const calendar = days(locale, f.zone, f.now)
   const cart = cartWords(t.cart, f)
-  const begins = (o: Dates) => Boolean(o.start_date && Date.parse(o.start_date) > Date.now())
+  const begins = (o: Dates) => Boolean(o.start_date && Date.parse(o.start_date) > f.now)
 
   /** In a figure and in words. */
   const worth = ({ discount: d, gift, loyalty_card: card }: Gives): { figure: string; words: string } => {
@@ -34,28 +35,50 @@ export function useWords(f: Format) {
     return { figure: !d ? '' : isFreeShipping(d) ? t.free : t.gift, words }
   }
 
-  /** When it begins or ends. */
-  const when = (o: Dates, card = false): { text: string; urgent?: boolean } => {
-    if (begins(o)) return { text: t.from(f.day(o.start_date)) }
-    if (!o.expiration_date) return { text: t.noEnd }
-    const end = Date.parse(o.expiration_date)
+  /** A day, with the time of an end that leaves only a part of it. */
+  const upTo = (day: string, end: number) => (calendar.endsDay(end) ? day : t.dayAt(day, f.clock(end)))
+  const lastDay = (end: string) => upTo(f.lastDay(end), Date.parse(end))
+
+  const ends = (at: string, card: boolean): When => {
+    const end = Date.parse(at)
     const left = calendar.until(end - 1) // an end at midnight is the day before
-    if (left < 0 || left > (card ? cardSoonDays : soonDays)) return { text: t.until(f.lastDay(o.expiration_date)) }
+    if (left < 0 || left > (card ? cardSoonDays : soonDays)) return { text: t.until(lastDay(at)) }
     const urgent = card || left <= urgentDays
-    if (left === 0) return { text: calendar.until(end) > 0 ? t.todayOnly : t.todayUntil(f.clock(end)), urgent }
-    if (left === 1) return { text: t.untilTomorrow, urgent }
-    return { text: `${t.until(left < week ? calendar.weekday(end - 1) : calendar.date(end - 1))}, ${t.daysLeft(left)}`, urgent }
+    if (left === 0) return { text: calendar.endsDay(end) ? t.todayOnly : t.todayUntil(f.clock(end)), urgent }
+    if (left === 1) return { text: upTo(t.untilTomorrow, end), urgent }
+    return { text: `${t.until(upTo(left < week ? calendar.weekday(end - 1) : calendar.date(end - 1), end))}, ${t.daysLeft(left)}`, urgent }
+  }
+
+  /** When it begins and ends. */
+  const when = (o: Dates, card = false): When => {
+    if (!begins(o)) return o.expiration_date ? ends(o.expiration_date, card) : { text: t.noEnd }
+    const start = Date.parse(o.start_date ?? '')
+    const from = t.from(calendar.beginsDay(start) ? f.day(o.start_date) : t.dayAt(f.day(o.start_date), f.clock(start)))
+    return { text: o.expiration_date ? `${from} · ${t.until(lastDay(o.expiration_date))}` : from }
+  }
+
+  /** How long the code of an offer will last: its days may count from her tap. */
+  const lasts = (o: Offer): string[] => {
+    if (!o.activity_duration_after_publishing) return [when(o).text]
+    const { expiration_date: end, ...open } = o
+    const span = t.lastsFromClaim(duration(locale, o.activity_duration_after_publishing))
+    return [...(begins(o) ? [when(open).text] : []), end ? `${span}, ${t.notBeyond(lastDay(end))}` : span]
+  }
+
+  const pointsEnd = (code: Code) => {
+    const [end, points] = [pointsEndOf(code), t.points(code.voucher.loyalty_card?.next_expiration_points ?? 0)]
+    if (end === undefined) return ''
+    return calendar.endsDay(end) ? t.pointsEnd(points, calendar.date(end - 1)) : t.pointsEndAt(points, upTo(calendar.date(end), end))
   }
 
   return {
-    begins, worth, when, date: calendar.date, names: cart.names,
+    begins, worth, when, lasts, lastDay, pointsEnd, date: calendar.date, names: cart.names,
     /** A card without a name for customers is called by its day: that of its campaign would be the same on all. */
     name: ({ voucher: v, display_name: shown, description, reward }: Code) =>
       reward || shown || (v.gift ? t.cardOf(calendar.date(Date.parse(v.created_at))) : v.loyalty_card ? t.pointsCard : description || v.campaign || worth(v).words),
     /** What the figure of a discount leaves out. */
     cap: ({ discount: d }: Gives) => (capOf(d) ? [t.atMost(f.money(capOf(d), d?.currency))] : []),
-    pointsEnd: ({ loyalty_card: card }: Gives) =>
-      (card?.next_expiration_date && card.next_expiration_points ? t.pointsEnd(t.points(card.next_expiration_points), days(locale, 'UTC', Date.now()).date(Date.parse(card.next_expiration_date))) : ''),
+    sums: (sums: [string | undefined, number][]) => sums.map(([currency, sum]) => f.money(sum, currency)).join(' + '),
     conditions: (terms: Terms | undefined) => cart.conditions(terms ?? {}).map(capital),
     /** The words of whoever made the rule, or ours. */
     why: (error: ApiError | undefined) => (error ? (error.validation_rule_id && error.details) || t.reasons[error.key] || error.shopper_message || error.message : ''),
