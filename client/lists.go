@@ -42,6 +42,8 @@ type RedemptionQuery struct {
 	Customer string // id or source id
 	Voucher  string // code
 	OrderID  string // id or source id of the order
+	// WithRollbacks lists the rollbacks, too, each at its own date.
+	WithRollbacks bool
 	// After and Before bound the date: After inclusive, Before not.
 	After, Before wire.Time
 }
@@ -53,6 +55,9 @@ func (q RedemptionQuery) values() url.Values {
 	set(v, "customer", q.Customer)
 	set(v, "voucher", q.Voucher)
 	set(v, "order_id", q.OrderID)
+	if q.WithRollbacks {
+		v.Set("with_rollbacks", "true")
+	}
 	return between(v, q.After, q.Before)
 }
 

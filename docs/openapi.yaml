@@ -1515,6 +1515,7 @@ paths:
         - $ref: '#/components/parameters/CustomerFilter'
         - $ref: '#/components/parameters/VoucherFilter'
         - $ref: '#/components/parameters/OrderFilter'
+        - {name: with_rollbacks, in: query, schema: {type: boolean}, description: 'An addition to the Voucherify API. Lists the rollbacks, too, each at its own date. Not together with status.'}
         - $ref: '#/components/parameters/CreatedAfter'
         - $ref: '#/components/parameters/CreatedBefore'
       responses:
@@ -7627,6 +7628,7 @@ components:
         dry: {type: boolean, description: 'An addition to the Voucherify API. Nothing of this happened, and there is no id.'}
         past: {type: boolean, description: 'An addition to the Voucherify API. It is from before the shop moved here, and took nothing here.'}
         rolled_back_amount: {type: integer, description: 'An addition to the Voucherify API. What rollbacks have given back of amount.'}
+        returned_discount_amount: {type: integer, description: 'An addition to the Voucherify API. By how much a discount that still stands is smaller, since goods came back.'}
         replaced_by: {type: string, description: 'An addition to the Voucherify API. The order was changed since, and this redemption has its place.'}
         branch_id: {type: string, description: 'An addition to the Voucherify API. Where it was done.'}
         till_id: {type: string}
@@ -7909,6 +7911,7 @@ components:
         voucher: {$ref: '#/components/schemas/Voucher'}
         promotion_tier: {$ref: '#/components/schemas/PromotionTier', description: 'Instead of a voucher, where no code was needed.'}
         notice: {type: string, description: 'An addition to the Voucherify API. Why what came back to a card cannot be spent as the card is now.'}
+        rest_discount_amount: {type: integer, description: 'An addition to the Voucherify API. What was left of a discount, of which a part had come back with goods before.'}
         idempotency_key: {$ref: '#/components/schemas/ShownKey'}
         replayed: {type: boolean}
         branch_id: {type: string, description: 'An addition to the Voucherify API. Where it was done.'}
@@ -10209,6 +10212,7 @@ components:
         reason: {type: string}
         cause: {type: string, enum: [SALE, SALE_CANCELED, GOODWILL, REPLACEMENT]}
         order_id: {type: string}
+        order_source_id: {type: string}
         other_voucher_id: {type: string}
         return_id: {type: string, description: 'The return that says which goods came back. GET /v1/redemptions/{redemptionId} reads it.'}
     Transaction:
@@ -10401,6 +10405,7 @@ components:
         id: {type: string}
         object: {type: string, const: sold_beyond_limit}
         order_source_id: {type: string}
+        has_order: {type: boolean, description: 'For members of the team: an order of that number is known. A refused request makes none.'}
         code: {type: string, description: 'As the shop has named it: a code, or the id of a promotion tier.'}
         related_object_type: {type: string, enum: [voucher, promotion_tier]}
         currency: {type: string}
@@ -12673,6 +12678,7 @@ components:
         campaign_id: {type: string}
         customer_id: {type: string}
         order_source_id: {type: string}
+        has_order: {type: boolean, description: 'For members of the team: an order of that number is known. A refused request makes none.'}
         request_id: {type: string}
         created_at: {type: string, format: date-time}
     RefusalCause:

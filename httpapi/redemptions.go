@@ -318,6 +318,7 @@ func listRedemptions(x *exchange) error {
 		Voucher:  q.text("voucher"),
 		Order:    q.text("order_id"),
 	}
+	find.WithRollbacks = q.oneOf("with_rollbacks", "true", "false") == "true"
 	find.After, find.Before = q.created()
 	return found(x, q, find, x.server.engine.Redemptions)
 }

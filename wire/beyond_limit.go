@@ -47,6 +47,8 @@ type BeyondLimit struct {
 	ID            string `json:"id"`
 	Object        string `json:"object"` // sold_beyond_limit
 	OrderSourceID string `json:"order_source_id"`
+	// HasOrder is as in Refusal.
+	HasOrder bool `json:"has_order,omitempty"`
 	// Code is as the shop has named it: a code, or the id of a promotion tier, as RelatedObjectType says.
 	Code              string `json:"code"`
 	RelatedObjectType string `json:"related_object_type"`

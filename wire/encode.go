@@ -63,6 +63,7 @@ func (v *Redemption) append(w *writer) {
 	w.ifTrue("dry", v.Dry)
 	w.ifTrue("past", v.Past)
 	w.optInt("rolled_back_amount", v.RolledBackAmount)
+	w.nonZero("returned_discount_amount", v.ReturnedDiscount)
 	w.optStr("replaced_by", v.ReplacedBy)
 	w.optStr("branch_id", v.BranchID)
 	w.optStr("till_id", v.TillID)
@@ -175,6 +176,7 @@ func (v *Rollback) append(w *writer) {
 		w.name("promotion_tier")
 		v.PromotionTier.append(w)
 	}
+	w.optInt("rest_discount_amount", v.RestDiscount)
 	w.optStr("notice", v.Notice)
 	w.optStr("idempotency_key", v.IdempotencyKey)
 	w.ifTrue("replayed", v.Replayed)
@@ -771,6 +773,7 @@ func (v *BeyondLimit) append(w *writer) {
 	w.str("id", v.ID)
 	w.str("object", v.Object)
 	w.str("order_source_id", v.OrderSourceID)
+	w.ifTrue("has_order", v.HasOrder)
 	w.str("code", v.Code)
 	w.str("related_object_type", v.RelatedObjectType)
 	w.str("currency", v.Currency)

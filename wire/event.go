@@ -98,9 +98,10 @@ type Event struct {
 // EventWhy says why something happened to a code. People write reasons, so no webhook and no queue gets them.
 type EventWhy struct {
 	Reason string `json:"reason,omitempty"`
-	// Cause, OrderID and OtherVoucherID are those of the entry in the ledger.
+	// Cause, the order and OtherVoucherID are those of the entry in the ledger.
 	Cause          string `json:"cause,omitempty"`
 	OrderID        string `json:"order_id,omitempty"`
+	OrderSourceID  string `json:"order_source_id,omitempty"`
 	OtherVoucherID string `json:"other_voucher_id,omitempty"`
 	// ReturnID names the return that says which goods came back.
 	ReturnID string `json:"return_id,omitempty"`

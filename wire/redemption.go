@@ -53,6 +53,8 @@ type Redemption struct {
 	Past bool `json:"past,omitempty"`
 	// RolledBackAmount is ours: what rollbacks have given back of Amount.
 	RolledBackAmount Opt[int64] `json:"rolled_back_amount,omitzero"`
+	// ReturnedDiscount is ours: by how much a discount that still stands is smaller, since goods came back.
+	ReturnedDiscount int64 `json:"returned_discount_amount,omitempty"`
 	// ReplacedBy is ours: the order was changed since, and this redemption has its place.
 	ReplacedBy string `json:"replaced_by,omitempty"`
 	// BranchID and TillID are ours: where it was done.

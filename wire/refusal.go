@@ -26,6 +26,8 @@ type Refusal struct {
 	OrderSourceID string `json:"order_source_id,omitempty"`
 	RequestID     string `json:"request_id,omitempty"`
 	CreatedAt     Time   `json:"created_at"`
+	// HasOrder is for the team: an order of that number is known. A refused request makes none.
+	HasOrder bool `json:"has_order,omitempty"`
 }
 
 // RefusalsKept says how far a list of refusals reaches.

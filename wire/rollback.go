@@ -26,6 +26,8 @@ type Rollback struct {
 	LoyaltyCard       *LoyaltyCard     `json:"loyalty_card,omitempty"`
 	Voucher           *Voucher         `json:"voucher,omitempty"`
 	PromotionTier     *PromotionTier   `json:"promotion_tier,omitempty"`
+	// RestDiscount is ours: what was left of a discount, of which a part had come back with goods before.
+	RestDiscount Opt[int64] `json:"rest_discount_amount,omitzero"`
 	// Notice is ours: why what came back to a card cannot be spent as the card is now.
 	Notice string `json:"notice,omitempty"`
 	// IdempotencyKey is as in Redemption.

@@ -42,7 +42,7 @@ type Transaction struct {
 	Details              TransactionDetails `json:"details"`
 	RelatedTransactionID Nullable           `json:"related_transaction_id"`
 	CreatedAt            Time               `json:"created_at"`
-	// By is ours: the member of the team who changed the balance by hand, in the ledger of one card.
+	// By is ours: who made the entry, in the ledger of one card. Keys learn it only where a member of the team changed the balance by hand.
 	By *Actor `json:"by,omitempty"`
 }
 

@@ -1,6 +1,7 @@
 package offers
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -37,6 +38,45 @@ func (e *Offers) causeOf(ctx context.Context, c *core.Call, card *shard.CodeView
 
 var causeNames = map[shard.Cause]string{shard.CauseSale: wire.CauseSale, shard.CauseSaleEnded: wire.CauseSaleCanceled,
 	shard.CauseGoodwill: wire.CauseGoodwill, shard.CauseReplacement: wire.CauseReplacement}
+
+// nameSale completes what nameCause says by what other records know: which order has made a new card, and the shop's number of
+// an order. The holder of a card learns nothing of the order of its buyer.
+func (e *Offers) nameSale(c *core.Call, g *core.ShardGroup, rec *shard.Record, d *wire.TransactionDetails) error {
+	if core.AsShopper(c) != nil {
+		return nil
+	}
+	_, of := rec.Cause()
+	if rec.Kind == shard.KindCreate {
+		var err error
+		if of, err = saleThatMade(g, rec); err != nil {
+			return err
+		}
+	}
+	if of == (coupon.ID{}) {
+		return nil
+	}
+	var sale shard.Record
+	if ok, err := Event(e.core.ShardOf(of.Slot), of, &sale); !ok {
+		return err
+	}
+	d.Cause = cmp.Or(d.Cause, wire.CauseSale)
+	d.Order = &wire.OrderRef{ID: e.core.Secret.FormatID(coupon.PrefixOrder, sale.OrderID()),
+		SourceID: wire.Nullable(shard.DetailOf(sale.Details, shard.TagOrderSource))}
+	return nil
+}
+
+// saleThatMade is a record of the order that has sold a new card; zero for none. Only the deed says it, which one command
+// writes just behind the record of the card (S15).
+func saleThatMade(g *core.ShardGroup, made *shard.Record) (coupon.ID, error) {
+	var next shard.Record
+	if ok, err := Record(g, made.Seq+1, &next); !ok || next.Kind != shard.KindMessage || next.Ref != made.ID {
+		return coupon.ID{}, err
+	}
+	if deed, ok := next.Deed(); ok && deed.Event == shard.DeedCardSold {
+		return deed.Sale, nil
+	}
+	return coupon.ID{}, nil
+}
 
 // nameCause says in an entry of a ledger why its money has moved.
 func (e *Offers) nameCause(rec *shard.Record, d *wire.TransactionDetails) {

@@ -49,6 +49,7 @@ func (e *Offers) BeyondLimit(ctx context.Context, c core.Call, q BeyondLimitQuer
 		if err != nil {
 			e.core.WarnSeldom(beyondKind.Name, "an entry of what was sold beyond the limit cannot be read, and is listed with its id and dates alone", "id", d.ID, "error", err)
 		}
+		entry.HasOrder = e.hasOrder(&c, entry.OrderSourceID)
 		return entry.BeyondLimit
 	}
 	var match func(*catalog.Document) bool

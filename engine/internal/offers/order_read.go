@@ -65,6 +65,19 @@ func (e *Offers) Order(ctx context.Context, c core.Call, ref string) (*wire.Orde
 	return out, OrNil(&c, err)
 }
 
+// hasOrder tells a member of the team whether a number leads to an order. The lists that ask are shown also while the views are not.
+func (e *Offers) hasOrder(c *core.Call, number string) bool {
+	if c.Caller.Staff == 0 || number == "" {
+		return false
+	}
+	found, err := e.Views.Order(c.Caller.Project, []byte(number))
+	if err != nil {
+		e.core.WarnSeldom("has_order", "orders cannot be read, so a list does not lead to them", "error", err)
+		return false
+	}
+	return found.Sale != (views.Ref{}) || len(found.Redemptions) > 0
+}
+
 // OrNil is AsWire for an error that there may be none of.
 func OrNil(c *core.Call, err error) error {
 	if err == nil {

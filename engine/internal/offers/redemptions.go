@@ -17,7 +17,7 @@ import (
 // the call, so it is linearizable.
 
 // Redemptions lists redemptions by what the query filters. Rollbacks are in the list of
-// their code.
+// their code, and here if the query asks for them.
 func (e *Offers) Redemptions(ctx context.Context, c core.Call, q RedemptionQuery) (*wire.List[wire.RedemptionEntry], error) {
 	v, p, err := e.BeginList(ctx, &c)
 	if err != nil {
@@ -25,6 +25,12 @@ func (e *Offers) Redemptions(ctx context.Context, c core.Call, q RedemptionQuery
 	}
 	lq := views.ListQuery{Kind: views.Redemptions, Project: p.Ordinal, Order: q.Order,
 		From: int64(q.After), Until: int64(q.Before)}
+	if q.WithRollbacks {
+		if q.Status != "" {
+			return nil, core.Field(&c, wire.KeyInvalidQueryParams, "status", "cannot be combined with with_rollbacks")
+		}
+		lq.Kind = views.RedemptionsAndRollbacks
+	}
 	w, err := e.ReadFilters(&c, p, RedemptionShape(wire.ListRedemptions), q.Filters)
 	if err != nil {
 		return nil, err

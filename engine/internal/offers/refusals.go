@@ -140,7 +140,9 @@ func (e *Offers) Refusals(ctx context.Context, c core.Call, q RefusalQuery) (*wi
 		return out, nil
 	}
 	for i := range found.Records {
-		out.Data = append(out.Data, e.renderRefusal(v, &found.Records[i]))
+		one := e.renderRefusal(v, &found.Records[i])
+		one.HasOrder = e.hasOrder(&c, one.OrderSourceID)
+		out.Data = append(out.Data, one)
 	}
 	out.Total, out.HasMore = int64(found.Total), found.More
 	if found.More {

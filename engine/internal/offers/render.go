@@ -104,6 +104,8 @@ func (e *Offers) rolledBack(g *core.ShardGroup, rec *shard.Record, out *wire.Red
 	}
 	if rec.Flags&shard.RecordIsGift != 0 {
 		out.RolledBackAmount = wire.Some(back.Applied)
+	} else if back.Flags&shard.RecordEnd == 0 {
+		out.ReturnedDiscount = back.Applied
 	}
 	if back.Flags&shard.RecordEnd != 0 {
 		out.Status = wire.StatusRolledBack

@@ -268,6 +268,9 @@ func (e *Offers) rollbackOf(c *core.Call, g *core.ShardGroup, rec *shard.Record)
 		Result:     wire.ResultSuccess, Status: wire.StatusSucceeded,
 		Channel: e.Channel(c, v, rec.Actor),
 	}
+	if err := inheritReason(c, g, rec, &out.Reason); err != nil {
+		return nil, err
+	}
 	out.BranchID, out.TillID = spotIDs(v, rec.Spot())
 	if rec.Kind == shard.KindOrderRollback {
 		out.RelatedObjectType, out.RelatedObjectID = "redemption", out.Redemption
@@ -287,6 +290,9 @@ func (e *Offers) rollbackOf(c *core.Call, g *core.ShardGroup, rec *shard.Record)
 			return nil, core.AsWire(c, err)
 		}
 		out.Order = order
+		if rec.Kind == shard.KindRollback && rec.Flags&(shard.RecordIsGift|shard.RecordEnd) == shard.RecordEnd && rec.Discount != red.Applied {
+			out.RestDiscount = wire.Some(rec.Discount)
+		}
 	}
 	if rec.Flags&shard.RecordIsGift != 0 {
 		out.Amount = wire.Some(rec.Gift)

@@ -37,17 +37,20 @@ func (e *Offers) Timeline(ctx context.Context, c core.Call, code string, p Page)
 	return out, err
 }
 
-// whyOf says why a balance was changed or a redemption rolled back, to who may read that in the ledger or among the redemptions.
+// whyOf says why a card was made, a balance changed or a redemption rolled back, to who may read that in the ledger or among the redemptions.
 func (e *Offers) whyOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.EventWhy, error) {
-	area, has := map[shard.Kind]staff.Area{shard.KindBalance: staff.Balances, shard.KindRollback: staff.Redemptions}[rec.Kind]
+	area, has := map[shard.Kind]staff.Area{shard.KindCreate: staff.Balances, shard.KindBalance: staff.Balances, shard.KindRollback: staff.Redemptions}[rec.Kind]
 	if !has || core.AsShopper(c) != nil || !c.Caller.May(area, staff.Read) {
 		return nil, nil
 	}
 	var d wire.TransactionDetails
 	e.nameCause(rec, &d)
+	if err := e.nameSale(c, g, rec, &d); err != nil {
+		return nil, err
+	}
 	why := wire.EventWhy{Reason: string(shard.DetailOf(rec.Details, shard.TagReason)), Cause: d.Cause}
 	if d.Order != nil {
-		why.OrderID = d.Order.ID
+		why.OrderID, why.OrderSourceID = d.Order.ID, string(d.Order.SourceID)
 	}
 	if d.OtherVoucher != nil {
 		why.OtherVoucherID = d.OtherVoucher.ID
@@ -65,6 +68,20 @@ func (e *Offers) whyOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wi
 		return nil, nil
 	}
 	return &why, nil
+}
+
+// inheritReason gives the rollback of a code the reason of the return that it is a part of, where a member of the team reads it.
+func inheritReason(c *core.Call, g *core.ShardGroup, rec *shard.Record, reason *wire.Nullable) error {
+	if c.Caller.Staff == 0 || *reason != "" {
+		return nil
+	}
+	var whole shard.Record
+	if found, err := reversalOf(g, rec, &whole); err != nil {
+		return HistoryError(c, err)
+	} else if found {
+		*reason = wire.Nullable(shard.DetailOf(whole.Details, shard.TagReason))
+	}
+	return nil
 }
 
 // reversalOf reads the return of goods, or the rollback of an order, that a code's rollback is a part of.

@@ -19,22 +19,41 @@ func (e *Offers) Transactions(ctx context.Context, c core.Call, code string, p P
 			r := e.Resolve(ProjectOf(&c, e.core.Catalog.View()), code, nil)
 			r.Look(&card)
 			t, err := e.IssuedBy(&c, rec, &card.View)
+			t.By = e.whoBooked(&c, rec)
 			return &t, err
 		}
 		t, err := e.showTransaction(g, rec)
-		if t != nil && core.AsShopper(&c) != nil { // who of the team did it is not her business
+		switch {
+		case t == nil:
+			return nil, err
+		case core.AsShopper(&c) != nil: // who of the team did it is not her business
 			return t, e.tellHolder(&c, g, rec, &t.Details)
 		}
-		if by := actorOf(rec); t != nil && rec.Kind == shard.KindBalance && by&catalog.ActorStaff != 0 {
-			t.By = e.whoDid(&c, e.core.Catalog.View(), by)
-		}
-		return t, err
+		return t, e.tellShop(&c, g, rec, t)
 	})
 	if err != nil {
 		return nil, err
 	}
 	out.MoreStartingAfter = out.NextCursor
 	return out, nil
+}
+
+// tellShop has an entry say what the timeline of the card says of it: who, for which sale, and why.
+func (e *Offers) tellShop(c *core.Call, g *core.ShardGroup, rec *shard.Record, t *wire.Transaction) error {
+	t.By = e.whoBooked(c, rec)
+	if err := e.nameSale(c, g, rec, &t.Details); err != nil {
+		return HistoryError(c, err)
+	}
+	return inheritReason(c, g, rec, &t.Reason)
+}
+
+// whoBooked is Transaction.By.
+func (e *Offers) whoBooked(c *core.Call, rec *shard.Record) *wire.Actor {
+	by := actorOf(rec)
+	if byHand := rec.Kind == shard.KindBalance && by&catalog.ActorStaff != 0; !byHand && c.Caller.Staff == 0 {
+		return nil
+	}
+	return e.whoDid(c, e.core.Catalog.View(), by)
 }
 
 // tellHolder says what a card has paid for, and where. What is given back is told by what it was taken for.

@@ -73,6 +73,8 @@ type RedemptionQuery struct {
 	Customer string // id or source id
 	Voucher  string // code or id
 	Order    string // order source id
+	// WithRollbacks lists the rollbacks, too, each at its own date. They have no Status to filter by.
+	WithRollbacks bool
 	// Created bounds the date: [After, Before).
 	After, Before wire.Time
 }
