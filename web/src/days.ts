@@ -19,3 +19,9 @@ export function beginOf(day: string, zone: string, later = 0): string | undefine
 
 /** The day that an instant falls on in a zone. */
 export const dayOf = (at: number, zone: string) => new Date(at + ahead(at, zone)).toISOString().slice(0, 10)
+
+/** Days without those behind an instant: a file must not be named after a day of which it knows nothing. */
+export function daysSoFar({ from, until }: { from: string; until: string }, known: number, zone: string) {
+  const last = dayOf(known, zone)
+  return { from: from < last ? from : last, until: until < last ? until : last }
+}

@@ -18,7 +18,13 @@ await test(async () => {
   await olga.getByText('Refused 2 times').waitFor()
   await olga.getByRole('listitem').filter({ hasText: /Given back.*One pair of socks came back.*Order order-6490.*\+US\$24\.90/ }).waitFor()
   expect('a card speaks in names of events', !/voucher\.|redemption\./.test(await olga.getByRole('main').innerText()))
+  expect('a refusal leads to an order that there is not', (await olga.getByRole('link', { name: 'Order order-9000' }).count()) === 0)
   await examine(olga, 'the life of a card')
+  await olga.getByRole('link', { name: 'Order order-6490' }).first().click()
+  await olga.getByRole('row', { name: /Redeemed.*24\.90 of it given back.*64\.90/ }).waitFor()
+  await olga.getByRole('row', { name: /Given back.*socks.*24\.90/ }).waitFor()
+  await olga.getByText('+US$24.90', { exact: true }).waitFor()
+  await olga.goBack()
 
   const { token } = await asks(olga, 'POST', '/staff/v1/members', { email: 'fritz@shop.example', name: 'Fritz', role: 'finance' })
   const fritz = await person()
@@ -42,11 +48,17 @@ await test(async () => {
   const shown = await fritz.locator('.figs.owed dd').innerText()
   expect(`the page says ${shown}, and the file of ${rows.length} cards ${sum}`, rows.length > 1 && Number(shown.replace(/\D/g, '')) === sum)
 
-  // A typed day counts at once, and the first click saves its file.
+  // A typed day counts at once. A file is not named after a day that has not come.
   const until = fritz.getByLabel('To and including')
+  const today = (await saved('File by card')).name
   await until.pressSequentially('10102031')
   await fritz.getByRole('status').getByText(/to 10 Oct 2031: /).waitFor()
-  expect('the file is not of the typed day', (await saved('File by card')).name.endsWith('-2031-10-10.csv'))
+  expect('a file claims a day to come', (await saved('File by card')).name === today)
+  await fritz.getByText('Today, whatever the period').waitFor()
+  await fritz.getByLabel('From', { exact: true }).pressSequentially('01012021')
+  await until.pressSequentially('10102021')
+  await fritz.getByRole('status').getByText(/to 10 Oct 2021: /).waitFor()
+  expect('the first click saves no file of the typed day', (await saved('File by card')).name.endsWith('-2021-10-10.csv'))
 
   // Below days that are no period stand no figures, and no files.
   for (const [typed, why] of [['01012020', 'The last day is before the first.'], ['3', 'That is no day of the calendar.']]) {
@@ -71,7 +83,7 @@ await test(async () => {
   await fritz.getByRole('option', { name: /3HY8.*Deleted/ }).click()
   await fritz.getByText(/^Deleted on /).waitFor()
   const { lines } = await saved('Statement as a file')
-  expect(`the statement is ${lines}`, lines[1].includes('Made, with nothing on it') && lines[2].endsWith('11.11,11.11') && lines.includes(`Id of the card,${blank.id}`))
+  expect(`the statement is ${lines}`, lines[1].includes('Made, with nothing on it') && /by olga.*,11\.11,11\.11$/i.test(lines[2]) && /,Deleted,.*by olga.*,-11\.11,0\.00$/i.test(lines[3]) && lines.includes(`Id of the card,${blank.id}`))
 
   // A card is lost. Its money is on a new one, and each leads to the other.
   await olga.getByRole('button', { name: 'Card is lost' }).click()

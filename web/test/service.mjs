@@ -170,6 +170,8 @@ await test(async () => {
   const costs = await saved('Als Datei speichern')
   const cost = (line) => cents(line.split(';')[3])
   expect(`the costs do not add up: ${costs}`, costs.slice(1, costs.indexOf('')).reduce((sum, line) => sum + cost(line), 0) === cost(costs.find((line) => line.startsWith('Summe;'))))
+  await fritz.getByRole('link', { name: 'bell-week' }).click()
+  await fritz.getByRole('row', { name: /Zurückgegeben/ }).first().waitFor()
   const { redemptions: paid } = await asks(olga, 'GET', '/v1/redemptions?limit=1&campaign=gift-cards')
   await olga.goto(`${address}/console/codes/${paid[0].voucher.id}`)
   await olga.getByRole('heading', { name: 'Statement' }).waitFor()

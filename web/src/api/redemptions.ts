@@ -1,4 +1,5 @@
 import { queryOptions } from '@tanstack/react-query'
+import { allPages } from '../further'
 import { change, type Key } from './change'
 import { api, ask, filled } from './client'
 import type { operations } from './schema'
@@ -9,6 +10,11 @@ const keys = { list: (query: Query): Key => ['redemptions', 'list', query], one:
 const at = (redemptionId: string) => ({ params: { path: { redemptionId } } })
 
 export const list = (query: Query) => queryOptions({ queryKey: keys.list(query), queryFn: ({ signal }) => ask(api.GET('/v1/redemptions', { signal, params: { query: filled(query) } })) })
+/** All redemptions and rollbacks on the order with a number. */
+export const ofOrder = (number: string) => queryOptions({
+  queryKey: ['redemptions', 'order', number] as Key,
+  queryFn: async ({ signal }) => (await allPages((cursor) => ask(api.GET('/v1/redemptions', { signal, params: { query: filled({ order_id: number, with_rollbacks: true, limit: 100, cursor }) } })))).flatMap((page) => page.redemptions),
+})
 export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => ask(api.GET('/v1/redemptions/{redemptionId}', { signal, ...at(id) })) })
 
 /** Takes a redemption back: the use, the money and what they were counted in. */

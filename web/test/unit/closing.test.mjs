@@ -5,6 +5,8 @@ import { runnerImport } from 'vite'
 
 const load = async (path) => (await runnerImport(path, { logLevel: 'error' })).module
 const { linesOf, movementsOf } = await load('./src/pages/service/movements.ts')
+const { withDeletion } = await load('./src/pages/service/deletion.ts')
+const { daysSoFar } = await load('./src/days.ts')
 const { cellsOf, sheetOf } = await load('./src/sheet.ts')
 
 test('sales, their cancellations and goodwill have their own lines, and all add up', () => {
@@ -23,4 +25,19 @@ test('a sheet is written as its language reads it', () => {
 
 test('a file of the server is read cell by cell', () => {
   assert.deepEqual(cellsOf('Code,Campaign,Owed\n\'=A,"a, ""b""\nc",1.00\nB,,2.00\n'), [['Code', 'Campaign', 'Owed'], ['=A', 'a, "b"\nc', '1.00'], ['B', '', '2.00']])
+})
+
+test('the statement of a deleted card ends with nothing, also after a later refund', () => {
+  const line = (day, amount, balance) => ({ key: day, at: `2026-12-${day}T10:00:00Z`, amount, balance })
+  const lines = [line('01', 50, 50), line('02', -20, 30), line('09', 5, 35)]
+  const f = (...asked) => withDeletion(...asked).map((one) => `${one.amount}=${one.balance}`).join(' ')
+  assert.equal(f(lines, '2026-12-05T10:00:00Z', true), '50=50 -20=30 -30=0 5=5 -5=0')
+  assert.equal(f(lines, '', true), '50=50 -20=30 5=35 -35=0')
+  assert.equal(f(lines.slice(0, 1), '2026-12-05T10:00:00Z', false), '50=50')
+})
+
+test('a file names no day that has not come', () => {
+  const f = (from, until) => Object.values(daysSoFar({ from, until }, Date.parse('2026-12-25T23:30:00Z'), 'Europe/Berlin')).join(' ')
+  assert.equal(f('2026-12-01', '2026-12-31'), '2026-12-01 2026-12-26')
+  assert.equal(f('2026-11-01', '2026-11-30'), '2026-11-01 2026-11-30')
 })

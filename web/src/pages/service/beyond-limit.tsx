@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { Link, useNavigate, useSearch } from '@tanstack/react-router'
+import { useNavigate, useSearch } from '@tanstack/react-router'
 import * as beyond from '../../api/beyond-limit'
 import { ActButton } from '../../confirm'
 import { Select } from '../../dropdowns'
@@ -7,7 +7,7 @@ import { useFormat } from '../../format'
 import { Blank, Failed, PageHead, Waiting } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
-import { More } from './parts'
+import { More, OrderNumber } from './parts'
 
 /** What shops gave while they could not ask, and what could not be redeemed afterwards. */
 export function BeyondLimit() {
@@ -43,7 +43,7 @@ function Row({ entry }: { entry: beyond.Entry }) {
   const open = entry.status === 'OPEN'
   return (
     <tr>
-      <td className="a1"><Link to="/orders/$id" params={{ id: entry.order_source_id }}>{entry.order_source_id}</Link><span className="sub mono">{entry.code}</span></td>
+      <td className="a1"><OrderNumber of={entry} /><span className="sub mono">{entry.code}</span></td>
       <td className="nowrap a3">{f.time(entry.sold_at ?? entry.created_at)}</td>
       <td className="a4">{t.refusals[entry.key] ?? t.beyond.notTogether}</td>
       <td className="num a2">

@@ -22,11 +22,12 @@ export function DeletedCard({ id, otherwise }: { id: string; otherwise: ReactNod
   if (!card) return found.data && otherwise
   const end = life.data?.data.find((e) => e.type === 'voucher.deleted')
   const when = end ? t.closing.deletedAt([f.time(end.created_at), did(end.by)].filter(Boolean).join(', ')) : t.closing.deletedWithCampaign
+  const deleted = { at: end?.created_at ?? '', who: did(end?.by), why: end ? undefined : t.closing.deletedWithCampaign }
   return (
     <>
       <PageHead title={t.story.card(cardEnd(id, card.code ?? '…'))} state={<StateWord state="ended" word={t.closing.deleted} />} lead={life.data && `${when} ${t.closing.owedNoMore}`} />
       {life.error && <Failed error={life.error} again={() => void life.refetch()} />}
-      {may('balances') && <Section title={t.desk.statement} aside={card.currency}><Statement id={id} code={card.code ?? '…'} currency={card.currency} points={false} /></Section>}
+      {may('balances') && life.data && <Section title={t.desk.statement} aside={card.currency}><Statement id={id} code={card.code ?? '…'} currency={card.currency} points={false} deleted={deleted} /></Section>}
     </>
   )
 }

@@ -48,7 +48,7 @@ export function GiftCards() {
           <OwedCards key={of.period.end + campaign} asked={{ to: of.owed.to, campaign }} name={name} sums={sums} final={final} />
         </>
       )}
-      {may('offers') && may('codes') && <Cards />}
+      {may('offers') && may('codes') && <Cards campaign={campaign} />}
       {period && <FilesForPrograms period={period} campaign={campaign} name={name} />}
     </>
   )
@@ -73,15 +73,16 @@ function Movements({ rows }: { rows: [string, Owed][] }) {
 }
 
 /** The campaigns that have gift cards, and the way to the cards of each. */
-function Cards() {
+function Cards({ campaign }: { /** The one that the page is about; '' for all. */ campaign: string }) {
   const { t } = useText()
   const f = useFormat()
   const list = useQuery(withCards)
-  if (!list.data?.campaigns.length) return null
+  const campaigns = (list.data?.campaigns ?? []).filter((c) => !campaign || c.id === campaign)
+  if (campaigns.length === 0) return null
   return (
-    <Section title={t.desk.cards}>
+    <Section title={t.desk.cards} aside={t.trace.cardsToday}>
       <table className="stack"><tbody>
-        {list.data.campaigns.map((c) => (
+        {campaigns.map((c) => (
           <tr key={c.id}><td className="a1"><Link to="/codes" search={{ q: '', campaign: c.id, state: '', cursor: '' }} className="row">{c.name}</Link><span className="sub">{c.description}</span></td><td className="num a2">{f.count(c.vouchers_count)}</td></tr>
         ))}
       </tbody></table>

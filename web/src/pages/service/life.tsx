@@ -14,7 +14,7 @@ import { useText } from '../../text'
 import { useWhyRefused } from '../offers/reason'
 import { cityOf } from '../offers/sentence'
 import './money.css'
-import { useDoneBy } from './names'
+import { useDoneBy, useReason } from './names'
 import { nameOf } from './order-lines'
 import { useNames } from './orders'
 import { CustomerLink, More } from './parts'
@@ -50,7 +50,7 @@ export function Life({ code }: { code: Voucher }) {
     key: `${r.created_at} ${i}`, at: r.created_at, bad: true, Sign: IconX, title: t.closing.refused(times),
     why: [(isOthers(r) ? t.tried.anothers : whyRefused(r)).replace(/\.?$/, '.'), t.closing.nothingTaken].filter(Boolean).join(' '),
     more: [
-      customer(r.customer_id), order({ source_id: r.order_source_id }),
+      customer(r.customer_id), r.has_order ? order({ source_id: r.order_source_id }) : r.order_source_id && t.closing.order(r.order_source_id),
       r.request_id && <Link to="/redemptions" search={{ result: 'refused', campaign: '', customer: '', from: '', until: '', request: r.request_id, cursor: '' }}>{t.desk.requestId}</Link>,
     ],
   })
@@ -74,6 +74,7 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
   const did = useDoneBy()
   const order = useOrderLink()
   const cause = useCause()
+  const reason = useReason()
   const isCard = Boolean(code.gift ?? code.loyalty_card)
   const size = (n: number, currency: string | undefined) => (code.loyalty_card ? t.desk.points(Math.abs(n)) : f.money(Math.abs(n), currency ?? code.gift?.currency ?? code.discount?.currency))
   return ({ id, type, created_at, by, data, why }: Schemas['Event']): Step => {
@@ -82,17 +83,16 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
     const byHand = type === 'voucher.gift.transaction.created' && ((amount ?? 0) < 0 ? 'removed' : 'added')
     const changed = type === 'order.updated'
     const cameBack = isCard && (type === 'redemption.rollback.succeeded' || type === 'redemption.returned') // in the word of the statement
-    const told = byHand ? cause(why?.cause, amount ?? 0) : cameBack ? t.desk.entries.CREDITS_REFUND : undefined
-    const reason = why?.reason === 'till' ? t.desk.atTill : why?.reason // nobody has typed that: a till sends it
+    const told = cameBack ? t.desk.entries.CREDITS_REFUND : cause(why?.cause, amount ?? 0)
     const stands = use?.object === 'redemption' && use.status === 'SUCCEEDED'
     return {
       key: id, at: created_at, Sign: byHand ? { added: IconPlus, removed: IconMinus }[byHand] : (signs[type] ?? IconPencil),
       title: told ?? (byHand ? t.closing[byHand] : (t.desk.events[type] ?? t.events[type] ?? t.w.types[type] ?? t.closing.somethingElse)),
       goods: why?.return_id && <Goods id={why.return_id} lines={use?.order?.items} />,
       amount: amount === undefined || changed ? '' : `${!isCard ? '' : amount < 0 || type === 'redemption.succeeded' ? '−' : '+'}${size(amount, data.currency)}`,
-      why: changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : reason, // that of a sale is the server's
+      why: changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : reason(why?.reason), // that of a sale is the server's
       more: [
-        did(by), customer(data.customer_id), order(use?.order ?? (why?.order_id ? { id: why.order_id } : { source_id: data.order_id })),
+        did(by), customer(data.customer_id), order(use?.order ?? (why?.order_id ? { id: why.order_id, source_id: why.order_source_id } : { source_id: data.order_id })),
         why?.other_voucher_id && <Link to="/codes/$id" params={{ id: why.other_voucher_id }}>{(amount ?? 0) < 0 ? t.lost.newCard : t.lost.oldCard}</Link>,
         data.redemption_id && may('redemptions') && <Link to="/redemptions/$id" params={{ id: data.rollback_id ?? data.redemption_id }}>{t.desk.details}</Link>,
         data.async_action_id && may('offers') && <Link to="/jobs/$id" params={{ id: data.async_action_id }}>{t.story.job}</Link>,

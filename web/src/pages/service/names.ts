@@ -1,8 +1,9 @@
 import { useQuery } from '@tanstack/react-query'
 import * as branches from '../../api/branches'
-import type { Campaign } from '../../api/client'
+import type { Campaign, Voucher } from '../../api/client'
 import type { components } from '../../api/schema'
 import { useColleague } from '../../colleague'
+import { useFormat } from '../../format'
 import { useText } from '../../text'
 
 // What people call things that the server knows by ids.
@@ -17,6 +18,23 @@ export function useDoneBy() {
   return (by: components['schemas']['Actor'] | undefined) => {
     const name = colleague(by?.id) || by?.name
     return by && (name ? t.desk.by(name) : t.closing.by[by.type])
+  }
+}
+
+/** Why something was done. Nobody has typed "till": a till sends it. */
+export function useReason() {
+  const { t } = useText()
+  return (reason: string | null | undefined) => (reason === 'till' ? t.desk.atTill : (reason ?? undefined))
+}
+
+/** What a code is known by beside its text, of which most viewers see little or nothing: its campaign, or else what it takes off. */
+export function useKnownBy() {
+  const { t, locale } = useText()
+  const f = useFormat()
+  return (v: Pick<Voucher, 'campaign' | 'discount'> | null | undefined) => {
+    const { amount_off, percent_off, currency } = v?.discount ?? {}
+    const worth = amount_off ? f.money(amount_off, currency) : percent_off && new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 2 }).format(percent_off / 100)
+    return v?.campaign || (worth ? t.trace.off(worth) : undefined)
   }
 }
 

@@ -34,6 +34,7 @@ export function Order() {
   if (order.error) return <Failed error={order.error} again={() => void order.refetch()} />
   if (!o) return null
   const beside = besideLines(o)
+  const used = uses.flatMap((u) => (u.data?.object === 'redemption' ? [u.data] : []))
   const standing = Object.values(o.redemptions ?? {}).filter((r) => (r.stacked ? (r.rollback_stacked?.length ?? 0) < r.stacked.length : !r.rollback_date))
   return (
     <>
@@ -69,28 +70,33 @@ export function Order() {
           <Section title={t.desk.discounts}>
             {uses.length === 0 && <p className="dim pad">{t.desk.nothingRedeemed}</p>}
             {uses.map((u, i) => u.error && <Failed key={i} error={u.error} again={() => void u.refetch()} />)}
-            <table className="stack" aria-busy={uses.some((u) => u.isPending)}><RedemptionRows redemptions={uses.flatMap((u) => (u.data ? [u.data as never] : []))} /></table>
+            <table className="stack" aria-busy={uses.some((u) => u.isPending)}><RedemptionRows redemptions={used} /></table>
           </Section>
-          <GivenBack order={orderId} />
+          <GivenBack order={orderId} codes={used.flatMap((r) => r.voucher?.id ?? [])} />
           <OrderChanges order={orderId} currency={o.currency} />
         </div>
-        <Sums order={o} />
+        <Sums order={o} used={used} />
       </div>
     </>
   )
 }
 
-function Sums({ order: o }: { order: components['schemas']['OrderCalculated'] }) {
+/** Its line of codes and cards is the sum of the redemptions that stand. What was given back of these has a line of its own. */
+function Sums({ order: o, used }: { order: components['schemas']['OrderCalculated']; used: components['schemas']['Redemption'][] }) {
   const { t } = useText()
   const f = useFormat()
+  const took = used.reduce((sum, r) => sum + (r.status === 'SUCCEEDED' ? (r.order?.total_applied_discount_amount ?? 0) : 0), 0)
+  const back = Math.max(0, took - o.total_discount_amount)
   return (
     <Section title={t.desk.sum}>
       <dl className="sums">
         <div><dt>{t.amount}</dt><dd>{f.money(o.amount, o.currency)}</dd></div>
-        <div><dt>{t.desk.discounts}</dt><dd>{f.money(-o.total_discount_amount, o.currency)}</dd></div>
+        <div><dt>{t.desk.discounts}</dt><dd>{f.money(-(o.total_discount_amount + back), o.currency)}</dd></div>
+        {back > 0 && <div><dt>{t.trace.backOnCards}</dt><dd>+{f.money(back, o.currency)}</dd></div>}
         {o.returned_amount && <div><dt>{t.desk.cameBack}</dt><dd>{f.money(-o.returned_amount, o.currency)}</dd></div>}
         <div className="total"><dt>{t.desk.orderTotal[o.status ?? ''] ?? t.desk.toBePaid}</dt><dd>{f.money(toPay(o), o.currency)}</dd></div>
       </dl>
+      {back > 0 && !o.returned_amount && o.status !== 'CANCELED' && <p className="sub pad">{t.trace.whyOpen}</p>}
     </Section>
   )
 }

@@ -1,7 +1,7 @@
 import * as giftCards from '../../api/gift-cards'
 import { shown } from '../../api/shown'
 import { saveTable } from '../../csv'
-import { dayOf } from '../../days'
+import { dayOf, daysSoFar } from '../../days'
 import { FileButton } from '../../file-button'
 import { useFormat } from '../../format'
 import { decimal } from '../../formats'
@@ -17,27 +17,34 @@ type Of = { period: Period; campaign: string; name: string }
 /** The read of the page. All its files are of the instant that this has answered for. */
 export const owedIn = (period: Period | undefined, campaign: string) => giftCards.owed({ from: period?.begin ?? '', to: period?.end ?? '', campaign })
 
+/** What the page has read, and the days that it is of. */
+async function readOf({ period, campaign }: Of, zone: string) {
+  const owed = await shown(owedIn(period, campaign))
+  return { owed, to: owed.to, days: daysSoFar(period, Date.parse(owed.to) - 1, zone) }
+}
+
 const fileName = (...parts: string[]) => `${parts.filter(Boolean).join('-')}.csv`
 
 /** The numbers of the page, and all cards that had money at its end, for a spreadsheet in the reader's language. */
-export function FilesForPeople({ period, campaign, name }: Of) {
+export function FilesForPeople(asked: Of) {
+  const { campaign, name } = asked
   const { t, locale } = useText()
   const f = useFormat()
   const sums = async () => {
-    const owed = await shown(owedIn(period, campaign))
+    const { owed, days } = await readOf(asked, f.zone)
     const all = name ? t.closing.togetherOf(name) : t.closing.together
     const columns = [...owed.data.map((r) => [all, r] as const), ...(owed.origins ?? []).map((r) => [t.desk.origins[r.origin] ?? r.origin, r] as const)]
     const line = (title: string, of: (r: Owed) => number) => [title, ...columns.map(([, r]) => ({ minor: of(r), currency: r.currency }))]
-    saveSheet(fileName(t.closing.sumsFile, name, period.from, period.until), [
+    saveSheet(fileName(t.closing.sumsFile, name, days.from, days.until), [
       [t.desk.movements, ...columns.map(([title, r]) => `${title}, ${r.currency}`)],
       line(t.desk.opening, (r) => r.opening), ...linesOf(owed.data).map((move) => line(t.desk.moves[move], (r) => movementsOf(r)[move])), line(t.desk.closing, (r) => r.closing),
-      [], [t.desk.from, period.from], [t.desk.until, period.until], [t.closing.zone, f.zone], [t.closing.asOf, f.time(owed.as_of)], [t.campaign, name || t.desk.anyResult],
+      [], [t.desk.from, days.from], [t.desk.until, days.until], [t.closing.zone, f.zone], [t.closing.asOf, f.time(owed.as_of)], [t.campaign, name || t.desk.anyResult],
     ], locale)
   }
   const cards = async () => {
-    const { to } = await shown(owedIn(period, campaign))
+    const { to, days } = await readOf(asked, f.zone)
     const at = f.time(new Date(Date.parse(to) - 1).toISOString())
-    saveSheet(fileName(t.closing.cardsFile, name, period.until), [
+    saveSheet(fileName(t.closing.cardsFile, name, days.until), [
       [t.closing.card, t.closing.cardId, t.campaign, t.closing.origin, t.closing.made, t.closing.lastDay, t.closing.owedAt, t.currency, t.closing.owed],
       ...cellsOf(await giftCards.table({ to, campaign })).slice(1).map(([code = '', id = '', of = '', origin = '', made = '', ends = '', currency = '', sum = '']) => [
         /^\d+$/.test(code) ? `${code}\t` : code, // a spreadsheet would round it
@@ -56,30 +63,33 @@ export function FilesForPeople({ period, campaign, name }: Of) {
 /** The same with the names of the API, which are alike in every language and in every release. */
 export function FilesForPrograms(of: Of) {
   const { t } = useText()
+  const { zone } = useFormat()
   return (
     <details className="for-programs">
       <summary>{t.closing.forPrograms}</summary>
       <p className="dim">{t.closing.forProgramsWhy}</p>
       <div className="acts">
-        <FileButton quiet label={t.closing.sumsForPrograms} save={() => saveSums(of)} />
-        <FileButton quiet label={t.closing.cardsForPrograms} save={() => saveCards(of)} />
+        <FileButton quiet label={t.closing.sumsForPrograms} save={() => saveSums(of, zone)} />
+        <FileButton quiet label={t.closing.cardsForPrograms} save={() => saveCards(of, zone)} />
       </div>
     </details>
   )
 }
 
-async function saveCards({ period, campaign, name }: Of) {
-  const { to } = await shown(owedIn(period, campaign))
-  saveFile(fileName('gift-cards-by-card', name, period.until), await giftCards.file({ to, campaign }) as unknown as Blob)
+async function saveCards(asked: Of, zone: string) {
+  const { campaign, name } = asked
+  const { to, days } = await readOf(asked, zone)
+  saveFile(fileName('gift-cards-by-card', name, days.until), await giftCards.file({ to, campaign }) as unknown as Blob)
 }
 
 /** The columns, and whether they add to what is owed. Those behind closing are parts of the others. */
 const columns = [['opening', 1], ['issued', 1], ['added', 1], ['refunded', 1], ['redeemed', -1], ['removed', -1], ['deleted', -1], ['closing', 1],
   ['issued_sold', 1], ['added_sold', 1], ['added_goodwill', 1], ['added_replaced', 1], ['removed_canceled', -1], ['removed_replaced', -1]] as const
 
-async function saveSums({ period, campaign, name: of }: Of) {
-  const owed = await shown(owedIn(period, campaign))
+async function saveSums(asked: Of, zone: string) {
+  const { period, name: of } = asked
+  const { owed, days } = await readOf(asked, zone)
   const line = (kind: string, r: Owed) => [kind, r.currency, ...columns.map(([name, sign]) => decimal(sign * (r[name] ?? 0), r.currency))]
-  saveTable(fileName('gift-cards', of, period.from, period.until), [['origin', 'currency', ...columns.map(([name]) => name)], ...owed.data.map((r) => line('all', r)), ...(owed.origins ?? []).map((r) => line(r.origin, r)),
+  saveTable(fileName('gift-cards', of, days.from, days.until), [['origin', 'currency', ...columns.map(([name]) => name)], ...owed.data.map((r) => line('all', r)), ...(owed.origins ?? []).map((r) => line(r.origin, r)),
     [], ['from', owed.from ?? period.begin], ['to, of which nothing is in it', owed.to], ['as of', owed.as_of], ['campaign', owed.campaign_id ?? 'all']])
 }

@@ -22,6 +22,12 @@ export function CustomerLink({ customer }: { customer: { id?: string; name?: str
   return may('customers') ? <Link to="/customers/$id" params={{ id: customer.id }}>{name}</Link> : <span className="dim">{name}</span>
 }
 
+/** The number of an order for which something was refused: there may be no such order. */
+export function OrderNumber({ of }: { of: { order_source_id?: string; has_order?: boolean } }) {
+  const id = of.order_source_id
+  return id && of.has_order ? <Link to="/orders/$id" params={{ id }}>{id}</Link> : id
+}
+
 /** The end of a list that has more pages. Back is the browser's. */
 export function More({ cursor, next, go }: { cursor: string; next: string | undefined; go: (cursor: string) => void }) {
   const { t } = useText()

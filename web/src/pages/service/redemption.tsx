@@ -8,12 +8,13 @@ import * as redemptions from '../../api/redemptions'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { Failed, PageHead, Section } from '../../parts'
-import { currencyOf, tookOff, useWhat } from '../../redemption'
+import { cameBack, currencyOf, tookOff, useWhat } from '../../redemption'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { GivenBack } from './given-back'
-import { useOrderName } from './names'
+import { useKnownBy, useOrderName, useReason } from './names'
 import { CodeName, CustomerLink } from './parts'
+import { Spot } from './spot'
 
 /** A redemption, a rollback, or goods that came back: each has some of the fields. */
 type Shown = Partial<Omit<components['schemas']['Redemption'], 'object'>> & { id: string; object: string; date: string; reason?: string }
@@ -23,6 +24,8 @@ export function Redemption() {
   const f = useFormat()
   const may = useMay()
   const what = useWhat()
+  const knownBy = useKnownBy()
+  const reason = useReason()
   const nameOf = useOrderName()
   const { id: redemptionId } = useParams({ from: '/in/redemptions/$id' })
   const one = useQuery(redemptions.one(redemptionId))
@@ -30,25 +33,28 @@ export function Redemption() {
   if (one.error) return <Failed error={one.error} again={() => void one.refetch()} />
   if (!r) return null
   const back = r.object !== 'redemption'
-  const amount = r.voucher?.type === 'LOYALTY_CARD' ? t.desk.points(r.amount ?? 0) : f.money(tookOff(r), currencyOf(r, r.voucher))
+  const worth = (n: number) => (r.voucher?.type === 'LOYALTY_CARD' ? t.desk.points(n) : f.money(n, currencyOf(r, r.voucher)))
   return (
     <>
-      <PageHead crumb={<Link to="/redemptions" search={everything}>{t.redemptions}</Link>} title={`${what(r)}: ${amount}`} lead={f.time(r.date)}>
+      <PageHead crumb={<Link to="/redemptions" search={everything}>{t.redemptions}</Link>} title={`${what(r)}: ${worth(tookOff(r))}`} lead={f.time(r.date)}>
         {may('roll_back', 'change') && r.object === 'redemption' && r.status === 'SUCCEEDED' && <RollBack id={r.id} />}
       </PageHead>
       <Section title={t.desk.redemption}>
         <dl className="sums wrap">
-          <div><dt>{t.code}</dt><dd>{r.voucher ? (may('code') ? <Link to="/codes/$id" params={{ id: r.voucher.id }}><CodeName id={r.voucher.id} code={r.voucher.code} /></Link> : <CodeName id={r.voucher.id} code={r.voucher.code} />) : (r.promotion_tier?.name ?? t.desk.noCode)}</dd></div>
+          <div><dt>{t.code}</dt><dd>{r.voucher ? (may('code') ? <Link to="/codes/$id" params={{ id: r.voucher.id }}><CodeName id={r.voucher.id} code={r.voucher.code} /></Link> : <CodeName id={r.voucher.id} code={r.voucher.code} />) : (r.promotion_tier?.name ?? t.desk.noCode)}{!r.voucher?.campaign_id && <span className="sub">{knownBy(r.voucher)}</span>}</dd></div>
           {r.voucher?.campaign_id && <div><dt>{t.campaign}</dt><dd>{may('offers') ? <Link to="/campaigns/$id" params={{ id: r.voucher.campaign_id }}>{r.voucher.campaign}</Link> : r.voucher.campaign}</dd></div>}
           {r.customer && <div><dt>{t.customer}</dt><dd><CustomerLink customer={r.customer} /></dd></div>}
           {r.order?.id && <div><dt>{t.desk.order}</dt><dd><Link to="/orders/$id" params={{ id: r.order.id }}>{nameOf(r.order)}</Link></dd></div>}
-          {r.reason && <div><dt>{t.desk.reason}</dt><dd>{r.reason}</dd></div>}
+          {r.branch_id && <Spot branch={r.branch_id} till={r.till_id} at={r.date} />}
+          {cameBack(r) > 0 && <div><dt>{t.trace.backSince}</dt><dd>{worth(cameBack(r))}</dd></div>}
+          {cameBack(r) > 0 && <div><dt>{t.trace.stands}</dt><dd>{worth(tookOff(r) - cameBack(r))}</dd></div>}
+          {r.reason && <div><dt>{t.desk.reason}</dt><dd>{reason(r.reason)}</dd></div>}
           {back && r.redemption && <div><dt>{t.desk.redemption}</dt><dd><Link to="/redemptions/$id" params={{ id: r.redemption }}>{t.desk.details}</Link></dd></div>}
           {r.replaced_by && <div><dt>{t.desk.sinceChange}</dt><dd><Link to="/redemptions/$id" params={{ id: r.replaced_by }}>{t.desk.inItsPlace}</Link></dd></div>}
           <div><dt>{t.desk.number}</dt><dd className="mono">{r.id}</dd></div>
         </dl>
       </Section>
-      {!back && !r.replaced_by && <GivenBack order={r.order?.id} code={r.voucher?.id} of={r.id} />}
+      {!back && !r.replaced_by && <GivenBack order={r.order?.id} codes={r.voucher ? [r.voucher.id] : []} of={r.id} />}
     </>
   )
 }
@@ -103,7 +109,7 @@ function GoesBack({ id }: { id: string }) {
   return (
     <dl className="sums">
       {standing.map((r) => {
-        const left = tookOff(r) - (r.rolled_back_amount ?? 0)
+        const left = tookOff(r) - cameBack(r)
         return (
           <div key={r.id}>
             <dt>{r.voucher ? <><CodeName id={r.voucher.id} code={r.voucher.code} /> {r.voucher.campaign}</> : (r.promotion_tier?.name ?? t.desk.noCode)}</dt>

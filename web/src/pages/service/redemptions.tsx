@@ -61,13 +61,14 @@ function Redeemed({ asked, filtered, go }: Part & { filtered: boolean }) {
   const days = useDays(asked)
   const { result, campaign, customer, cursor } = asked
   const status = ({ succeeded: 'SUCCEEDED', rolled_back: 'ROLLED_BACK' } as const)[result]
-  const list = useQuery({ ...redemptions.list({ limit: 50, ...days, ...(status && { status }), campaign, customer, cursor }), placeholderData: keepPreviousData })
+  const list = useQuery({ ...redemptions.list({ limit: 50, ...days, ...(status && { status }), ...(result === 'both' && { with_rollbacks: true }), campaign, customer, cursor }), placeholderData: keepPreviousData })
   const data = list.data
   if (list.error) return <Failed error={list.error} again={() => void list.refetch()} />
   if (data?.redemptions.length === 0 && !data.has_more) return <Blank title={filtered ? t.desk.noMatch : t.noRedemptions} />
   return (
     <>
       <p className="dim" role="status">{data ? <>{filtered ? t.matching(data.total) : t.total(data.total)}. {t.asOf(f.time(data.as_of))}</> : ' '}</p>
+      {result === 'both' && <p className="sub">{t.trace.bothWays}</p>}
       <table className="stack">
         <thead><tr><th>{t.when}</th><th>{t.code}</th><th>{t.customer}</th><th>{t.result}</th><th className="num">{t.amount}</th></tr></thead>
         {data ? <RedemptionRows redemptions={data.redemptions} who /> : <tbody aria-busy><Waiting columns={5} /></tbody>}

@@ -2,13 +2,13 @@ import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
-import { currencyOf, tookOff, useWhat } from '../../redemption'
+import { cameBack, currencyOf, tookOff, useWhat } from '../../redemption'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { useWhyRefused } from '../offers/reason'
-import { useOrderName } from './names'
+import { useKnownBy, useOrderName, useReason } from './names'
 import { toPay } from './order-lines'
-import { CodeName, CustomerLink } from './parts'
+import { CodeName, CustomerLink, OrderNumber } from './parts'
 
 type Schemas = components['schemas']
 type Entry = Schemas['RedemptionList']['redemptions'][number]
@@ -35,6 +35,9 @@ export function RedemptionRows({ redemptions, who }: { redemptions: Entry[]; who
   const { t } = useText()
   const f = useFormat()
   const what = useWhat()
+  const knownBy = useKnownBy()
+  const reason = useReason()
+  const worth = (r: Entry, n: number) => (r.voucher?.type === 'LOYALTY_CARD' ? t.desk.points(n) : f.money(n, currencyOf(r, r.voucher)))
   const may = useMay()
   return (
     <tbody>
@@ -43,11 +46,16 @@ export function RedemptionRows({ redemptions, who }: { redemptions: Entry[]; who
           <td className="nowrap a3"><Link to="/redemptions/$id" params={{ id: r.id }} className="row">{f.time(r.date)}</Link></td>
           <td className="a1">
             {r.voucher ? (may('code') ? <Link to="/codes/$id" params={{ id: r.voucher.id }}><CodeName id={r.voucher.id} code={r.voucher.code} /></Link> : <CodeName id={r.voucher.id} code={r.voucher.code} />) : (r.promotion_tier?.name ?? t.desk.noCode)}
-            <span className="sub">{r.voucher?.campaign}</span>
+            <span className="sub">{knownBy(r.voucher)}</span>
           </td>
           {who && <td className="a5"><CustomerLink customer={r.customer} /></td>}
-          <td className="a4">{what(r)}{'reason' in r && r.reason && <span className="sub">{r.reason}</span>}</td>
-          <td className="num a2">{r.voucher?.type === 'LOYALTY_CARD' ? t.desk.points(r.amount ?? 0) : f.money(r.object === 'redemption_rollback' ? 0 - Math.abs(tookOff(r)) : tookOff(r), currencyOf(r, r.voucher))}</td>
+          <td className="a4">
+            {what(r)}
+            {'reason' in r && r.reason && <span className="sub">{reason(r.reason)}</span>}
+            {cameBack(r) > 0 && <span className="sub">{t.trace.ofItBack(worth(r, cameBack(r)))}</span>}
+            {'past' in r && r.past && <span className="sub">{t.trace.past}</span>}
+          </td>
+          <td className="num a2">{worth(r, r.object === 'redemption_rollback' ? 0 - Math.abs(tookOff(r)) : tookOff(r))}</td>
         </tr>
       ))}
     </tbody>
@@ -67,7 +75,7 @@ export function RefusalRows({ refusals }: { refusals: Schemas['Refusal'][] }) {
             <td className="nowrap a3">{f.time(r.created_at)}</td>
             <td className="a1">{r.voucher_id && may('code') ? <Link to="/codes/$id" params={{ id: r.voucher_id }}><CodeName id={r.voucher_id} code={code} /></Link> : <span className="mono">{code}</span>}
               <span className="sub">{why(r)}</span></td>
-            <td className="a2">{r.order_source_id && <Link to="/orders/$id" params={{ id: r.order_source_id }}>{r.order_source_id}</Link>}</td>
+            <td className="a2"><OrderNumber of={r} /></td>
             <td className="a5 mono small dim">{r.request_id}</td>
           </tr>
         )

@@ -11,7 +11,8 @@ import { useMay } from '../../session'
 import { saveSheet } from '../../sheet'
 import { useText } from '../../text'
 import './money.css'
-import { cardEnd, useDoneBy, useOrderName } from './names'
+import { withDeletion } from './deletion'
+import { cardEnd, useDoneBy, useOrderName, useReason } from './names'
 import { More } from './parts'
 
 /** Why money has moved, in a few words; nothing where the ledger does not say. */
@@ -39,16 +40,37 @@ export function useOrderLink() {
   }
 }
 
-type Card = { id: string; code: string; currency?: string | undefined; points: boolean }
+/** deleted is of a card that is gone: when, if that is known, and what else there is to say of it. */
+type Card = { id: string; code: string; currency?: string | undefined; points: boolean; deleted?: { at: string; who: string | undefined; why: string | undefined } }
+type Schemas = components['schemas']
 
-/** Every change of a card's balance, what it was for, who made it by hand, and what the balance was afterwards. */
+/** The lines of a statement as the page and the file say them, the oldest first, as entries are. uses know the orders. */
+function useLines({ deleted }: Card) {
+  const { t } = useText()
+  const did = useDoneBy()
+  const nameOf = useEntryName()
+  const reason = useReason()
+  return (entries: Schemas['Transaction'][], uses: Schemas['RedemptionList']['redemptions'], upToNow: boolean) => {
+    const orders = new Map(uses.map((u) => [u.id, u.order]))
+    const lines = entries.map((entry) => {
+      const d = entry.details
+      return {
+        key: entry.id, at: entry.created_at, amount: d.balance.amount, balance: d.balance.balance, name: nameOf(entry), who: did(entry.by),
+        order: d.order ?? orders.get(d.redemption?.id ?? ''), why: d.cause && d.order ? undefined : reason(entry.reason), // that of a sale is the server's
+      }
+    })
+    if (!deleted) return lines
+    return withDeletion(lines, deleted.at, upToNow).map((line) => ('name' in line ? line : { ...line, name: t.closing.deleted, who: deleted.who, why: deleted.why, order: undefined }))
+  }
+}
+
+/** Every change of a card's balance, what it was for, who made it, and what the balance was afterwards. */
 export function Statement(card: Card) {
   const { id: code, currency, points } = card
   const { t } = useText()
   const f = useFormat()
-  const did = useDoneBy()
-  const nameOf = useEntryName()
-  const order = useOrderLink()
+  const linesOf = useLines(card)
+  const orderLink = useOrderLink()
   const [cursor, setCursor] = useState('')
   const list = useQuery(codes.statement(code, cursor))
   const uses = useQuery(codes.uses(code)).data?.redemption_entries ?? []
@@ -59,14 +81,11 @@ export function Statement(card: Card) {
       <table className="ledger" aria-label={t.desk.statement}>
         <thead><tr><th>{t.desk.entry}</th><th className="num">{t.amount}</th><th className="num">{t.balance}</th></tr></thead>
         <tbody>
-          {list.data?.data.map((entry) => ({ ...entry, name: nameOf(entry) })).map(({ id, name, created_at, reason, by, details: d }) => (
-            <tr key={id}>
-              <td>{name}
-                <span className="sub links">
-                  {[f.day(created_at), order(d.order ?? uses.find((u) => u.id === d.redemption?.id)?.order), !(d.cause && d.order) && reason, did(by)].filter(Boolean).map((one, i) => <span key={i}>{one}</span>)}
-                </span></td>
-              <td className="num">{d.balance.amount > 0 && '+'}{worth(d.balance.amount)}</td>
-              <td className="num">{worth(d.balance.balance)}</td>
+          {linesOf(list.data?.data.toReversed() ?? [], uses, cursor === '').toReversed().map(({ key, name, at, order, why, who, amount, balance }) => (
+            <tr key={key}>
+              <td>{name}<span className="sub links">{[at && f.day(at), orderLink(order), why, who].filter(Boolean).map((one, i) => <span key={i}>{one}</span>)}</span></td>
+              <td className="num">{amount > 0 && '+'}{worth(amount)}</td>
+              <td className="num">{worth(balance)}</td>
             </tr>
           ))}
         </tbody>
@@ -78,23 +97,19 @@ export function Statement(card: Card) {
 }
 
 /** The whole statement for a spreadsheet. It names the card by its id and its end: a file must not be able to pay. */
-function StatementFile({ id, code, currency, points }: Card) {
+function StatementFile(card: Card) {
+  const { id, code, currency, points } = card
   const { t, locale } = useText()
   const f = useFormat()
   const may = useMay()
-  const did = useDoneBy()
-  const nameOf = useEntryName()
+  const linesOf = useLines(card)
   const orderName = useOrderName()
   const save = async () => {
     const now = new Date()
     const { entries, uses } = await codes.wholeStatement(id, may('redemptions'))
-    const orders = new Map(uses.map((u) => [u.id, u.order]))
     const worth = (n: number) => (points ? { decimal: String(n) } : { minor: n, currency: currency ?? f.currency })
-    const rows = entries.map((entry) => {
-      const { created_at, reason, by, details: d } = entry
-      const [at, order] = [Date.parse(created_at), d.order ?? orders.get(d.redemption?.id ?? '')]
-      return [`${dayOf(at, f.zone)} ${f.seconds(at)}`, nameOf(entry), order ? orderName(order) : '', (!(d.cause && d.order) && reason) || '', did(by) ?? '', worth(d.balance.amount), worth(d.balance.balance)]
-    })
+    const rows = linesOf(entries, uses, true).map(({ at, name, order, why, who, amount, balance }) =>
+      [at && `${dayOf(Date.parse(at), f.zone)} ${f.seconds(Date.parse(at))}`, name, order ? orderName(order) : '', why ?? '', who ?? '', worth(amount), worth(balance)])
     saveSheet(`${t.closing.statementFile}-${id}-${dayOf(now.getTime(), f.zone)}.csv`, [
       [t.when, t.desk.entry, t.desk.order, t.desk.reason, t.closing.who, t.amount, t.balance], ...rows,
       [], [t.closing.card, cardEnd(id, code)], [t.closing.cardId, id], ...(points ? [] : [[t.currency, currency ?? f.currency]]), [t.closing.zone, f.zone], [t.closing.asOf, f.time(now.toISOString())],
