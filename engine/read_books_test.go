@@ -38,7 +38,6 @@ func TestRedemptionsWithRollbacksSumUpToWhatStands(t *testing.T) {
 	id := w.shop().Redeem("TENTH", `,"order":{"source_id":"bon-1","items":[{"source_id":"bell","quantity":4,"price":1000}]}`).ID
 	listed := func(want int) []wire.RedemptionEntry {
 		t.Helper()
-		w.ok(w.offers.AwaitViews(ctx))
 		list, err := w.Redemptions(ctx, fritz, RedemptionQuery{Order: "bon-1", WithRollbacks: true})
 		w.ok(err)
 		if len(list.Data) != want {

@@ -135,7 +135,7 @@ func (e *Engine) Redemption(ctx context.Context, c Call, id string) (*wire.Redem
 }
 
 // Redemptions lists redemptions by what the query filters. Rollbacks are in the list of
-// their code.
+// their code, and here if the query asks for them.
 func (e *Engine) Redemptions(ctx context.Context, c Call, q RedemptionQuery) (*wire.List[wire.RedemptionEntry], error) {
 	return e.offers.Redemptions(ctx, c, q)
 }

@@ -29,6 +29,9 @@ func (e *Offers) Redemptions(ctx context.Context, c core.Call, q RedemptionQuery
 		if q.Status != "" {
 			return nil, core.Field(&c, wire.KeyInvalidQueryParams, "status", "cannot be combined with with_rollbacks")
 		}
+		if err := e.AwaitViews(ctx); err != nil { // it explains orders and costs, which wait, too
+			return nil, ViewError(&c, err)
+		}
 		lq.Kind = views.RedemptionsAndRollbacks
 	}
 	w, err := e.ReadFilters(&c, p, RedemptionShape(wire.ListRedemptions), q.Filters)

@@ -165,7 +165,7 @@ export const en = {
 
     redemption: 'Redemption',
     anyResult: 'All',
-    results: { succeeded: 'Redeemed', rolled_back: 'Rolled back', both: 'Redeemed and given back', refused: 'Refused' } as Record<string, string>,
+    results: { succeeded: 'Redeemed', rolled_back: 'Rolled back', both: 'With rollbacks', refused: 'Refused' } as Record<string, string>,
     from: 'From',
     until: 'To and including',
     clear: 'Clear',
@@ -347,7 +347,7 @@ export const de: typeof en = {
 
     redemption: 'Einlösung',
     anyResult: 'Alle',
-    results: { succeeded: 'Eingelöst', rolled_back: 'Zurückgenommen', both: 'Eingelöst und zurückgegeben', refused: 'Abgelehnt' },
+    results: { succeeded: 'Eingelöst', rolled_back: 'Zurückgenommen', both: 'Mit Rückgaben', refused: 'Abgelehnt' },
     from: 'Von',
     until: 'Bis einschließlich',
     clear: 'Leeren',
