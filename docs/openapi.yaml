@@ -9701,7 +9701,7 @@ components:
         discount_amount: {type: integer, minimum: 1, description: 'How much is taken off orders, in minor units.'}
         gift_amount: {type: integer, minimum: 1, description: 'How much is taken from gift cards, in minor units.'}
         order_amount: {type: integer, minimum: 1, description: 'What the orders cost before discounts, in minor units.'}
-        branch_id: {type: string, maxLength: 255, description: 'With per_branch, the one branch that has this number in place of that for all.'}
+        branch_id: {type: string, maxLength: 255, description: 'With per_branch, the one branch that has this number in place of that for all; brn_none is what is redeemed in no branch.'}
     LimitUsage:
       description: 'An addition to the Voucherify API. How much of a limit is taken, in the present period.'
       type: object
@@ -9717,7 +9717,7 @@ components:
         used: {type: integer}
         locked: {type: integer, description: 'What sessions have reserved. What is left beside both is free.'}
         until: {type: string, format: date-time, description: 'The end of the period.'}
-        branch_id: {type: string, maxLength: 255, description: 'With per_branch, the one branch that has this number in place of that for all.'}
+        branch_id: {type: string, maxLength: 255, description: 'With per_branch, the one branch that has this number in place of that for all; brn_none is what is redeemed in no branch.'}
     GenerateRequest:
       description: 'GenerateRequest is the body of POST /v1/campaigns/{id}/vouchers and of …/vouchers/{code}; what is absent is taken from the campaign.'
       type: object
@@ -10713,13 +10713,24 @@ components:
     KeptCodes:
       description: 'KeptCodes says which codes of a campaign are kept for files.'
       type: object
-      required: [files, free_count, kept_count, object, taken_count]
+      required: [files, free_count, free_of_many_uses_count, kept_count, object, taken_count]
       properties:
         object: {type: string, const: kept_codes}
         free_count: {type: integer, description: 'They may be handed out.'}
         kept_count: {type: integer}
         taken_count: {type: integer, description: 'With customers, used, switched off or over.'}
         files: {type: array, items: {$ref: '#/components/schemas/KeptFile'}}
+        free_most_amount: {type: integer, description: 'The most that the free codes can cost, in minor units. Absent: nothing bounds it.'}
+        free_of_many_uses_count: {type: integer, description: 'How many of the free codes work more than once.'}
+        of_many_uses: {type: array, items: {$ref: '#/components/schemas/CodeOfManyUses'}, description: 'Up to five of them that have a number of uses of their own.'}
+    CodeOfManyUses:
+      description: 'CodeOfManyUses is a code that works more than once.'
+      type: object
+      required: [id]
+      properties:
+        id: {type: string}
+        code_last_four: {type: string}
+        uses_count: {type: integer, description: 'Absent: no limit.'}
     KeptSpan:
       description: 'KeptSpan is a time after one instant, and up to another.'
       type: object
@@ -12679,6 +12690,7 @@ components:
         customer_id: {type: string}
         order_source_id: {type: string}
         has_order: {type: boolean, description: 'For members of the team: an order of that number is known. A refused request makes none.'}
+        branch_id: {type: string, description: 'Where it was refused; absent in no branch.'}
         request_id: {type: string}
         created_at: {type: string, format: date-time}
     RefusalCause:

@@ -170,3 +170,31 @@ func TestPreflightFollowsThePlannedRules(t *testing.T) {
 	f(from(15000), 0)
 	f(`"validation_rules":null`, 900)
 }
+
+// Without this an owner gives away a file "for 15.00 at most" that has a code of 10,000 uses in it.
+func TestTheMostHoldsForCodesWithTermsOfTheirOwn(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Campaign(`{"name":"Sale","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":500},"redemption":{"quantity":1}}}`)
+	w.shop().Campaign(`{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":700}}}`)
+	f := func(campaign, code, terms, want string) {
+		t.Helper()
+		w.shop().Add(campaign, code, terms)
+		file, err := w.KeptCodes(t.Context(), w.c, campaign)
+		w.ok(err)
+		got := fmt.Sprint(w.preflight(campaign, `{}`).Cost.Most.Or(-1), " ", file.FreeMost.Or(-1), " ", file.FreeOfManyUses)
+		for _, one := range file.OfManyUses {
+			got += fmt.Sprint(" ", one.CodeLastFour, "×", one.Uses.Or(-1))
+		}
+		if got != want {
+			t.Errorf("with %s: %s, want %s", code, got, want)
+		}
+	}
+	f("Sale", "SALE-0001", `{}`, "500 500 0")
+	f("Sale", "SALE-MORE", `{"discount":{"type":"AMOUNT","amount_off":2000}}`, "2500 2500 0")
+	f("Sale", "SALE-SHUT", `{"active":false,"redemption":{"quantity":10}}`, "7500 2500 0")
+	f("Sale", "SALE-TEAM", `{"redemption":{"quantity":50}}`, "32500 27500 1 TEAM×50")
+	w.shop().Campaign(`{"name":"Open","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":500},"redemption":{"quantity":1}}}`)
+	f("Open", "OPEN-EVER", `{"redemption":{"quantity":null}}`, "-1 -1 1 EVER×-1")
+	f("Cards", "CARD-0001", `{}`, "700 700 0")
+	f("Cards", "CARD-RICH", `{"gift":{"amount":90000}}`, "90700 90700 0")
+}

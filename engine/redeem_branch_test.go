@@ -316,3 +316,23 @@ func TestACashierAtNoTillHasHerOwnDay(t *testing.T) {
 	w.ok(err)
 	same(t, "rows of the shop, and its redemptions", fmt.Sprint(len(all.Tills), all.Total[0].Redemptions), "1 6")
 }
+
+// Without this the budget of each branch binds the web shop for good, and nobody learns where a customer was turned away.
+func TestTheWebShopHasABudgetOfItsOwn(t *testing.T) {
+	w := twoBranches(t, `,"limits":[{"scope":"per_branch","discount_amount":100},{"scope":"per_branch","branch_id":"brn_none","discount_amount":300}]`)
+	f := func(branch string, sales int, place string) {
+		t.Helper()
+		for range sales {
+			_, err := w.saleAs(inBranch(w.c, branch))
+			w.ok(err)
+		}
+		_, err := w.saleAs(inBranch(w.c, branch))
+		last, failed := w.Refusals(t.Context(), w.c, RefusalQuery{Limit: 1})
+		w.ok(failed)
+		if basetest.KeyOf(err) != wire.KeyBudgetExceeded || last.Data[0].BranchID != place {
+			t.Errorf("in %q: %v, %+v", branch, err, last.Data)
+		}
+	}
+	f("n", 1, w.branch("n", `"name":"North"`).ID)
+	f("", 3, "")
+}

@@ -52,6 +52,8 @@ type Refusal struct {
 	Cause string
 	// Rule is the catalog's ordinal of the validation rule that refused; 0 for none.
 	Rule uint32
+	// Branch is the catalog's ordinal of the branch in which it was asked for; 0 for none.
+	Branch uint32
 }
 
 // Record is a refusal as the ring kept it.
@@ -69,6 +71,7 @@ type Record struct {
 	Scope     string
 	Cause     string
 	Rule      uint32
+	Branch    uint32
 }
 
 // scopes are wire's, by the number that the ring keeps.

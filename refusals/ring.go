@@ -55,6 +55,7 @@ type slot struct {
 	project  uint32
 	campaign uint32
 	rule     uint32
+	branch   uint32
 	key      uint16
 	scope    uint8
 	cause    uint8
@@ -79,7 +80,7 @@ func (r *ring) put(n *Refusal, key uint16, ticket uint64) {
 
 func (s *slot) fill(n *Refusal, key uint16) {
 	s.time, s.code, s.voucher, s.customer = n.Time, n.CodeHash, n.Voucher, n.Customer
-	s.project, s.campaign, s.rule = n.Project, n.Campaign, n.Rule
+	s.project, s.campaign, s.rule, s.branch = n.Project, n.Campaign, n.Rule, n.Branch
 	s.key, s.scope, s.cause = key, scopeNumber(n.Scope), causeNumber(n.Cause)
 	at := copy(s.text[:tailBytesMax], TailOf(n.Code))
 	s.tail = uint8(at)
@@ -98,7 +99,7 @@ func (s *slot) read(ticket uint64, names *names) (rec Record, ok bool) {
 	tail, order := int(s.tail), int(s.tail)+int(s.order)
 	return Record{
 		Ticket: ticket, Time: s.time, Key: names.texts[s.key], Project: s.project, Campaign: s.campaign,
-		Voucher: s.voucher, Customer: s.customer, Scope: scopes[s.scope], Cause: causes[s.cause], Rule: s.rule,
+		Voucher: s.voucher, Customer: s.customer, Scope: scopes[s.scope], Cause: causes[s.cause], Rule: s.rule, Branch: s.branch,
 		CodeTail: string(s.text[:tail]), Order: string(s.text[tail:order]),
 		RequestID: string(s.text[order : order+int(s.request)]),
 	}, true

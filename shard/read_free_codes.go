@@ -16,7 +16,9 @@ type FreeCodes struct {
 	// Shared: codes that stay everybody's, used or not.
 	Shared bool
 	// Among says which codes are looked at, by the time of their issue; nil is all.
-	Among     func(issued int64) bool
+	Among func(issued int64) bool
+	// Special looks for other codes: those that have something of their own, free or not.
+	Special   bool
 	issue, at uint32 // the next to look at
 }
 
@@ -73,7 +75,7 @@ func (f *FreeCodes) Find(s *Shard, dst []CodePlace, most int) (found []CodePlace
 			f.issue++
 		default:
 			f.at++
-			if s.IsFree(place, f.Shared) {
+			if f.Special && s.isSpecial(place) || !f.Special && s.IsFree(place, f.Shared) {
 				dst = append(dst, place)
 			}
 			if len(dst) == most {
@@ -107,6 +109,14 @@ func (s *Shard) firstOf(issue uint32, order *rows, from uint32) uint32 {
 	return from + uint32(sort.Search(int(order.n-from), func(i int) bool {
 		return s.issueOf(s.placeAt(order, from+uint32(i))) >= issue
 	}))
+}
+
+// isSpecial reports a code that may differ from what its campaign says.
+func (s *Shard) isSpecial(p CodePlace) bool {
+	stripe := s.rlock(p.Slot)
+	defer stripe.mu.RUnlock()
+	row := s.codeRow(p.Slot, p.Ordinal)
+	return !row.has(flagDead) && s.extraOf(p.Slot, row) != nil
 }
 
 // IsFree reports a code that can become a customer's: active, nobody's, and untouched unless it

@@ -15,7 +15,7 @@ type CampaignLimit struct {
 	DiscountAmount Opt[int64] `json:"discount_amount,omitzero"`
 	GiftAmount     Opt[int64] `json:"gift_amount,omitzero"`
 	OrderAmount    Opt[int64] `json:"order_amount,omitzero"`
-	// BranchID gives one branch a number of its own, with ScopePerBranch.
+	// BranchID gives one branch a number of its own, with ScopePerBranch. It may be NoBranch.
 	BranchID string `json:"branch_id,omitempty" max:"255"`
 }
 
@@ -64,3 +64,6 @@ const (
 	PeriodWeek  = "week"
 	PeriodMonth = "month"
 )
+
+// NoBranch stands in a limit for all that is redeemed in no branch, as in the web shop. No branch has so short an id.
+const NoBranch = "brn_none"

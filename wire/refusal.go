@@ -24,6 +24,7 @@ type Refusal struct {
 	CampaignID    string `json:"campaign_id,omitempty"`
 	CustomerID    string `json:"customer_id,omitempty"`
 	OrderSourceID string `json:"order_source_id,omitempty"`
+	BranchID      string `json:"branch_id,omitempty"`
 	RequestID     string `json:"request_id,omitempty"`
 	CreatedAt     Time   `json:"created_at"`
 	// HasOrder is for the team: an order of that number is known. A refused request makes none.

@@ -125,6 +125,18 @@ type KeptCodes struct {
 	Kept  int64      `json:"kept_count"`
 	Taken int64      `json:"taken_count"`
 	Files []KeptFile `json:"files"`
+	// FreeMost is the most that the free codes can cost, in minor units of the campaign; absent means that nothing bounds it.
+	FreeMost Opt[int64] `json:"free_most_amount,omitzero"`
+	// FreeOfManyUses is how many of the free codes work more than once. OfManyUses are some of them: those with a number of their own.
+	FreeOfManyUses int64            `json:"free_of_many_uses_count"`
+	OfManyUses     []CodeOfManyUses `json:"of_many_uses,omitempty"`
+}
+
+// CodeOfManyUses is a code that works more than once.
+type CodeOfManyUses struct {
+	ID           string     `json:"id"`
+	CodeLastFour string     `json:"code_last_four,omitempty"`
+	Uses         Opt[int64] `json:"uses_count,omitzero"` // absent: no limit
 }
 
 // KeptFile is a file for which codes are kept.

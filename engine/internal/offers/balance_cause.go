@@ -88,3 +88,18 @@ func (e *Offers) nameCause(rec *shard.Record, d *wire.TransactionDetails) {
 		d.OtherVoucher = &wire.IDRef{ID: e.VoucherID(other.Slot, other.Ordinal)}
 	}
 }
+
+// WhyChanged is the cause and the reason of a change of a balance, by its id. The audit log keeps neither, since a reason may name a
+// customer. Both are empty for a change that is not known any more.
+func (e *Offers) WhyChanged(transaction string) (cause, reason string, err error) {
+	id, ok := e.core.Secret.ParseID(coupon.PrefixTransaction, transaction)
+	if !ok {
+		return "", "", nil
+	}
+	var rec shard.Record
+	if ok, err := Event(e.core.ShardOf(id.Slot), id, &rec); !ok {
+		return "", "", err
+	}
+	said, _ := rec.Cause()
+	return causeNames[said], string(shard.DetailOf(rec.Details, shard.TagReason)), nil
+}

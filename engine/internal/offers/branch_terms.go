@@ -1,6 +1,7 @@
 package offers
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -56,6 +57,8 @@ func (e *Offers) compileBranchLimit(c *core.Call, path string, w *wire.CampaignL
 		return core.Field(c, wire.KeyInvalidCampaignParams, path+".branch_id", "belongs to "+wire.ScopePerBranch)
 	case w.Scope == wire.ScopePerBranch && v.CountDocuments(c.Caller.Project, catalog.DocumentBranch) == 0:
 		return core.Field(c, wire.KeyInvalidCampaignParams, path+".scope", "needs a branch, and the project has none")
+	case w.BranchID == wire.NoBranch:
+		l.Identifier = wire.NoBranch
 	case w.BranchID != "" && !ok:
 		return core.MissingRef(c, "branch", w.BranchID, path+".branch_id")
 	case ok:
@@ -65,8 +68,9 @@ func (e *Offers) compileBranchLimit(c *core.Call, path string, w *wire.CampaignL
 }
 
 // limitOfBranch is a limit with ScopePerBranch as it holds for one, or nil. One that names the branch takes the place of that
-// for all, and goes on with its count. What is redeemed in no branch counts as one more, whose id is "".
+// for all, and goes on with its count. What is redeemed in no branch counts as one more, whose id is "" here, and NoBranch in a limit.
 func limitOfBranch(all []catalog.Limit, l *catalog.Limit, branch string) *catalog.Limit {
+	branch = cmp.Or(branch, wire.NoBranch)
 	replaces := func(own catalog.Limit) bool {
 		return own.Scope == l.Scope && own.Identifier == branch && own.Period == l.Period && own.Measure == l.Measure
 	}

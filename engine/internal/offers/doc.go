@@ -145,6 +145,7 @@
 //	promotion_validate.go     whether one tier applies, as older clients ask
 //	promotion_stack.go        several tiers under one id
 //	preflight.go              tries a campaign before it starts; preflight_cost.go the most that it can cost
+//	preflight_worth.go        what codes can give, each by its own terms
 //	report.go                 a campaign by day
 //	report_costs.go           what discounts have cost on some days, by campaign
 //	overview.go               how all campaigns are going, and in which order; overview_week.go this week beside the last one

@@ -179,14 +179,17 @@ func (e *Offers) editKept(ctx context.Context, c *core.Call, m *catalog.Campaign
 	return core.Fail(c, wire.KeyUnavailable, "The files of the campaign kept changing under the request; try again")
 }
 
-// KeptCodes says how many codes of a campaign are free, and for which files others are kept.
+// KeptCodes says how many codes of a campaign are free, what these can cost, and for which files others are kept.
 func (e *Offers) KeptCodes(ctx context.Context, c core.Call, campaign string) (*wire.KeptCodes, error) {
 	m, err := e.CampaignOfFile(ctx, &c, campaign, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
 	v := e.core.Catalog.View()
-	out := &wire.KeptCodes{Object: "kept_codes", Free: e.CountFree(m, e.FreeSpans(v, m)), Files: []wire.KeptFile{}}
+	p, free := ProjectOf(&c, v), e.FreeSpans(v, m)
+	out := &wire.KeptCodes{Object: "kept_codes", Free: e.CountFree(m, free), Files: []wire.KeptFile{}}
+	w := e.worthOf(v, p, m, out.Free, &free)
+	out.FreeMost, out.FreeOfManyUses, out.OfManyUses = e.withinLimits(p, m, w).Most, w.ofManyUses, w.named
 	_, files := e.keptOf(v, m)
 	for _, f := range slices.Backward(files) {
 		one := wire.KeptFile{ID: f.ID, Purpose: f.Purpose, Codes: e.CountFree(m, f.Issued), By: e.whoDid(&c, v, f.By), CreatedAt: wire.Time(f.At)}

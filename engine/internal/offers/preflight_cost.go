@@ -29,20 +29,26 @@ func (b bound) opt() wire.Opt[int64] {
 	return wire.Some(b.most)
 }
 
-// costOf is the most that a campaign can cost with so many codes.
+// costOf is the most that a campaign can cost with so many codes. Those that it has count with their own terms.
 func (e *Offers) costOf(v catalog.View, p *catalog.Project, campaign *catalog.Campaign, codes int64) wire.PreflightCost {
+	w := e.worthOf(v, p, campaign, codes, nil)
+	if campaign.Voucher.Type != wire.VoucherGift && (IsPromotion(campaign) || campaign.Type == wire.CampaignAutoUpdate) {
+		w.add(bound{}, e.eachOf(v, p, campaign))
+	}
+	return e.withinLimits(p, campaign, w)
+}
+
+// withinLimits is what codes can cost before a limit of their campaign stops them.
+func (e *Offers) withinLimits(p *catalog.Project, campaign *catalog.Campaign, w *worth) wire.PreflightCost {
 	out := wire.PreflightCost{Currency: p.Currency}
 	for _, g := range e.core.Shards {
 		info, _ := g.State.Campaign(campaign.Ordinal)
 		out.Spent += info.Applied - info.AppliedBack
 	}
 	isCard := campaign.Voucher.Type == wire.VoucherGift
-	each, uses, budget := e.eachOf(v, p, campaign), bound{}, bound{}
+	each, uses, all, budget := w.each, w.uses, w.all, bound{}
 	if isCard {
 		out.Currency = campaign.Voucher.Currency
-		uses.lower(codes)
-	} else if q := campaign.Voucher.Quantity; !IsPromotion(campaign) && q != catalog.Unlimited && campaign.Type != wire.CampaignAutoUpdate {
-		uses.lower(times64(codes, q))
 	}
 	zone := e.ZoneOf(p, campaign)
 	for i := range campaign.Limits {
@@ -58,11 +64,12 @@ func (e *Offers) costOf(v catalog.View, p *catalog.Project, campaign *catalog.Ca
 			budget.lower(times64(l.Most, periods))
 		}
 	}
+	if each.set && uses.set {
+		all.lower(times64(each.most, uses.most))
+	}
 	most := budget
-	if out.Bound = wire.BoundBudget; each.set && uses.set {
-		if all := times64(each.most, uses.most); !budget.set || all < budget.most {
-			most, out.Bound = bound{all, true}, wire.BoundUses
-		}
+	if out.Bound = wire.BoundBudget; all.set && (!budget.set || all.most < budget.most) {
+		most, out.Bound = all, wire.BoundUses
 	}
 	if !most.set {
 		out.Bound = ""
@@ -94,7 +101,13 @@ func (e *Offers) eachOf(v catalog.View, p *catalog.Project, campaign *catalog.Ca
 	if campaign.Voucher.Type == wire.VoucherGift {
 		return bound{campaign.Voucher.GiftAmount, true}
 	}
-	if d, _, err := promo.DecodeDiscount(campaign.Voucher.Discount); err == nil && len(campaign.Voucher.Discount) > 0 {
+	return mostOff(campaign.Voucher.Discount, p)
+}
+
+// mostOff is the most that a stored discount takes off one order.
+func mostOff(discount []byte, p *catalog.Project) (each bound) {
+	home, unknown := coupon.ParseCurrency(p.Currency)
+	if d, _, err := promo.DecodeDiscount(discount); err == nil && unknown == nil && len(discount) > 0 {
 		each.most, each.set = d.Most(home)
 	}
 	return each

@@ -39,7 +39,7 @@ func (r *Redemption) note(op refusals.Operation, err error) {
 	}
 	r.E.Above.noteUnknown(r.C, e)
 	n := refusals.Refusal{Operation: op, Key: e.Key, Project: r.C.Caller.Project, Customer: r.customer.ID,
-		RequestID: r.C.RequestID, Scope: e.LimitScope, Cause: causeOf(e)}
+		RequestID: r.C.RequestID, Scope: e.LimitScope, Cause: causeOf(e), Branch: r.at.Branch}
 	p := r.blamed
 	switch {
 	case p != nil:
@@ -221,6 +221,7 @@ func (e *Offers) renderRefusal(v catalog.View, r *refusals.Record) wire.Refusal 
 	}
 	out := wire.Refusal{ValidationRuleID: rule, Object: "refusal", Key: r.Key, LimitScope: r.Scope, Cause: r.Cause, CodeLastFour: r.CodeTail,
 		CampaignID: campaignID(v, r.Campaign), OrderSourceID: r.Order, RequestID: r.RequestID, CreatedAt: wire.Time(r.Time)}
+	out.BranchID, _ = spotIDs(v, shard.Spot{Branch: r.Branch})
 	if r.Voucher.Seq != 0 {
 		out.VoucherID = e.core.Secret.FormatID(coupon.PrefixVoucher, r.Voucher)
 	}
