@@ -18,7 +18,7 @@ import (
 
 // AuditQuery says which entries are wanted. Empty fields filter nothing.
 type AuditQuery struct {
-	By            string // an e-mail address, the name of a key, or a part of one
+	By            string // the name or e-mail address of a member, the name of a key, or a part of one
 	Event         string // or its first word, as campaign
 	Resource      string // the id of an object
 	After, Before wire.Time
@@ -39,14 +39,15 @@ func (e *People) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.Li
 	me, limit := e.core.Actor(&c), offers.SizeOf(offers.Page{Limit: q.Limit})
 	out := offers.EmptyList[wire.AuditEntry](wire.ListData)
 	v, releasers := e.core.Catalog.View(), e.releasers(&c)
+	isBy := e.madeBy(v, q.By)
 	v.JournalBefore(before, func(r *catalog.Record) bool {
-		if r.Project != c.Caller.Project && r.Project != 0 || own && r.Actor != me || !q.wants(r) || countsGoodwill(r) {
+		if r.Project != c.Caller.Project && r.Project != 0 || own && r.Actor != me || !q.wants(r) || !isBy(r) || onlyCounts(r) {
 			return true
 		}
 		out.Total++
 		if len(out.Data) < limit {
 			entry := e.renderAudit(v, r)
-			entry.Changes = append(entry.Changes, releasers.of(r)...)
+			entry.Changes = append(append(entry.Changes, e.whyChanged(r)...), releasers.of(r)...)
 			out.Data = append(out.Data, entry)
 			out.NextCursor = strconv.FormatUint(r.Seq, 10)
 		}
@@ -60,10 +61,24 @@ func (e *People) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.Li
 
 func (q *AuditQuery) wants(r *catalog.Record) bool {
 	at := wire.Time(r.Stamp)
-	return (q.By == "" || strings.Contains(strings.ToLower(r.By), strings.ToLower(q.By))) &&
-		(q.Event == "" || r.Kind == q.Event || strings.HasPrefix(r.Kind, q.Event+".")) &&
+	return (q.Event == "" || r.Kind == q.Event || strings.HasPrefix(r.Kind, q.Event+".")) &&
 		(q.Resource == "" || r.Object == q.Resource) &&
 		(q.After == 0 || at >= q.After) && (q.Before == 0 || at < q.Before)
+}
+
+// madeBy tells the records of whoever has a text in her address, or in her name of today.
+func (e *People) madeBy(v catalog.View, text string) func(*catalog.Record) bool {
+	text = strings.ToLower(strings.TrimSpace(text))
+	return func(r *catalog.Record) bool {
+		if text == "" || strings.Contains(strings.ToLower(r.By), text) {
+			return true
+		}
+		if r.Actor&catalog.ActorStaff == 0 {
+			return false
+		}
+		member, ok := e.staffMembers.Of(v.Document(r.Actor &^ catalog.ActorStaff))
+		return ok && strings.Contains(strings.ToLower(member.Name), text)
+	}
 }
 
 func (e *People) renderAudit(v catalog.View, r *catalog.Record) wire.AuditEntry {

@@ -29,12 +29,59 @@ func (e *People) nameOfObject(v catalog.View, r *catalog.Record) (string, bool) 
 	case "branch", "till":
 		name := e.nameOfID(v, r.Project, r.Object)
 		return name, name != r.Object
+	case "staff_session":
+		return whoseSession(v, r), true
+	case "kept_codes": // its key is its campaign
+		var said struct{ Name string }
+		if json.Unmarshal(r.Summary, &said) == nil {
+			return e.nameOfID(v, r.Project, said.Name), true
+		}
+	case "export":
+		var of struct {
+			FreeOf uint32 `json:"free_of"`
+		}
+		if d, ok := v.DocumentByRef(r.Project, catalog.DocumentExport, r.Object); ok && json.Unmarshal(d.Body, &of) == nil && v.Campaign(of.FreeOf) != nil {
+			return v.Campaign(of.FreeOf).Name, true
+		}
+	case "code_list":
+		if m, ok := v.CampaignByRef(r.Project, r.Object); ok {
+			return m.Name, true
+		}
 	case "voucher":
 		if tail := refusals.TailOf(string(e.codeOfRecord(v, r).Code)); tail != "" {
 			return "…" + tail, true
 		}
 	}
 	return "", false
+}
+
+// whoseSession is the address of who has signed in. The record of its end has who ended it, which may be somebody else.
+func whoseSession(v catalog.View, r *catalog.Record) (address string) {
+	v.JournalBefore(r.Seq+1, func(earlier *catalog.Record) bool {
+		if earlier.Object == r.Object && earlier.Kind == "staff_session.created" {
+			address = earlier.By
+		}
+		return address == ""
+	})
+	return address
+}
+
+// whyChanged has the cause and the reason of a change of a balance.
+func (e *People) whyChanged(r *catalog.Record) (why []wire.AuditChange) {
+	var said struct{ Of string }
+	if r.Kind != "voucher.balance_changed" || json.Unmarshal(r.Summary, &said) != nil {
+		return nil
+	}
+	cause, reason, err := e.offers.WhyChanged(said.Of)
+	if err != nil { // the entry is right without it
+		e.core.Log.Warn("the audit log cannot say why a balance was changed", "error", err)
+	}
+	for _, one := range [...][2]string{{"cause", cause}, {"reason", reason}} {
+		if text, err := json.Marshal(one[1]); err == nil && one[1] != "" {
+			why = append(why, wire.AuditChange{Field: one[0], After: text})
+		}
+	}
+	return why
 }
 
 // codeOfRecord finds none for a record that is about something else.
@@ -48,15 +95,27 @@ func (e *People) codeOfRecord(v catalog.View, r *catalog.Record) *shard.CodeView
 	return &l.View
 }
 
-// namedFields have ids of branches, members of the team or keys.
-var namedFields = [...]string{"branch_id", "branch_ids", "member_ids", "key_ids"}
+// namedFields have ids of other objects.
+var namedFields = [...]string{"branch_id", "branch_ids", "member_ids", "key_ids", "key_id", "campaigns", "rule", "tiers", "product", "sku", "category", "id",
+	"exclusive_categories", "joint_categories"}
+
+// namedKinds are the documents that other objects name.
+var namedKinds = [...]catalog.DocumentKind{catalog.DocumentBranch, catalog.DocumentTill, catalog.DocumentProduct, catalog.DocumentSKU,
+	catalog.DocumentCollection, catalog.DocumentSegment, catalog.DocumentCategory, catalog.DocumentTier}
 
 // nameOfID is the id itself for what is gone.
 func (e *People) nameOfID(v catalog.View, project uint32, id string) string {
-	for _, kind := range [...]catalog.DocumentKind{catalog.DocumentBranch, catalog.DocumentTill} {
-		if d, ok := v.DocumentByRef(project, kind, id); ok {
-			return e.core.SpotContent(d).Name
+	for _, kind := range namedKinds {
+		var body struct{ Name string }
+		if d, ok := v.DocumentByRef(project, kind, id); ok && d.ID == id && json.Unmarshal(d.Body, &body) == nil {
+			return cmp.Or(body.Name, d.Key, id)
 		}
+	}
+	if m, ok := v.CampaignByRef(project, id); ok {
+		return m.Name
+	}
+	if rule, ok := v.ValidationRuleByID(project, id); ok {
+		return cmp.Or(rule.Name, id)
 	}
 	if d, ok := v.DocumentByRef(e.offers.Default().Caller.Project, catalog.DocumentStaff, id); ok {
 		return cmp.Or(e.renderMember(d).Name, d.Key)
@@ -67,14 +126,21 @@ func (e *People) nameOfID(v catalog.View, project uint32, id string) string {
 	return id
 }
 
-// isShown leaves out what a request notes for itself. What was released has entries of its own.
+// shownOnly are the fields that tell people something, of objects that note much for themselves. What a request has released has
+// entries of its own.
+var shownOnly = map[string][]string{"request": {"status", "reason", "answer"}, "export": nil, "kept_codes": nil, "members": nil, "referee": nil,
+	"import_answer": nil, "former_collection": nil, "node": nil}
+
 func isShown(r *catalog.Record, field string) bool {
-	return !strings.HasPrefix(r.Kind, requestKind.Name+".") || slices.Contains([]string{"status", "reason", "answer"}, field)
+	area, _, _ := strings.Cut(r.Kind, ".")
+	only, ok := shownOnly[area]
+	return !ok || slices.Contains(only, field)
 }
 
-// countsGoodwill reports a record that only keeps count of what a member has given today: the card's record says it.
-func countsGoodwill(r *catalog.Record) bool {
-	return r.Kind == "staff_member.updated" && len(r.Changes) > 0 &&
+// onlyCounts reports a record that only keeps count: of how far an export is, or of what a member has given today, which the card's
+// record says.
+func onlyCounts(r *catalog.Record) bool {
+	return r.Kind == "export.updated" || r.Kind == "staff_member.updated" && len(r.Changes) > 0 &&
 		!slices.ContainsFunc(r.Changes, func(c catalog.Change) bool { return !strings.HasPrefix(c.Field, "goodwill") })
 }
 

@@ -156,7 +156,8 @@ func (s *auditSide) word(field, text string) string {
 }
 
 // auditHidden are what the catalog notes for itself.
-var auditHidden = [...]string{"birth", "terms", "former", "code_version", "class", "deleted", "account", "given", "vouchers_count"}
+var auditHidden = [...]string{"birth", "terms", "former", "code_version", "class", "deleted", "account", "given", "vouchers_count",
+	"generation", "shares_schema", "effect_unsaid", "error_at"}
 
 func (s *auditSide) putMembers(path string, members map[string]any) {
 	own := *s
@@ -247,7 +248,7 @@ func (s *auditSide) ruleName(ordinal any) string {
 
 // auditTimes are milliseconds in the catalog, and have another name in the API.
 var auditTimes = map[string]string{"start": "start_date", "end": "expiration_date", "expires": "expires_at", "revoked": "revoked_at", "until": "until", "ends": "ends",
-	"created": "created_at", "assigned": "assigned_at", "updated": "updated_at"}
+	"created": "created_at", "assigned": "assigned_at", "updated": "updated_at", "asked": "asked_at"}
 
 func (s *auditSide) putNumber(path, name string, number json.Number, currency string) {
 	n, err := number.Int64()

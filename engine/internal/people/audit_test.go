@@ -97,3 +97,31 @@ func TestPagesOfTheAuditLog(t *testing.T) {
 		t.Errorf("%q", names)
 	}
 }
+
+// Without it an owner seems to have signed out herself when she changes a role, and goodwill looks like any other change of a balance.
+func TestEntriesSayWhomTheyConcernAndWhy(t *testing.T) {
+	w := newCrew(t)
+	owner := w.owner()
+	sam := w.as(w.invited(owner, "sam@shop.example", "support"))
+	session, err := w.people.StaffSession(w.ctx, sam)
+	w.OK(err)
+	_, err = w.people.UpdateStaff(w.ctx, w.as(owner), session.Member.ID, basetest.Decode[wire.StaffMemberUpdate](t, `{"role":"finance"}`))
+	w.OK(err)
+	w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500}}`)
+	_, err = w.Offers.ChangeBalance(w.ctx, w.as(owner), "CARD", &wire.BalanceChange{Amount: wire.Some[int64](250), Goodwill: true, Reason: "came late"})
+	w.OK(err)
+	f := func(event, want string) {
+		t.Helper()
+		list, err := w.people.Audit(w.ctx, w.as(owner), AuditQuery{Event: event, Limit: 1})
+		w.OK(err)
+		got := list.Data[0].ResourceName
+		for _, c := range list.Data[0].Changes {
+			got += fmt.Sprintf(" %s=%s", c.Field, c.After)
+		}
+		if got != want {
+			t.Errorf("%s: %s, want %s", event, got, want)
+		}
+	}
+	f("staff_session.deleted", "sam@shop.example")
+	f("voucher.balance_changed", ` balance=750 cause="GOODWILL" reason="came late"`)
+}
