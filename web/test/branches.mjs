@@ -59,6 +59,20 @@ await test(async () => {
   await olga.getByText('US$5.00 of US$20.00 a day').waitFor()
   await examine(olga, 'the budgets of branches')
 
+  // The budget of each branch binds the web shop, which can have its own. Home says when one turns customers away.
+  const weekly = await asks(olga, 'POST', '/v1/campaigns', { name: 'Weekly', voucher })
+  await asks(olga, 'POST', '/v1/campaigns/Weekly/vouchers/WEEKLY', {})
+  await olga.goto(`${address}/console/campaigns/${weekly.id}`)
+  await fill('Change Branches', async (box) => {
+    await box.getByLabel('Budget of each branch').fill('20')
+    await box.getByText('the web shop has US$20.00, too').waitFor()
+    await box.getByLabel('Budget of the web shop').fill('4')
+  })
+  await olga.getByText('US$0.00 of US$4.00').waitFor()
+  await olga.request.post(`${address}/v1/redemptions`, { headers: { 'X-Scrip-Console': '1' }, data: { ...sale, redeemables: [{ object: 'voucher', id: 'WEEKLY' }] } })
+  await olga.goto(`${address}/console/home`)
+  await olga.getByRole('heading', { name: 'Web shop: the budget for Weekly is used up' }).waitFor()
+
   const kim = await person({ locale: 'de-DE' })
   await kim.goto(`${address}/console/welcome#${token}`)
   await kim.getByLabel('Neues Passwort').fill('another good password')

@@ -88,6 +88,7 @@ await test(async () => {
   await olga.getByText('You asked, so you cannot release it.').waitFor()
   await olga.getByText(/39,995\.00/).waitFor() // what is free afterwards
   await olga.getByText(/30\.00$/).waitFor() // the most that the file can cost
+  expect('another decider is named for each request', (await olga.getByText('Ravi can answer, too').count()) === 3)
   await shot(olga, 'requests')
   await examine(olga, 'requests')
   // What came of a decision takes the focus: a key that is pressed just then goes there.
@@ -157,6 +158,11 @@ await test(async () => {
   await olga.goto(`${address}/console/audit`)
   await olga.getByRole('row', { name: /Spring draft.*budget in all.*20,000\.00.*released by Olga.*Ivo/ }).waitFor()
   await shot(olga, 'changes')
+  const log = await olga.locator('main tbody').innerText()
+  expect(`Changes speak of inner fields: ${log}`, !/^(bytes|rows|free of|issued|at \d|by \d)|\b[A-Za-z]+_\w+|\d(,\d{3}){3}/m.test(log))
+  await olga.getByRole('textbox', { name: 'Who' }).fill('Ivo')
+  await olga.keyboard.press('Enter')
+  await olga.waitForURL(/by=Ivo/)
   await olga.goto(`${address}/console/team`)
   await olga.getByRole('link', { name: /^Requests ?, 1 of yours waits/ }).waitFor()
   await shot(olga, 'team')

@@ -79,7 +79,7 @@ export const en = {
   rulesHold: 'The conditions hold together',
   scopes: {
     per_campaign: 'of the campaign', per_customer_per_campaign: 'of this customer in the campaign', per_customer_per_code: 'of this customer with this code',
-    per_code: 'of this code', per_identifier: 'of this address, card or device', per_branch: 'of this branch',
+    per_code: 'of this code', per_identifier: 'of this address, card or device', per_branch: 'of this branch, or of the web shop',
   } as Record<string, string>,
   timesAtMost: plural('en', { one: 'only once', other: 'at most # times' }),
   periods: { day: 'today', week: 'this week', month: 'this month' } as Record<string, string>,
@@ -168,7 +168,7 @@ export const de: typeof en = {
   rulesHold: 'Die Bedingungen sind zusammen erfüllt',
   scopes: {
     per_campaign: 'der Kampagne', per_customer_per_campaign: 'dieses Kunden in der Kampagne', per_customer_per_code: 'dieses Kunden mit diesem Code',
-    per_code: 'dieses Codes', per_identifier: 'dieser Adresse, Karte oder dieses Geräts', per_branch: 'dieser Filiale',
+    per_code: 'dieses Codes', per_identifier: 'dieser Adresse, Karte oder dieses Geräts', per_branch: 'dieser Filiale oder des Webshops',
   },
   timesAtMost: plural('de', { one: 'nur einmal', other: 'höchstens #-mal' }),
   periods: { day: 'heute', week: 'diese Woche', month: 'diesen Monat' },

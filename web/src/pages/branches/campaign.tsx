@@ -11,6 +11,7 @@ import { MoneyInput } from '../../money-input'
 import { Failed, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { mostOf, webShop } from './places-of'
 
 type Limit = components['schemas']['CampaignLimit']
 type Period = NonNullable<Limit['period']> | ''
@@ -27,7 +28,7 @@ export function InBranches({ campaign: c }: { campaign: Campaign }) {
   if (!all.data?.length) return all.error && <Failed error={all.error} again={() => void all.refetch()} />
   const taken = (l: components['schemas']['LimitUsage']) => {
     const shown = l.redemptions === undefined ? (n: number) => f.money(n, l.gift_amount ? c.voucher?.gift?.currency : undefined) : f.count
-    return `${t.br.usedOf(shown(l.used + l.locked), shown(l.redemptions ?? l.discount_amount ?? l.gift_amount ?? l.order_amount ?? 0))} ${l.period ? t.o.periods[l.period] : ''}`
+    return `${t.br.usedOf(shown(l.used + l.locked), shown(mostOf(l)))} ${l.period ? t.o.periods[l.period] : ''}`
   }
   return (
     <Section title={t.branches}>
@@ -35,7 +36,7 @@ export function InBranches({ campaign: c }: { campaign: Campaign }) {
       {budgets.error && <Failed error={budgets.error} again={() => void budgets.refetch()} />}
       {hasBudgets && (
         <dl className="sums wrap">
-          {budgets.data?.data.map((b) => <div key={b.branch_id ?? ''}><dt>{b.branch ?? t.br.noBranch}</dt><dd>{b.limits.map(taken).join(' · ') || t.br.noBudget}</dd></div>)}
+          {budgets.data?.data.map((b) => <div key={b.branch_id ?? ''}><dt>{b.branch ?? t.br.webShop}</dt><dd>{b.limits.map(taken).join(' · ') || t.br.noBudget}</dd></div>)}
         </dl>
       )}
       {may('offers', 'change') && <Button variant="default" aria-label={t.br.changeIt(t.branches)} onClick={() => setEdits(true)}>{t.br.change}</Button>}
@@ -43,6 +44,9 @@ export function InBranches({ campaign: c }: { campaign: Campaign }) {
     </Section>
   )
 }
+
+/** The budgets that the form always asks for, and that may stay empty: that of each branch, and that of the web shop. */
+const always = ['', webShop]
 
 /** The form has the budgets in money of one period. Other limits stay as they are. */
 function Edit({ campaign: c, all, close }: { campaign: Campaign; all: branches.Branch[]; close: () => void }) {
@@ -55,23 +59,24 @@ function Edit({ campaign: c, all, close }: { campaign: Campaign; all: branches.B
   const [some, setSome] = useState(Boolean(c.branch_ids?.length))
   const [ids, setIds] = useState(c.branch_ids ?? [])
   const [period, setPeriod] = useState<Period>(first?.period ?? '')
-  const [typed, setTyped] = useState<Record<string, string>>({ '': '', ...Object.fromEntries((c.limits ?? []).filter(isAsked).map((l) => [l.branch_id ?? '', f.typed(l[measure] ?? 0, currency)])) })
+  const [typed, setTyped] = useState<Record<string, string>>({ '': '', [webShop]: '', ...Object.fromEntries((c.limits ?? []).filter(isAsked).map((l) => [l.branch_id ?? '', f.typed(l[measure] ?? 0, currency)])) })
   const [tried, setTried] = useState(false)
   const save = useMutation({ ...campaigns.save(c.id), onSuccess: close })
   const choices = all.map((b) => ({ value: b.id, label: b.name }))
-  const wrong = (id: string) => (id !== '' || typed[id]?.trim() !== '') && !f.amount(typed[id] ?? '', currency)
+  const wrong = (id: string) => !(some && id === webShop) && (!always.includes(id) || typed[id]?.trim() !== '') && !f.amount(typed[id] ?? '', currency)
   const submit = (e: FormEvent) => {
     e.preventDefault()
     setTried(true)
     if ((some && ids.length === 0) || Object.keys(typed).some(wrong)) return
-    const own = Object.entries(typed).filter(([, sum]) => sum.trim()).map(([id, sum]): Limit => ({ scope: 'per_branch', [measure]: f.amount(sum, currency), ...(period && { period }), ...(id && { branch_id: id }) }))
+    const own = Object.entries(typed).filter(([id, sum]) => sum.trim() && !(some && id === webShop)).map(([id, sum]): Limit => ({ scope: 'per_branch', [measure]: f.amount(sum, currency), ...(period && { period }), ...(id && { branch_id: id }) }))
     save.mutate({ branch_ids: some ? ids : null, limits: [...(c.limits ?? []).filter((l) => !isAsked(l)), ...own] })
   }
   const budget = (id: string, label: string, help?: string) => (
     <MoneyInput key={id} label={label} description={help} value={typed[id]} onText={(text) => setTyped({ ...typed, [id]: text })}
       error={tried && wrong(id) && f.notMoney(typed[id] ?? '', t.desk.sumUnclear, t.otherMoney, currency)} />
   )
-  const own = Object.keys(typed).filter(Boolean)
+  const own = Object.keys(typed).filter((id) => !always.includes(id))
+  const each = f.amount(typed[''] ?? '', currency)
   return (
     <Modal opened onClose={close} centered title={t.branches} closeButtonProps={{ 'aria-label': t.close }}>
       <form className="form" onSubmit={submit}>
@@ -83,8 +88,9 @@ function Edit({ campaign: c, all, close }: { campaign: Campaign; all: branches.B
         {c.voucher?.type !== 'LOYALTY_CARD' && (
           <>
             {budget('', t.br.budgets, t.br.budgetHelp)}
+            {!some && budget(webShop, t.br.ofWebShop, each ? t.br.webShopAsEach(f.money(each, currency)) : t.br.webShopFree)}
             <NativeSelect label={t.br.period} data={Object.entries(t.br.periods).map(([value, label]) => ({ value, label }))} value={period} onChange={(e) => setPeriod(e.currentTarget.value as Period)} />
-            <MultiSelect label={t.br.own} searchable data={choices} value={own} onChange={(now) => setTyped(Object.fromEntries(['', ...now].map((id) => [id, typed[id] ?? ''])))} nothingFoundMessage={t.nothingFound} />
+            <MultiSelect label={t.br.own} searchable data={choices} value={own} onChange={(now) => setTyped(Object.fromEntries([...always, ...now].map((id) => [id, typed[id] ?? ''])))} nothingFoundMessage={t.nothingFound} />
             {own.map((id) => budget(id, t.br.ownOf(all.find((b) => b.id === id)?.name ?? id)))}
           </>
         )}

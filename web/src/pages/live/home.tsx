@@ -5,6 +5,7 @@ import * as overview from '../../api/overview'
 import { Blank, Failed, PageHead, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useBranchNeeds } from './branch-needs'
 import { ThisWeek } from './figures'
 import { useGoing } from './going'
 import { useCampaignNeed, useOtherNeeds, type Need } from './needs'
@@ -25,11 +26,12 @@ export function Home() {
   const ofCampaign = useCampaignNeed()
   const others = useOtherNeeds()
   const rows = list.data?.data ?? []
+  const places = useBranchNeeds(rows)
   const campaigns = rows.slice(0, shown).flatMap(ofCampaign)
   const more = (list.data?.counts.attention ?? 0) - campaigns.length
-  const needs = [...others.needs.filter((n) => !campaigns.some((of) => of.key === n.key)), ...campaigns].sort((a, b) => Number(b.urgent ?? false) - Number(a.urgent ?? false))
-  const failed = [list, week, others.failed].find((q) => q?.error)
-  if (!failed && (list.isPending || week.isPending || others.loading)) return <div aria-busy="true"><PageHead title={t.home} /></div>
+  const needs = [...others.needs.filter((n) => !campaigns.some((of) => of.key === n.key)), ...campaigns, ...places.needs].sort((a, b) => Number(b.urgent ?? false) - Number(a.urgent ?? false))
+  const failed = [list, week, others.failed, places.failed].find((q) => q?.error)
+  if (!failed && (list.isPending || week.isPending || others.loading || places.loading)) return <div aria-busy="true"><PageHead title={t.home} /></div>
   const isNew = list.data !== undefined && Object.values(list.data.counts).every((n) => n === 0)
   const isIdle = isNew && week.data?.this_week.redeemed_count === 0 && week.data.days.every((d) => d.last_week === 0)
   const title = needs.length > 0 ? t.going.need(needs.length + more) : failed ? t.home : isIdle && may('offers', 'change') ? t.going.ways.title : t.going.needNobody

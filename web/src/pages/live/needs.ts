@@ -6,14 +6,15 @@ import * as servers from '../../api/nodes'
 import { campaigns as progressOf, every, type Progress } from '../../api/overview'
 import * as requests from '../../api/requests'
 import * as webhooks from '../../api/webhooks'
+import { useColleague } from '../../colleague'
 import { useFormat } from '../../format'
 import { useMay, useProject, useSession } from '../../session'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
 import { useReason } from '../offers/reason'
 import { isLoaded, isReady } from '../requests/files'
-import { useLost, useRequestsOf, useWhyLost } from '../requests/of-campaign'
-import { changeOf, nameOf, starts, usePeople, useSubject, useSubjects } from '../requests/shown'
+import { toldFor, useLost, useRequestsOf, useWhyLost } from '../requests/of-campaign'
+import { changeOf, isAskedAgain, nameOf, starts, usePeople, useSubject, useSubjects } from '../requests/shown'
 import { freeOf, raiseOf, tightest, useGoing, useRemedy } from './going'
 import { useNear } from './near'
 
@@ -97,11 +98,18 @@ export function useRequestNeed() {
   }
 }
 
+/** Who can change a campaign, as the viewer is told it. */
+export function useWhoChangesOffers() {
+  const g = useText().t.going
+  const { member } = useSession()
+  return !useMay()('offers', 'change') ? g.marketing : member.role === 'marketer' ? g.you : g.youOrMarketing
+}
+
 /** What a campaign needs, as a line of the first page. Where somebody has asked for that already, the line is her request's. */
 export function useCampaignNeed() {
   const { t } = useText()
   const may = useMay()
-  const { member } = useSession()
+  const who = useWhoChangesOffers()
   const trouble = useTrouble()
   const remedy = useRemedy()
   const mending = useMending()
@@ -116,24 +124,40 @@ export function useCampaignNeed() {
       return [{ ...asked, ...when, why: `${head} ${asked.why}` }]
     }
     const { label, tab } = may('offers', 'change') || p.attention === 'refused' ? remedy(p) : { label: g.see, tab: 'overview' }
-    const who = !may('offers', 'change') ? g.marketing : member.role === 'marketer' ? g.you : g.youOrMarketing
     const why = [p.attention !== 'refused' && head, more, declined && g.declined(nameOf(declined.decided_by))].filter(Boolean).join(' ')
     return [{ ...when, why, key: p.campaign.id, what: g.titles[p.attention](p.campaign.name), who, label, to: `/campaigns/${p.campaign.id}`, search: { tab } }]
   }
 }
 
-/** Requests that nobody has refused, and that are not done: the viewer's own, and those whose campaign still stands still. */
+/** Campaigns that somebody else has lately paused, and for which nothing is asked. */
+function usePausedNeeds() {
+  const { t } = useText()
+  const near = useNear()
+  const { member } = useSession()
+  const colleague = useColleague()
+  const who = useWhoChangesOffers()
+  const requestsOf = useRequestsOf()
+  const paused = useQuery({ ...progressOf({ state: 'paused', limit: 50 }), enabled: useMay()('offers', 'change') })
+  const needs = (paused.data?.data ?? []).flatMap(({ campaign: c, paused_at: at, paused_by: by }): Need[] => {
+    if (!at || !by?.id || by.id === member.id || paused.dataUpdatedAt - Date.parse(at) > toldFor || requestsOf(c.id).waiting.some(starts)) return []
+    const name = colleague(by.id) || by.name
+    return [{ key: `paused ${c.id}`, when: t.going.since(near.moment(Date.parse(at))), what: name ? t.going.pausedBy(name, c.name) : t.going.wasPaused(c.name), why: `${t.going.pausedHow}.`, who, label: t.going.see, to: `/campaigns/${c.id}` }]
+  })
+  return { needs, paused }
+}
+
+/** Requests that have come to nothing: the viewer's own, and those that nobody has refused and whose campaign still stands still. */
 function useLostNeeds(): Need[] {
   const { t } = useText()
   const subjects = useSubjects()
   const why = useWhyLost()
-  const lost = useLost().filter((r) => r.status !== 'declined' && r.about.id && (r.mine || starts(r)))
+  const lost = useLost().filter((r) => r.about.id && (r.mine || (starts(r) && r.status !== 'declined')))
   const found = useQueries({ queries: lost.map((r) => campaigns.one(r.about.id ?? '')) })
   return lost.flatMap((r, i) => {
     const c = found[i]?.data // none for one that is deleted
     if (!c || (starts(r) && c.active !== false)) return []
     return [{
-      key: r.id, when: t.going.now, urgent: starts(r), what: t.rq.cameTo(t.rq.states[r.status], subjects(r)), why: [starts(r) && t.going.stillPaused, why(r)].filter(Boolean).join(' '),
+      key: r.id, when: t.going.now, urgent: starts(r) && r.status !== 'declined', what: t.rq.cameTo(t.rq.states[r.status], subjects(r)), why: [starts(r) && t.going.stillPaused, why(r) || (r.status === 'declined' && t.going.declined(nameOf(r.decided_by)))].filter(Boolean).join(' '),
       who: r.mine ? t.going.you : nameOf(r.asked_by), label: t.going.see, to: `/campaigns/${c.id}`,
     }]
   })
@@ -153,9 +177,13 @@ export function useOtherNeeds() {
   const nodes = useQuery({ ...servers.all, ...when('nodes') })
   const handed = useQuery({ ...requests.all, enabled: may('offers', 'change') })
   const ofRequest = useRequestNeed()
+  const whyLost = useWhyLost()
+  const isLately = (r: requests.Request) => handed.dataUpdatedAt - Date.parse(r.decided_at ?? r.created_at) < toldFor
   const since = (at: string) => g.since(near.moment(Date.parse(at)))
   const whoChanges = (area: string) => (may(area, 'change') ? g.you : g.admins)
-  const needs = useLostNeeds()
+  const lost = useLostNeeds()
+  const stopped = usePausedNeeds()
+  const needs = [...lost, ...stopped.needs.filter((n) => !lost.some((one) => one.urgent && one.to === n.to))]
   for (const n of nodes.data?.data ?? []) {
     const there = { when: g.now, urgent: true, who: g.operator, label: g.seeServers, to: '/servers' }
     if (servers.isUnwell(n)) needs.push({ ...there, key: `server ${n.name}`, what: g.server(n.name), why: g.serverWhy })
@@ -163,6 +191,9 @@ export function useOtherNeeds() {
   }
   for (const r of handed.data?.data ?? []) {
     if (r.may_decide) needs.push(ofRequest(r))
+    if (isLately(r) && r.mine && r.status === 'declined' && (r.kind === 'file' || r.about.type !== 'campaign' || !r.about.id) && !isAskedAgain(r, handed.data?.data ?? [])) {
+      needs.push({ ...ofRequest(r), when: since(r.decided_at ?? r.created_at), what: t.rq.cameTo(t.rq.states.declined, ofRequest(r).what), why: whyLost(r) || g.declined(nameOf(r.decided_by)), who: g.you })
+    }
     if (isReady(r) && !isLoaded(r)) needs.push({ ...ofRequest(r), when: g.now, who: g.you, why: g.fileWhy(nameOf(r.decided_by)) })
   }
   for (const h of hooks.data?.data ?? []) {
@@ -171,6 +202,6 @@ export function useOtherNeeds() {
   const failed = letters.data?.data.filter((m) => m.error).map((m) => m.created_at).sort() ?? []
   if (failed[0]) needs.push({ key: 'mails', when: since(failed[0]), what: g.mails(failed.length), why: g.mailsWhy, who: whoChanges('access'), label: g.seeMails, to: '/mail' })
   if (sold.data?.data.length) needs.push({ key: 'beyond', when: g.now, what: g.beyond(sold.data.total), why: g.beyondWhy, who: whoChanges('redemptions'), label: g.seeSales, to: '/sold-beyond-limit' })
-  const asked = [sold, hooks, letters, nodes, handed]
+  const asked = [sold, hooks, letters, nodes, handed, stopped.paused]
   return { needs, loading: !project || asked.some((q) => q.isLoading), failed: asked.find((q) => q.error) }
 }

@@ -243,7 +243,7 @@ function Terms({ c, uses, codes }: { c: Shown; uses: Usage[]; codes: number | un
     <Section title={t.limits}>
       <dl className="sums">
         {uses.map((l, i) => <div key={i}><dt>{t.going.uses}</dt><dd>{f.count(l.used)} {t.going.of(f.count(l.redemptions))}{l.period && ` ${t.o.periods[l.period]}`}{l.locked > 0 && <span className="sub">{t.reserved} {f.count(l.locked)}</span>}</dd></div>)}
-        {c.voucher && <div><dt>{t.usesCode}</dt><dd>{limits?.quantity == null ? t.unlimited : t.uses(limits.quantity)}</dd></div>}
+        {c.voucher && <div><dt>{t.usesCode}</dt><dd>{limits?.quantity == null ? t.unlimited : t.uses(limits.quantity)}{c.vouchers_count > 1 && <span className="sub">{t.going.unlessOwn}</span>}</dd></div>}
         {cap ? <div><dt>{t.o.eachOrder}</dt><dd>{t.atMost(f.money(cap, d?.currency))}</dd></div> : null}
         <div><dt>{t.usesCustomer}</dt><dd>{person == null ? t.unlimited : t.uses(person)}</dd></div>
         {c.start_date && <div><dt>{t.starts}</dt><dd>{near.start(c.start_date)}</dd></div>}

@@ -29,7 +29,7 @@ export function History({ campaign }: { campaign: string }) {
           <tbody aria-busy={!list.data}>
             {!list.data && <Waiting columns={3} />}
             {list.data?.data.map((a) => (
-              <tr key={a.id}><td className="a5"><Happened event={a.event} /><Changes entry={a} /></td><td className="a1">{who(a)}<span className="sub">{a.by_type === 'key' && t.auditKey}</span></td><td className="nowrap a2">{f.time(a.created_at)}</td></tr>
+              <tr key={a.id}><td className="a5"><Happened entry={a} /><Changes entry={a} /></td><td className="a1">{who(a)}<span className="sub">{a.by_type === 'key' && t.auditKey}</span></td><td className="nowrap a2">{f.time(a.created_at)}</td></tr>
             ))}
           </tbody>
         </table>

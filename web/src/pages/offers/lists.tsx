@@ -14,6 +14,7 @@ import { currencyOf, tookOff, useWhat } from '../../redemption'
 import { Search } from '../../search'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useRefusedIn } from '../branches/places-of'
 import { ExportAll } from '../jobs/export-all'
 import { useFileOf } from '../requests/in-file'
 import { byReason, useReason } from './reason'
@@ -68,7 +69,7 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   const found = useQuery({ ...codes.list({ limit, cursor, search, campaign_id: campaign }), placeholderData: keepPreviousData })
   const state = useCodeState(found.data?.vouchers ?? [])
   const may = useMay()
-  const fileOf = useFileOf(campaign)
+  const fileOf = useFileOf(c)
   const where = (v: Voucher) => (v.holder_id ? t.o.handedOut : fileOf(v) ? t.rq.inAFile : v.redemption?.redeemed_quantity ? t.o.inUse : hasSharedCode(c) ? t.story.usable : t.o.isFree)
   return (
     <>
@@ -138,6 +139,7 @@ export function Refused({ campaign }: { campaign: Campaign }) {
   const f = useFormat()
   const reason = useReason()
   const conditions = useConditions()
+  const place = useRefusedIn()
   const rule = (r: { validation_rule_id?: string; created_at: string }) => conditions.asOf(r.validation_rule_id, r.created_at)
   const earlier = Boolean(useQuery(refusals.counts(campaign.id)).data?.data.length)
   const found = useQuery({ ...refusals.list(usePage(campaign.id)), placeholderData: keepPreviousData })
@@ -149,7 +151,7 @@ export function Refused({ campaign }: { campaign: Campaign }) {
           <tr key={`${r.request_id ?? ''} ${i}`}>
             <td className="nowrap a3">{f.time(r.created_at)}</td>
             <td className="a1 mono">{r.voucher_id ? <Link to="/codes/$id" params={{ id: r.voucher_id }}>…{r.code_last_four}</Link> : `…${r.code_last_four ?? ''}`}</td>
-            <td className="a5">{reason(campaign, r).title}{rule(r) && <span className="sub">{t.going.because.ruleThen(rule(r))}</span>}</td>
+            <td className="a5">{reason(campaign, r).title}{place(r) && <span className="sub">{place(r)}</span>}{rule(r) && <span className="sub">{t.going.because.ruleThen(rule(r))}</span>}</td>
           </tr>
         ))} />
       </Section>

@@ -11,7 +11,7 @@ import { Blank, Failed, PageHead, Waiting } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { useSubjects } from '../requests/shown'
-import { Changes, Happened, nameIn, useWho } from './changes'
+import { Changes, Happened, useName, useWho } from './changes'
 
 const route = getRouteApi('/in/audit')
 
@@ -25,11 +25,12 @@ export function Audit() {
   const [by, setBy] = useState(search.by)
   const list = useQuery(audit.page(search))
   const who = useWho()
+  const named = useName()
   const subjects = useSubjects()
   const asked = useQuery({ ...requests.all, enabled: may('offers') }).data?.data
   const nameOf = (a: AuditEntry) => {
     const request = asked?.find((r) => r.id === a.resource_id)
-    return request ? subjects(request) : nameIn(a) || t.auditUnnamed
+    return request ? subjects(request) : named(a) || t.auditUnnamed
   }
   const show = (next: Partial<typeof search>) => void navigate({ search: { ...search, cursor: '', ...next } })
   const submit = (e: FormEvent) => {
@@ -41,6 +42,7 @@ export function Audit() {
       <PageHead title={t.audit} lead={may('audit') ? t.auditLead : t.auditOwn} />
       <form className="filters" onSubmit={submit}>
         {may('audit') && <TextInput label={t.auditBy} placeholder={t.auditByHelp} value={by} onChange={(e) => setBy(e.currentTarget.value)} onBlur={() => by !== search.by && show({ by })} />}
+        <button type="submit" hidden />{/* with two fields and no button, Enter would send nothing */}
         <Select searchable label={t.auditEvent} data={Object.entries(t.auditAreas).map(([value, label]) => ({ value, label }))} value={search.event || null} onChange={(event) => show({ event: event ?? '' })} placeholder={t.auditAll} clearable />
         {search.resource && <Button variant="default" onClick={() => show({ resource: '' })}>{t.auditAllObjects}</Button>}
       </form>
@@ -53,7 +55,7 @@ export function Audit() {
             {list.data?.data.map((a) => (
               <tr key={a.id}>
                 <td className="a1">
-                  <Happened event={a.event} /> <button type="button" className="link" onClick={() => show({ resource: a.resource_id })}>{nameOf(a)}</button>
+                  <Happened entry={a} /> <button type="button" className="link" onClick={() => show({ resource: a.resource_id })}>{nameOf(a)}</button>
                   <Changes entry={a} />
                 </td>
                 <td className="a3">{who(a)}<span className="sub">{a.by_type === 'key' ? t.auditKey : who(a) !== a.by && a.by}</span></td>

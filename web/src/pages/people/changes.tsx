@@ -1,27 +1,37 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import * as branches from '../../api/branches'
 import * as campaigns from '../../api/campaigns'
 import type { AuditEntry } from '../../api/client'
 import { useColleague } from '../../colleague'
 import { useFormat } from '../../format'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useWhose, webShop } from '../branches/places-of'
 
 type Change = AuditEntry['changes'][number]
 
 /** Fields whose values are words of the API, and nobody's own. */
-const isWord = (field: string) => /(type|effect|quantity|evaluation|defaults|idempotency_source|object|channel|gift_cards|_rule)$/.test(field)
+const isWord = (field: string) => !field.startsWith('metadata.') && /(type|effect|quantity|evaluation|defaults|idempotency_source|email_identity|object|channel|gift_cards|_rule|_mode|cause|consent|allow|category_hierarchy)$/.test(field)
 
 /** What the wizard notes at a draft, and what the server notes for itself. */
 const isNote = ({ field }: Change, event: string) =>
   /^metadata\.draft\.|\.(logic|evaluation|related_object_parent\.(id|object))$|^assigned_at$/.test(field) || (field === 'key' && !/^(staff_member|branch|till|product|sku)\./.test(event))
 
+const isId = (text: string) => /^([0-9a-f]{32}|[a-z]+_[0-9a-z]{16,})$/.test(text)
+
 /** The name of what an entry is about, unless the server has made it up of ids. */
-export const nameIn = ({ resource_name: name = '' }: AuditEntry) => name.split('/').filter((part) => !/^([0-9a-f]{32}|[a-z]+_[0-9a-z]{16})$/.test(part)).join('/')
+export function useName() {
+  const { t } = useText()
+  const colleague = useColleague()
+  return ({ event, resource_name: name = '' }: AuditEntry) => {
+    if (event.startsWith('job.')) return t.j.types[name] ?? ''
+    if (event === 'project.updated' && name === 'default') return ''
+    return (event.startsWith('staff_') && name && colleague(name)) || name.split('/').filter((part) => !isId(part)).join('/')
+  }
+}
 
 function CampaignName({ id }: { id: string }) {
-  return useQuery({ ...campaigns.one(id), enabled: useMay()('offers') }).data?.name ?? id
+  return useQuery({ ...campaigns.one(id), enabled: useMay()('offers') }).data?.name ?? (isId(id) ? '…' : id)
 }
 
 /** Who has made a change: a colleague by her name, as far as the viewer knows the team. */
@@ -31,57 +41,92 @@ export function useWho() {
   return (a: AuditEntry) => (a.by_type === 'staff' && colleague(a.by)) || a.by || t.auditServer
 }
 
-/** What a field is called. */
-function useLabel({ event, changes }: AuditEntry) {
+/** What a field is called. One that only programs know has no name. */
+function useLabel({ event, changes, resource_id: id }: AuditEntry) {
   const { t } = useText()
-  const places = useQuery({ ...branches.all, enabled: changes.some((c) => c.field.startsWith('limits.per_branch.brn_')) }).data
-  const spelled = (word: string) => t.auditFields[word] ?? t.r.operators[word] ?? word.replace('$', '').replaceAll('_', ' ')
-  return (field: string) => {
+  const ofBranches = changes.some((c) => c.field.startsWith('limits.per_branch.'))
+  const whose = useWhose(ofBranches)
+  const today = useQuery({ ...campaigns.one(id), enabled: useMay()('offers') && ofBranches && event === 'campaign.updated' }).data
+  const withWebShop = !today?.branch_ids?.length && !today?.limits?.some((l) => l.branch_id === webShop) && !changes.some((c) => c.field.includes(webShop) && c.after !== undefined)
+  const known = (word: string) => t.auditFields[word] ?? t.r.operators[word]
+  return (field: string): string | undefined => {
     const words = field.split('.').filter((word) => !/^\d+$/.test(word))
     const [first, scope = '', ...more] = words
     const last = words.at(-1) ?? ''
-    if (field === 'key') return spelled(event.startsWith('staff_member.') ? 'email' : 'source_id')
+    if (field === 'key') return known(event.startsWith('staff_member.') ? 'email' : 'source_id')
     if (first === 'metadata' && scope) return t.auditNote(words.slice(1).join(' '))
-    if (first === 'display_names' && scope) return `${spelled('display_name')} (${scope})`
-    if (first === 'definition' && last === 'name') return spelled('condition')
-    if (first === 'releases') return spelled(field)
-    if (first !== 'limits' || !scope) return spelled(last)
+    if (first === 'display_names' && scope) return `${known('display_name')} (${scope})`
+    if (first === 'definition' && last === 'name') return known('condition')
+    if (first === 'releases') return known(field)
+    if (first !== 'limits' || !scope) return known(last)
     const branch = more.find((word) => word.startsWith('brn_'))
-    const whose = branch ? t.rq.inBranch(places?.find((b) => b.id === branch)?.name ?? '…') : (t.rq.scopes as Record<string, string>)[scope]
-    return [spelled(`limit.${last}`), whose, ...more.map((word) => (t.o.periods as Record<string, string>)[word])].filter(Boolean).join(' ')
+    return [known(`limit.${last}`), whose({ scope, branch_id: branch }, scope === 'per_branch' && withWebShop), ...more.map((word) => (t.o.periods as Record<string, string>)[word])].filter(Boolean).join(' ')
   }
 }
 
-/** What stood in each field before, and what stands there after. */
-export function Changes({ entry }: { entry: AuditEntry }) {
-  const { t } = useText()
+const units = { Y: 'year', M: 'month', W: 'week', D: 'day', TH: 'hour', TM: 'minute', TS: 'second' }
+
+/** A value in words; none for a word or an id that only programs know. */
+function useSaid(event: string) {
+  const { t, locale } = useText()
   const f = useFormat()
   const may = useMay()
-  const label = useLabel(entry)
-  const said = (value: unknown, { field, currency }: Change) => {
+  const weekday = (day: string) => new Date(Date.UTC(2023, 0, 1 + Number(day))).toLocaleDateString(locale, { weekday: 'long', timeZone: 'UTC' })
+  const span = (text: string) => [...text.matchAll(/(\d+)([A-Z])/g)].map(({ 1: n, 2: unit = '', index }) =>
+    new Intl.NumberFormat(locale, { style: 'unit', unitDisplay: 'long', unit: units[(text.slice(0, index).includes('T') ? `T${unit}` : unit) as keyof typeof units] }).format(Number(n))).join(' ')
+  const word = (text: string, field: string) => {
+    if (field === 'scopes') return t.keyAreas[text]
+    if (/^definition\..*name$/.test(field)) return t.r.subjects[text]
+    if (isWord(field)) return t.auditValues[text] ?? (t.u.allows as Record<string, string>)[text]
+    return isId(text) && field !== 'app_id' ? undefined : text
+  }
+  return (value: unknown, { field, currency }: Change) => {
     const text = String(value)
     if (/(^|\.)campaign$/.test(field)) return <CampaignName id={text} />
-    if (field === 'holder_id' && may('customers')) return <Link to="/customers/$id" params={{ id: text }}>{t.auditCustomer}</Link>
-    if (field === 'role') return (t.roles as Record<string, string>)[text] ?? t.keyRoles[text] ?? text
-    if (field === 'status' && entry.event.startsWith('request.')) return (t.rq.states as Record<string, string>)[text] ?? text
-    if (field === 'evaluation') return t.auditValues[`evaluation.${text}`] ?? text
+    if (field === 'holder_id') return may('customers') ? <Link to="/customers/$id" params={{ id: text }}>{t.auditCustomer}</Link> : t.auditSomeCustomer
+    if (field === 'role') return (t.roles as Record<string, string>)[text] ?? t.keyRoles[text]
+    if (field === 'status' && event.startsWith('request.')) return (t.rq.states as Record<string, string>)[text]
+    if (field === 'evaluation') return t.auditValues[`evaluation.${text}`]
+    if (/days?_of_week$/.test(field)) return text.split(', ').map(weekday).join(', ')
     if (typeof value === 'number') return currency ? f.money(value, currency) : f.count(value)
     if (typeof value === 'boolean') return value ? t.auditYes : t.auditNo
     if (/^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(text)) return f.time(text)
-    return (isWord(field) ? t.auditValues[text] : field.startsWith('definition.') ? t.r.subjects[text] : undefined) ?? text
+    if (/^P(?=.)(\d+[YMWD])*(T(\d+[HMS])+)?$/.test(text) && /(duration|interval|published_for)$/.test(field)) return span(text)
+    if (/^\d+ bytes$/.test(text)) return t.auditLong
+    const all = text.split(', ').map((one) => word(one, field))
+    return all.includes(undefined) ? undefined : all.join(', ')
   }
+}
+
+/** What stood in each field before, and what stands there after. What has no words is summed up in one line. */
+export function Changes({ entry }: { entry: AuditEntry }) {
+  const { t } = useText()
+  const label = useLabel(entry)
+  const said = useSaid(entry.event)
+  const lines = entry.changes.filter((c) => !isNote(c, entry.event)).map((c) => {
+    const [before, after] = [c.before, c.after].map((value) => (value === undefined ? undefined : said(value, c)))
+    const isSaid = (before !== undefined) === (c.before !== undefined) && (after !== undefined) === (c.after !== undefined)
+    return { key: c.field + (c.currency ?? ''), name: label(c.field), isSaid, before, after, whole: c.currency ? 'nowrap' : undefined }
+  })
+  const named = lines.filter((l) => l.name && (l.isSaid || entry.event.endsWith('.updated')))
   return (
     <ul className="changes">
-      {entry.changes.filter((c) => !isNote(c, entry.event)).map((c) => (
-        <li key={c.field + (c.currency ?? '')}>{label(c.field)}{c.before !== undefined && <> <del>{said(c.before, c)}</del></>}{c.after !== undefined && <> <ins>{said(c.after, c)}</ins></>}</li>
+      {named.map((l) => (
+        <li key={l.key}>
+          {l.name}{!l.isSaid && ` ${t.auditDeeds.updated}`}
+          {l.isSaid && l.before !== undefined && <> <del className={l.whole}>{l.before}</del></>}{l.isSaid && l.after !== undefined && <> <ins className={l.whole}>{l.after}</ins></>}
+        </li>
       ))}
+      {named.length < lines.length && <li>{t.auditFurther}</li>}
+      {entry.event === 'staff_member.updated' && entry.changes.length === 0 && <li>{t.auditAccess}</li>}
     </ul>
   )
 }
 
-/** An event of the audit log in words. One of a later version is spelled out. */
-export function Happened({ event }: { event: string }) {
+/** An event of the audit log in words. */
+export function Happened({ entry: { event, by, resource_name: whose } }: { entry: AuditEntry }) {
   const { t } = useText()
   const [area = '', deed = ''] = event.split('.')
-  return t.auditHappened(t.auditAreas[area] ?? t.auditOthers[area] ?? area.replaceAll('_', ' '), t.auditDeeds[event] ?? t.auditDeeds[deed] ?? deed.replaceAll('_', ' '))
+  const did = event === 'staff_session.deleted' && by !== whose ? t.auditDeeds['staff_session.ended'] : (t.auditDeeds[event] ?? t.auditDeeds[deed])
+  return t.auditHappened(t.auditAreas[area] ?? t.auditOthers[area] ?? t.auditOther, did ?? t.auditDeeds.updated ?? '')
 }

@@ -1,22 +1,25 @@
 import { IconArrowNarrowRight } from '@tabler/icons-react'
 import { useQueries, useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import * as branches from '../../api/branches'
 import * as campaigns from '../../api/campaigns'
 import type { Campaign } from '../../api/client'
+import * as exports from '../../api/exports'
 import * as overview from '../../api/overview'
 import type { Request } from '../../api/requests'
 import * as rules from '../../api/rules'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { useGives } from '../../gives'
+import { Failed } from '../../parts'
 import { useText } from '../../text'
 import { endOf, wallAt } from '../../zone'
+import { bindsWebShop, useWhose } from '../branches/places-of'
 import { usePlainRules } from '../offers/plain-rules'
 import { useNear } from '../live/near'
 import { useWhen } from '../offers/sentence'
 import { useOffer } from '../offers/terms'
 import { useRuleSentence } from '../rules/sentence'
+import { useManyUses } from './many-uses'
 import { changeOf, goesOn, isOfList, nameOf, starts } from './shown'
 
 type Limit = components['schemas']['CampaignLimit']
@@ -32,10 +35,13 @@ function useValue(r: Request) {
   const when = useWhen()
   const rule = useRuleSentence()
   const plain = usePlainRules()
-  const places = useQuery({ ...branches.all, enabled: Boolean(changeOf(r, 'limits')) }).data
-  const limit = (l: Limit) => {
+  const hasLimits = Boolean(changeOf(r, 'limits'))
+  const whoseOf = useWhose(hasLimits)
+  const today = useQuery({ ...campaigns.one(r.about.id ?? ''), enabled: hasLimits && Boolean(r.about.id) }).data
+  const everywhere = changeOf(r, 'branches') ? changeOf(r, 'branches')?.after === undefined : !today?.branch_ids?.length
+  const limit = (l: Limit, _: number, all: Limit[]) => {
     const money = f.money(l.discount_amount ?? l.gift_amount ?? l.order_amount, r.currency)
-    const whose = l.branch_id ? t.rq.inBranch(places?.find((b) => b.id === l.branch_id)?.name ?? '…') : t.rq.scopes[l.scope]
+    const whose = whoseOf(l, everywhere && bindsWebShop(l, all))
     return [l.redemptions ? t.rq.uses(l.redemptions) : l.order_amount ? t.rq.ordersOf(money) : money, whose, l.period && t.o.periods[l.period]].filter(Boolean).join(' ')
   }
   const missing: Record<string, string> = { quantity: t.rq.unlimited, per_customer: t.rq.unlimited, budget: t.rq.unlimited, branches: t.rq.everywhere }
@@ -110,13 +116,20 @@ function Terms({ campaign: c }: { campaign: Campaign }) {
 
 function FileFacts({ request: r }: { request: Request }) {
   const { t } = useText()
+  const f = useFormat()
+  const manyUses = useManyUses()
+  const { data: free, error, refetch } = useQuery({ ...exports.kept(r.about.id ?? ''), staleTime: 0 })
   return (
-    <dl className="sums">
-      <Line name={t.rq.inFile}><b>{t.rq.freeCodes(r.codes_count ?? 0)}</b></Line>
-      <Most name={t.rq.mostOfFile} campaign={r.about.id ?? ''} codes={r.codes_count} />
-      <Line name={t.rq.kept}>{changeOf(r, 'keep_codes')?.after ? t.rq.keptYes : t.rq.keptNo}</Line>
-      <Line name={t.rq.canLoad(nameOf(r.asked_by))}>{t.rq.forADay}</Line>
-    </dl>
+    <>
+      <dl className="sums">
+        <Line name={t.rq.inFile}><b>{t.rq.freeCodes(r.codes_count ?? 0)}</b></Line>
+        <Line name={t.rq.mostOfFile}><b>{!free ? '…' : free.free_most_amount === undefined ? t.rq.noBound : f.money(free.free_most_amount, r.currency)}</b></Line>
+        <Line name={t.rq.kept}>{changeOf(r, 'keep_codes')?.after ? t.rq.keptYes : t.rq.keptNo}</Line>
+        <Line name={t.rq.canLoad(nameOf(r.asked_by))}>{t.rq.forADay}</Line>
+      </dl>
+      {error && <Failed error={error} again={() => void refetch()} />}
+      {free && manyUses(free) && <p className="outdates">{manyUses(free)}</p>}
+    </>
   )
 }
 

@@ -14,6 +14,7 @@ import { saveFile } from '../../save'
 import { useMay, useSession } from '../../session'
 import { useText } from '../../text'
 import { hasSharedCode } from '../offers/terms'
+import { useManyUses } from './many-uses'
 import './requests.css'
 import { changeOf, nameOf, usePeople } from './shown'
 
@@ -96,7 +97,8 @@ function AskForFile({ campaign, kept, deciders, waiting }: { campaign: string; k
 
 export function KeepHelp({ kept }: { kept: exports.Kept }) {
   const { t } = useText()
-  return <>{t.rq.keepHelp} {kept.taken_count > 0 && t.rq.takenOut(kept.taken_count)} {kept.kept_count > 0 && t.rq.keptOut(kept.kept_count)}</>
+  const manyUses = useManyUses()
+  return <>{t.rq.keepHelp} {kept.taken_count > 0 && t.rq.takenOut(kept.taken_count)} {kept.kept_count > 0 && t.rq.keptOut(kept.kept_count)} {manyUses(kept)}</>
 }
 
 function FileList({ campaign, kept, ready }: { campaign: string; kept: exports.Kept; ready: Request[] }) {

@@ -1,14 +1,15 @@
 import { useQuery } from '@tanstack/react-query'
-import type { Voucher } from '../../api/client'
+import type { Campaign, Voucher } from '../../api/client'
 import * as exports from '../../api/exports'
 import { useMay } from '../../session'
 
-/** The file for which a code of a campaign is kept, if it is. */
-export function useFileOf(campaign: string) {
-  const kept = useQuery({ ...exports.kept(campaign), enabled: useMay()('offers'), staleTime: 10_000 }).data
+/** The file for which a code of a campaign is kept, if it is. A file has free codes only. */
+export function useFileOf({ id, expiration_date: end }: Campaign) {
+  const { data: kept, dataUpdatedAt } = useQuery({ ...exports.kept(id), enabled: useMay()('offers'), staleTime: 10_000 })
   return (v: Voucher) => {
     const made = Date.parse(v.created_at)
-    if (v.holder_id || v.redemption?.redeemed_quantity) return undefined
+    const isOver = v.expiration_date != null && Date.parse(v.expiration_date) <= dataUpdatedAt && v.expiration_date !== end // an end of its own
+    if (v.holder_id || v.redemption?.redeemed_quantity || v.active === false || isOver) return undefined
     return kept?.files.find((one) => one.codes_made.some((s) => (!s.after || Date.parse(s.after) < made) && made <= Date.parse(s.until)))
   }
 }

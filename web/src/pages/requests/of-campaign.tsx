@@ -8,8 +8,8 @@ import { useProject } from '../../session'
 import { useText } from '../../text'
 import { isAskedAgain, nameOf, outdatedBy, useSubjects } from './shown'
 
-/** For so long a campaign's page says that a request has come to nothing. */
-const toldFor = 3 * 24 * 3600 * 1000
+/** For so long the pages tell of what has happened, such as a request that has come to nothing. */
+export const toldFor = 3 * 24 * 3600 * 1000
 
 /** The requests to change campaigns that have lately come to nothing, and that nobody has asked for again. */
 export function useLost(): Request[] {

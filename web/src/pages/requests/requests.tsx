@@ -40,15 +40,14 @@ export function Requests() {
     setOutcome(came)
     if (came.error) void list.refetch() // it may have ended by that
   }
-  const also = others.filter((d) => forMe.some((r) => r.asked_by.id !== d.id))
   const groups = [[others.length > 0 ? t.rq.yours(people.oneOf(others)) : t.rq.yoursAlone, waiting.filter((r) => r.mine)], [t.rq.ofOthers, waiting.filter((r) => !r.mine && !r.may_decide)], [t.rq.earlier, all.filter((r) => r.status !== 'waiting' && !(r.status === 'stale' && isAskedAgain(r, all)))]] as const
   return (
     <>
-      <PageHead title={forMe.length > 0 ? t.rq.title(forMe.length) : t.requests} lead={also.length > 0 ? t.rq.others(people.oneOf(also)) : t.rq.lead} />
+      <PageHead title={forMe.length > 0 ? t.rq.title(forMe.length) : t.requests} lead={t.rq.lead} />
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {outcome && <div ref={told} tabIndex={-1}><Came {...outcome} /></div>}
       {list.data && all.length === 0 && <Blank title={t.rq.none}><p>{t.rq.noneWhy}</p></Blank>}
-      {forMe.length > 0 && <ul className="requests">{forMe.map((r, i) => <ToDecide key={r.id} request={r} rivals={rivalsOf(r, all)} deadline={deadlineOf(r)?.words} first={i === 0} tell={tell} />)}</ul>}
+      {forMe.length > 0 && <ul className="requests">{forMe.map((r, i) => <ToDecide key={r.id} request={r} also={others.filter((d) => d.id !== r.asked_by.id)} rivals={rivalsOf(r, all)} deadline={deadlineOf(r)?.words} first={i === 0} tell={tell} />)}</ul>}
       {groups.map(([title, some]) => some.length > 0 && <Section key={title} title={title}><ul className="asked">{some.map((r) => <Row key={r.id} request={r} />)}</ul></Section>)}
     </>
   )
@@ -63,7 +62,7 @@ function Came({ text, error }: Outcome) {
   return error instanceof Refused && error.answer?.key === 'outdated_copy' ? <Note tone="bad"><b>{text}</b> {said(error.answer.details)}.</Note> : <Failed error={error} />
 }
 
-function ToDecide({ request: r, rivals, deadline, first, tell }: { request: Request; rivals: Request[]; deadline: string | undefined; first: boolean; tell: (o: Outcome) => void }) {
+function ToDecide({ request: r, also, rivals, deadline, first, tell }: { request: Request; also: requests.Requests['deciders']; rivals: Request[]; deadline: string | undefined; first: boolean; tell: (o: Outcome) => void }) {
   const { t } = useText()
   const f = useFormat()
   const people = usePeople()
@@ -80,6 +79,7 @@ function ToDecide({ request: r, rivals, deadline, first, tell }: { request: Requ
       <Facts request={r} />
       {outdated.length > 0 && <p className="outdates">{t.rq.outdates(subjects(...outdated))}</p>}
       {following.length > 0 && <p className="dim">{t.rq.follows(subjects(...following))}</p>}
+      {also.length > 0 && <p className="dim">{t.rq.others(people.oneOf(also))}</p>}
       <footer>
         <Button variant={first ? 'filled' : 'default'} aria-describedby={r.id} loading={release.isPending} onClick={() => release.mutate()}>{label}</Button>
         <Refuse request={r} then={() => tell({ text: t.rq.refused(what) })} />

@@ -109,6 +109,10 @@ function Edit({ project }: { project: Project }) {
           <TextInput label={t.u.shop} description={t.u.shopHelp} value={form.shop} maxLength={60} autoComplete="off" onChange={(e) => set({ shop: e.currentTarget.value })} />
           <Select label={t.u.zone} description={t.u.zoneHelp} searchable allowDeselect={false} disabled={fixed} data={zones(form.zone)} value={form.zone} onChange={(zone) => zone && set({ zone })} nothingFoundMessage={t.nothingFound} />
           {changes.time_zone !== undefined && <Note tone="warn">{t.u.zoneSure}</Note>}
+          <Choice label={t.u.goodwill} value={form.goodwill} onChange={(goodwill) => set({ goodwill })}
+            options={[{ value: 'none', label: t.u.goodwillNone }, { value: 'some', label: t.u.goodwillSome, more: <UnitInput label={t.u.goodwillADay} description={t.u.goodwillHelp} value={form.aDay} error={wrong.aDay} inputMode="decimal" autoComplete="off" unit={f.currency} onChange={(e) => set({ aDay: e.currentTarget.value })} /> }]} />
+          <Choice label={t.sold.mayDay} value={form.sales} onChange={(sales) => set({ sales })}
+            options={[{ value: 'none', label: t.sold.mayDayNone }, { value: 'some', label: t.sold.mayDaySome, more: <UnitInput label={t.sold.aDay} description={t.sold.aDayHelp} value={form.sold} error={wrong.sold} inputMode="decimal" autoComplete="off" unit={f.currency} onChange={(e) => set({ sold: e.currentTarget.value })} /> }]} />
           <WhoseDefaults value={form.defaults} onChange={(defaults) => set({ defaults })} />
           {changes.defaults && <Note tone="warn">{t.u.defaultsSure[changes.defaults]}</Note>}
           <Choice label={t.u.email} value={form.email} onChange={(email) => set({ email })} options={[{ value: 'address', label: t.u.emailAddress }, { value: 'mailbox', label: t.u.emailMailbox }]} />
@@ -124,10 +128,6 @@ function Edit({ project }: { project: Project }) {
             options={[{ value: 'ever', label: t.u.windowEver }, { value: 'days', label: t.u.windowDays, more: <TextInput label={t.u.days} value={form.days} error={wrong.days} inputMode="numeric" onChange={(e) => set({ days: e.currentTarget.value })} /> }]} />
           <TextInput label={t.u.sessions} value={form.sessions} error={wrong.sessions} inputMode="numeric" onChange={(e) => set({ sessions: e.currentTarget.value })} />
           <Choice label={t.u.carts} value={form.carts} onChange={(carts) => set({ carts })} options={[{ value: 'newer', label: t.u.cartsNewer }, { value: 'older', label: t.u.cartsOlder }]} />
-          <Choice label={t.u.goodwill} value={form.goodwill} onChange={(goodwill) => set({ goodwill })}
-            options={[{ value: 'none', label: t.u.goodwillNone }, { value: 'some', label: t.u.goodwillSome, more: <UnitInput label={t.u.goodwillADay} description={t.u.goodwillHelp} value={form.aDay} error={wrong.aDay} inputMode="decimal" autoComplete="off" unit={f.currency} onChange={(e) => set({ aDay: e.currentTarget.value })} /> }]} />
-          <Choice label={t.sold.mayDay} value={form.sales} onChange={(sales) => set({ sales })}
-            options={[{ value: 'none', label: t.sold.mayDayNone }, { value: 'some', label: t.sold.mayDaySome, more: <UnitInput label={t.sold.aDay} description={t.sold.aDayHelp} value={form.sold} error={wrong.sold} inputMode="decimal" autoComplete="off" unit={f.currency} onChange={(e) => set({ sold: e.currentTarget.value })} /> }]} />
           <TagsInput label={t.u.origins} description={t.u.originsHelp} disabled={fixed} value={form.origins} onChange={(origins) => set({ origins })} acceptValueOnBlur />
           {form.origins.length > 0 && (
             <Checkbox.Group label={t.u.allow} value={form.allow} onChange={(allow) => set({ allow: allow as Allowed[] })}>

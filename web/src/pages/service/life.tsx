@@ -11,6 +11,7 @@ import { useFormat } from '../../format'
 import { Failed, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useRefusedIn } from '../branches/places-of'
 import { useWhyRefused } from '../offers/reason'
 import { cityOf } from '../offers/sentence'
 import './money.css'
@@ -44,11 +45,12 @@ export function Life({ code }: { code: Voucher }) {
   const order = useOrderLink()
   const event = useEventStep(code, uses.data?.redemption_entries ?? [], customer)
   const whyRefused = useWhyRefused()
+  const refusedIn = useRefusedIn()
   const oldest = life.data?.next_cursor ? events.at(-1)?.created_at : undefined
   const isOthers = (r: Schemas['Refusal']) => r.key === 'customer_rules_violated' && code.holder_id && !code.is_referral_code && r.customer_id && r.customer_id !== code.holder_id
   const refusal = ([r, times]: [Schemas['Refusal'], number], i: number): Step => ({
     key: `${r.created_at} ${i}`, at: r.created_at, bad: true, Sign: IconX, title: t.closing.refused(times),
-    why: [(isOthers(r) ? t.tried.anothers : whyRefused(r)).replace(/\.?$/, '.'), t.closing.nothingTaken].filter(Boolean).join(' '),
+    why: [(isOthers(r) ? t.tried.anothers : [whyRefused(r), refusedIn(r)].filter(Boolean).join(' · ')).replace(/\.?$/, '.'), t.closing.nothingTaken].filter(Boolean).join(' '),
     more: [
       customer(r.customer_id), r.has_order ? order({ source_id: r.order_source_id }) : r.order_source_id && t.closing.order(r.order_source_id),
       r.request_id && <Link to="/redemptions" search={{ result: 'refused', campaign: '', customer: '', from: '', until: '', request: r.request_id, cursor: '' }}>{t.desk.requestId}</Link>,

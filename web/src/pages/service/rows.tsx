@@ -5,6 +5,7 @@ import { useFormat } from '../../format'
 import { cameBack, currencyOf, tookOff, useWhat } from '../../redemption'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useRefusedIn } from '../branches/places-of'
 import { useWhyRefused } from '../offers/reason'
 import { useKnownBy, useOrderName, useReason } from './names'
 import { toPay } from './order-lines'
@@ -64,6 +65,7 @@ export function RedemptionRows({ redemptions, who }: { redemptions: Entry[]; who
 
 export function RefusalRows({ refusals }: { refusals: Schemas['Refusal'][] }) {
   const why = useWhyRefused()
+  const place = useRefusedIn()
   const f = useFormat()
   const may = useMay()
   return (
@@ -74,7 +76,7 @@ export function RefusalRows({ refusals }: { refusals: Schemas['Refusal'][] }) {
           <tr key={`${r.created_at} ${r.request_id} ${i}`}>
             <td className="nowrap a3">{f.time(r.created_at)}</td>
             <td className="a1">{r.voucher_id && may('code') ? <Link to="/codes/$id" params={{ id: r.voucher_id }}><CodeName id={r.voucher_id} code={code} /></Link> : <span className="mono">{code}</span>}
-              <span className="sub">{why(r)}</span></td>
+              <span className="sub">{[why(r), place(r)].filter(Boolean).join(' · ')}</span></td>
             <td className="a2"><OrderNumber of={r} /></td>
             <td className="a5 mono small dim">{r.request_id}</td>
           </tr>

@@ -1,0 +1,12 @@
+import type { Kept } from '../../api/exports'
+import { useText } from '../../text'
+
+/** What has to be said of a file that would have codes of many uses. Empty for one that has none. */
+export function useManyUses() {
+  const { t } = useText()
+  return ({ free_of_many_uses_count: count, of_many_uses: some = [] }: Kept) => {
+    const named = some.map((c) => `…${c.code_last_four ?? ''}: ${c.uses_count === undefined ? t.rq.unlimited : t.rq.uses(c.uses_count)}`)
+    if (count === 0) return ''
+    return [t.rq.manyUses(count), named.length > 0 && `(${[...named, ...(count > named.length ? ['…'] : [])].join('; ')})`].filter(Boolean).join(' ') + '.'
+  }
+}
