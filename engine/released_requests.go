@@ -58,7 +58,7 @@ func (e *Engine) RequestedFile(ctx context.Context, c Call, id string) (export s
 	return e.people.RequestedFile(ctx, c, id)
 }
 
-// KeptCodes says how many codes of a campaign are free, and for which files others are kept.
+// KeptCodes says how many codes of a campaign are free, what these can cost, and for which files others are kept.
 func (e *Engine) KeptCodes(ctx context.Context, c Call, campaign string) (*wire.KeptCodes, error) {
 	return e.offers.KeptCodes(ctx, c, campaign)
 }
