@@ -9844,6 +9844,7 @@ components:
         period: {type: string, enum: [day, week, month]}
         empty_at: {type: string, format: date-time, description: 'When nothing is free at the pace of the last seven days, if that is within a year. A limit with a period has none.'}
         missing: {type: integer, description: 'By how much the limit has to grow to last until the end of the campaign, at that pace. Absent if it lasts, or if the end is too far away to say.'}
+        former_discount: {type: boolean, description: 'The pace is that of a former discount, from which the cost of this one cannot be told. Another percentage or amount alone is reckoned with.'}
     WeekOverview:
       description: 'WeekOverview is this week of a project beside the last one, from maintained counters.'
       type: object
@@ -9937,7 +9938,7 @@ components:
         orders: {type: array, maxItems: 5, items: {$ref: '#/components/schemas/Order'}, description: 'The carts to try; absent means some of those that were redeemed on lately.'}
         first_order: {type: boolean, description: 'Whether the carts are the first order of their customer. Absent leaves that open, like all else that rules ask of her.'}
     Preflight:
-      description: Preflight says what would come of a campaign, or of a change of one.
+      description: Preflight says what would come of a campaign, or of a change of one. Of a running one, uses and budget say how long its limits would last.
       type: object
       required: [as_of, campaign_id, carts, codes, cost, object, time_zone]
       properties:
@@ -9949,6 +9950,8 @@ components:
         expiration_date: {type: string, format: date-time}
         time_zone: {type: string, description: 'Of the project.'}
         carts: {type: array, items: {$ref: '#/components/schemas/PreflightCart'}}
+        uses: {$ref: '#/components/schemas/Allowance'}
+        budget: {$ref: '#/components/schemas/Allowance'}
         as_of: {type: string, format: date-time}
     PreflightCost:
       description: 'PreflightCost is the most that a campaign can cost, in minor units. What is absent has no bound.'
@@ -12695,7 +12698,7 @@ components:
         created_at: {type: string, format: date-time}
     RefusalCause:
       type: string
-      description: 'What stood in the way, where the key does not say it: the scope of the limit that was reached, or least_amount, least_quantity, too_much, goods_missing or goods_excluded for the first thing that the cart lacked, or rule for another condition of a validation rule. More may come.'
+      description: 'What stood in the way, where the key does not say it: the scope of the limit that was reached, or least_amount, least_quantity, too_much, goods_missing or goods_excluded for the first thing that the cart lacked, first_order for a customer who had ordered before, or rule for another condition of a validation rule. More may come.'
     RefusalList:
       description: One page of a list.
       type: object

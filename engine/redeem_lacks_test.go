@@ -165,4 +165,8 @@ func TestARefusalKeepsItsCause(t *testing.T) {
 	f("FRESH", buys("bob", "socks", 7), wire.KeyOrderRulesViolated, wire.CauseGoodsMissing)
 	f("FRESH", buys("ann", "boots", 2), wire.KeyQuantityExceeded, wire.ScopePerCustomerPerCampaign)
 	f("USED", buys("bob", "boots", 2), wire.KeyQuantityExceeded, wire.ScopePerCode)
+	first := w.rule(`{"1":{"name":"customer.first_order","conditions":{"$is":[true]}}}`).ID
+	w.shop().Campaign(`{"name":"Hello","validation_rules":["` + first + `"],"voucher":{"type":"DISCOUNT_VOUCHER","discount":` + offShoes + `}}`)
+	w.shop().Add("Hello", "HELLO", `{}`)
+	f("HELLO", buys("ann", "boots", 1), wire.KeyCustomerRulesViolated, wire.CauseFirstOrder)
 }

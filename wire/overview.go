@@ -82,6 +82,9 @@ type Allowance struct {
 	EmptyAt Time `json:"empty_at,omitzero"`
 	// Missing is by how much the limit has to grow to last until the end of the campaign, at that pace.
 	Missing int64 `json:"missing,omitempty"`
+	// FormerDiscount says that the pace is that of a former discount, from which today's cost cannot be told.
+	// Another percentage or amount alone is reckoned with.
+	FormerDiscount bool `json:"former_discount,omitempty"`
 }
 
 // Free is what is neither used nor reserved.

@@ -26,6 +26,9 @@ type Preflight struct {
 	TimeZone       string          `json:"time_zone"` // of the project
 	Carts          []PreflightCart `json:"carts"`
 	AsOf           Time            `json:"as_of"`
+	// Uses and Budget are of a running campaign: its limits without a period, and how long they would last.
+	Uses   *Allowance `json:"uses,omitempty"`
+	Budget *Allowance `json:"budget,omitempty"`
 }
 
 // What keeps the cost of a campaign within bounds.

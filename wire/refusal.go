@@ -82,5 +82,6 @@ const (
 	CauseTooMuch       = "too_much"       // it was above a largest amount or quantity
 	CauseGoodsMissing  = "goods_missing"  // it had none of the goods that the code is for
 	CauseGoodsExcluded = "goods_excluded" // it had goods that the code does not go with
+	CauseFirstOrder    = "first_order"    // the code is for first orders, and the customer had ordered before
 	CauseRule          = "rule"           // another condition of a validation rule
 )

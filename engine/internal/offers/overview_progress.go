@@ -2,12 +2,12 @@ package offers
 
 import (
 	"context"
-	"math"
 	"slices"
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/refusals"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -40,6 +40,7 @@ type survey struct {
 	p       *catalog.Project
 	now     int64
 	refused map[uint32]map[string]int64 // of the last seven days, by campaign and reason
+	changes map[uint64]int64            // see changedAt
 }
 
 // progress is a row of the overview on its way.
@@ -50,7 +51,7 @@ type progress struct {
 	codes   int64
 	measure string        // of Budget
 	counted bool          // count has run
-	recent  *views.Bucket // the last seven days, once pace has run
+	recent  *views.Bucket // uses and codes of the last seven days, once pace has run
 }
 
 func (s *survey) countRefusals(ctx context.Context) (incomplete bool, err error) {
@@ -98,7 +99,7 @@ func (s *survey) judge(ctx context.Context, r *progress) error {
 		r.Attention = wire.AttentionCodesOff
 	case slices.ContainsFunc(limits, runsOut):
 		r.Attention = wire.AttentionRunsOut
-	case r.Refused >= manyRefusals && r.Refused > r.recent.Redemptions:
+	case r.Refused >= manyRefusals && r.Refused > r.recent.Redemptions && !s.isMended(ctx, r):
 		r.Attention = wire.AttentionRefused
 	case fewCodes && r.recent.HandedOut > 0 && r.recent.HandedOut != r.recent.Issued: // else each is made for who gets it
 		r.Attention = wire.AttentionFewCodes
@@ -106,6 +107,25 @@ func (s *survey) judge(ctx context.Context, r *progress) error {
 		r.Attention = wire.AttentionEndsSoon
 	}
 	return nil
+}
+
+// isMended reports a campaign that was changed, or one of its rules, and has not been refused for its most
+// frequent reason since. Refusals are counted by the minute, so that of the change is left out.
+func (s *survey) isMended(ctx context.Context, r *progress) bool {
+	m, v := r.of, s.e.core.Catalog.View()
+	changed := m.Updated
+	for _, a := range m.Rules {
+		if rule := v.ValidationRule(a.Rule); rule != nil {
+			changed = max(changed, rule.Updated)
+		}
+	}
+	if changed <= max(m.Created, s.now-paceMillis) {
+		return false
+	}
+	since, missing, err := s.e.countsOfAll(ctx, &refusals.CountQuery{Project: m.Project, Campaign: m.Ordinal, ByCampaign: true,
+		Key: r.RefusedKey, ByCause: true, From: wholeMinute(changed) + minuteMillis})
+	// Where that is not known, it still needs somebody.
+	return err == nil && len(missing) == 0 && !slices.ContainsFunc(since.Rows, func(c refusals.Count) bool { return c.Cause == r.RefusedCause })
 }
 
 // hasFixedCodes reports a campaign that makes no codes as they are needed.
@@ -168,36 +188,6 @@ func (r *progress) limitedBy(measure string, a *wire.Allowance) {
 	case measure != wire.MeasureRedemptions && (r.Budget == nil || free(a) < free(r.Budget)):
 		r.Budget, r.measure = a, measure
 	}
-}
-
-// pace reads the last seven days of a running campaign, and says when its limits are reached if that goes on.
-func (s *survey) pace(r *progress) error {
-	if r.recent != nil {
-		return nil
-	}
-	m, until := r.of, wholeMinute(s.now)+minuteMillis
-	from := min(wholeMinute(max(s.now-paceMillis, m.Start, m.Created)), until-minuteMillis)
-	sums, _, err := s.e.Views.Spans(m.Project, m.Ordinal, []int64{from, until})
-	if err != nil {
-		return ViewError(s.c, err)
-	}
-	b := &sums[0]
-	r.recent = b
-	foresee := func(a *wire.Allowance, taken int64) {
-		if a == nil || a.Period != "" || taken <= 0 {
-			return
-		}
-		if left := m.End - until; left > 0 && left <= reachTimes*(until-from) {
-			a.Missing = max(0, int64(math.Ceil(float64(taken)*float64(left)/float64(until-from)))-a.Free())
-		}
-		if lasts := float64(a.Free()) / float64(taken) * float64(until-from); lasts > 0 && lasts < float64(foreseenMillis) {
-			a.EmptyAt = wire.Time(wholeMinute(until + int64(lasts)))
-		}
-	}
-	foresee(r.Uses, b.Redemptions-b.RolledBack)
-	foresee(r.Budget, map[string]int64{wire.MeasureDiscountAmount: b.Discount - b.DiscountBack,
-		wire.MeasureGiftAmount: b.Gift - b.GiftBack, wire.MeasureOrderAmount: b.Order - b.OrderBack}[r.measure])
-	return nil
 }
 
 func wholeMinute(at int64) int64 { return at - at%minuteMillis }

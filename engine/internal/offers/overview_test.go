@@ -135,6 +135,58 @@ func TestACampaignNeedsSomebodyUntilItWorksToItsEnd(t *testing.T) {
 	f(2410, "winter running codes_off", 0)
 }
 
+// Without it the sum that is proposed is that of the old discount, and nobody is warned before she saves.
+func TestThePaceFollowsAChangedDiscount(t *testing.T) {
+	w := newWorld(t, 1)
+	w.sale("winter", `,"limits":[{"scope":"per_campaign","discount_amount":1000}]`+w.dateIn("expiration_date", 29*aDay))
+	w.Advance(8*aDay - time.Minute)
+	for range 6 { // 6.00 a week, and three weeks to go
+		w.Redeem("winter", anOrder)
+	}
+	f := func(discount string, missing int64, former bool) {
+		t.Helper()
+		w.OK(w.Offers.AwaitViews(t.Context()))
+		changes := basetest.Decode[wire.CampaignUpdate](t, `{"voucher":{"discount":`+discount+`}}`)
+		before, err := w.Offers.Preflight(t.Context(), w.Call, "winter", &wire.PreflightRequest{Changes: changes})
+		w.OK(err)
+		_, err = w.Offers.UpdateCampaign(t.Context(), w.Call, "winter", changes)
+		w.OK(err)
+		after, _ := w.overview(offers.OverviewQuery{})
+		if a := after.Data[0].Budget; *a != *before.Budget || a.Missing < missing-5 || a.Missing > missing+5 || a.FormerDiscount != former {
+			t.Errorf("%s: %+v, foreseen %+v, want %d missing", discount, a, before.Budget, missing)
+		}
+	}
+	f(`{"type":"PERCENT","percent_off":5}`, 500, false)
+	f(`{"type":"AMOUNT","amount_off":500}`, 1400, true)
+	f(`{"type":"PERCENT","percent_off":20}`, 3200, false)
+	w.Advance(2 * time.Minute)
+	w.Redeem("winter", anOrder) // at 20 % already: 14.00 a week, and 2.00 are free
+	f(`{"type":"PERCENT","percent_off":20}`, 4000, false)
+}
+
+// Without it a campaign that was mended needs somebody for another week.
+func TestAMendedCampaignNeedsNobodyUntilItIsRefusedAgain(t *testing.T) {
+	w := newWorld(t, 1)
+	w.sale("sale", "")
+	w.Add("sale", "OFF", `{"active":false}`)
+	f := func(refusals int, want string) {
+		t.Helper()
+		w.Advance(2 * time.Minute)
+		for range refusals {
+			_, err := w.TryAs(w.Call, "OFF", anOrder)
+			w.Wants(err, wire.KeyVoucherDisabled)
+		}
+		if _, rows := w.overview(offers.OverviewQuery{}); rows != want {
+			t.Errorf("%s, want %s", rows, want)
+		}
+	}
+	f(20, "sale running refused")
+	_, err := w.Offers.UpdateCampaign(t.Context(), w.Call, "sale", basetest.Decode[wire.CampaignUpdate](t, `{"exclusive":true}`))
+	w.OK(err)
+	f(0, "sale running")
+	f(1, "sale running refused")
+}
+
 // Without it a half week stands beside a whole one, or the weeks part by an hour when the clocks change.
 func TestWeeksEndAtTheSameMinute(t *testing.T) {
 	w := &world{basetest.New(t, 1, basetest.InZone("Europe/Berlin"))}

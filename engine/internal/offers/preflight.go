@@ -26,6 +26,7 @@ func (e *Offers) Preflight(ctx context.Context, c core.Call, ref string, req *wi
 	if err != nil {
 		return nil, err
 	}
+	stored := campaign
 	if req.Changes != nil {
 		body, err := e.updateOf(&c, campaign, req.Changes)
 		if err != nil {
@@ -49,6 +50,10 @@ func (e *Offers) Preflight(ctx context.Context, c core.Call, ref string, req *wi
 		Carts: []wire.PreflightCart{}, AsOf: wire.Time(asOf)}
 	if !IsPromotion(campaign) && codes > 0 {
 		e.guessesOf(p, campaign, codes, &out.Codes)
+	}
+	s := &survey{e: e, c: &c, p: p, now: e.core.Clock.UnixMilli()}
+	if err := s.foreseeChange(ctx, stored, campaign, &counts, out); err != nil {
+		return nil, err
 	}
 	orders := req.Orders
 	if len(orders) == 0 {

@@ -3,6 +3,7 @@ package offers
 import (
 	"context"
 	"errors"
+	"slices"
 	"unicode/utf8"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -50,6 +51,9 @@ func (r *Redemption) note(op refusals.Operation, err error) {
 	}
 	if p != nil && e.ValidationRuleID != "" {
 		n.Rule = p.broken.rule.Ordinal
+		if e.Key == wire.KeyCustomerRulesViolated && r.lacksFirstOrder(p) {
+			n.Cause = wire.CauseFirstOrder
+		}
 	}
 	if p != nil {
 		n.Code, n.CodeHash = p.asked.ID, p.Ref.Query.Hash.Lo
@@ -77,6 +81,18 @@ func causeOf(e *wire.Error) string {
 		return wire.CauseRule
 	}
 	return ""
+}
+
+// lacksFirstOrder reports that the broken rule wants a first order. It may be another one when somebody reads of the refusal.
+func (r *Redemption) lacksFirstOrder(p *part) bool {
+	i := slices.IndexFunc(p.rules, func(one partRule) bool { return one.ValidationRule == p.broken.rule && one.rules != nil })
+	if i < 0 {
+		return false
+	}
+	q := r.ruleRequest(p, &p.rules[i])
+	q.HideCustomer = false // who asks is not told the cause
+	needs, _ := p.rules[i].rules.Lacks(&q)
+	return slices.ContainsFunc(needs, func(n wire.Need) bool { return n.Kind == wire.NeedFirstOrder })
 }
 
 func causeOfNeed(n *wire.Need) string {

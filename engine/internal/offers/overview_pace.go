@@ -1,0 +1,142 @@
+package offers
+
+import (
+	"bytes"
+	"context"
+	"math"
+	"reflect"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// pace reads the last seven days of a running campaign, and says when its limits are reached if that goes on.
+func (s *survey) pace(r *progress) error { return s.paceAfter(r, r.of) }
+
+// paceAfter is pace for r.of, which is what a change would make of stored.
+func (s *survey) paceAfter(r *progress, stored *catalog.Campaign) error {
+	if r.recent != nil {
+		return nil
+	}
+	m, until := r.of, wholeMinute(s.now)+minuteMillis
+	from := min(wholeMinute(max(s.now-paceMillis, stored.Start, stored.Created)), until-minuteMillis)
+	edges, discounts := s.discountsBetween(stored, from, until)
+	sums, _, err := s.e.Views.Spans(m.Project, m.Ordinal, edges)
+	if err != nil {
+		return ViewError(s.c, err)
+	}
+	r.recent = new(views.Bucket)
+	taken, former := map[string]float64{}, false
+	for i := range sums {
+		b := &sums[i]
+		times, known := costsTimes(discounts[i], m.Voucher.Discount)
+		former = former || !known && b.Discount > 0
+		taken[wire.MeasureRedemptions] += float64(b.Redemptions - b.RolledBack)
+		taken[wire.MeasureDiscountAmount] += float64(b.Discount-b.DiscountBack) * times
+		taken[wire.MeasureGiftAmount] += float64(b.Gift - b.GiftBack)
+		taken[wire.MeasureOrderAmount] += float64(b.Order - b.OrderBack)
+		r.recent.Redemptions += b.Redemptions
+		r.recent.HandedOut += b.HandedOut
+		r.recent.Issued += b.Issued
+	}
+	foresee(r.Uses, taken[wire.MeasureRedemptions], from, until, m.End)
+	foresee(r.Budget, taken[r.measure], from, until, m.End)
+	if former && r.measure == wire.MeasureDiscountAmount && r.Budget.Period == "" {
+		r.Budget.FormerDiscount = true
+	}
+	return nil
+}
+
+// discountsBetween cuts a time at the minutes in which the terms of a campaign changed. Each span has its discount.
+func (s *survey) discountsBetween(m *catalog.Campaign, from, until int64) (edges []int64, discounts [][]byte) {
+	edges, discounts = []int64{until}, [][]byte{m.Voucher.Discount}
+	for i := 0; m.Terms >= from && i < len(m.Former); i++ { // newest first
+		at := s.changedAt(m.Former[i].Until)
+		if at < from {
+			break
+		}
+		edges, discounts = append(edges, min(wholeMinute(at)+minuteMillis, edges[i])), append(discounts, m.Former[i].Discount)
+	}
+	edges = append(edges, from)
+	slices.Reverse(edges)
+	slices.Reverse(discounts)
+	return edges, discounts
+}
+
+// changedAt is when a campaign was changed at an index of the catalog; 0 if that was not in the last seven days.
+func (s *survey) changedAt(index uint64) int64 {
+	if s.changes == nil {
+		s.changes = map[uint64]int64{}
+		s.e.core.Catalog.View().JournalBefore(0, func(r *catalog.Record) bool {
+			if r.Kind == wire.EventCampaignUpdated {
+				s.changes[r.Index] = r.Stamp
+			}
+			return r.Stamp >= s.now-paceMillis
+		})
+	}
+	return s.changes[index]
+}
+
+// costsTimes is how many times as much the same orders cost with a discount as with a former one. That is
+// known where the two differ in nothing but their percentage or their amount.
+func costsTimes(former, now []byte) (times float64, known bool) {
+	if bytes.Equal(former, now) {
+		return 1, true
+	}
+	a, _, errA := promo.DecodeDiscount(former)
+	b, _, errB := promo.DecodeDiscount(now)
+	was, is := float64(a.PercentOff)+float64(a.AmountOff), float64(b.PercentOff)+float64(b.AmountOff) // a discount has one of them
+	a.PercentOff, a.AmountOff = b.PercentOff, b.AmountOff
+	if errA != nil || errB != nil || was == 0 || !reflect.DeepEqual(a, b) {
+		return 1, false
+	}
+	if b.AmountLimit > 0 || b.AggregatedAmountLimit > 0 {
+		return max(1, is/was), true // an order that reached the cap may still reach it
+	}
+	return is / was, true
+}
+
+// foresee says when a limit is reached, of which so much was taken between two instants, and what it lacks until end.
+func foresee(a *wire.Allowance, taken float64, from, until, end int64) {
+	if a == nil || a.Period != "" || taken <= 0 {
+		return
+	}
+	if left := end - until; left > 0 && left <= reachTimes*(until-from) {
+		a.Missing = max(0, int64(math.Ceil(taken*float64(left)/float64(until-from)))-a.Free())
+	}
+	if lasts := float64(a.Free()) / taken * float64(until-from); lasts > 0 && lasts < float64(foreseenMillis) {
+		a.EmptyAt = wire.Time(wholeMinute(until + int64(lasts)))
+	}
+}
+
+// foreseeChange says how long the limits of a running campaign would last after a change.
+func (s *survey) foreseeChange(ctx context.Context, stored, changed *catalog.Campaign, counts *views.Counts, out *wire.Preflight) error {
+	if stateOfCampaign(stored, s.now) != wire.StateRunning {
+		return nil
+	}
+	r := &progress{of: changed, codes: out.Codes.Count}
+	r.Used = counts.Redemptions - counts.RolledBack
+	used := s.e.LimitsUsed(ctx, s.c, s.p, stored)
+	for _, l := range changed.Limits {
+		if l.Scope != wire.ScopePerCampaign || l.Period != "" {
+			continue
+		}
+		a := &wire.Allowance{Limit: l.Most}
+		for i := range used {
+			for _, measure := range limitMeasures(&used[i].CampaignLimit) {
+				if _, has := measure.most.Get(); has && measure.name == l.Measure && used[i].Period == "" {
+					a.Used, a.Locked = used[i].Used, used[i].Locked
+				}
+			}
+		}
+		r.limitedBy(l.Measure, a)
+	}
+	if hasFixedCodes(changed) {
+		s.countCodes(r, counts.Held)
+	}
+	out.Uses, out.Budget = r.Uses, r.Budget
+	return s.paceAfter(r, stored)
+}
