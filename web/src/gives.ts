@@ -8,6 +8,17 @@ type Terms = Pick<Voucher, 'discount' | 'gift' | 'loyalty_card'>
 /** The product that every project knows as shipping. */
 export const shippingUnit = 'prod_5h1pp1ng'
 
+/** How often an amount off products is taken in one order, by the effect of the discount. */
+const pers = {
+  APPLY_TO_ITEMS_PROPORTIONALLY: 'order', APPLY_TO_ITEMS_PROPORTIONALLY_BY_QUANTITY: 'order', APPLY_TO_ITEMS_BY_QUANTITY: 'piece',
+  APPLY_TO_ITEMS: 'line', APPLY_TO_EVERY: 'line', APPLY_TO_CHEAPEST: 'cheapest', APPLY_TO_MOST_EXPENSIVE: 'dearest',
+} as const
+export type Per = (typeof pers)[keyof typeof pers]
+
+/** Nothing for a discount that is no amount off products. */
+export const perOf = (d: Terms['discount']) =>
+  (d?.type === 'AMOUNT' ? (pers as Record<string, Per>)[d.effect ?? (d.applicable_to?.length ? 'APPLY_TO_ITEMS' : '')] : undefined)
+
 /** What a code or a campaign gives, in a few words. */
 export function useGives() {
   const { t } = useText()
@@ -23,8 +34,10 @@ export function useGives() {
         const [each, all] = [d.amount_limit, d.aggregated_amount_limit].map((most) => most && money(most, d.currency))
         return [t.off(percent(d.percent_off ?? 0)), each && t.atMost(each), all && t.o.s.cap(all)].filter(Boolean).join(', ')
       }
-      case 'AMOUNT':
-        return t.off(money(d.amount_off ?? 0, d.currency))
+      case 'AMOUNT': {
+        const [per, all] = [perOf(d), d.aggregated_amount_limit]
+        return [t.off(money(d.amount_off ?? 0, d.currency)), per && t.o.s.per[per], all && t.o.s.cap(money(all, d.currency))].filter(Boolean).join(', ')
+      }
       case 'FIXED':
         return t.price(money(d.fixed_amount ?? 0, d.currency))
       case 'UNIT':

@@ -1,5 +1,5 @@
 // A marketer plans a campaign, checks it, starts it, changes it, and reads what came of it.
-import { address, asks, examine, expect, opened, owner, provoked, test } from './browser.mjs'
+import { address, asks, examine, expect, opened, owner, person, provoked, test } from './browser.mjs'
 
 await test(async () => {
   const olga = await owner()
@@ -160,6 +160,85 @@ await test(async () => {
   await olga.getByText(/^10% off, for orders from \S*50\.00, until 10 Oct 2031/).waitFor()
   const { expiration_date: end, limits } = await asks(olga, 'GET', '/v1/campaigns/HELLO')
   expect(`HELLO ends at ${end}, with ${JSON.stringify(limits)}`, end?.startsWith('2031-10-1') && limits[0].scope === 'per_customer_per_campaign')
+
+  // A marketer takes an amount off two products: once an order, unless she says otherwise. A blank makes no code.
+  const { token } = await asks(olga, 'POST', '/staff/v1/members', { email: 'mia@shop.example', name: 'Mia', role: 'marketer' })
+  const mia = await person()
+  const press = (name) => mia.getByRole('button', { name, exact: true }).click()
+  await mia.goto(`${address}/console/welcome#${token}`)
+  await mia.getByLabel('New password').fill('another good password')
+  await mia.keyboard.press('Enter')
+  await mia.getByRole('link', { name: 'Campaigns' }).first().click()
+  await mia.getByRole('link', { name: 'New campaign' }).click()
+  await press('Welcome discount')
+  await press('Next')
+  await mia.getByLabel('What does it take off?').fill('15')
+  await mia.getByRole('radio', { name: /^Money/ }).check()
+  await mia.getByRole('radio', { name: 'Certain products' }).check()
+  for (const name of ['Dynamo lamp', 'Winter tyre']) {
+    await mia.getByRole('combobox', { name: 'Products and collections' }).click()
+    await mia.getByRole('option', { name }).click()
+    await mia.keyboard.press('Escape')
+  }
+  await mia.getByText(/15\.00 off Dynamo lamp and Winter tyre, once an order/).waitFor()
+  await press('Next')
+  await mia.getByText('When does it end?').waitFor()
+  await press('Next')
+  await mia.getByRole('radio', { name: 'A number of times' }).check()
+  await mia.getByRole('textbox', { name: 'A number of times' }).fill('2')
+  await mia.getByRole('radio', { name: 'Yes, it stops' }).check()
+  await mia.getByRole('textbox', { name: 'Yes, it stops' }).fill('2500')
+  await mia.getByText(/enough for 166 uses/).waitFor()
+  await press('Next')
+  await mia.getByLabel('The code', { exact: true }).fill('Pedal 10')
+  await press('Next')
+  await mia.getByText('This code has a blank.').waitFor()
+  await mia.getByLabel('The code', { exact: true }).fill('PEDAL-2031')
+  await press('Next')
+  await press('Start now')
+  await mia.getByText('Running', { exact: true }).first().waitFor()
+  const pedal = mia.url().split('?')[0]
+  const items = (await asks(olga, 'GET', '/v1/vouchers/PEDAL-2031')).discount.applicable_to.map((p) => ({ product_id: p.id, quantity: 2, price: 4000 }))
+  const takes = async (who, want) => {
+    const { order } = await asks(olga, 'POST', '/v1/vouchers/PEDAL-2031/redemption', { customer: { source_id: who }, order: { items } })
+    expect(`it takes ${order.total_discount_amount} off, not ${want}`, order.total_discount_amount === want)
+  }
+  await takes('one', 1500)
+  await mia.getByRole('tab', { name: 'Settings' }).click()
+  await mia.getByRole('radio', { name: 'For each piece' }).check()
+  await press('Check the change')
+  await press('Save')
+  await mia.getByText(/off on Dynamo lamp and Winter tyre, for each piece/).waitFor()
+  await takes('two', 6000)
+
+  // Its uses are gone: she raises them. She reads the code that she has typed, and adds codes.
+  await asks(olga, 'GET', `/v1/campaigns/${pedal.split('/').pop()}/report`) // answers once the lists have it
+  await mia.goto(pedal)
+  await press('Raise the limit')
+  await (await opened(mia)).getByRole('textbox').fill('200')
+  await press('Save')
+  await mia.getByRole('dialog').waitFor({ state: 'hidden' })
+  await takes('three', 6000)
+  await mia.getByRole('tab', { name: 'Codes' }).click()
+  await mia.getByRole('link', { name: 'PEDAL-2031' }).waitFor()
+  await press('Add codes')
+  await (await opened(mia)).getByLabel('How many?').fill('3')
+  await mia.keyboard.press('Enter')
+  await mia.waitForURL(/\/jobs\//)
+
+  // Settings show the limit of the whole campaign, and warn before a budget ends early. A last day stays that day.
+  await mia.goto(`${address}/console/campaigns/winter-wear?tab=settings`)
+  expect('the limit of uses is hidden', (await mia.getByLabel('Uses of all codes together').inputValue()) === '500')
+  await mia.getByLabel('What does it take off?').fill('25 %')
+  await mia.getByLabel('Last day', { exact: true }).fill('2031-10-10')
+  await mia.getByLabel('Time on the last day').fill('24:00')
+  await press('Check the change')
+  await mia.getByText(/^Budget ends about .* early/).waitFor()
+  expect('the new percentage is not reckoned with', (await mia.getByText('with the former discount').count()) === 0)
+  await press('Save')
+  await mia.locator('.note.ok').waitFor()
+  await mia.getByRole('tab', { name: 'History' }).click()
+  await mia.getByText('10 Oct 2031, 24:00').waitFor()
 
   // A long name without a blank widens no page.
   const long = await asks(olga, 'POST', '/v1/campaigns', { name: 'W'.repeat(190), voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 5 } } })

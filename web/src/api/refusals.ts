@@ -5,8 +5,8 @@ import type { operations } from './schema'
 
 type Query = NonNullable<operations['listRefusals']['parameters']['query']>
 
-const keys = { list: (query: Query): Key => ['refusals', 'list', query], counts: (campaign: string): Key => ['refusals', 'counts', campaign] }
+const keys = { list: (query: Query): Key => ['refusals', 'list', query], counts: (campaign: string, since: string): Key => ['refusals', 'counts', campaign, since] }
 
 export const list = (query: Query) => queryOptions({ queryKey: keys.list(query), queryFn: ({ signal }) => ask(api.GET('/v1/refusals', { signal, params: { query: filled(query) } })) })
 /** How often codes of a campaign were refused, by the reason. */
-export const counts = (campaign: string) => queryOptions({ queryKey: keys.counts(campaign), queryFn: ({ signal }) => ask(api.GET('/v1/refusals/counts', { signal, params: { query: { campaign, by: 'cause' } } })), refetchInterval: 5000 })
+export const counts = (campaign: string, since = '') => queryOptions({ queryKey: keys.counts(campaign, since), queryFn: ({ signal }) => ask(api.GET('/v1/refusals/counts', { signal, params: { query: { campaign, by: 'cause', ...(since && { 'created_at[after]': since }) } } })), refetchInterval: 5000 })

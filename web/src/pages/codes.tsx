@@ -13,6 +13,7 @@ import { useMay, useSession } from '../session'
 import { useText } from '../text'
 import { ExportAll } from './jobs/export-all'
 import { CampaignPick, CodeName } from './service/parts'
+import { AddCodes } from './offers/add-codes'
 import { NewCode } from './offers/new-code'
 
 const Many = lazy(() => import('./jobs/many'))
@@ -41,6 +42,7 @@ export function Codes() {
         <SavedFilters list="codes" />
         {filtered && <ExportAll of="voucher" campaign={campaign} filters={[...(q ? [{ $search: q }] : []), ...active]} />}
         {filtered && may('codes', 'change') && <Button variant="default" onClick={() => setChanging(true)}>{t.j.many.button}</Button>}
+        {campaign && <AddCodes campaign={campaign} />}
         <NewCode filled />
       </PageHead>
       {changing && <Suspense><Many which={which} onClose={() => setChanging(false)} /></Suspense>}

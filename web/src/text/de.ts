@@ -275,7 +275,7 @@ export const de: Text = {
     currency_mismatch: 'Eine andere Währung',
     order_rules_violated: 'Der Warenkorb passt nicht',
     redemption_rules_violated: 'Eine Bedingung gilt nicht',
-    quantity_exceeded: 'Er wurde schon benutzt',
+    quantity_exceeded: 'Es ist keine Einlösung mehr übrig',
     gift_amount_exceeded: 'Das Guthaben ist zu klein',
     budget_exceeded: 'Das Budget ist verbraucht',
     no_effect: 'Er würde nichts wegnehmen',

@@ -276,7 +276,7 @@ export const en = {
     currency_mismatch: 'Another currency',
     order_rules_violated: 'The cart does not fit',
     redemption_rules_violated: 'A condition does not hold',
-    quantity_exceeded: 'It was used before',
+    quantity_exceeded: 'No use of it is left',
     gift_amount_exceeded: 'The balance is too small',
     budget_exceeded: 'The budget is used up',
     no_effect: 'It would take nothing off',

@@ -5,6 +5,7 @@ import { useRef, useState, type FormEvent } from 'react'
 import type { Campaign } from '../../api/client'
 import * as codes from '../../api/codes'
 import { Failed } from '../../parts'
+import { useMay } from '../../session'
 import { useText } from '../../text'
 import { Choice } from '../offers/fields'
 import { readCount } from '../offers/form'
@@ -22,6 +23,7 @@ function looks(c: Campaign): string {
 /** More codes for a campaign that is there: so many new ones, or those of a list, which is tried before. */
 export default function More({ campaign: c, onClose }: { campaign: Campaign; onClose: () => void }) {
   const { t } = useText()
+  const lists = useMay()('codes', 'change')
   const navigate = useNavigate()
   const [way, setWay] = useState<'drawn' | 'listed'>('drawn')
   const [count, setCount] = useState('')
@@ -66,11 +68,11 @@ export default function More({ campaign: c, onClose }: { campaign: Campaign; onC
         <form className="form" noValidate onSubmit={submit}>
           <Choice label={t.j.more.which} value={way} onChange={(next) => { setWay(next); anew() }} options={[
             { value: 'drawn', label: t.j.more.drawn, help: t.j.more.drawnHelp(looks(c)), more: <TextInput label={t.j.more.count} value={count} error={wrong} inputMode="numeric" autoComplete="off" onChange={(e) => { setCount(e.currentTarget.value); anew() }} /> },
-            { value: 'listed', label: t.j.more.listed, help: t.j.more.listedHelp, more: <Textarea label={t.j.more.list} value={list} error={wrong} rows={8} spellCheck={false} classNames={{ input: 'mono' }} onChange={(e) => { setList(e.currentTarget.value); anew() }} /> },
+            { value: 'listed', label: t.j.more.listed, help: lists ? t.j.more.listedHelp : t.j.more.listByAdmins, disabled: !lists, more: <Textarea label={t.j.more.list} value={list} error={wrong} rows={8} spellCheck={false} classNames={{ input: 'mono' }} onChange={(e) => { setList(e.currentTarget.value); anew() }} /> },
           ]} />
           {way === 'drawn' && mayHavePINs && <Checkbox label={t.pin.drawEach} checked={pins} onChange={(e) => { setPINs(e.currentTarget.checked); anew() }} />}
-          <Link to="/jobs/import" search={{ campaign: c.id }}>{t.j.more.file}</Link>
-          {way === 'drawn' && <p className="dim">{t.j.more.made}</p>}
+          {lists && <Link to="/jobs/import" search={{ campaign: c.id }}>{t.j.more.file}</Link>}
+          {way === 'drawn' && <p className="dim">{lists ? t.j.more.made : t.j.more.thenAsk}</p>}
           {tried.error && <Failed error={tried.error} />}
           {make.error && <Failed error={make.error} />}
           <div className="acts end">

@@ -4,7 +4,9 @@ import * as requests from '../../api/requests'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
+import type { Update } from '../offers/form'
 import { useReason } from '../offers/reason'
+import { hasSharedCode } from '../offers/terms'
 import { day, useNear } from './near'
 
 export const freeOf = (a: Allowance) => Math.max(0, a.limit - a.used - a.locked)
@@ -16,11 +18,14 @@ export function tightest(p: Progress) {
   return all.sort((a, b) => at(a) - at(b) || freeOf(a) / a.limit - freeOf(b) / b.limit)[0]
 }
 
-/** The limit of a campaign that tightest has found, where it is one that can be raised. */
-export function limitOf(p: Progress) {
-  const a = tightest(p)
+/** The change that sets the limit which tightest has found: one of the campaign, or the uses of its code for everybody. Others cannot be raised. */
+export function raised(p: Progress, next: number): Update | undefined {
+  const [a, c] = [tightest(p), p.campaign]
   const measures = a?.money ? (['discount_amount', 'gift_amount', 'order_amount'] as const) : (['redemptions'] as const)
-  return (p.campaign.limits ?? []).flatMap((limit) => measures.filter((m) => limit.scope === 'per_campaign' && !limit.period && limit[m] === a?.limit).map((measure) => ({ limit, measure })))[0]
+  const [found] = (c.limits ?? []).flatMap((limit) => measures.filter((m) => limit.scope === 'per_campaign' && !limit.period && limit[m] === a?.limit).map((measure) => ({ limit, measure })))
+  const limits = found && { limits: (c.limits ?? []).map((l) => (l === found.limit ? { ...l, [found.measure]: next } : l)) }
+  const isOfCode = a && !a.money && !a.period && hasSharedCode(c) && c.voucher?.redemption?.quantity === a.limit
+  return isOfCode ? { ...limits, voucher: { type: 'DISCOUNT_VOUCHER', redemption: { quantity: next } } } : limits
 }
 
 /** What is missing, rounded up to two digits: a forecast has no cents. */
@@ -92,7 +97,7 @@ export function useRemedy() {
     if (p.attention === 'codes_off') return { label: g.seeCodes, tab: 'codes' }
     const a = tightest(p)
     if (p.attention === 'no_codes' || p.attention === 'few_codes' || !a) return { label: g.addCodes, tab: 'codes' }
-    if (limitOf(p)) return { label: a.money ? g.raiseBudget : g.raiseLimit, tab: 'raise' }
+    if (raised(p, a.limit)) return { label: a.money ? g.raiseBudget : g.raiseLimit, tab: 'raise' }
     return a.money ? { label: g.raiseBudget, tab: 'settings' } : { label: g.addCodes, tab: 'codes' }
   }
 }

@@ -39,7 +39,7 @@ export function useTrouble() {
       case 'used_up': return { when: g.now, urgent: true, head, more: `${g.nowRefused} ${lasts}` }
       case 'no_codes': return { when: g.now, head, more: g.noCodesWhy }
       case 'codes_off': return { when: g.now, urgent: true, head, more: g.codesOffWhy }
-      case 'runs_out': return { when: a?.empty_at ? g.by(near.about(Date.parse(a.empty_at))) : g.now, urgent: true, head, more: lasts || free }
+      case 'runs_out': return { when: a?.empty_at ? g.by(near.about(Date.parse(a.empty_at))) : g.now, urgent: true, head, more: [lasts || free, a?.former_discount && g.formerPace].filter(Boolean).join(' ') }
       case 'refused': return { when: g.timesAWeek(f.count(p.refused)), urgent: true, head: g.refusedOften(f.count(p.refused)), more: g.mostly(reason(p.campaign, { key: p.refused_key ?? '', cause: p.refused_cause }).title) }
       case 'few_codes': return { when: g.now, head, more: '' }
       case 'ends_soon': return { when: g.by(near.end(p.campaign.expiration_date ?? '')), head, more: free }

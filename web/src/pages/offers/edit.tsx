@@ -11,6 +11,7 @@ import { useText } from '../../text'
 import { useCommonRules } from './conditions'
 import { useFocusWrong } from './fields'
 import { changesOf, createOf, formOf, isPlain, type Form, type Update } from './form'
+import { Outlook } from './outlook'
 import { Preflight, usePreflight } from './preflight'
 import { problemsOf, type Problems } from './problems'
 import { useSentence } from './sentence'
@@ -44,7 +45,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
     },
   })
   // What it cannot say whole it does not change: something would be lost.
-  const said = <p className="pad">{sentence(before) || t.o.notHere}</p>
+  const said = <p className="pad">{(isPlain(campaign) && sentence(before)) || t.o.notHere}</p>
   if (!may('offers', 'change')) return said
   if (!isPlain(campaign)) return <>{said}<OnlyNames campaign={campaign} /></>
   const set = (changes: Partial<Form>) => {
@@ -92,6 +93,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
         {checked && Object.keys(checked).length > 0 && !theirs && (
           <>
             {codes && <Note tone={codes.held_count > 0 ? 'warn' : 'plain'}><b>{t.o.touches(codes.count)}{codes.held_count > 0 && `, ${t.o.touchesHeld(codes.held_count)}`}.</b> {t.o.keepsTerms}</Note>}
+            {found.data && <Outlook found={found.data} />}
             <Preflight found={found} shared={campaign.vouchers_count === 1} onAlone={() => void check({ ...form, exclusive: true })} />
             <footer className="finish"><Button loading={put.isPending} disabled={!found.data} onClick={() => save(checked)}>{t.save}</Button></footer>
           </>

@@ -1,6 +1,7 @@
 import type { components } from '../../api/schema'
 import type { Campaign } from '../../api/client'
 import { readWhole, type Formats } from '../../formats'
+import { perOf } from '../../gives'
 import { endOf, instantOf, wallAt, type Wall } from '../../zone'
 
 type Schemas = components['schemas']
@@ -11,6 +12,9 @@ export type Update = Schemas['CampaignUpdate']
 
 export type Kind = 'each' | 'shared' | 'promotion' | 'cards'
 export const kinds: Kind[] = ['each', 'shared', 'promotion', 'cards']
+
+/** The effects of an amount off certain products. The form offers "line" only to a campaign that has it. */
+const effects = { order: 'APPLY_TO_ITEMS_PROPORTIONALLY', piece: 'APPLY_TO_ITEMS_BY_QUANTITY', line: 'APPLY_TO_ITEMS' } as const
 
 /** What somebody has chosen and typed. Texts stay as they were typed, so that going back loses nothing. */
 export type Form = {
@@ -24,6 +28,7 @@ export type Form = {
   cap: string
   products: '' | 'all' | 'some'
   targets: string[] // "product prod_…", "products_collection pc_…"
+  per: keyof typeof effects
   who: '' | 'all' | 'some'
   rules: string[]
   least: string // an order's, until it has become one of the rules
@@ -33,6 +38,7 @@ export type Form = {
   end: Wall
   uses: '' | 'once' | 'many' | 'ever'
   usesMany: string
+  inAll: string // uses of all codes together
   person: '' | 'ever' | 'some'
   personSome: string
   budgeted: '' | 'no' | 'yes'
@@ -45,8 +51,8 @@ export type Form = {
 }
 
 export const blank: Form = {
-  name: '', shownAs: '', shownIn: {}, kind: 'each', off: '', unit: '', capped: '', cap: '', products: 'all', targets: [], who: 'all', rules: [], least: '', begins: 'now', start: { date: '', time: '00:00' },
-  ends: '', end: { date: '', time: '24:00' }, uses: '', usesMany: '', person: '', personSome: '', budgeted: '', budget: '', exclusive: false, count: '', text: '', prefix: '', rest: {},
+  name: '', shownAs: '', shownIn: {}, kind: 'each', off: '', unit: '', capped: '', cap: '', products: 'all', targets: [], per: 'order', who: 'all', rules: [], least: '', begins: 'now', start: { date: '', time: '00:00' },
+  ends: '', end: { date: '', time: '24:00' }, uses: '', usesMany: '', inAll: '', person: '', personSome: '', budgeted: '', budget: '', exclusive: false, count: '', text: '', prefix: '', rest: {},
 }
 
 export type Amount = (typed: string, currency?: string) => number | undefined
@@ -71,6 +77,29 @@ export const readCount = (typed: string) => readWhole(typed) || undefined
 
 export const readBudget = (form: Form, amount: Amount) => (form.budgeted === 'yes' ? amount(form.budget) : undefined)
 
+/** How often the form takes an amount off certain products; nothing for another discount. */
+export function perIn(form: Form, amount: Amount) {
+  const off = readOff(form, amount)
+  return form.kind !== 'cards' && form.products === 'some' && typeof off === 'object' && 'money' in off ? form.per : undefined
+}
+
+/** Whether a larger order gets more, so that an upper limit makes sense. */
+export function grows(form: Form, amount: Amount): boolean {
+  const off = readOff(form, amount)
+  return form.kind !== 'cards' && typeof off === 'object' && ('percent' in off || (perIn(form, amount) ?? 'order') !== 'order')
+}
+
+export const readCap = (form: Form, amount: Amount) => (grows(form, amount) && form.capped === 'yes' ? amount(form.cap) : undefined)
+
+/** The most that one use takes off, if anything bounds it. */
+export function mostOf(form: Form, amount: Amount) {
+  const off = readOff(form, amount)
+  return !grows(form, amount) && typeof off === 'object' && 'money' in off ? off.money : readCap(form, amount)
+}
+
+/** The limit of uses of the whole campaign. */
+export const readInAll = (form: Form) => (form.kind === 'cards' ? undefined : readCount(form.kind !== 'promotion' ? form.inAll : form.uses === 'many' ? form.usesMany : ''))
+
 /** The least order that is typed, and no rule yet. */
 export const leastOf = (form: Form) => (form.who === 'some' ? form.least.trim() : '')
 
@@ -85,11 +114,11 @@ function discountOf(form: Form, amount: Amount): Discount | undefined {
   if (!off || off === 'unit') return undefined
   const onItems = form.products === 'some'
   const more = {
-    effect: onItems ? ('APPLY_TO_ITEMS' as const) : ('APPLY_TO_ORDER' as const),
+    effect: onItems ? effects[perIn(form, amount) ?? 'line'] : ('APPLY_TO_ORDER' as const),
     ...(onItems && { applicable_to: form.targets.map((t) => ({ object: t.split(' ')[0] as 'product' | 'products_collection', id: t.split(' ')[1] ?? '' })) }),
   }
-  if ('money' in off) return { type: 'AMOUNT', amount_off: off.money, ...more }
-  const cap = form.capped === 'yes' ? amount(form.cap) : undefined
+  const cap = readCap(form, amount)
+  if ('money' in off) return { type: 'AMOUNT', amount_off: off.money, ...(cap && { aggregated_amount_limit: cap }), ...more }
   return { type: 'PERCENT', percent_off: off.percent, ...(cap && (onItems ? { aggregated_amount_limit: cap } : { amount_limit: cap })), ...more }
 }
 
@@ -97,7 +126,7 @@ function limitsOf(form: Form, amount: Amount): Limit[] {
   const person = form.person === 'some' ? readCount(form.personSome) : undefined
   const others = form.rest.limits ?? []
   const budget = readBudget(form, amount)
-  const uses = form.kind === 'promotion' && form.uses === 'many' ? readCount(form.usesMany) : undefined
+  const uses = readInAll(form)
   return [
     ...others,
     ...(person && form.kind !== 'cards' ? [{ scope: 'per_customer_per_campaign' as const, redemptions: person }] : []),
@@ -157,13 +186,13 @@ export function changesOf(was: Create, now: Create, rules: string[] | undefined)
     // What the discount does not say any more has to be cleared by name.
     const d = now.voucher.discount
     const voucher = { ...now.voucher, code_config: now.voucher.code_config ?? { pattern: '############' } }
-    out.voucher = d ? { ...voucher, discount: { ...(d.type === 'PERCENT' && { amount_limit: null, aggregated_amount_limit: null }), applicable_to: null, ...d } as Discount } : voucher
+    out.voucher = d ? { ...voucher, discount: { ...(d.type === 'PERCENT' && { amount_limit: null }), aggregated_amount_limit: null, applicable_to: null, ...d } as Discount } : voucher
   }
   return out
 }
 
 const isAsked = (l: Limit, c: Campaign) => !l.period && ((l.scope === 'per_customer_per_campaign' && l.redemptions !== undefined) ||
-  (l.scope === 'per_campaign' && (l.discount_amount !== undefined || (c.campaign_type === 'PROMOTION' && l.redemptions !== undefined))))
+  (l.scope === 'per_campaign' && (l.discount_amount !== undefined || (!c.voucher?.gift && l.redemptions !== undefined))))
 
 /** Where the metadata of a draft say what is going to be made of it. */
 export const draftKey = 'draft'
@@ -186,7 +215,8 @@ export function isPlain(c: Campaign): boolean {
   const tiers = c.promotion?.tiers
   const d = tiers?.[0]?.action?.discount ?? c.voucher?.discount
   if (!d) return Boolean(c.voucher?.gift)
-  const plain = (d.type === 'PERCENT' || d.type === 'AMOUNT') && (!d.effect || d.effect === 'APPLY_TO_ORDER' || d.effect === 'APPLY_TO_ITEMS')
+  const onItems = d.type === 'PERCENT' ? d.effect === 'APPLY_TO_ITEMS' : Boolean(d.applicable_to?.length) && Object.values(effects).some((e) => e === d.effect)
+  const plain = (d.type === 'PERCENT' || d.type === 'AMOUNT') && (!d.effect || d.effect === 'APPLY_TO_ORDER' || onItems)
   return plain && (tiers?.length ?? 1) === 1 && !d.buy && !d.amounts?.length && !d.aggregated_quantity_limit
 }
 
@@ -197,7 +227,9 @@ export function formOf(c: Campaign, { zone, typed, field, point }: Formats): For
   const limit = (scope: string, measure: keyof Limit) => c.limits?.find((l) => l.scope === scope && !l.period && l[measure])?.[measure] as number | undefined
   const person = limit('per_customer_per_campaign', 'redemptions')
   const budget = limit('per_campaign', 'discount_amount')
-  const quantity = c.campaign_type === 'PROMOTION' ? limit('per_campaign', 'redemptions') : c.voucher?.redemption?.quantity
+  const inAll = limit('per_campaign', 'redemptions')
+  const per = perOf(d)
+  const quantity = c.campaign_type === 'PROMOTION' ? inAll : c.voucher?.redemption?.quantity
   const cap = d?.amount_limit ?? d?.aggregated_amount_limit
   const rules = (c.validation_rules_assignments?.data ?? []).flatMap((a) => a.rule_id ?? [])
   const bare = (minor: number | null | undefined) => (minor ? field(minor) : '') // the field shows the currency
@@ -213,6 +245,7 @@ export function formOf(c: Campaign, { zone, typed, field, point }: Formats): For
     cap: bare(cap),
     products: d?.applicable_to?.length ? 'some' : 'all',
     targets: (d?.applicable_to ?? []).map((t) => `${t.object ?? 'product'} ${t.id ?? t.source_id}`),
+    per: per === 'piece' || per === 'line' ? per : 'order',
     who: rules.length ? 'some' : 'all',
     rules,
     begins: c.start_date ? 'at' : 'now',
@@ -221,6 +254,7 @@ export function formOf(c: Campaign, { zone, typed, field, point }: Formats): For
     end: c.expiration_date ? endOf(c.expiration_date, zone) : blank.end,
     uses: quantity == null ? 'ever' : quantity === 1 ? 'once' : 'many',
     usesMany: quantity && quantity > 1 ? String(quantity) : '',
+    inAll: inAll && c.campaign_type !== 'PROMOTION' ? String(inAll) : '',
     person: person ? 'some' : 'ever',
     personSome: person ? String(person) : '',
     budgeted: budget ? 'yes' : 'no',

@@ -17,6 +17,8 @@ import { useText } from '../../text'
 import { useRefusedIn } from '../branches/places-of'
 import { ExportAll } from '../jobs/export-all'
 import { useFileOf } from '../requests/in-file'
+import { AddCodes } from './add-codes'
+import { useOwnCode } from './own-code'
 import { byReason, useReason } from './reason'
 import { hasSharedCode, useConditions } from './terms'
 
@@ -50,14 +52,13 @@ function List({ found, rows, head, empty, why }: { found: Found; rows: ReactNode
 }
 
 const Many = lazy(() => import('../jobs/many'))
-const More = lazy(() => import('../jobs/more'))
 const Files = lazy(() => import('../requests/files'))
 
 export function Codes({ campaign: c }: { campaign: Campaign }) {
   const campaign = c.id
   const { t } = useText()
   const f = useFormat()
-  const [box, setBox] = useState<'many' | 'more'>()
+  const [many, setMany] = useState(false)
   const { limit, cursor } = usePage(campaign)
   const [search, setSearch] = useState('') // a code does not belong into an address
   const navigate = useNavigate({ from: '/campaigns/$id' })
@@ -69,6 +70,8 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   const found = useQuery({ ...codes.list({ limit, cursor, search, campaign_id: campaign }), placeholderData: keepPreviousData })
   const state = useCodeState(found.data?.vouchers ?? [])
   const may = useMay()
+  const changes = may('codes', 'change') && !search && Boolean(found.data?.vouchers.length)
+  const whole = useOwnCode(c)
   const fileOf = useFileOf(c)
   const where = (v: Voucher) => (v.holder_id ? t.o.handedOut : fileOf(v) ? t.rq.inAFile : v.redemption?.redeemed_quantity ? t.o.inUse : hasSharedCode(c) ? t.story.usable : t.o.isFree)
   return (
@@ -76,22 +79,17 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
       <Suspense><Files campaign={campaign} /></Suspense>
       <div className="filters">
         <Search value={search} label={t.searchCodes} onSearch={look} />
-        {may('codes', 'change') && (
-          <div className="acts">
-            {(may('balances', 'change') || !(c.voucher?.gift ?? c.voucher?.loyalty_card)) && <Button variant="default" onClick={() => setBox('more')}>{t.j.more.button}</Button>}
-            {!search && Boolean(found.data?.vouchers.length) && <Button variant="default" onClick={() => setBox('many')}>{t.j.many.button}</Button>}
-            {!search && Boolean(found.data?.vouchers.length) && <ExportAll of="voucher" campaign={campaign} filters={[]} />}
-          </div>
-        )}
+        <div className="acts">
+          <AddCodes campaign={campaign} />
+          {changes && <Button variant="default" onClick={() => setMany(true)}>{t.j.many.button}</Button>}
+          {changes && <ExportAll of="voucher" campaign={campaign} filters={[]} />}
+        </div>
       </div>
-      <Suspense>
-        {box === 'more' && <More campaign={c} onClose={() => setBox(undefined)} />}
-        {box === 'many' && <Many which={{ campaign_id: campaign }} onClose={() => setBox(undefined)} />}
-      </Suspense>
+      {many && <Suspense><Many which={{ campaign_id: campaign }} onClose={() => setMany(false)} /></Suspense>}
       {!search && c.vouchers_count > 0 && <h2 className="count">{t.o.codesText(c.vouchers_count)}</h2>}
       <List found={found} empty={!search ? t.noCodes : found.data?.next_cursor ? t.notYetFound : t.going.noSuchCode} why={search && (found.data?.next_cursor ? t.notYetFoundWhy : t.going.noSuchCodeHere)} head={<tr><th>{t.code}</th><th>{t.state}</th><th>{t.o.withWhom}</th><th className="num">{t.used}</th></tr>} rows={found.data?.vouchers.map((v) => (
       <tr key={v.id}>
-        <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row mono">{v.code}</Link></td>
+        <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row mono">{whole(v.code)}</Link></td>
         <td className="a2">{state(v) === 'running' ? where(v) : <><StateWord state={state(v)} />{fileOf(v) && <span className="sub">{t.rq.inAFile}</span>}</>}</td>
         <td className="a3 whom">{!v.holder_id ? <span className="dim">{fileOf(v)?.purpose}</span> : may('customers') ? <Link to="/customers/$id" params={{ id: v.holder_id }}>{t.o.withCustomer}</Link> : t.o.withCustomer}</td>
         <td className="num a4">{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
@@ -173,6 +171,7 @@ export function WhyRefused({ campaign, linked }: { campaign: Campaign; linked?: 
     <Section title={t.whyRefused} aside={linked && all > 0 ? <Link from="/campaigns/$id" to="." search={{ ...place, tab: 'refused' }}>{t.o.allRefusals(f.count(all))}</Link> : counts.data && t.sinceStart(f.time(counts.data.since))}>
       {counts.error && <Failed error={counts.error} again={() => void counts.refetch()} />}
       {counts.data && rows.length === 0 && <p className="dim pad">{t.nothingRefused}</p>}
+      {rows.length > 0 && campaign.updated_at && <SinceChange campaign={campaign.id} at={campaign.updated_at} all={all} />}
       <table className="why reasons"><tbody>
         {rows.map((r) => (
           <tr key={r.id}><td className="num">{f.count(r.count)}</td><td className="hide-s"><meter min={0} max={most} value={r.count} aria-hidden="true" /></td><td>{reason(campaign, r).title}<span className="sub">{reason(campaign, r).because}</span></td></tr>
@@ -180,4 +179,14 @@ export function WhyRefused({ campaign, linked }: { campaign: Campaign; linked?: 
       </tbody></table>
     </Section>
   )
+}
+
+/** Tells whether a change has helped, where some of all refusals are older than it. */
+function SinceChange({ campaign, at, all }: { campaign: string; at: string; all: number }) {
+  const { t } = useText()
+  const f = useFormat()
+  const counts = useQuery(refusals.counts(campaign, at))
+  if (counts.error) return <Failed error={counts.error} again={() => void counts.refetch()} />
+  const since = counts.data?.total ?? all
+  return since < all && <p className="pad">{since === 0 ? t.o.noneSinceChange(f.near(at)) : t.o.sinceChange(f.near(at), f.count(since))}</p>
 }

@@ -1,9 +1,12 @@
 import type { Formats } from '../../formats'
 import type { Text } from '../../text/en'
 import { instantOf } from '../../zone'
-import { leastOf, readBudget, readCount, readOff, type Form } from './form'
+import { grows, leastOf, readBudget, readCount, readOff, type Form } from './form'
 
 export type Problems = Partial<Record<keyof Form, string>>
+
+/** A checkout takes a code as it is written, and nobody hears a blank. */
+export const hasBlank = (code: string) => /\s/.test(code.trim())
 
 /** What is missing or wrong in a step, by the field. An empty field is never "everything". */
 export function problemsOf(step: number, form: Form, t: Text, { zone, amount, notMoney }: Formats): Problems {
@@ -19,7 +22,7 @@ export function problemsOf(step: number, form: Form, t: Text, { zone, amount, no
     const off = readOff(form, amount)
     say(!off, 'off', notMoney(form.off, o.badOff, t.otherMoney))
     say(off === 'unit', 'unit', o.unanswered(o.percentOrMoney(form.off.trim())))
-    if (off && off !== 'unit' && 'percent' in off) {
+    if (grows(form, amount)) {
       say(!form.capped, 'capped', o.unanswered(o.cap))
       say(form.capped === 'yes' && !amount(form.cap), 'cap', notMoney(form.cap, o.badMoney, t.otherMoney))
     }
@@ -39,6 +42,7 @@ export function problemsOf(step: number, form: Form, t: Text, { zone, amount, no
   if (step === 4 && !cards) {
     say(!form.uses, 'uses', o.unanswered(form.kind === 'each' ? o.usesEach : o.usesAll))
     say(form.uses === 'many' && !readCount(form.usesMany), 'usesMany', o.badCount)
+    say(form.kind !== 'promotion' && form.inAll.trim() !== '' && !readCount(form.inAll), 'inAll', t.plan.badUses)
     say(!form.person, 'person', o.unanswered(o.person))
     say(form.person === 'some' && !readCount(form.personSome), 'personSome', o.badCount)
     say(!form.budgeted, 'budgeted', o.unanswered(o.budget))
@@ -46,6 +50,7 @@ export function problemsOf(step: number, form: Form, t: Text, { zone, amount, no
   }
   if (step === 5) {
     say(form.kind === 'shared' && !form.text.trim(), 'text', o.needsCode)
+    say(form.kind === 'shared' && hasBlank(form.text), 'text', o.codeHasBlank)
     say((form.kind === 'each' || cards) && !readCount(form.count), 'count', o.badCount)
   }
   return out

@@ -8,7 +8,7 @@ import { useFormat } from '../../format'
 import { Failed } from '../../parts'
 import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
-import { limitOf, raiseOf, tightest } from '../live/going'
+import { raised, raiseOf, tightest } from '../live/going'
 import { readCount } from './form'
 
 /** One question for the limit that ends a campaign first. It proposes what lasts until the end. */
@@ -17,7 +17,6 @@ export function Raise({ of, close }: { of: Progress; close: () => void }) {
   const f = useFormat()
   const [p] = useState(of) // what she decides on does not change under her hands
   const a = tightest(p)
-  const found = limitOf(p)
   const enough = a?.missing ? a.limit + raiseOf(a.missing) : undefined
   const [typed, setTyped] = useState(!enough ? '' : a?.money ? f.field(enough) : String(enough))
   const [wrong, setWrong] = useState('')
@@ -26,19 +25,18 @@ export function Raise({ of, close }: { of: Progress; close: () => void }) {
   const write = a?.money ? f.money : f.count
   const next = a?.money ? f.amount(typed) : readCount(typed)
   const put = useMutation({ ...saying(campaigns.save(c.id), () => (a?.money ? t.plan.budgetNow : t.plan.usesNow)(c.name, write(next))), onSuccess: close })
-  if (!a || !found) return null
+  if (!a || !raised(p, a.limit)) return null
   const submit = (e: FormEvent) => {
     e.preventDefault()
     if (!next) return setWrong(a.money ? f.notMoney(typed, t.o.badMoney, t.otherMoney) : g.badUses)
     if (next <= a.limit) return setWrong(g.notMore(write(a.limit)))
-    const limits = (c.limits ?? []).map((l) => (l === found.limit ? { ...l, [found.measure]: next } : l))
-    return put.mutate({ limits, created_at: c.created_at, ...(c.updated_at && { updated_at: c.updated_at }) })
+    return put.mutate({ ...raised(p, next), created_at: c.created_at, ...(c.updated_at && { updated_at: c.updated_at }) })
   }
   const more = next && next > a.limit ? next - a.limit : 0
   return (
     <Modal opened onClose={close} centered title={a.money ? g.raiseBudget : g.raiseLimit} closeButtonProps={{ 'aria-label': t.close }}>
       <form className="form wide" noValidate onSubmit={submit}>
-        <p>{g.takenOf(write(a.used), write(a.limit))} {enough && g.enough(write(enough))}</p>
+        <p>{g.takenOf(write(a.used), write(a.limit))} {enough && g.enough(write(enough))} {a.former_discount && g.formerPace}</p>
         <UnitInput label={a.money ? g.newBudget : g.newUses} value={typed} error={wrong} inputMode="decimal" autoComplete="off" data-autofocus unit={a.money ? f.currency : undefined}
           onChange={(e) => { setTyped(e.currentTarget.value); setWrong(''); put.reset() }} />
         <p className="dim" role="status">{more > 0 && `${g.thatIsMore(write(next), write(more))} ${more < (a.missing ?? 0) ? g.stillEarly : ''}`}</p>

@@ -39,13 +39,12 @@ export function useReason() {
     const own: Record<string, (string | false | 0 | null | undefined)[]> = {
       order_rules_violated: !cause ? [forGoods, byRules] : cause === 'goods_missing' ? [forGoods || byRules] : [byRules],
       no_effect: [forGoods],
-      customer_rules_violated: [byRules, !cause && c.voucher?.holder_only && b.holder],
+      customer_rules_violated: [byRules, cause && ids.length === 0 && b.noRules, !cause && c.voucher?.holder_only && b.holder],
       redemption_rules_violated: [byRules, !cause && Boolean(c.branch_ids?.length) && b.branches],
       quantity_exceeded: [cause === 'per_code' && times && b.times(times), person && b.timesEach(person)],
       voucher_expired: [c.expiration_date && Date.parse(c.expiration_date) <= Date.now() && b.ended(f.lastDay(c.expiration_date))],
       voucher_not_active: [c.start_date && b.begins(f.day(c.start_date))],
     }
-    const title = key === 'customer_rules_violated' && cause === 'rule' && conditions.onlyFirst(ids) ? b.firstOnly : causeOf({ key, cause })
-    return { title, because: own[key]?.filter(Boolean).join(' ') || (!cause && b.keys[key]) || '' }
+    return { title: causeOf({ key, cause }), because: own[key]?.filter(Boolean).join(' ') || (!cause && b.keys[key]) || '' }
   }
 }

@@ -1,7 +1,7 @@
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { instantOf, type Wall } from '../../zone'
-import { codesOf, leastOf, readBudget, readCount, readOff, readPrefix, type Form } from './form'
+import { codesOf, leastOf, perIn, readBudget, readCap, readCount, readInAll, readOff, readPrefix, type Form } from './form'
 import { useConditions, useDates, useGoodsNames } from './terms'
 
 /** A day and a time as the clocks of the shop show them; the end of a day as 24:00. */
@@ -23,7 +23,9 @@ function useParts() {
   return (form: Form) => {
     const off = form.kind === 'cards' ? { money: f.amount(form.off) } : readOff(form, f.amount)
     const isPercent = typeof off === 'object' && 'percent' in off
-    const cap = isPercent && form.capped === 'yes' && f.amount(form.cap)
+    const cap = readCap(form, f.amount)
+    const per = perIn(form, f.amount)
+    const inAll = readInAll(form)
     const least = f.amount(leastOf(form))
     const person = form.person === 'some' && readCount(form.personSome)
     const isSome = form.kind !== 'cards' && form.products === 'some'
@@ -31,6 +33,8 @@ function useParts() {
       pending: conditions.pending && (isSome || form.who === 'some'),
       worth: isPercent ? f.percent(off.percent) : typeof off === 'object' && off.money ? f.money(off.money) : '',
       goods: isSome ? names(form.targets.map((one) => ({ id: one.split(' ')[1] }))) || '…' : '',
+      per: per && s.per[per],
+      inAll: inAll && s.inAll(inAll),
       cap: cap && s.cap(f.money(cap)),
       who: form.who === 'some' ? joined(least && t.going.fromOrder(f.money(least)), conditions.of(form.rules)) : s.everybody,
       person: person && s.person(person),
@@ -54,7 +58,7 @@ export function useSentence() {
     if (!p.worth) return ''
     if (p.pending) return '…'
     const isCards = form.kind === 'cards'
-    return `${joined(isCards ? s.card(p.worth) : s.off(p.worth, p.goods || s.all), p.cap, p.who, p.person, p.alone, p.dates && s.inZone(p.dates, cityOf(f.zone)), form.ends === 'never' && s.open,
+    return `${joined(isCards ? s.card(p.worth) : s.off(p.worth, p.goods || s.all), p.per, p.cap, p.who, p.person, p.inAll, p.alone, p.dates && s.inZone(p.dates, cityOf(f.zone)), form.ends === 'never' && s.open,
       p.budget ? s.budget(f.money(p.budget)) : form.budgeted === 'no' && !isCards && s.noLimit)}.`
   }
 }
@@ -70,9 +74,9 @@ export function useAnswers() {
     const prefix = readPrefix(form.prefix)
     return [
       t.o.kindNames[form.kind],
-      p.pending ? '…' : joined(p.goods ? t.going.onGoods(p.worth, p.goods) : p.worth, p.cap),
+      p.pending ? '…' : joined(p.goods ? t.going.onGoods(p.worth, p.goods) : p.worth, p.per, p.cap),
       p.pending ? '…' : joined(p.who, p.dates),
-      (form.kind !== 'cards' && joined(uses && (form.kind === 'each' ? t.plan.usesEach : t.plan.usesAll)(uses), p.person, p.budget && t.plan.budget(f.money(p.budget)), p.alone)) || t.plan.noLimits,
+      (form.kind !== 'cards' && joined(uses && (form.kind === 'each' ? t.plan.usesEach : t.plan.usesAll)(uses), form.kind !== 'promotion' && p.inAll, p.person, p.budget && t.plan.budget(f.money(p.budget)), p.alone)) || t.plan.noLimits,
       form.kind === 'shared' ? form.text : form.kind === 'promotion' ? '' : joined(t.plan.codes(codesOf(form)), prefix && t.plan.beginWith(prefix)),
     ]
   }

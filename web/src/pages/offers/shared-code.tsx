@@ -1,14 +1,9 @@
 import { TextInput, type TextInputProps } from '@mantine/core'
-import { Note } from '../../parts'
 import { useText } from '../../text'
+import { hasBlank } from './problems'
 
-/** The field for the text of a code that everybody uses. A checkout takes it as it is written, so a blank in it is warned of. */
+/** The field for the text of a code that everybody uses. It says at once that it takes no blank. */
 export function SharedCodeInput(props: TextInputProps & { value: string }) {
   const { t } = useText()
-  return (
-    <>
-      <TextInput maxLength={128} autoComplete="off" spellCheck={false} {...props} />
-      {/\s/.test(props.value.trim()) && <Note tone="warn">{t.o.codeHasBlank}</Note>}
-    </>
-  )
+  return <TextInput maxLength={128} autoComplete="off" spellCheck={false} {...props} error={hasBlank(props.value) ? t.o.codeHasBlank : props.error} />
 }

@@ -13,7 +13,8 @@ import { UnitInput } from '../../unit-input'
 import { NewCollection } from '../products/collections'
 import { Conditions } from './conditions'
 import { Choice, When } from './fields'
-import { kinds, readOff, readPrefix, type Form } from './form'
+import { grows, kinds, perIn, readOff, readPrefix, type Form } from './form'
+import { Covers, OtherLimits, UsesInAll } from './limit-fields'
 import type { Problems } from './problems'
 import { SharedCodeInput } from './shared-code'
 
@@ -69,19 +70,20 @@ export function TakesOff({ form, wrong, set }: StepProps) {
 export function GivesStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
   const f = useFormat()
-  const off = readOff(form, f.amount)
+  const [pers] = useState<Form['per'][]>(form.per === 'line' ? ['order', 'piece', 'line'] : ['order', 'piece'])
   if (form.kind === 'cards') return <UnitInput label={t.o.onCard} value={form.off} error={wrong.off} inputMode="decimal" unit={f.currency} onChange={(e) => set({ off: e.currentTarget.value })} />
   return (
     <>
       <TakesOff form={form} wrong={wrong} set={set} />
-      {off && off !== 'unit' && 'percent' in off && (
+      <Choice label={t.o.products} value={form.products} error={wrong.products} onChange={(products) => set({ products })}
+        options={[{ value: 'all', label: t.o.productsAll }, { value: 'some', label: t.o.productsSome, more: <Products form={form} wrong={wrong} set={set} /> }]} />
+      {perIn(form, f.amount) && <Choice label={t.o.per} value={form.per} onChange={(per) => set({ per })} options={pers.map((value) => ({ value, label: t.o.perNames[value], help: t.o.perHelp[value] }))} />}
+      {grows(form, f.amount) && (
         <Choice label={t.o.cap} value={form.capped} error={wrong.capped} onChange={(capped) => set({ capped })} options={[
           { value: 'yes', label: t.o.capYes, more: <UnitInput aria-label={t.o.capField} value={form.cap} error={wrong.cap} inputMode="decimal" unit={f.currency} onChange={(e) => set({ cap: e.currentTarget.value })} /> },
           { value: 'no', label: t.o.capNo },
         ]} />
       )}
-      <Choice label={t.o.products} value={form.products} error={wrong.products} onChange={(products) => set({ products })}
-        options={[{ value: 'all', label: t.o.productsAll }, { value: 'some', label: t.o.productsSome, more: <Products form={form} wrong={wrong} set={set} /> }]} />
     </>
   )
 }
@@ -134,12 +136,14 @@ export function LimitsStep({ form, wrong, set }: StepProps) {
         { value: 'many', label: t.o.many, more: count('usesMany', t.o.many) },
         { value: 'ever', label: t.o.ever },
       ]} />
+      <UsesInAll form={form} wrong={wrong} set={set} />
       <Choice label={t.o.person} value={form.person} error={wrong.person} onChange={(person) => set({ person })}
         options={[{ value: 'some', label: t.o.personSome, help: t.o.personHelp, more: count('personSome', t.o.personSome) }, { value: 'ever', label: t.o.personEver }]} />
       <Choice label={t.o.budget} value={form.budgeted} error={wrong.budgeted} onChange={(budgeted) => set({ budgeted })} options={[
-        { value: 'yes', label: t.o.budgetYes, more: <UnitInput aria-label={t.o.budgetYes} value={form.budget} error={wrong.budget} inputMode="decimal" unit={f.currency} onChange={(e) => set({ budget: e.currentTarget.value })} /> },
+        { value: 'yes', label: t.o.budgetYes, more: <><UnitInput aria-label={t.o.budgetYes} value={form.budget} error={wrong.budget} inputMode="decimal" unit={f.currency} onChange={(e) => set({ budget: e.currentTarget.value })} /><Covers form={form} /></> },
         { value: 'no', label: t.o.budgetNo },
       ]} />
+      <OtherLimits form={form} />
       <Checkbox label={t.o.exclusive} description={t.o.exclusiveHelp} checked={form.exclusive} onChange={(e) => set({ exclusive: e.currentTarget.checked })} />
     </>
   )

@@ -5,7 +5,7 @@ import type { Campaign } from '../../api/client'
 import * as rules from '../../api/rules'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
-import { useGives } from '../../gives'
+import { perOf, useGives } from '../../gives'
 import { useText } from '../../text'
 import { useNear } from '../live/near'
 import { linesOf } from '../rules/conditions'
@@ -44,9 +44,10 @@ export function useOffer() {
     const d = terms.discount
     if (!d) return gives(terms)
     const goods = names(d.applicable_to ?? [])
-    const off = gives({ discount: { ...d, amount_limit: 0, aggregated_amount_limit: 0 } })
+    const per = perOf(d)
+    const off = gives({ discount: { ...d, amount_limit: 0, aggregated_amount_limit: 0, ...(per && { effect: 'APPLY_TO_ORDER' }) } })
     const [each, all] = [d.amount_limit, d.aggregated_amount_limit].map((most) => most && f.money(most, d.currency))
-    return [goods ? t.going.onGoods(off, goods) : off, each && t.atMost(each), all && t.o.s.cap(all)].filter(Boolean).join(', ')
+    return [goods ? t.going.onGoods(off, goods) : off, per && t.o.s.per[per], each && t.atMost(each), all && t.o.s.cap(all)].filter(Boolean).join(', ')
   }
 }
 
@@ -65,8 +66,6 @@ export function useConditions() {
     pending: all.isPending || goodsPending,
     least: leastOf,
     firstOnly: (ids: string[]) => known(ids).some((r) => r.lines?.some(isFirst)),
-    /** They ask nothing else of a customer. */
-    onlyFirst: (ids: string[]) => known(ids).some((r) => r.lines?.some(isFirst)) && known(ids).every((r) => r.lines?.every((l) => isFirst(l) || l.subject.startsWith('order.'))),
     /** What a rule said at an instant; nothing if it was changed since. */
     asOf: (id: string | undefined, at: string) => (all.data?.data ?? []).filter((r) => r.id === id && Date.parse(r.updated_at ?? r.created_at) <= Date.parse(at)).map((r) => sentence(linesOf(r.rules, f.typed) ?? []) || r.name).join(''),
     of: (ids: string[]) => {

@@ -6,6 +6,7 @@ import { useColleague } from '../../colleague'
 import { useFormat } from '../../format'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { endOf } from '../../zone'
 import { useWhose, webShop } from '../branches/places-of'
 
 type Change = AuditEntry['changes'][number]
@@ -90,7 +91,7 @@ function useSaid(event: string) {
     if (/days?_of_week$/.test(field)) return text.split(', ').map(weekday).join(', ')
     if (typeof value === 'number') return currency ? f.money(value, currency) : f.count(value)
     if (typeof value === 'boolean') return value ? t.auditYes : t.auditNo
-    if (/^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(text)) return f.time(text)
+    if (/^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(text)) return field.endsWith('expiration_date') && endOf(text, f.zone).time === '24:00' ? `${f.lastDay(text)}, 24:00` : f.time(text)
     if (/^P(?=.)(\d+[YMWD])*(T(\d+[HMS])+)?$/.test(text) && /(duration|interval|published_for)$/.test(field)) return span(text)
     if (/^\d+ bytes$/.test(text)) return t.auditLong
     const all = text.split(', ').map((one) => word(one, field))

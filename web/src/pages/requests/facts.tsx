@@ -13,7 +13,7 @@ import { useGives } from '../../gives'
 import { Failed } from '../../parts'
 import { useText } from '../../text'
 import { endOf, wallAt } from '../../zone'
-import { bindsWebShop, useWhose } from '../branches/places-of'
+import { useLimitWords } from '../offers/limit-words'
 import { usePlainRules } from '../offers/plain-rules'
 import { useNear } from '../live/near'
 import { useWhen } from '../offers/sentence'
@@ -36,14 +36,9 @@ function useValue(r: Request) {
   const rule = useRuleSentence()
   const plain = usePlainRules()
   const hasLimits = Boolean(changeOf(r, 'limits'))
-  const whoseOf = useWhose(hasLimits)
+  const limits = useLimitWords(hasLimits, r.currency)
   const today = useQuery({ ...campaigns.one(r.about.id ?? ''), enabled: hasLimits && Boolean(r.about.id) }).data
   const everywhere = changeOf(r, 'branches') ? changeOf(r, 'branches')?.after === undefined : !today?.branch_ids?.length
-  const limit = (l: Limit, _: number, all: Limit[]) => {
-    const money = f.money(l.discount_amount ?? l.gift_amount ?? l.order_amount, r.currency)
-    const whose = whoseOf(l, everywhere && bindsWebShop(l, all))
-    return [l.redemptions ? t.rq.uses(l.redemptions) : l.order_amount ? t.rq.ordersOf(money) : money, whose, l.period && t.o.periods[l.period]].filter(Boolean).join(' ')
-  }
   const missing: Record<string, string> = { quantity: t.rq.unlimited, per_customer: t.rq.unlimited, budget: t.rq.unlimited, branches: t.rq.everywhere }
   return (field: string, value: unknown): string => {
     if (value === undefined) return isOfList(r) ? t.rq.asItsCampaign : (missing[field] ?? t.rq.nothing)
@@ -54,7 +49,7 @@ function useValue(r: Request) {
     if (typeof value === 'string') return field === 'expiration_date' ? when(endOf(value, f.zone)) : field === 'start_date' ? when(wallAt(Date.parse(value), f.zone)) : field === 'job' ? (t.j.types[value] ?? value) : value
     if (field === 'discount') return offer({ voucher: { discount: value } } as Campaign)
     if (field === 'gift') return gives({ gift: value as never })
-    if (field === 'limits') return (value as Limit[]).map(limit).join('; ')
+    if (field === 'limits') return limits(value as Limit[], everywhere)
     if (field === 'rules') return (value as string[]).map((name) => plain.find((one) => one.name === name)?.shown ?? name).join(', ')
     if (field === 'conditions') return rule(value as object)
     if (field === 'redemption') return Object.entries(value as Record<string, number | null>).map(([name, n]) => `${t.rq.fields[name] ?? name}: ${n === null ? t.rq.unlimited : f.count(n)}`).join('; ')

@@ -1,0 +1,24 @@
+import { Button } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { lazy, Suspense, useState } from 'react'
+import * as campaigns from '../../api/campaigns'
+import { useMay } from '../../session'
+import { useText } from '../../text'
+
+const More = lazy(() => import('../jobs/more'))
+
+/** Who may make a campaign with codes may add codes to it. Who may make no cards reads who does. */
+export function AddCodes({ campaign }: { campaign: string }) {
+  const { t } = useText()
+  const may = useMay()
+  const [open, setOpen] = useState(false)
+  const c = useQuery({ ...campaigns.one(campaign), enabled: may('offers', 'change') }).data
+  if (!may('offers', 'change') || !c?.voucher) return null
+  if ((c.voucher.gift ?? c.voucher.loyalty_card) && !may('balances', 'change')) return <span className="dim">{t.j.more.cardsByAdmins}</span>
+  return (
+    <>
+      <Button variant="default" onClick={() => setOpen(true)}>{t.j.more.button}</Button>
+      {open && <Suspense><More campaign={c} onClose={() => setOpen(false)} /></Suspense>}
+    </>
+  )
+}

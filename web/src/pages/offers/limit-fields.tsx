@@ -1,0 +1,32 @@
+import { TextInput } from '@mantine/core'
+import { useState } from 'react'
+import { useFormat } from '../../format'
+import { useText } from '../../text'
+import { mostOf, readBudget } from './form'
+import { useLimitWords } from './limit-words'
+import type { StepProps } from './steps'
+
+/** The uses of all codes together. One code for everybody needs no second number, unless its campaign has one. */
+export function UsesInAll({ form, wrong, set }: StepProps) {
+  const { t } = useText()
+  const [had] = useState(form.inAll !== '')
+  if (form.kind === 'promotion' || (form.kind === 'shared' && !had)) return null
+  return <TextInput label={t.o.inAll} description={t.o.inAllHelp} value={form.inAll} error={wrong.inAll} inputMode="numeric" autoComplete="off" onChange={(e) => set({ inAll: e.currentTarget.value })} />
+}
+
+/** How far the budget goes, where the most of one use is known. */
+export function Covers({ form }: Pick<StepProps, 'form'>) {
+  const { t } = useText()
+  const f = useFormat()
+  const [budget, most] = [readBudget(form, f.amount), mostOf(form, f.amount)]
+  return <p className="sub" aria-live="polite">{budget && most ? t.o.covers(Math.floor(budget / most), f.money(most)) : ''}</p>
+}
+
+/** The limits that the form keeps and does not ask about. */
+export function OtherLimits({ form }: Pick<StepProps, 'form'>) {
+  const { t } = useText()
+  const person = form.rest.voucher?.redemption?.per_customer
+  const limits = [...(form.rest.limits ?? []), ...(person ? [{ scope: 'per_customer_per_code' as const, redemptions: person }] : [])]
+  const words = useLimitWords(limits.some((l) => l.scope === 'per_branch'))
+  return limits.length > 0 && <p className="dim">{t.o.otherLimits(words(limits, !form.rest.branch_ids?.length))}</p>
+}

@@ -1,0 +1,23 @@
+import type { components } from '../../api/schema'
+import { useFormat } from '../../format'
+import { Note } from '../../parts'
+import { useText } from '../../text'
+import { raiseOf } from '../live/going'
+import { useNear } from '../live/near'
+
+/** Warns of a change after which the budget or the uses would be gone before the end. */
+export function Outlook({ found }: { found: components['schemas']['Preflight'] }) {
+  const { t } = useText()
+  const f = useFormat()
+  const near = useNear()
+  const g = t.going
+  const end = Date.parse(found.expiration_date ?? '')
+  return [found.budget, found.uses].map((a, i) => {
+    if (!a) return null
+    const money = a === found.budget
+    const empty = Date.parse(a.empty_at ?? '')
+    const head = a.used >= a.limit ? (money ? g.budgetGone : g.usesGone) : empty < end && (money ? g.budgetEnds : g.usesEnd)(near.about(empty)) + g.early(near.span(end - empty))
+    const lasts = a.missing ? (money ? g.lastsWith(f.money(raiseOf(a.missing))) : g.lastsWithUses(f.count(raiseOf(a.missing)))) : ''
+    return (head || a.former_discount) && <Note key={i} tone="warn">{head && <b>{head}.</b>} {lasts} {a.former_discount && g.formerPace}</Note>
+  })
+}

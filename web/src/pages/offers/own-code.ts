@@ -1,0 +1,18 @@
+import { useQuery } from '@tanstack/react-query'
+import * as audit from '../../api/audit'
+import type { Campaign } from '../../api/client'
+import { useMay, useSession } from '../../session'
+import { draftKey } from './form'
+
+/**
+ * Makes whole the code for everybody that the viewer has typed into the wizard. It is taken from her own
+ * changes, which she reads anyway: so no setting of a campaign can show her a secret code.
+ */
+export function useOwnCode(c: Campaign) {
+  const may = useMay()
+  const hidden = !useSession().sees_codes && c.vouchers_count === 1 && may('offers', 'change') && may('audit', 'own')
+  const changes = useQuery({ ...audit.page({ resource: c.id, cursor: '' }), enabled: hidden }).data?.data.flatMap((a) => a.changes)
+  const last = changes?.find((one) => one.field === `metadata.${draftKey}.text`)
+  const typed = String(last?.after ?? last?.before ?? '').trim()
+  return (shown: string) => (hidden && typed && typed.toUpperCase().endsWith(shown.replace('…', '').toUpperCase()) ? typed : shown)
+}
