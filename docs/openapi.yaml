@@ -10192,6 +10192,9 @@ components:
         redemption_id: {type: string, description: 'What the order has redeemed anew.'}
         difference_due: {type: integer}
         credits_due: {type: integer}
+        reason: {type: string}
+        items_before: {type: array, items: {$ref: '#/components/schemas/OrderItem'}, description: 'The lines of the order before the change.'}
+        items: {type: array, items: {$ref: '#/components/schemas/OrderItem'}, description: 'Its lines after the change.'}
         object: {type: string, enum: [order_change]}
     OrderChangedList:
       description: One page of a list.

@@ -23,5 +23,9 @@ type OrderChanged struct {
 	RedemptionID  string `json:"redemption_id"` // what the order has redeemed anew
 	DifferenceDue int64  `json:"difference_due"`
 	CreditsDue    int64  `json:"credits_due"`
-	Object        string `json:"object"` // order_change
+	Reason        string `json:"reason,omitempty"`
+	// The lines of the order before and after.
+	ItemsBefore []OrderItem `json:"items_before,omitempty"`
+	Items       []OrderItem `json:"items,omitempty"`
+	Object      string      `json:"object"` // order_change
 }

@@ -237,6 +237,9 @@ func (e *Offers) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderChange, 
 		return nil, core.AsWire(c, err)
 	}
 	before, lines, in := now.Metadata, now.Items, now.Currency
+	if ch.anew && len(ch.Req.Items) == 0 && ch.Req.Amount == wire.Some[int64](0) { // everything came back
+		now.Items = nil
+	}
 	redeemed, err := was.isRedeemed()
 	if err != nil {
 		return nil, core.AsWire(c, err)

@@ -1,8 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
 import * as orders from '../../api/orders'
+import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { Failed, Section } from '../../parts'
 import { useText } from '../../text'
+import { nameOf } from './order-lines'
 
 /** When an order was changed, and who had to pay for that; nothing for most orders. */
 export function OrderChanges({ order, currency }: { order: string; currency: string | undefined }) {
@@ -18,10 +20,26 @@ export function OrderChanges({ order, currency }: { order: string; currency: str
         {changes.data.data.toReversed().map((c) => (
           <tr key={c.redemption_id}>
             <td className="a3 nowrap">{f.time(c.date)}</td>
-            <td className="a1">{[due(c.difference_due, t.desk.hadToPay, t.desk.wasOwed), due(c.credits_due, t.desk.cardsPaid, t.desk.cardsGot)].filter(Boolean).join(' ') || t.desk.wasEven}</td>
+            <td className="a1">{[due(c.difference_due, t.desk.hadToPay, t.desk.wasOwed), due(c.credits_due, t.desk.cardsPaid, t.desk.cardsGot)].filter(Boolean).join(' ') || t.desk.wasEven}<Goods change={c} />{c.reason && <span className="sub">{c.reason}</span>}</td>
           </tr>
         ))}
       </tbody></table>
     </Section>
   )
+}
+
+/** What a change has taken out of the order, and what it has put in. */
+function Goods({ change: { items_before: before, items = [] } }: { change: components['schemas']['OrderChanged'] }) {
+  const { t } = useText()
+  const f = useFormat()
+  if (!before) return null
+  const more = new Map<string, number>()
+  for (const [lines, sign] of [[before, -1], [items, 1]] as const) {
+    for (const line of lines) {
+      const name = nameOf(line, t.desk.shipping) ?? t.desk.item
+      more.set(name, (more.get(name) ?? 0) + sign * (line.quantity ?? 1))
+    }
+  }
+  const list = (sign: number) => [...more].filter(([, n]) => n * sign > 0).map(([name, n]) => `${f.count(n * sign)} × ${name}`).join(', ')
+  return <>{list(-1) && <span className="sub">{t.desk.goodsBack(list(-1))}</span>}{list(1) && <span className="sub">{t.desk.goodsNew(list(1))}</span>}</>
 }
