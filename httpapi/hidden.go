@@ -26,7 +26,8 @@ func (x *exchange) guessable() error {
 	}
 	args, refused := x.http.QueryArgs(), ""
 	for name, value := range args.All() {
-		if !x.hidden.mayAskFor(string(name), string(value)) {
+		isOrderNumber := x.route.name == "orders.list" && strings.HasPrefix(string(name), "filters[source_id]") // the list shows those
+		if !isOrderNumber && !x.hidden.mayAskFor(string(name), string(value)) {
 			refused = string(name)
 		}
 	}

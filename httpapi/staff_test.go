@@ -218,6 +218,10 @@ func TestHiddenCodesAreNotGuessed(t *testing.T) {
 	f("support", "filters[status][conditions][$is]=ACTIVE&filters[junction]=and", 200, "ACTIVE")
 	f("support", `filters={"status":{"conditions":{"$is":["ACTIVE"]}}}`, 200, "ACTIVE")
 	f("support", `filters={"status":{"conditions":{"$is":["ACTIVE"]}},"code":{"conditions":{"$starts_with":["S"]}}}`, 403, "")
+	f("support", "filters[source_id][conditions][$contains]=17", 403, "")
+	if got, answer, _ := n.asStaff("support", http.MethodGet, "/v1/orders?filters[source_id][conditions][$contains]=17", ""); got != 200 {
+		t.Errorf("a part of an order's number: %d %s", got, answer)
+	}
 }
 
 // Without it a customer's address is found character by character, or reports cannot ask for paid orders.

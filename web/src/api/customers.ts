@@ -2,6 +2,7 @@ import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import { further } from '../further'
 import { change, type Key } from './change'
 import { api, ask, filled } from './client'
+import { customersLike } from './people'
 
 const keys = {
   page: (search: string, cursor: string): Key => ['customers', 'page', search, cursor],
@@ -12,7 +13,11 @@ const at = (customerId: string) => ({ params: { path: { customerId } } })
 
 export const page = (search: string, from: string) => queryOptions({
   queryKey: keys.page(search, from),
-  queryFn: ({ signal }) => further(from, (cursor) => ask(api.GET('/v1/customers', { signal, params: { query: filled({ limit: 50, cursor, search }) } })), (found) => found.customers.length),
+  queryFn: async ({ signal }) => {
+    const some = await further(from, (cursor) => ask(api.GET('/v1/customers', { signal, params: { query: filled({ limit: 50, cursor, search }) } })), (found) => found.customers.length)
+    const none = search !== '' && !from && some.customers.length === 0 && !some.has_more
+    return none ? { ...some, ...(await customersLike(search, signal)), has_more: false, alike: true } : { ...some, alike: false }
+  },
   placeholderData: keepPreviousData,
 })
 export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => ask(api.GET('/v1/customers/{customerId}', { signal, ...at(id) })) })

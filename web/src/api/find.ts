@@ -1,6 +1,7 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import type { Key } from './change'
 import { api, ask } from './client'
+import { customersLike } from './people'
 
 const keys = { found: (text: string, ...by: string[]): Key => ['found', text, ...by] }
 
@@ -14,6 +15,15 @@ export const isDeleted = (o: { object: string; status?: string }) => o.object ==
 const few = 5
 
 /** Customers with the text in their names. */
-export const named = (text: string) => queryOptions({ queryKey: keys.found(text, 'name'), queryFn: ({ signal }) => ask(api.GET('/v1/customers', { signal, params: { query: { limit: few, search: text } } })), gcTime: 0 })
+export const named = (text: string) => queryOptions({ queryKey: keys.found(text, 'name'), gcTime: 0, queryFn: async ({ signal }) => {
+  const { customers, has_more } = await customersLike(text, signal)
+  return { customers: customers.slice(0, few), has_more: has_more || customers.length > few }
+} })
+/** Orders with the text in their numbers, as it is typed or in capitals. */
+export const numbered = (text: string) => queryOptions({ queryKey: keys.found(text, 'order'), gcTime: 0, queryFn: ({ signal }) => {
+  const part = text.replace(/^#/, '').replace(/\s+/g, '-')
+  const query = { limit: few, 'filters[source_id][conditions][$contains][]': [...new Set([part, part.toUpperCase()])] }
+  return ask(api.GET('/v1/orders', { signal, params: { query } }))
+} })
 /** Codes with the text in them, for who sees them whole. Blanks stand for dashes. */
 export const inPart = (text: string) => queryOptions({ queryKey: keys.found(text, 'part'), queryFn: ({ signal }) => ask(api.GET('/v1/vouchers', { signal, params: { query: { limit: few, search: text.replace(/\s+/g, '-') } } })), gcTime: 0 })

@@ -1,5 +1,6 @@
 import { question } from './change'
 import { api, ask } from './client'
+import { customersLike } from './people'
 import type { components } from './schema'
 
 type Schemas = components['schemas']
@@ -16,7 +17,7 @@ const find = async (text: string) => (await ask(api.POST('/v1/find', { body: { t
 async function customersOf(text: string): Promise<Person[]> {
   const found = (await find(text)).filter((f) => f.object === 'customer')
   if (found.length > 0) return found
-  const { customers, has_more } = await ask(api.GET('/v1/customers', { params: { query: { limit: 100, search: text } } }))
+  const { customers, has_more } = await customersLike(text)
   const same = customers.filter((c) => c.name?.toLowerCase() === text.trim().toLowerCase())
   return same.length > 0 && !has_more ? same : customers
 }

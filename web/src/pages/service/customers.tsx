@@ -21,7 +21,7 @@ export function Customers() {
     <>
       <PageHead title={t.customers} lead={data && (q ? t.matching(data.total) : t.total(data.total))}>
         <SavedFilters list="customers" />
-        {(data?.total ?? 0) > 0 && <ExportAll of="customer" filters={q ? [{ $search: q }] : []} />}
+        {(data?.total ?? 0) > 0 && !data?.alike && <ExportAll of="customer" filters={q ? [{ $search: q }] : []} />}
         <ImportLink of="customers" />
       </PageHead>
       <Search value={q} label={t.desk.searchCustomers} onSearch={(text) => void navigate({ search: { q: text, cursor: '' } })} />

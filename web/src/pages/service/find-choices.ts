@@ -36,12 +36,14 @@ export function useChoices(text: string, pages: Page[]) {
   const looksOn = hits !== undefined && text.length >= partLeast && hits.every((o) => o.by === 'name' || o.by === 'last_four')
   const named = useQuery({ ...find.named(text), enabled: looksOn && may('customers') })
   const inPart = useQuery({ ...find.inPart(text), enabled: looksOn && sees_codes && may('codes') })
+  const numbered = useQuery({ ...find.numbered(text), enabled: looksOn && /\d/.test(text) && may('redemptions') })
   const shows = (v: { code?: string; type?: string }) => isIn(v.type === 'GIFT_VOUCHER' ? (v.code ?? '').slice(-4) : (v.code ?? ''), text)
   const found: Found[] = [
     ...(hits ?? []),
     ...(named.data?.customers ?? []).map((c) => ({ object: 'customer' as const, by: 'name' as const, id: c.id, name: c.name, email: c.email, source_id: c.source_id })),
     ...(inPart.data?.vouchers ?? []).toSorted((a, b) => Number(shows(b)) - Number(shows(a))).map((v) => ({ object: 'voucher' as const, by: 'name' as const, id: v.id, code: v.code, campaign: v.campaign, type: v.type, amount: v.gift?.balance, currency: v.gift?.currency,
       related: shows(v) ? undefined : isIn(v.code ?? '', text) ? t.desk.findHidden(text) : t.desk.findElsewhere(text) })),
+    ...(numbered.data?.orders ?? []).map((o) => ({ object: 'order' as const, by: 'name' as const, id: o.id, source_id: o.source_id, status: o.status, created_at: o.created_at })),
   ]
   const { related, holderOf } = useRelated(found)
   const once = [...found, ...related].filter((o, i, all) => o.object === 'refusal' || all.findIndex((one) => one.id === o.id) === i)
@@ -61,7 +63,7 @@ export function useChoices(text: string, pages: Page[]) {
     inPart.data?.has_more && deed(IconSearch, t.desk.findInCodes(text), () => navigate({ to: '/codes', search: { q: text.replace(/\s+/g, '-'), campaign: '', state: '', cursor: '' } })),
     ...always.filter((one) => one && (results.length > 0 || has(one.title))), // Enter after a miss leads nowhere
   ].flatMap((one) => one || [])
-  const asked = [exact, named, inPart]
+  const asked = [exact, named, inPart, numbered]
   return { results, deeds, settled: hits !== undefined && !asked.some((q) => q.isFetching || q.error), failed: asked.find((q) => q.error) }
 }
 

@@ -12,7 +12,8 @@ import './find.css'
 export function Find({ pages, small }: { pages: Page[]; small?: boolean }) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
-  useHotkeys(small ? [] : [['/', box.open], ['mod+K', box.open]])
+  useHotkeys(small ? [] : [['/', box.open]])
+  useHotkeys(small ? [] : [['mod+K', box.open]], []) // in a field, too
   return (
     <>
       <button type="button" className={small ? 'find small' : 'find'} onClick={box.open} aria-label={t.desk.find}>
