@@ -10,7 +10,7 @@ import { useCodeState } from '../code-state'
 import { ActButton } from '../confirm'
 import { useFormat } from '../format'
 import { useGives } from '../gives'
-import { Failed, PageHead, Section, StateWord } from '../parts'
+import { Failed, PageHead, Section } from '../parts'
 import { useMay, useSession } from '../session'
 import { useText } from '../text'
 import { endOf } from '../zone'
@@ -24,6 +24,7 @@ import { cardEnd, useWhere } from './service/names'
 import { useNames } from './service/orders'
 import { CustomerLink } from './service/parts'
 import { PIN } from './service/pin'
+import { CodeState } from './service/replaced'
 import { Statement } from './service/statement'
 
 export function Code() {
@@ -51,7 +52,7 @@ function One({ v }: { v: Voucher }) {
   return (
     <>
       <PageHead crumb={v.campaign_id ? (may('offers') ? <Link to="/campaigns/$id" params={{ id: v.campaign_id }}>{v.campaign}</Link> : v.campaign) : may('codes') ? <Link to="/codes">{t.codes}</Link> : t.codes}
-        title={title} state={<StateWord state={state} word={canceled ? t.story.causes.SALE_CANCELED : state === 'running' ? t.story.usable : state === 'paused' && v.active === false ? t.story.off : undefined} />} lead={<Lead v={v} campaign={campaign} />}>
+        title={title} state={<CodeState v={v} state={state} word={canceled ? t.story.causes.SALE_CANCELED : state === 'running' ? t.story.usable : undefined} />} lead={<Lead v={v} campaign={campaign} />}>
         {folds && <Button className="unfold" variant="default" aria-expanded={further} onClick={more.toggle}>{t.desk.moreActs}</Button>}
         <div className={folds && !further ? 'further folded' : 'further'}>
           {sees_codes && <Whole v={v} />}

@@ -6,7 +6,8 @@ import * as codes from '../api/codes'
 import { useFormat } from '../format'
 import { useGives } from '../gives'
 import { useCodeState } from '../code-state'
-import { Blank, Failed, PageHead, StateWord, Waiting } from '../parts'
+import { Blank, Failed, PageHead, Waiting } from '../parts'
+import { CodeState } from './service/replaced'
 import { SavedFilters } from '../saved'
 import { Search } from '../search'
 import { useMay, useSession } from '../session'
@@ -67,7 +68,7 @@ export function Codes() {
               {list.data?.vouchers.map((v) => (
                 <tr key={v.id}>
                   <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row"><CodeName id={v.id} code={v.code} /></Link><span className="sub">{gives(v)}</span></td>
-                  <td className="a2"><StateWord state={state(v)} /></td>
+                  <td className="a2"><CodeState v={v} state={state(v)} /></td>
                   <td className="hide-m">{v.campaign}</td>
                   <td className="nowrap a3">{v.expiration_date ? f.lastDay(v.expiration_date) : <span className="dim">{t.noEnd}</span>}</td>
                   <td className="num a4">{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>

@@ -9,13 +9,14 @@ import { useCodeState } from '../../code-state'
 import { ActButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { useGives } from '../../gives'
-import { Failed, PageHead, Section, StateWord } from '../../parts'
+import { Failed, PageHead, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { HandOut } from './hand-out'
 import { MayGet, useUsedOn } from './may-get'
 import { OrderRows, RedemptionRows, RefusalRows } from './rows'
 import { CodeName } from './parts'
+import { CodeState } from './replaced'
 
 const some = 10 // of each kind; the rest is one step away
 
@@ -95,7 +96,7 @@ function Held({ customer }: { customer: string }) {
           <tr key={v.id}>
             <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row"><CodeName id={v.id} code={v.code} /></Link><span className="sub">{[v.campaign, usedOn(v) && t.rq.usedOn(f.day(usedOn(v)))].filter(Boolean).join(' · ')}</span></td>
             <td className="a3">{gives(v)}</td>
-            <td className="a2 num"><StateWord state={state(v)} /></td>
+            <td className="a2 num"><CodeState v={v} state={state(v)} /></td>
           </tr>
         ))}
       </tbody></table>

@@ -16,7 +16,7 @@ import { HandOut } from '../service/hand-out'
 import { useOffers } from '../service/may-get'
 import { cardEnd } from '../service/names'
 
-type Props = { caller: Caller | undefined; sentence: string | undefined; /** For a code that is mistyped nothing is given. */ makesUp: boolean; /** The campaign that was tried. */ beside: string | undefined }
+type Props = { caller: Caller | undefined; sentence: string | undefined; /** For a code that is mistyped or replaced nothing is given. */ makesUp: boolean; /** The campaign that was tried. */ beside: string | undefined }
 
 /** What one can do for the caller, as far as the viewer's role may. */
 export function Remedies({ caller, sentence, makesUp, beside }: Props) {

@@ -15,6 +15,7 @@ import { useText } from '../../text'
 import { instantOf } from '../../zone'
 import { cityOf } from '../offers/sentence'
 import { tryCodes } from '../../api/try'
+import { Replaced } from '../service/replaced'
 import { Holder } from './holder'
 import { Namesakes } from './namesakes'
 import './try.css'
@@ -107,6 +108,7 @@ function Form({ code: first }: { code: string }) {
         <div ref={result} className="tried">
           {tried.error && <Failed error={tried.error} />}
           <div role="status">{answer && <Headline answer={answer} currency={currency} />}</div>
+          {answer?.voucher && <Replaced voucher={answer.voucher} />}
           {answer?.voucher && may('customers') && <Holder voucher={answer.voucher} caller={answer.caller?.id} tryFor={choose} />}
           {answer ? <Details answer={answer} lines={lines} currency={currency} /> : !tried.error && <p className="to-come">{t.tried.toCome}</p>}
         </div>

@@ -1,3 +1,5 @@
+import { useQuery } from '@tanstack/react-query'
+import { one as codeOf } from '../../api/codes'
 import type { Explained, Tried } from '../../api/try'
 import type { Line } from '../../cart/lines'
 import { capital, cartWords, type Need } from '../../cart/words'
@@ -5,8 +7,10 @@ import { useFormat } from '../../format'
 import { Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
+import { useReplacement } from '../service/replaced'
 import { Checks } from './checks'
 import { Remedies } from './remedies'
+import { useWhy } from './why'
 
 type Props = { answer: Tried & { is: 'answer' }; currency: string }
 
@@ -14,19 +18,20 @@ const refuses = (one: Explained) => one.checks?.some((c) => c.passed === false) 
 const failed = (one: Explained, check: string) => one.checks?.find((c) => c.name === check && c.passed === false)
 
 /** The code that stands in the way, if one does, and what is said of it: to the viewer, and in tell to the customer. */
-function useVerdict({ answer: { whole: { order }, codes }, currency }: Props) {
+function useVerdict({ answer: { whole: { order }, codes, voucher = '' }, currency }: Props) {
   const { t } = useText()
   const f = useFormat()
   const inWords = useSaid()
   const w = cartWords(t.cart, f, currency)
   const stops = codes.find((one) => refuses(one) && !one.lacks?.not_yet) ?? codes.find(refuses) ?? codes.find((one) => !one.valid)
   const { terms, gift } = stops ?? codes[0] ?? {}
-  const when = useWhen()
+  const whyOf = useWhy()
+  const replaced = useReplacement(useQuery({ ...codeOf(voucher), enabled: voucher !== '' }).data)
   const several = codes.length > 1
   const gives = gift ? t.giftCard(f.money(gift.balance, currency)) : w.gives(terms?.discount)
   const until = terms?.expiration_date && t.tried.until(f.lastDay(terms.expiration_date))
   const needs = stops?.lacks?.not_yet ? stops.lacks.needs : undefined
-  const said = (tone: 'ok' | 'warn' | 'bad', title: string, more: (string | false | undefined)[], tell?: string) => ({ stops, terms, needs, tone, title, sentence: more.filter(Boolean).join(' '), tell })
+  const said = (tone: 'ok' | 'warn' | 'bad', title: string, more: (string | false | undefined)[], tell?: string) => ({ stops, terms, needs, replaced, tone, title, sentence: more.filter(Boolean).join(' '), tell })
   if (!stops) {
     const off = order ? (order.initial_amount ?? order.amount) - order.total_amount : 0
     const title = off > 0 ? (several ? t.tried.takeOff : t.tried.takesOff)(f.money(off, currency)) : gives ? t.tried.gives(gives) : t.validAnswer
@@ -45,22 +50,8 @@ function useVerdict({ answer: { whole: { order }, codes }, currency }: Props) {
   if (several && stops.key === 'no_effect') return said('warn', t.tried.takesNothing(stops.code), [])
   if (several && !refuses(stops)) return said('warn', t.tried.notTogether(stops.code), [t.tried.notTogetherWhy])
   if (stops.key === 'not_found') return said('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [about, t.tried.readAgain], t.tried.tellUnknown)
-  const why = stops.key === 'customer_rules_violated' && failed(stops, 'not_the_holder') ? t.tried.anothers : (when(stops) ?? t.refusals[stops.key ?? ''] ?? t.tried.subjects.other)
-  return said('bad', `${t.refusedAnswer}: ${why}`, [about], stops.key === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : t.tried.tellRefused(why))
-}
-
-/** When a code begins or has ended, if it is refused for that. At midnight the day says enough. */
-function useWhen() {
-  const { t } = useText()
-  const f = useFormat()
-  return (one: Explained) => {
-    const bound = one.checks?.find((c) => c.key === one.key && c.unit === 'time' && c.passed === false)?.wanted_number
-    if (bound === undefined) return undefined
-    const at = new Date(bound).toISOString()
-    const isMidnight = f.day(at) !== f.lastDay(at)
-    if (one.key === 'voucher_not_active') return t.cart.beginsAt(isMidnight ? f.day(at) : f.time(at))
-    return isMidnight ? t.cart.endedAt(f.lastDay(at)) : t.tried.endedOn(f.time(at))
-  }
+  const { why, tell } = replaced && stops === codes[0] ? { why: t.lost.wasLost, tell: t.lost.tell } : whyOf(stops)
+  return said('bad', `${t.refusedAnswer}: ${why}`, [about], stops.key === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : t.tried.tellRefused(tell))
 }
 
 /** One sentence is the verdict. */
@@ -74,7 +65,7 @@ export function Details({ lines, ...props }: Props & { lines: Line[] }) {
   const { t } = useText()
   const f = useFormat()
   const { answer: { whole: { order }, codes, caller }, currency } = props
-  const { stops, terms, needs, tell } = useVerdict(props)
+  const { stops, terms, needs, replaced, tell } = useVerdict(props)
   const conditions = terms ? cartWords(t.cart, f, currency).conditions(terms) : []
   const taken = [
     ...lines.flatMap((l, i) => (order?.items?.[i]?.discount_amount ? [[l.name, order.items[i].discount_amount] as const] : [])),
@@ -85,7 +76,7 @@ export function Details({ lines, ...props }: Props & { lines: Line[] }) {
       {needs && <Section title={t.tried.missing}><ul className="facts">{needs.map((n, i) => <Missing key={i} need={n} currency={currency} />)}</ul></Section>}
       {!stops && taken.length > 0 && <Section title={t.tried.takes}><ul className="facts">{taken.map(([name, much], i) => <li key={i}>{name}<span className="num">{f.money(-much, currency)}</span></li>)}</ul></Section>}
       {!needs && conditions.length > 0 && (stops || codes.length === 1) && <Section title={t.tried.isFor}><ul className="facts"><li>{conditions.join(' · ')}</li></ul></Section>}
-      {stops && <Remedies caller={caller} sentence={tell} makesUp={stops.key !== 'not_found'} beside={terms?.campaign} />}
+      {stops && <Remedies caller={caller} sentence={tell} makesUp={stops.key !== 'not_found' && !replaced} beside={terms?.campaign} />}
       <Checks codes={codes} currency={currency} />
     </>
   )

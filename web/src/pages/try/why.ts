@@ -1,0 +1,53 @@
+import type { Explained } from '../../api/try'
+import { useFormat } from '../../format'
+import { useText } from '../../text'
+import { useWhyRefused } from '../offers/reason'
+
+type Check = NonNullable<Explained['checks']>[number]
+
+/** Refusals that another cart would mend. */
+const ofCart = ['order_rules_violated', 'no_effect', 'missing_order', 'missing_amount']
+
+/** The check that says most of a refusal: one that no cart can mend, and of its kind the one that names a condition or a limit. */
+export function decisive({ key, checks = [] }: Explained): Check | undefined {
+  const failed = checks.filter((c) => c.passed === false)
+  const meant = ofCart.includes(key ?? '') ? (failed.find((c) => !ofCart.includes(c.key))?.key ?? key) : key
+  const alike = failed.filter((c) => c.key === meant)
+  return alike.find((c) => c.name === 'not_the_holder') ?? alike.find((c) => c.need) ?? alike[0]
+}
+
+/** Whose limit a check is about, as refusals name it. */
+function scopeOf({ name, key, wanted_number: most }: Check) {
+  const named = /_(per_\w+?)(?:_(?:day|week|month))?$/.exec(name)?.[1]
+  return named ?? (name.endsWith('_by_customer') ? 'per_customer_per_code' : key === 'quantity_exceeded' && most === 1 ? 'per_code' : '')
+}
+
+/** Why a code is refused: to the viewer, and in tell as its customer is told. */
+export function useWhy() {
+  const { t } = useText()
+  const f = useFormat()
+  const causeOf = useWhyRefused()
+  // At midnight the day says enough.
+  const when = (key: string, bound: number) => {
+    const at = new Date(bound).toISOString()
+    const isMidnight = f.day(at) !== f.lastDay(at)
+    if (key === 'voucher_not_active') return t.cart.beginsAt(isMidnight ? f.day(at) : f.time(at))
+    return isMidnight ? t.cart.endedAt(f.lastDay(at)) : t.tried.endedOn(f.time(at))
+  }
+  return (one: Explained): { why: string; tell: string } => {
+    const c = decisive(one)
+    const key = c?.key ?? one.key ?? ''
+    const both = (why: string) => ({ why, tell: why })
+    if (c?.unit === 'time' && c.wanted_number !== undefined) return both(when(key, c.wanted_number))
+    if (c?.name === 'not_the_holder') return both(t.tried.anothers)
+    if (c?.need?.kind === 'first_order') return both(t.going.because.firstOnly)
+    if (c?.need?.message) return both(c.need.message.replace(/\.$/, ''))
+    if (c && (key === 'quantity_exceeded' || key === 'budget_exceeded')) {
+      const cause = scopeOf(c)
+      if (cause.startsWith('per_customer') || cause === 'per_identifier') return { why: causeOf({ key, cause }), tell: t.tried.tellHadIt }
+      return cause === 'per_code' ? both(causeOf({ key, cause })) : { why: cause || key === 'budget_exceeded' ? causeOf({ key, cause }) : t.tried.usesGone, tell: t.tried.tellGone }
+    }
+    if (key === 'customer_rules_violated') return { why: t.tried.notAmong, tell: t.tried.tellNotAmong }
+    return both(t.refusals[key] ?? t.tried.subjects.other)
+  }
+}
