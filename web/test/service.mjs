@@ -65,7 +65,17 @@ await test(async () => {
   await find(sam, 'Elif Sadd', /^Customer Elif Saddle/)
   await sam.getByRole('heading', { name: 'Elif Saddle', exact: true }).waitFor()
 
-  await find(sam, 'B-20101', /Order/)
+  await find(sam, 'Saddle, elif', /^Customer Elif Saddle/)
+
+  // Of two reasons she hears the one that no cart can mend.
+  await sam.goto(`${address}/console/try`)
+  await sam.getByRole('textbox', { name: /^Code/ }).fill('safestart')
+  await sam.getByRole('textbox', { name: 'Customer' }).fill('saddle elif')
+  await sam.getByLabel('Order amount').fill('79')
+  await sam.getByRole('button', { name: 'Try it' }).click()
+  await sam.getByRole('heading', { name: 'Refused: It is for first orders only' }).waitFor()
+
+  await find(sam, 'b 20101', /Order B-20101/)
   await sam.getByRole('heading', { name: 'B-20101' }).waitFor()
   await examine(sam, 'order')
   await sam.getByRole('link', { name: 'Redemptions', exact: true }).click()
@@ -98,7 +108,7 @@ await test(async () => {
   await change.getByText('The order is changed.').waitFor()
   await change.getByRole('button', { name: 'Close' }).last().click()
   await sam.getByRole('cell', { name: 'bell-of-brass' }).waitFor()
-  await sam.getByRole('cell', { name: /^The customer had to pay US\$[\d.]+ more\.$/ }).waitFor()
+  await sam.getByRole('cell', { name: /^The customer had to pay US\$[\d.]+ more\. New in the order: 1 × bell-of-brass she likes bells$/ }).waitFor()
 
   // Of two codes each has taken its own part off, and of an order that came back nothing is left to pay.
   for (const [code, discount] of [['SADDLE-TEN', { type: 'PERCENT', percent_off: 10 }], ['SADDLE-FIVE', { type: 'AMOUNT', amount_off: 500 }]])
@@ -111,6 +121,24 @@ await test(async () => {
   await asks(olga, 'POST', `/v1/redemptions/${both.parent_redemption.id}/returns`, { items: [{ line: 0 }] })
   await sam.goto(`${address}/console/orders`)
   await sam.getByRole('row').filter({ hasText: 'B-2CODES' }).getByRole('cell', { name: 'US$0.00', exact: true }).waitFor()
+
+  // Who sends everything back has her code again.
+  await asks(olga, 'POST', '/v1/vouchers/SADDLE-ONCE', { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 }, redemption: { quantity: 1 } })
+  await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'SADDLE-ONCE' }], order: { source_id: 'B-BACK', items: [{ product_id: 'lamp', price: 3000 }] } })
+  await sam.goto(`${address}/console/orders/B-BACK`)
+  await sam.getByRole('button', { name: 'Change the order' }).click()
+  const back = await opened(sam)
+  await back.getByRole('cell').getByRole('textbox').fill('0')
+  await back.getByRole('checkbox', { name: /^Everything comes back/, checked: true }).waitFor()
+  await back.getByRole('textbox', { name: 'Reason' }).fill('too dark')
+  await back.getByRole('button', { name: 'See what it costs' }).click()
+  await back.getByText(/25\.00/).waitFor()
+  await back.getByRole('button', { name: 'Change the order' }).click()
+  await back.getByText('The order is changed.').waitFor()
+  expect('a code stays used', (await asks(olga, 'GET', '/v1/vouchers/SADDLE-ONCE')).redemption.redeemed_quantity === 0)
+  await back.getByRole('button', { name: 'Close' }).last().click()
+  await sam.getByText('Everything came back.').waitFor()
+  await sam.getByRole('cell', { name: /1 × Dynamo lamp.*too dark$/ }).waitFor()
 
   // She makes up for it with money on a card, as much as she may in a day.
   const cards = await asks(olga, 'GET', '/v1/vouchers?limit=1&campaign=gift-cards')

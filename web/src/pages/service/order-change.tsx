@@ -1,4 +1,4 @@
-import { Button, Modal, TextInput } from '@mantine/core'
+import { Button, Checkbox, Modal, TextInput } from '@mantine/core'
 import { useDisclosure } from '@mantine/hooks'
 import { useMutation } from '@tanstack/react-query'
 import { useRef, useState, type FormEvent } from 'react'
@@ -38,6 +38,7 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
   const [added, setAdded] = useState<Added[]>(lines.length > 0 ? [blank] : [])
   const [amount, setAmount] = useState('')
   const [reason, setReason] = useState('')
+  const [frees, setFrees] = useState(true)
   const [tried, setTried] = useState(false)
   const key = useRef('')
   const ask = useMutation({
@@ -55,8 +56,10 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
   const badMoney = (typed: string) => money(typed) === undefined && f.notMoney(typed, t.desk.sumUnclear, t.otherMoney, o.currency)
   const used = added.filter((a) => a.what.trim() || a.price.trim())
   const wrong = lines.length === 0 ? money(amount) === undefined : keeps.some((n) => wholeNumber(n) === undefined) || used.some((a) => !a.what.trim() || !wholeNumber(a.quantity) || money(a.price) === undefined)
+  const keepsNothing = lines.length === 0 ? money(amount) === 0 : used.length === 0 && keeps.every((n) => wholeNumber(n) === 0)
   const body = () => ({
     reason,
+    ...(keepsNothing && frees && { redeemables: [] }),
     order: lines.length === 0 ? { amount: money(amount) ?? 0 } : {
       items: [
         ...lines.map((line, n) => edited(line, wholeNumber(keeps[n] ?? '') ?? 0)),
@@ -109,6 +112,7 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
         </div>
       ))}
       {lines.length > 0 && !done && <p><button type="button" className="link" onClick={() => setAdded([...added, blank])}>{t.desk.takesMore}</button></p>}
+      {keepsNothing && <Checkbox label={t.desk.freeCodes} description={t.desk.freeCodesHelp} checked={frees} disabled={done} onChange={(e) => { edit(); setFrees(e.currentTarget.checked) }} />}
       <TextInput label={t.desk.reason} description={t.desk.reasonHelp} value={reason} disabled={done} required autoComplete="off" onChange={(e) => { edit(); setReason(e.currentTarget.value) }} />
       {answer && <Due answer={answer} done={done} />}
       {(act.error ?? ask.error) && <Failed error={act.error ?? ask.error} />}
