@@ -107,7 +107,7 @@ await test(async () => {
   await change.getByRole('button', { name: 'Change the order' }).click()
   await change.getByText('The order is changed.').waitFor()
   await change.getByRole('button', { name: 'Close' }).last().click()
-  await sam.getByRole('cell', { name: 'bell-of-brass' }).waitFor()
+  await sam.getByRole('cell', { name: 'bell-of-brass', exact: true }).waitFor()
   await sam.getByRole('cell', { name: /^The customer had to pay US\$[\d.]+ more\. New in the order: 1 × bell-of-brass she likes bells$/ }).waitFor()
 
   // Of two codes each has taken its own part off, and of an order that came back nothing is left to pay.

@@ -79,6 +79,12 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
   const reason = useReason()
   const isCard = Boolean(code.gift ?? code.loyalty_card)
   const size = (n: number, currency: string | undefined) => (code.loyalty_card ? t.desk.points(Math.abs(n)) : f.money(Math.abs(n), currency ?? code.gift?.currency ?? code.discount?.currency))
+  const ledger = useQuery({ ...codes.statement(code.id, ''), enabled: code.gift !== undefined && may('balances') }).data?.data ?? []
+  /** A changed order gives a card back what it had paid, and takes anew. */
+  const moved = (at: string) => {
+    const sum = ledger.reduce((n, entry) => n + (entry.created_at === at ? entry.details.balance.amount : 0), 0)
+    return sum === 0 ? '' : `${sum < 0 ? '−' : '+'}${size(sum, undefined)}`
+  }
   return ({ id, type, created_at, by, data, why }: Schemas['Event']): Step => {
     const amount = type === 'voucher.created' ? data.balance || undefined : data.amount
     const use = uses.find((u) => u.id === (data.rollback_id ?? data.redemption_id))
@@ -91,7 +97,7 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
       key: id, at: created_at, Sign: byHand ? { added: IconPlus, removed: IconMinus }[byHand] : (signs[type] ?? IconPencil),
       title: told ?? (byHand ? t.closing[byHand] : (t.desk.events[type] ?? t.events[type] ?? t.w.types[type] ?? t.closing.somethingElse)),
       goods: why?.return_id && <Goods id={why.return_id} lines={use?.order?.items} />,
-      amount: amount === undefined || changed ? '' : `${!isCard ? '' : amount < 0 || type === 'redemption.succeeded' ? '−' : '+'}${size(amount, data.currency)}`,
+      amount: changed ? moved(created_at) : amount === undefined ? '' : `${!isCard ? '' : amount < 0 || type === 'redemption.succeeded' ? '−' : '+'}${size(amount, data.currency)}`,
       why: changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : reason(why?.reason), // that of a sale is the server's
       more: [
         did(by), customer(data.customer_id), order(use?.order ?? (why?.order_id ? { id: why.order_id, source_id: why.order_source_id } : { source_id: data.order_id })),

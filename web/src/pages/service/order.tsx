@@ -26,6 +26,7 @@ export function Order() {
   const { id: orderId } = useParams({ from: '/in/orders/$id' })
   const order = useQuery(orders.one(orderId))
   const o = order.data
+  const changed = Boolean(useQuery(orders.changes(orderId)).data?.total)
   const orderName = useOrderName()
   const who = useNames([o?.customer_id])
   const uses = useQueries({
@@ -48,7 +49,7 @@ export function Order() {
       <div className="cols">
         <div>
           <Section title={t.desk.item}>
-            {!o.items?.length && <p className="dim pad">{t.desk.noItems}</p>}
+            {!o.items?.length && <p className="dim pad">{o.amount === 0 && changed ? t.desk.allCameBack : t.desk.noItems}</p>}
             {!!o.items?.length && (
               <table className="stack">
                 <thead><tr><th>{t.desk.item}</th><th className="num">{t.desk.quantity}</th><th className="num">{t.desk.price}</th><th className="num">{t.desk.sum}</th></tr></thead>
