@@ -41,7 +41,7 @@ func changeOrder(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	if req.Redeemables.Set && !x.call.Caller.May(staff.Redeem, staff.Change) {
+	if len(req.Redeemables.Value) > 0 && !x.call.Caller.May(staff.Redeem, staff.Change) { // an empty list only gives back
 		return refuse(wire.KeyForbidden, "Other codes on an order redeem them, which this key or role may not")
 	}
 	q := x.query()

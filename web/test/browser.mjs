@@ -103,7 +103,7 @@ export async function test(steps, args = []) {
   } catch (e) {
     wrong.push(e instanceof Error ? (e.stack ?? e.message) : String(e))
     for (const page of browser.contexts().flatMap((c) => c.pages())) {
-      const shown = await page.locator('body').innerText({ timeout: 10_000 }).catch(() => 'nothing that can be read')
+      const shown = await page.locator('body:not(:has([role=dialog])), [role=dialog]').last().innerText({ timeout: 10_000 }).catch(() => 'nothing that can be read')
       wrong.push(`${page.url().replace(/#.*/, '')} shows: ${shown.slice(0, 600)}`)
     }
   }

@@ -17,9 +17,9 @@ export function decisive({ key, checks = [] }: Explained): Check | undefined {
 }
 
 /** Whose limit a check is about, as refusals name it. */
-function scopeOf({ name, key, wanted_number: most }: Check) {
+function scopeOf({ name }: Check) {
   const named = /_(per_\w+?)(?:_(?:day|week|month))?$/.exec(name)?.[1]
-  return named ?? (name.endsWith('_by_customer') ? 'per_customer_per_code' : key === 'quantity_exceeded' && most === 1 ? 'per_code' : '')
+  return named ?? (name.endsWith('_by_customer') ? 'per_customer_per_code' : '')
 }
 
 /** Why a code is refused: to the viewer, and in tell as its customer is told. */
@@ -40,12 +40,12 @@ export function useWhy() {
     const both = (why: string) => ({ why, tell: why })
     if (c?.unit === 'time' && c.wanted_number !== undefined) return both(when(key, c.wanted_number))
     if (c?.name === 'not_the_holder') return both(t.tried.anothers)
-    if (c?.need?.kind === 'first_order') return both(t.going.because.firstOnly)
+    if (c?.need?.kind === 'first_order') return both(t.tried.firstOnly)
     if (c?.need?.message) return both(c.need.message.replace(/\.$/, ''))
     if (c && (key === 'quantity_exceeded' || key === 'budget_exceeded')) {
       const cause = scopeOf(c)
       if (cause.startsWith('per_customer') || cause === 'per_identifier') return { why: causeOf({ key, cause }), tell: t.tried.tellHadIt }
-      return cause === 'per_code' ? both(causeOf({ key, cause })) : { why: cause || key === 'budget_exceeded' ? causeOf({ key, cause }) : t.tried.usesGone, tell: t.tried.tellGone }
+      return key === 'quantity_exceeded' && !cause && c.wanted_number === 1 ? both(t.tried.usedOnce) : { why: cause || key === 'budget_exceeded' ? causeOf({ key, cause }) : t.tried.usesGone, tell: t.tried.tellGone }
     }
     if (key === 'customer_rules_violated') return { why: t.tried.notAmong, tell: t.tried.tellNotAmong }
     return both(t.refusals[key] ?? t.tried.subjects.other)
