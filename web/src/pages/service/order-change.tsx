@@ -16,12 +16,12 @@ type Added = { what: string; quantity: string; price: string }
 const blank: Added = { what: '', quantity: '1', price: '' }
 
 /** Exchanges what a customer has ordered. What that costs is asked first, and then nothing else may come of it. */
-export function ChangeOrder({ order: o }: { order: Schemas['OrderCalculated'] }) {
+export function ChangeOrder({ order: o, offered }: { order: Schemas['OrderCalculated']; /** The dialog stays when the change has left no code. */ offered: boolean }) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
   return (
     <>
-      <Button variant="default" onClick={box.open}>{t.desk.changeOrder}</Button>
+      {offered && <Button variant="default" onClick={box.open}>{t.desk.changeOrder}</Button>}
       <Modal opened={open} onClose={box.close} size="lg" title={t.desk.changeOrder} closeButtonProps={{ 'aria-label': t.close }}>
         <Form order={o} close={box.close} />
       </Modal>

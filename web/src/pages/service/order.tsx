@@ -41,7 +41,7 @@ export function Order() {
     <>
       <PageHead crumb={<Link to="/orders" search={{ customer: '', status: '', cursor: '' }}>{t.orders}</Link>} title={orderName(o)}
         lead={<>{[t.desk.orderStatus[o.status ?? ''] ?? o.status, f.time(o.created_at)].filter(Boolean).join(' · ')} {o.customer_id && <>· <CustomerLink customer={who(o.customer_id)} /></>}</>}>
-        {may('roll_back', 'change') && o.status !== 'CANCELED' && standing.length > 0 && <ChangeOrder order={o} />}
+        {may('roll_back', 'change') && o.status !== 'CANCELED' && <ChangeOrder order={o} offered={standing.length > 0} />}
       </PageHead>
       {o.status === 'CANCELED' && standing.length > 0 && (
         <Note tone="warn" action={may('roll_back', 'change') && standing[0] && <RollBack id={standing[0].related_object_id} several={Boolean(standing[0].stacked)} />}>{t.desk.stillUsed}</Note>
@@ -69,7 +69,7 @@ export function Order() {
           </Section>
           {may('codes', 'read') && <SoldCards order={orderId} />}
           <Section title={t.desk.discounts}>
-            {uses.length === 0 && <p className="dim pad">{t.desk.nothingRedeemed}</p>}
+            {uses.length === 0 && <p className="dim pad">{changed ? t.desk.noneLeft : t.desk.nothingRedeemed}</p>}
             {uses.map((u, i) => u.error && <Failed key={i} error={u.error} again={() => void u.refetch()} />)}
             <table className="stack" aria-busy={uses.some((u) => u.isPending)}><RedemptionRows redemptions={used} /></table>
           </Section>
