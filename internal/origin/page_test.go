@@ -47,7 +47,7 @@ func sections() []byte {
 			for ; n+1 < len(s.columns) && s.columns[n+1].says == says; n++ {
 				together += ", " + names(s.columns[n+1].name)
 			}
-			if c.how == lost || c.how == loses && c.to == nothing {
+			if (c.how == lost || c.how == loses && c.to == nothing) && !strings.Contains(says, "**lost**") { // else it says itself which part
 				says = "**lost**: " + says
 			}
 			if says != "not needed" {

@@ -58,8 +58,8 @@ func standingOfCode(v *shard.CodeView) standing {
 	return s
 }
 
-// differences says in what a row is not as the code that stays. What the row leaves open is not compared, nor is what a discount
-// is for: lists do not say that as a code does.
+// differences says in what a row is not as the code that stays. What the row leaves open is not compared, and of the products
+// that a discount is for only their number: lists do not call them as a code does.
 func (row standing) differences(stays standing, w words, id string) (all []wire.ImportDifference) {
 	compare := func(what string, said, kept any) {
 		if said != kept {
@@ -127,15 +127,26 @@ func (w words) gives(s standing) string {
 	case err != nil:
 		return "something else"
 	case d.Kind == promo.Amount:
-		return wire.Money(d.AmountOff, currency) + " off"
+		return wire.Money(d.AmountOff, currency) + " off" + reach(&d, currency)
 	case d.Kind == promo.Percent:
-		return strconv.FormatFloat(float64(d.PercentOff)/100, 'f', -1, 64) + "% off"
+		return strconv.FormatFloat(float64(d.PercentOff)/100, 'f', -1, 64) + "% off" + reach(&d, currency)
 	case d.Kind == promo.Fixed:
 		return wire.Money(d.FixedAmount, currency) + " as the price"
 	case strings.HasSuffix(d.UnitType, promo.ShippingSource):
 		return "free shipping"
 	}
 	return "a free product"
+}
+
+// reach is what bounds a discount.
+func reach(d *promo.Discount, currency string) (text string) {
+	if most := cmp.Or(d.AggregatedAmountLimit, d.AmountLimit); most > 0 {
+		text = ", at most " + wire.Money(most, currency)
+	}
+	if n := len(d.ApplicableTo); n > 0 {
+		text += fmt.Sprintf(", on %d of the products", n)
+	}
+	return text
 }
 
 // importsComparedMax is how many imports of each kind are asked for their corrections.

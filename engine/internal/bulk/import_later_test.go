@@ -28,6 +28,8 @@ func TestALaterListSaysWhatDiffers(t *testing.T) {
 	later := strings.Replace(file, "5.00", "7.50", 1)
 	w.hasAll(w.dryWith(later), differs)
 	w.hasAll(w.dryWith(strings.Replace(file, "50%", "40%", 1)), `"row":"40% off"`)
+	w.hasAll(w.dryWith("Code,Discount,Limit,applicable_to\nFIVER,$5.00,9,tea\n"), `"row":"5.00 USD off, on 1 of the products"`)
+	w.hasAll(w.dryWith("Code,Discount,Limit,discount_amount_limit\nLEAKED,50%,9,$20.00\n"), `"row":"50% off, at most 20.00 USD"`)
 	second := bring("January.csv", later)
 	w.hasAll(job(second), differs)
 	w.hasAll(job(first), `"file":{"name":"December.csv","code":"FIVER"}`, "!undone_at")

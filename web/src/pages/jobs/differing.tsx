@@ -14,7 +14,11 @@ export function Differing({ rows }: { rows: components['schemas']['ImportDifferi
   const f = useFormat()
   const written = useWritten()
   const w = t.j.later
-  const worded = (value: string) => {
+  const worded = (value: string): string => {
+    const [, main, products] = /^(.+), on (\d+) of the products$/.exec(value) ?? []
+    if (main) return `${worded(main)}, ${w.onProducts(Number(products))}`
+    const [, discount, most] = /^(.+), at most (.+)$/.exec(value) ?? []
+    if (discount) return `${worded(discount)}, ${t.atMost(written(most))}`
     const [, day, time] = /^(\d{4}-\d\d-\d\d)(?: (.+))?$/.exec(value) ?? []
     if (day) return [new Date(day).toLocaleDateString(locale, { timeZone: 'UTC', dateStyle: 'long' }), time].filter(Boolean).join(', ')
     const [, percent, money, rest = ''] = /^(?:([\d.]+)%|([\d.]+ [A-Z]{3}))? ?(.*)$/.exec(value) ?? []
