@@ -1,4 +1,5 @@
 import type { Voucher } from './api/client'
+import { perOf } from './cart/words'
 import { useFormat } from './format'
 import { useText } from './text'
 import { unhandled } from './unhandled'
@@ -7,17 +8,6 @@ type Terms = Pick<Voucher, 'discount' | 'gift' | 'loyalty_card'>
 
 /** The product that every project knows as shipping. */
 export const shippingUnit = 'prod_5h1pp1ng'
-
-/** How often an amount off products is taken in one order, by the effect of the discount. */
-const pers = {
-  APPLY_TO_ITEMS_PROPORTIONALLY: 'order', APPLY_TO_ITEMS_PROPORTIONALLY_BY_QUANTITY: 'order', APPLY_TO_ITEMS_BY_QUANTITY: 'piece',
-  APPLY_TO_ITEMS: 'line', APPLY_TO_EVERY: 'line', APPLY_TO_CHEAPEST: 'cheapest', APPLY_TO_MOST_EXPENSIVE: 'dearest',
-} as const
-export type Per = (typeof pers)[keyof typeof pers]
-
-/** Nothing for a discount that is no amount off products. */
-export const perOf = (d: Terms['discount']) =>
-  (d?.type === 'AMOUNT' ? (pers as Record<string, Per>)[d.effect ?? (d.applicable_to?.length ? 'APPLY_TO_ITEMS' : '')] : undefined)
 
 /** What a code or a campaign gives, in a few words. */
 export function useGives() {

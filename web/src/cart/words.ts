@@ -20,6 +20,17 @@ export const isFreeShipping = (d: Discount | null | undefined) => d?.type === 'U
 export const capOf = (d: Discount | null | undefined) => d?.aggregated_amount_limit || (d?.type === 'PERCENT' && d.amount_limit) || undefined
 export const capital = (text: string) => text.charAt(0).toLocaleUpperCase() + text.slice(1)
 
+/** How often an amount off products is taken in one order, by the effect of the discount. */
+const pers = {
+  APPLY_TO_ITEMS_PROPORTIONALLY: 'order', APPLY_TO_ITEMS_PROPORTIONALLY_BY_QUANTITY: 'order', APPLY_TO_ITEMS_BY_QUANTITY: 'piece',
+  APPLY_TO_ITEMS: 'line', APPLY_TO_EVERY: 'line', APPLY_TO_CHEAPEST: 'cheapest', APPLY_TO_MOST_EXPENSIVE: 'dearest',
+} as const
+export type Per = (typeof pers)[keyof typeof pers]
+
+/** Nothing for a discount that is no amount off products. */
+export const perOf = (d: Discount | null | undefined) =>
+  (d?.type === 'AMOUNT' ? (pers as Record<string, Per>)[d.effect ?? (d.applicable_to?.length ? 'APPLY_TO_ITEMS' : '')] : undefined)
+
 /** Words in the language of t. Amounts of needs are in the currency, or else in the project's. */
 export function cartWords(t: CartText, f: Numbers, currency?: string) {
   const list = (type: 'conjunction' | 'disjunction', parts: string[]) => new Intl.ListFormat(document.documentElement.lang || 'en', { type }).format(parts)
@@ -35,7 +46,7 @@ export function cartWords(t: CartText, f: Numbers, currency?: string) {
     switch (d?.type) {
       case undefined: return ''
       case 'PERCENT': return off(f.percent(d.percent_off ?? 0))
-      case 'AMOUNT': return off(f.money(d.amount_off, d.currency))
+      case 'AMOUNT': return [off(f.money(d.amount_off, d.currency)), t.per[perOf(d) ?? '']].filter(Boolean).join(', ')
       case 'FIXED': return t.priced(f.money(d.fixed_amount, d.currency))
       case 'UNIT': return isFreeShipping(d) ? t.freeShipping : t.free
       default: return unhandled(d as never, '')

@@ -12,6 +12,7 @@ export const en = {
 
   off: (what: string) => `${what} off`,
   offAtMost: (what: string, most: string) => `${what} off, at most ${most}`,
+  per: { piece: 'for each piece', line: 'for each different product' } as Record<string, string>,
   priced: (what: string) => `For ${what}`,
   free: 'Free item',
   freeShipping: 'Free shipping',
@@ -67,6 +68,7 @@ export const de: CartText = {
 
   off: (what) => `${what} Rabatt`,
   offAtMost: (what, most) => `${what} Rabatt, höchstens ${most}`,
+  per: { piece: 'für jedes Stück', line: 'für jedes verschiedene Produkt' },
   priced: (what) => `Für ${what}`,
   free: 'Gratisartikel',
   freeShipping: 'Kostenloser Versand',

@@ -1,7 +1,7 @@
 import type { components } from '../../api/schema'
 import type { Campaign } from '../../api/client'
 import { readWhole, type Formats } from '../../formats'
-import { perOf } from '../../gives'
+import { perOf } from '../../cart/words'
 import { endOf, instantOf, wallAt, type Wall } from '../../zone'
 
 type Schemas = components['schemas']

@@ -1,1 +1,0 @@
-import{En as e,Hn as t,Sr as n,or as r}from"./index-ByP0dWuX.js";import{I as i}from"./unhandled-BVrppV4C.js";var a=i();function o({of:i}){let{t:o}=t();return e()(`codes`,`change`)&&a.jsx(n,{variant:`default`,renderRoot:e=>a.jsx(r,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

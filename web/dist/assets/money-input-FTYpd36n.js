@@ -1,1 +1,0 @@
-import{hr as e}from"./index-ByP0dWuX.js";import{I as t,R as n,V as r}from"./unhandled-BVrppV4C.js";import{t as i}from"./midway-ebBYrbZ5.js";var a=r(n(),1),o=t();function s({onText:t,error:n,...r}){let[s,c]=a.useState(0),[l,u]=i(s);return o.jsx(e,{inputMode:`decimal`,autoComplete:`off`,...r,...u,error:!l&&n,onChange:e=>{c(s+1),t(e.currentTarget.value)}})}export{s as t};

@@ -1,1 +1,0 @@
-import{dr as e}from"./index-ByP0dWuX.js";import{D as t,E as n}from"./unhandled-BVrppV4C.js";var r=e({queryKey:{all:[`nodes`]}.all,queryFn:({signal:e})=>t(n.GET(`/staff/v1/nodes`,{signal:e})),refetchInterval:5e3}),i=e=>!e.reached||!e.ready||!!e.refuses||!!e.disk_low;export{i as n,r as t};

@@ -1,1 +1,0 @@
-import{Zn as e}from"./index-ByP0dWuX.js";var t=t=>e.ensureQueryData(t);export{t};

@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-D8KwtFzl.js";import{Hn as t,rr as n}from"./index-ByP0dWuX.js";function r(){let{t:r}=t();return(t,i)=>n(e(t.id,i),e=>(e.active?r.plan.started:r.plan.paused)(e.name))}export{r as t};
