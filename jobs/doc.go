@@ -65,7 +65,7 @@
 //	campaigns.go    campaigns that the rows name
 //	chunk.go        cuts a file into chunks
 //	lane.go         the chunks on their way to one shard; lanes.go those to all shards, in turn with other jobs
-//	rows.go         other objects, one request a row
+//	rows.go         other objects, one request a row; rows_variants.go Shopify's variants
 //	rows_lines.go   files that the engine writes of an upload, one object a line
 //
 // Reading a file, before and in a job:

@@ -36,6 +36,7 @@ type translated struct {
 	rows   wire.Rows
 	from   *origin.Origin
 	header []string
+	cells  []string // of the row that was read last, as the file has it
 }
 
 // translate finds out which system wrote a file, and reads its rows under the columns of ours. A
@@ -86,6 +87,7 @@ func (t *translated) Read() ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
+	t.cells = cells
 	ours, refused := t.from.Row(cells)
 	if len(cells) > len(t.header) {
 		refused = "has more cells than the header row"

@@ -271,7 +271,7 @@ func (s *source) rows(yield func(*Row, *csvrows.Error) error) (notes []string, e
 	if key := s.key(header); key >= 0 {
 		t.Key(key)
 	}
-	err = eachCells(header, t.Read, func(row *Row, bad *csvrows.Error) error {
+	err = eachCells(header, wholeVariants(header, t.Read), func(row *Row, bad *csvrows.Error) error {
 		if s.how != nil {
 			row.Dates = s.how.Dates
 		}

@@ -46,6 +46,7 @@ type source struct {
 	lost    []string // the columns for which it was refused
 	watched watched
 	twice   *twice
+	exists  func(code string) bool // Asked.Exists
 }
 
 // record is one row of a file: an item, or what is wrong with it.

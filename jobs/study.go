@@ -74,7 +74,7 @@ func (r *Runner) Study(ctx context.Context, name string, q *Asked) (*Studied, er
 }
 
 func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersSeen) (*Studied, error) {
-	s := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), seen: seen}
+	s := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), seen: seen, exists: q.Exists}
 	var err error
 	if q.Format, err = s.kind(q.Format); err != nil {
 		return nil, err
@@ -290,7 +290,9 @@ func (s *source) table(how *wire.ImportReading, study bool, read func(*table.Tab
 		}
 		if s.header = codes.Header; s.from != nil {
 			codes.Digits(s.from.from.Digits())
-			s.from.from.Corrected(func(code, columns string) bool { return codes.Corrects(code, rows.Line(), columns) })
+			s.from.from.Corrected(func(code, columns string) bool { // a code that is there loses nothing: an import does not change it
+				return codes.Corrects(code, rows.Line(), columns) || s.exists != nil && s.exists(code)
+			})
 			s.header = func(column string) string { return s.from.from.Header(codes.Header(column)) }
 		}
 		return read(rows, codes)

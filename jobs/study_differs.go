@@ -50,8 +50,17 @@ func (s *source) rowDigest(codes *wire.VoucherCSV) func() uint32 {
 			unread = append(unread, strings.TrimSpace(c.Name))
 		}
 	}
+	for _, name := range s.watched.header { // another system's file has other names than those that are read
+		if questions.IsSecret(name) {
+			unread = append(unread, strings.TrimSpace(name))
+		}
+	}
 	return func() (sum uint32) {
-		for i, cell := range s.watched.cells {
+		cells := s.watched.cells
+		if s.from != nil {
+			cells = s.from.cells
+		}
+		for i, cell := range cells {
 			if i < len(s.watched.header) && !slices.Contains(unread, strings.TrimSpace(s.watched.header[i])) {
 				sum = crc32.Update(sum, crc32.IEEETable, []byte(cell+"\x00"))
 			}

@@ -314,20 +314,24 @@ func (e *Bulk) rowCheck(c *core.Call, p *catalog.Project, campaign *catalog.Camp
 			of = e.campaignOfRow(p, row)
 		}
 		says, err := e.checkRow(c, p, of, row)
-		if err != nil {
-			return core.AsWire(c, err), nil
-		}
 		r := e.offers.ResolveText(p, row.Code, nil)
 		var l shard.Look
 		r.Look(&l)
-		if l.View.Found && !l.View.Deleted {
-			return core.Fail(c, wire.KeyDuplicateFound, jobs.ThereAlready), says.differences(standingOfCode(&l.View), e.wordsOf(p, of), e.offers.VoucherID(l.View.Slot, l.View.Ordinal))
+		isThere := l.View.Found && !l.View.Deleted
+		var differs []wire.ImportDifference
+		if isThere && (err == nil || says != standing{}) {
+			differs = says.differences(standingOfCode(&l.View), e.wordsOf(p, of), e.offers.VoucherID(l.View.Slot, l.View.Ordinal))
+		}
+		if err != nil {
+			return core.AsWire(c, err), differs
+		}
+		if isThere {
+			return core.Fail(c, wire.KeyDuplicateFound, jobs.ThereAlready), differs
 		}
 		if err := e.thereAsWritten(c, p, row); err != nil {
 			return core.AsWire(c, err), nil
 		}
 		if _, twice := before[r.Query.Hash]; twice {
-			var differs []wire.ImportDifference
 			if first, kept := said[r.Query.Hash]; kept {
 				differs = says.differences(first, e.wordsOf(p, of), "")
 			}

@@ -69,7 +69,11 @@ func (row standing) differences(stays standing, w words, id string) (all []wire.
 	if row.card && stays.card {
 		compare(wire.DiffersBalance, row.money(), stays.money())
 	} else if row.card || row.discount != "" && (stays.card || stays.discount != "" && row.discount != stays.discount) {
-		compare(wire.DiffersGives, w.gives(row), w.gives(stays))
+		said, kept := w.gives(row), w.gives(stays)
+		if !strings.Contains(said, ", ") { // the row says nothing of a cap or of products
+			kept, _, _ = strings.Cut(kept, ", ")
+		}
+		compare(wire.DiffersGives, said, kept)
 	}
 	compare(wire.DiffersActive, !row.off, !stays.off)
 	if row.until != 0 && stays.until != 0 && row.until != stays.until {

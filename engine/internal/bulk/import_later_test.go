@@ -40,6 +40,18 @@ func TestALaterListSaysWhatDiffers(t *testing.T) {
 	w.hasAll(job(second), "!undone_at")
 }
 
+// Without this one correction in a shop's export silences all its later changes, and its codes are asked about each time.
+func TestALaterExportOfAShopSaysWhatDiffers(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "Name,Value,Value Type,Type,Discount Class,Times Used In Total,Applies Once Per Customer,Usage Limit Per Code\n" +
+		"WINTER,-15.0,percentage,Amount Off,order,37,false,100\nVIP,-20.00,fixed_amount,Amount Off,order,3,true,10\nTEA,-10.0,percentage,Amount Off,product,9,false,\n"
+	if got := w.importedAs("", FormatCSV, file, wire.ImportHints{Drop: []string{"Redeemed By"}, Fix: []string{"TEA:applicable_to=tea"}}); !strings.HasPrefix(got, "3 created") {
+		t.Fatal(got)
+	}
+	w.hasAll(w.dryWith(file), "!differ", `"refused":[]`)
+	w.hasAll(w.dryWith(strings.NewReplacer("37", "52", "-20", "-25", ",9,", ",11,").Replace(file)), `"row":"52"`, `"row":"25.00 USD off"`, `"row":"11"`, `!"row":"10% off"`)
+}
+
 // Without this a code that names its product as people do is for no order.
 func TestACorrectionNamesAProduct(t *testing.T) {
 	w := newWorld(t, 1)

@@ -44,6 +44,8 @@ func TestListsOfCustomersAndProductsOfShops(t *testing.T) {
 	f(customers, "email,Zip\nmailto:ann@shop.example,'1234AB\n", `"postal_code":"1234AB"`, `"email":"ann@shop.example"`)
 	f(products, "ID,Type,SKU,Name,Published,Regular price\n44,simple,woo-tshirt,T-Shirt,1,18\n", `"source_id":"44"`, `"price":1800`)
 	f(products, "Handle,Title,Variant SKU,Variant Price\ntee,Tee,TEE-M,19.90\n", `"source_id":"TEE-M"`, `"price":1990`)
+	f(products, "Handle,Title,Option1 Value,Variant SKU,Variant Price\ntea,Tea,100 g,T-100,7.90\ntea,,250 g,T-250,17.50\ntea,,,,\nmug,Mug,Default Title,,12.00\n",
+		`"name":"Tea, 100 g"`, `"name":"Tea, 250 g"`, `"source_id":"mug"`, `"rows_count":3`, `"rejected_count":0`)
 	f(products, "Handle,SKU,Name,Default price\ntee,10001,Tee,19.90\n", `"source_id":"10001"`, `"price":1990`)
 }
 

@@ -13,21 +13,22 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// checkRow refuses a row of an import for what its creation would refuse, and makes nothing.
+// checkRow refuses a row of an import for what its creation would refuse, and makes nothing. Also of a refused row it says what can be compared.
 func (e *Bulk) checkRow(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, row *wire.VoucherImport) (standing, error) {
 	spec, err := e.offers.CompileSpec(c, p, campaign, row)
 	if err != nil {
 		return standing{}, err
 	}
+	says := standingOfRow(row, &spec)
 	if _, err := offers.EarlierUses(c, campaign, row, &spec); err != nil {
-		return standing{}, err
+		return says, err
 	}
 	if row.HasHolder() {
 		if _, err := e.offers.FindNamed(c, p, row.HolderID, row.Holder); err != nil {
-			return standing{}, err
+			return says, err
 		}
 	}
-	return standingOfRow(row, &spec), e.checkRowRule(c, row)
+	return says, e.checkRowRule(c, row)
 }
 
 // checkRowRule refuses a row for the validation rule that it names. An id leads to a rule on the

@@ -6,6 +6,12 @@ type Both = (stays: string, row: string) => string
 export const en = {
   differ: plural('en', { one: '# row says something else than its code.', other: '# rows say something else than their codes.' }),
   help: 'An import changes no code. Where the list is right, open the code and change it.',
+  differTwice: plural('en', { one: 'A code stands in the list twice, and its rows differ.', other: '# rows repeat a code of the list, and differ from its first row.' }),
+  helpTwice: 'If they are two cards or codes, give one another number in your file, or by a correction below.',
+  rows: (first: string, later: string) => `has ${first} in its first row, and ${later} in a later one.`,
+  waits: 'It may move in once the questions above are answered.',
+  noNumber: 'It has no number: its SKU or id is empty',
+  allThere: 'Codes that are there already stay as they are.',
   firstOnly: 'These are the first ones.',
   twice: 'It stands in the list twice, and the first row counts.',
   what: {
@@ -38,6 +44,12 @@ export const en = {
 export const de: typeof en = {
   differ: plural('de', { one: '# Zeile sagt etwas anderes als ihr Code.', other: '# Zeilen sagen etwas anderes als ihre Codes.' }),
   help: 'Ein Import ändert keinen Code. Wo die Liste recht hat, öffnen Sie den Code und ändern ihn.',
+  differTwice: plural('de', { one: 'Ein Code steht zweimal in der Liste, und seine Zeilen weichen voneinander ab.', other: '# Zeilen wiederholen einen Code der Liste und weichen von seiner ersten Zeile ab.' }),
+  helpTwice: 'Sind es zwei Karten oder Codes, geben Sie einem in der Datei oder mit einer Korrektur unten eine andere Nummer.',
+  rows: (first, later) => `hat ${first} in der ersten Zeile und ${later} in einer späteren.`,
+  waits: 'Sie kann umziehen, wenn die Fragen oben beantwortet sind.',
+  noNumber: 'Sie hat keine Nummer: SKU oder Kennung ist leer',
+  allThere: 'Codes, die es schon gibt, bleiben, wie sie sind.',
   firstOnly: 'Das sind die ersten.',
   twice: 'Er steht zweimal in der Liste, und die erste Zeile zählt.',
   what: {

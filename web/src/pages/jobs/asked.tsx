@@ -26,6 +26,7 @@ export function useReason() {
   const { t } = useText()
   const said = useSaid()
   return (text: string | undefined) => {
+    if (text?.endsWith('source_id is required')) return t.j.later.noNumber
     const q = questionOf(text ?? '')
     return q.about === 'drop' && q.column === usersColumn ? `${t.j.l.users}.` : said(q.details)
   }

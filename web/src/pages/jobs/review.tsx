@@ -53,7 +53,7 @@ export function Review({ report, fixes, say }: { report: Report; fixes: string[]
             <div><span className="mono">{row.code}</span><span className="sub">{w.line(row.line)}</span></div>
             <div>{row.remark && <q>{row.remark}</q>}{row.doubt && <p className="loses">{said(row.doubt)}</p>}</div>
             <div>
-              <Becomes row={row} />
+              {!row.as && report.questions?.some((q) => q.rows) ? <span className="dim">{t.j.later.waits}</span> : <Becomes row={row} />}
               {fixes.filter((fix) => fix.startsWith(ofLine(row))).map((fix) => back(fix, worded(fix)))}
             </div>
             <Button id={`correct-${row.line}`} variant="subtle" aria-label={w.correctOf(row.code || w.line(row.line))} aria-expanded={open === row.line} onClick={() => setOpen(open === row.line ? undefined : row.line)}>{w.correct}</Button>

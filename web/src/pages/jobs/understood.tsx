@@ -53,7 +53,7 @@ export function Understood({ list, report: r, hints, say }: Shown & { list: List
           {r.first.length > 0 && <First report={r} />}
         </div>
         <div>
-          {r.rejects.length > 0 && !r.questions && <Rejects report={r} help={list === 'codes' ? t.j.rejectHelp : t.j.l.rejectHelp} />}
+          {r.rejects.length > 0 && !r.questions && <Rejects report={r} help={list === 'codes' ? (r.rejects.every((one) => one.details.endsWith('is there already')) ? t.j.later.allThere : t.j.rejectHelp) : t.j.l.rejectHelp} />}
           {r.money.length > 0 && (
             <Section title={t.j.money}>
               {r.money.map((m) => (

@@ -1,0 +1,49 @@
+package jobs
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// wholeVariants reads Shopify's list of products as one whole row for each variant. That list has the title in the first row of a product
+// only, and rows that only add a picture. A product that has neither variants nor a SKU is known by its handle. Other lists stay as they are.
+func wholeVariants(header []string, read func() ([]string, error)) func() ([]string, error) {
+	at := func(name string) int {
+		return slices.IndexFunc(header, func(cell string) bool { return strings.EqualFold(strings.TrimSpace(cell), name) })
+	}
+	handleAt, titleAt, skuAt, priceAt := at("Handle"), at("Title"), at("Variant SKU"), at("Variant Price")
+	if min(handleAt, titleAt, skuAt, priceAt) < 0 {
+		return read
+	}
+	optionsAt := []int{at("Option1 Value"), at("Option2 Value"), at("Option3 Value")}
+	var handle, title string
+	return func() ([]string, error) {
+		for {
+			cells, err := read()
+			if err != nil || len(cells) <= max(handleAt, titleAt, skuAt, priceAt) {
+				return cells, err
+			}
+			cell := func(i int) string { return strings.TrimSpace(cells[i]) }
+			isFirst := cell(handleAt) != handle || cell(titleAt) != ""
+			if isFirst {
+				handle, title = strings.Clone(cell(handleAt)), strings.Clone(cell(titleAt))
+			} else if cell(skuAt)+cell(priceAt) == "" {
+				continue
+			}
+			var options []string
+			for _, i := range optionsAt {
+				if i >= 0 && i < len(cells) && cell(i) != "" && cell(i) != "Default Title" {
+					options = append(options, cell(i))
+				}
+			}
+			cells = slices.Clone(cells)
+			if len(options) == 0 && title != "" {
+				cells[skuAt] = cmp.Or(cell(skuAt), handle)
+			} else if title != "" {
+				cells[titleAt] = title + ", " + strings.Join(options, ", ")
+			}
+			return cells, nil
+		}
+	}
+}
