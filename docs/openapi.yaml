@@ -3312,7 +3312,7 @@ paths:
     get:
       operationId: listOrderChanges
       tags: [orders]
-      summary: When a redeemed order was changed, and what was due for that
+      summary: When a redeemed order was changed or goods of it came back, and what was due for that
       description: 'An addition to the Voucherify API. From the first change to the newest.'
       parameters:
         - $ref: '#/components/parameters/OrderId'
@@ -10184,18 +10184,18 @@ components:
         discount_returned_amount: {type: integer}
         cost_amount: {type: integer}
     OrderChanged:
-      description: 'A change of a redeemed order. The amounts are those of the answer to it.'
+      description: 'A change of a redeemed order, or a return of its goods. The amounts are those of the answer to it.'
       type: object
       required: [date, redemption_id, difference_due, credits_due, object]
       properties:
         date: {type: string, format: date-time}
-        redemption_id: {type: string, description: 'What the order has redeemed anew.'}
+        redemption_id: {type: string, description: 'What the order has redeemed anew, or the return.'}
         difference_due: {type: integer}
         credits_due: {type: integer}
         reason: {type: string}
         items_before: {type: array, items: {$ref: '#/components/schemas/OrderItem'}, description: 'The lines of the order before the change.'}
         items: {type: array, items: {$ref: '#/components/schemas/OrderItem'}, description: 'Its lines after the change.'}
-        object: {type: string, enum: [order_change]}
+        object: {type: string, enum: [order_change, order_return]}
     OrderChangedList:
       description: One page of a list.
       type: object

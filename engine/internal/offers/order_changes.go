@@ -1,6 +1,7 @@
 package offers
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -12,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// OrderChanges lists when a redeemed order was changed, and what was due for that, from the first change to the newest.
+// OrderChanges lists when a redeemed order was changed or goods of it came back, and what was due for that, from the first to the newest.
 func (e *Offers) OrderChanges(ctx context.Context, c core.Call, ref string) (*wire.List[wire.OrderChanged], error) {
 	_, p, err := e.BeginList(ctx, &c)
 	if err != nil {
@@ -25,53 +26,137 @@ func (e *Offers) OrderChanges(ctx context.Context, c core.Call, ref string) (*wi
 	if o.ID == (coupon.ID{}) {
 		return nil, core.Missing(&c, "order", ref)
 	}
-	changes, err := e.changesOf(o)
+	sales, replaced, err := salesOf(o)
 	if err != nil {
 		return nil, HistoryError(&c, err)
 	}
 	out := EmptyList[wire.OrderChanged](wire.ListData)
-	out.Data, out.Total = append(out.Data, changes...), int64(len(changes))
+	for i := range sales {
+		change, err := e.changeOf(&sales[i].Rec, replaced[sales[i].Rec.ID])
+		if err != nil {
+			return nil, HistoryError(&c, err)
+		}
+		returns, err := e.returnsOf(&c, &sales[i])
+		if err != nil {
+			return nil, HistoryError(&c, err)
+		}
+		if change != nil {
+			out.Data = append(out.Data, *change)
+		}
+		slices.Reverse(returns)
+		out.Data = append(out.Data, returns...)
+	}
+	slices.SortStableFunc(out.Data, func(a, b wire.OrderChanged) int { return cmp.Compare(a.Date, b.Date) })
+	out.Total = int64(len(out.Data))
 	return out, nil
 }
 
-// changesOf also goes from each redemption to what has replaced it: an order does not list a change after which no code is left.
-func (e *Offers) changesOf(o *ShopOrder) (out []wire.OrderChanged, err error) {
-	var records []*shard.Record
-	before := map[coupon.ID][]wire.OrderItem{}
+// salesOf is all that an order has redeemed. It also goes from each redemption to what has replaced it: an order does not list a change
+// after which no code is left. replaced is what each change has taken the place of.
+func salesOf(o *ShopOrder) (all []RedeemedOn, replaced map[coupon.ID]*RedeemedOn, err error) {
+	all, replaced = slices.Clone(o.Redemptions), map[coupon.ID]*RedeemedOn{}
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
-		was, err := SaleOf(on.G, on.Rec.ID, on.Rec.Project)
+		next, err := replacementOf(on)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
-		next, err := replacementOf(on.G, was)
-		if err != nil {
-			return nil, err
-		}
-		if records = append(records, &on.Rec); next != nil {
-			records, before[next.ID] = append(records, next), was.bought()
-		}
-	}
-	slices.SortStableFunc(records, func(a, b *shard.Record) int { return MomentOf(a).Compare(MomentOf(b)) })
-	for _, rec := range slices.CompactFunc(records, func(a, b *shard.Record) bool { return a.ID == b.ID }) {
-		due, ok := duesOf(rec)
-		if !ok {
+		if next == nil {
 			continue
 		}
-		items, err := storedItems(rec)
+		replaced[next.ID] = on
+		if !slices.ContainsFunc(all, func(one RedeemedOn) bool { return one.Rec.ID == next.ID }) {
+			all = append(all, RedeemedOn{G: on.G, Rec: *next})
+		}
+	}
+	return all, replaced, nil
+}
+
+// changeOf renders the change by which an order has redeemed anew, in place of was; nil for a record that is none.
+func (e *Offers) changeOf(rec *shard.Record, was *RedeemedOn) (*wire.OrderChanged, error) {
+	due, ok := duesOf(rec)
+	if !ok {
+		return nil, nil
+	}
+	items, err := storedItems(rec)
+	out := &wire.OrderChanged{Date: wire.Time(rec.Stamp), RedemptionID: e.knownID(rec), DifferenceDue: due.difference, CreditsDue: due.credits,
+		Reason: string(shard.DetailOf(rec.Details, shard.TagReason)), Items: withoutDiscounts(items), Object: "order_change"}
+	if err != nil || was == nil {
+		return out, err
+	}
+	sale, err := SaleOf(was.G, was.Rec.ID, was.Rec.Project)
+	if err != nil || sale == nil {
+		return out, err
+	}
+	var back shard.Record
+	var done returned
+	found, err := NewestReversal(was.G, shard.KindReturn, &was.Rec, &back)
+	if found {
+		done, err = ReturnedBy(&back)
+	}
+	out.ItemsBefore = linesLeft(sale.bought(), done.Sum.Units, nil)
+	return out, err
+}
+
+// returnsOf renders the returns of goods that a redemption has sold, the newest first.
+func (e *Offers) returnsOf(c *core.Call, on *RedeemedOn) (out []wire.OrderChanged, err error) {
+	var rec shard.Record
+	found, err := NewestReversal(on.G, shard.KindReturn, &on.Rec, &rec)
+	for found && err == nil {
+		sale, err := saleOfReturn(on.G, &rec)
+		if err != nil || sale == nil {
+			return nil, errors.Join(node.ErrHistory, err)
+		}
+		done, back, err := readReturn(on.G, &rec)
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, wire.OrderChanged{Date: wire.Time(rec.Stamp), RedemptionID: e.knownID(rec), DifferenceDue: due.difference, CreditsDue: due.credits,
-			Reason: string(shard.DetailOf(rec.Details, shard.TagReason)), ItemsBefore: before[rec.ID], Items: withoutDiscounts(items), Object: "order_change"})
+		shown, err := e.returnOf(c, on.G, &rec)
+		if err != nil {
+			return nil, err
+		}
+		one := wire.OrderChanged{Date: shown.Date, RedemptionID: shown.ID, DifferenceDue: -shown.Amount, Reason: string(shown.Reason),
+			ItemsBefore: linesLeft(sale.bought(), done.Sum.Units, back.Units), Items: linesLeft(sale.bought(), done.Sum.Units, nil), Object: "order_return"}
+		for _, use := range shown.Redemptions {
+			if use.Gift != nil {
+				one.CreditsDue -= use.Gift.Amount
+			}
+		}
+		if out = append(out, one); done.Before == 0 {
+			break
+		}
+		if found, err = Record(on.G, done.Before, &rec); !found {
+			return nil, errors.Join(node.ErrHistory, err)
+		}
 	}
-	return out, nil
+	return out, err
+}
+
+// linesLeft are the lines of an order less the units that came back, but for those of notYet. A line that is smaller by now has no amount.
+func linesLeft(lines []wire.OrderItem, back, notYet []int64) (left []wire.OrderItem) {
+	at := func(units []int64, i int) int64 {
+		if i < len(units) {
+			return units[i]
+		}
+		return 0
+	}
+	for i, line := range lines {
+		if gone := at(back, i) - at(notYet, i); gone > 0 {
+			line.Quantity, line.Amount = wire.Some(line.Quantity.Or(1)-gone), wire.Opt[int64]{}
+		}
+		if line.Quantity.Or(1) > 0 {
+			left = append(left, line)
+		}
+	}
+	return left
 }
 
 // replacementOf is the record of the change that has replaced a redemption; nil if none has.
-func replacementOf(g *core.ShardGroup, was *storedOrder) (*shard.Record, error) {
-	if was == nil {
-		return nil, nil
+func replacementOf(on *RedeemedOn) (*shard.Record, error) {
+	g := on.G
+	was, err := SaleOf(g, on.Rec.ID, on.Rec.Project)
+	if err != nil || was == nil {
+		return nil, err
 	}
 	for i := range was.children {
 		var back, change shard.Record

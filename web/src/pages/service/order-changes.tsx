@@ -6,7 +6,7 @@ import { Failed, Section } from '../../parts'
 import { useText } from '../../text'
 import { nameOf } from './order-lines'
 
-/** When an order was changed, and who had to pay for that; nothing for most orders. */
+/** When an order was changed or goods came back, and who had to pay for that; nothing for most orders. */
 export function OrderChanges({ order, currency }: { order: string; currency: string | undefined }) {
   const { t } = useText()
   const f = useFormat()
@@ -14,16 +14,19 @@ export function OrderChanges({ order, currency }: { order: string; currency: str
   if (changes.error) return <Failed error={changes.error} again={() => void changes.refetch()} />
   if (!changes.data?.data.length) return null
   const due = (amount: number, pays: (sum: string) => string, gets: (sum: string) => string) => amount !== 0 && (amount > 0 ? pays : gets)(f.money(Math.abs(amount), currency))
+  const worded = (money: number, credits: number) => [due(money, t.desk.hadToPay, t.desk.wasOwed), due(credits, t.desk.cardsPaid, t.desk.cardsGot)].filter(Boolean).join(' ') || t.desk.wasEven
+  const sum = (what: 'difference_due' | 'credits_due') => changes.data.data.reduce((n, c) => n + c[what], 0)
   return (
     <Section title={t.desk.changes}>
       <table className="stack"><tbody>
         {changes.data.data.toReversed().map((c) => (
           <tr key={c.redemption_id}>
             <td className="a3 nowrap">{f.time(c.date)}</td>
-            <td className="a1">{[due(c.difference_due, t.desk.hadToPay, t.desk.wasOwed), due(c.credits_due, t.desk.cardsPaid, t.desk.cardsGot)].filter(Boolean).join(' ') || t.desk.wasEven}<Goods change={c} />{c.reason && <span className="sub">{c.reason}</span>}</td>
+            <td className="a1">{worded(c.difference_due, c.credits_due)}<Goods change={c} />{c.reason && <span className="sub">{c.reason}</span>}</td>
           </tr>
         ))}
       </tbody></table>
+      {changes.data.total > 1 && <p className="pad"><b>{t.desk.inAll}</b> {worded(sum('difference_due'), sum('credits_due'))}</p>}
     </Section>
   )
 }

@@ -56,7 +56,7 @@ export function Order() {
                 <tbody>
                   {o.items.map((i, n) => (
                     <tr key={n}>
-                      <td className="a1"><ItemName line={i} /><span className="sub">{i.product?.source_id}</span></td>
+                      <td className="a1"><ItemName line={i} /><span className="sub">{i.product?.source_id}</span>{Boolean(i.returned_quantity) && <span className="sub urgent">{t.desk.unitsBack(f.count(i.returned_quantity))}</span>}</td>
                       <td className="num a3">{f.count(i.quantity)}</td>
                       <td className="num hide-s">{priceOf(i) !== undefined && f.money(priceOf(i), o.currency)}</td>
                       <td className="num a2">{f.money(i.amount, o.currency)}</td>
@@ -67,6 +67,7 @@ export function Order() {
               </table>
             )}
           </Section>
+          <OrderChanges order={orderId} currency={o.currency} />
           {may('codes', 'read') && <SoldCards order={orderId} />}
           <Section title={t.desk.discounts}>
             {uses.length === 0 && <p className="dim pad">{changed ? t.desk.noneLeft : t.desk.nothingRedeemed}</p>}
@@ -74,7 +75,6 @@ export function Order() {
             <table className="stack" aria-busy={uses.some((u) => u.isPending)}><RedemptionRows redemptions={used} /></table>
           </Section>
           <GivenBack order={orderId} codes={used.flatMap((r) => r.voucher?.id ?? [])} />
-          <OrderChanges order={orderId} currency={o.currency} />
         </div>
         <Sums order={o} used={used} />
       </div>
@@ -93,7 +93,7 @@ function Sums({ order: o, used }: { order: components['schemas']['OrderCalculate
       <dl className="sums">
         <div><dt>{t.amount}</dt><dd>{f.money(o.amount, o.currency)}</dd></div>
         <div><dt>{t.desk.discounts}</dt><dd>{f.money(-(o.total_discount_amount + back), o.currency)}</dd></div>
-        {back > 0 && <div><dt>{t.trace.backOnCards}</dt><dd>+{f.money(back, o.currency)}</dd></div>}
+        {back > 0 && <div><dt>{o.returned_amount ? t.desk.offWhatCameBack : t.trace.backOnCards}</dt><dd>+{f.money(back, o.currency)}</dd></div>}
         {o.returned_amount && <div><dt>{t.desk.cameBack}</dt><dd>{f.money(-o.returned_amount, o.currency)}</dd></div>}
         <div className="total"><dt>{t.desk.orderTotal[o.status ?? ''] ?? t.desk.toBePaid}</dt><dd>{f.money(toPay(o), o.currency)}</dd></div>
       </dl>
