@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { Code } from './entry'
-import { isBlocked, isOver, pointsEndSoon } from './sorted'
+import { isBlocked, isEarly, isOver, pointsEndSoon } from './sorted'
 import { Statement } from './statement'
 import { useText } from './text'
 import { useWords, type Format } from './words'
@@ -39,7 +39,7 @@ export function CodePage({ code, format }: Seen) {
       </div>
       {(over || refusal) && <p className="offline" role="status">{why}{stuck && `. ${t.moneyStuck(worth.figure)}`}</p>}
       <Rewards code={code} format={format} />
-      {over || isBlocked(code) ? <p className="dim mono">{v.code}</p> : covered ? <button type="button" className="big" onClick={() => setCovered(false)}>{t.payWithIt}</button> : <Ticket code={code} />}
+      {over || isBlocked(code) ? <p className="dim mono">{v.code}</p> : covered ? <button type="button" className="big" onClick={() => setCovered(false)}>{isEarly(code) ? t.showCode : t.payWithIt}</button> : <Ticket code={code} />}
       {card && <Statement card={v} format={format} />}
       {!over && !isBlocked(code) && <GoodToKnow code={code} />}
     </>

@@ -16,6 +16,8 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
   const [profile, setProfile] = useState<Profile>()
   const [consents, setConsents] = useState<Consent[]>([])
   const [said, setSaid] = useState('')
+  const [unsaved, setUnsaved] = useState(false)
+  const [agreed, setAgreed] = useState('')
   useEffect(() => {
     Promise.all([ask(api.GET('/portal/v1/profile')), ask(api.GET('/portal/v1/consents'))]).then(([c, all]) => {
       const { line_1 = '', postal_code = '', city = '' } = c.address ?? {}
@@ -26,6 +28,7 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
   }, [t])
   const change = async (act: () => Promise<unknown>, then: () => unknown) => {
     setSaid('')
+    setAgreed('')
     try {
       await act()
       await then()
@@ -33,13 +36,18 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
       setSaid(t.failed)
     }
   }
-  const set = (field: keyof Profile) => (e: { currentTarget: { value: string } }) => profile && setProfile({ ...profile, [field]: e.currentTarget.value })
+  const set = (field: keyof Profile) => (e: { currentTarget: { value: string } }) => {
+    if (profile) setProfile({ ...profile, [field]: e.currentTarget.value })
+    setUnsaved(true)
+    setSaid('')
+  }
   const birthdate = useDayField(profile?.birthdate ?? '', (day) => set('birthdate')({ currentTarget: { value: day } }))
   const save = (e: FormEvent) => {
     e.preventDefault()
     if (!profile) return
     const { name, birthdate, line_1, postal_code, city } = profile
     void change(() => ask(api.PUT('/portal/v1/profile', { body: { name, ...(birthdate && { birthdate }), address: { line_1, postal_code, city } } })), async () => {
+      setUnsaved(false)
       setSaid(t.saved)
       await onChange()
     })
@@ -49,7 +57,7 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
     const now = consents.map((c) => (c.id === one.id ? { ...c, given: !c.given } : c))
     void change(() => ask(api.PUT('/portal/v1/consents', { body: Object.fromEntries(now.map((c) => [c.id, c.given])) })), () => {
       setConsents(now)
-      setSaid(t.saved)
+      setAgreed(unsaved ? `${t.choiceKept} ${t.detailsUnsaved}` : t.choiceKept)
     })
   }
   const leave = (everywhere: boolean) => void change(() => ask(api.DELETE('/portal/v1/session', { params: { query: everywhere ? { everywhere } : {} } })), gone)
@@ -79,13 +87,14 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
             <label>{t.postalCode}<input value={profile.postal_code} onChange={set('postal_code')} autoComplete="postal-code" /></label>
             <label>{t.city}<input value={profile.city} onChange={set('city')} autoComplete="address-level2" /></label>
             <button type="submit" className="big">{t.save}</button>
+            {unsaved && <p className="wrong">{t.detailsUnsaved}</p>}
           </form>
           <dl className="fixed"><dt>{t.email}</dt><dd>{profile.email || '–'}</dd><dt>{t.phone}</dt><dd>{profile.phone || '–'}</dd></dl>
           <p className="dim">{t.fixedWhy}</p>
         </section>
       )}
       <p role="status" className="said">{said}</p>
-      {consents.length > 0 && <section><h2>{t.consents}</h2>{consents.map((one) => <label key={one.id} className="consent"><input type="checkbox" checked={one.given} onChange={() => agree(one)} />{one.name}</label>)}</section>}
+      {consents.length > 0 && <section><h2>{t.consents}</h2>{consents.map((one) => <label key={one.id} className="consent"><input type="checkbox" checked={one.given} onChange={() => agree(one)} />{one.name}</label>)}<p role="status" className="said">{agreed}</p></section>}
       <section className="thumb">
         <h2>{t.data}</h2>
         <button type="button" className="big plain" onClick={download}>{t.exportIt}</button>

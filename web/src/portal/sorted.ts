@@ -11,10 +11,14 @@ const over = ['voucher_expired', 'quantity_exceeded', 'gift_amount_exceeded']
 
 const endOf = (c: Code) => (c.voucher.expiration_date ? Date.parse(c.voucher.expiration_date) : Number.MAX_SAFE_INTEGER)
 const balanceOf = (c: Code) => c.voucher.gift?.balance ?? 0
-export const isOver = (c: Code) => over.includes(c.refusal?.key ?? '') || c.voucher.gift?.balance === 0
+/** It is for a first order, and she has had hers. */
+export const isTooLate = (c: Pick<Code, 'refusal'>) => c.refusal?.key === 'customer_rules_violated' && c.refusal.lacks?.needs.some((n) => n.kind === 'first_order') === true
+export const isOver = (c: Code) => over.includes(c.refusal?.key ?? '') || isTooLate(c) || c.voucher.gift?.balance === 0
 
 /** The shop has switched it off, as it does with a card that is lost. */
 export const isBlocked = (c: Code) => c.refusal?.key === 'voucher_disabled'
+
+export const isEarly = (c: Code) => c.refusal?.key === 'voucher_not_active'
 
 /** When the points end that end next. Their last day is one of the card's zone. */
 export function pointsEndOf({ voucher: { loyalty_card: card }, time_zone: zone = 'UTC' }: Code): number | undefined {
@@ -44,12 +48,12 @@ const nextEndOf = (c: Code) => Math.min(endOf(c), pointsEndOf(c) ?? Infinity)
 
 const endsSoon = (c: Code, now: number) => endOf(c) - now <= (c.voucher.gift ? cardSoonDays : soonDays) * day
 
-/** Her codes by what she comes for. A gift card stands once, with her money: first those that end soon, then those with the most. */
+/** Her codes by what she comes for. A gift card stands once, with her money: first those that end soon, then those with the most, and last those that cannot pay. */
 export function sorted(codes: Code[], now: number) {
   const live = codes.filter((c) => !isOver(c)).sort((a, b) => endOf(a) - endOf(b))
   const [soon, lasting] = [live.filter((c) => !c.voucher.loyalty_card && endsSoon(c, now)), live.filter((c) => !c.voucher.loyalty_card && !endsSoon(c, now))]
   return {
-    cards: [...soon.filter((c) => c.voucher.gift), ...lasting.filter((c) => c.voucher.gift).sort((a, b) => balanceOf(b) - balanceOf(a))],
+    cards: [...soon.filter((c) => c.voucher.gift), ...lasting.filter((c) => c.voucher.gift).sort((a, b) => balanceOf(b) - balanceOf(a))].sort((a, b) => Number(pays(b)) - Number(pays(a))),
     soon: [...soon.filter((c) => !c.voucher.gift), ...live.filter((c) => pointsEndSoon(c, now))].sort((a, b) => nextEndOf(a) - nextEndOf(b)),
     others: lasting.filter((c) => !c.voucher.gift),
     points: live.filter((c) => c.voucher.loyalty_card),
@@ -58,12 +62,12 @@ export function sorted(codes: Code[], now: number) {
 }
 
 type Sums = [currency: string | undefined, sum: number][]
-const pays = (c: Code) => !isOver(c) && !isBlocked(c)
+const pays = (c: Code) => !isOver(c) && !isBlocked(c) && !isEarly(c)
 
 /** What she can spend of her cards, by currency. */
 export const sumsOf = (codes: Code[]) => byCurrency(codes.filter(pays))
 
-/** What is on her cards that have ended or are blocked. */
+/** What is on her cards that have ended, have not begun or are blocked. */
 export const stuckSumsOf = (codes: Code[]) => byCurrency(codes.filter((c) => !pays(c)))
 
 function byCurrency(codes: Code[]): Sums {

@@ -4,7 +4,7 @@ import { AddCard } from './add-card'
 import { Chevron } from './chevron'
 import type { Code, Known, Offer, Use } from './entry'
 import { go, to } from './place'
-import { isBlocked, pointsEndOf, sorted, sumsOf } from './sorted'
+import { isBlocked, isEarly, pointsEndOf, sorted, sumsOf } from './sorted'
 import { useText } from './text'
 import { useWords, type Format } from './words'
 
@@ -90,6 +90,7 @@ function Mine({ code, among, format }: { code: Code; among: Code[]; format: Form
           <b>{name}</b>
           {conditions.length > 0 && <small>{conditions.join(' · ')}</small>}
           <small><span className={when.urgent ? 'soon' : undefined}>{when.text}</span>{(v.gift || among.some((other) => other !== code && words.name(other) === name)) && <Tail code={v.code} />}</small>
+          {v.gift && isEarly(code) && <small>{t.notInSumYet}</small>}
           {refusal && (isBlocked(code) || !words.begins(v)) && <small>{words.why(refusal)}{v.gift && isBlocked(code) && `. ${t.notInSum}`}</small>}
         </span>
         <Chevron />

@@ -3,7 +3,7 @@ import { capOf, cartWords, capital, isFreeShipping, type Terms } from '../cart/w
 import type { formats } from '../formats'
 import { days, duration } from './days'
 import type { Code, Offer } from './entry'
-import { cardSoonDays, pointsEndOf, soonDays } from './sorted'
+import { cardSoonDays, isTooLate, pointsEndOf, soonDays } from './sorted'
 import { useText } from './text'
 
 export type Format = ReturnType<typeof formats> & { now: number }
@@ -81,6 +81,6 @@ export function useWords(f: Format) {
     sums: (sums: [string | undefined, number][]) => sums.map(([currency, sum]) => f.money(sum, currency)).join(' + '),
     conditions: (terms: Terms | undefined) => cart.conditions(terms ?? {}).map(capital),
     /** The words of whoever made the rule, or ours. */
-    why: (error: ApiError | undefined) => (error ? (error.validation_rule_id && error.details) || t.reasons[error.key] || error.shopper_message || error.message : ''),
+    why: (error: ApiError | undefined) => (error ? (isTooLate({ refusal: error }) && t.tooLate) || (error.validation_rule_id && error.details) || t.reasons[error.key] || error.shopper_message || error.message : ''),
   }
 }

@@ -9,9 +9,9 @@ const { aged, nextChange, pointsEndOf, sorted, stuckSumsOf, sumsOf } = await loa
 const { movement } = await load('./src/portal/movement.ts')
 const { en } = await load('./src/text/portal.ts')
 
-test('the sum has each currency by itself, and no card that is blocked', () => {
+test('the sum has each currency by itself, and no card that is blocked or has not begun', () => {
   const card = (balance, currency, key) => ({ voucher: { gift: { balance, currency } }, ...(key && { refusal: { key } }) })
-  assert.deepEqual(sumsOf([card(500, 'EUR'), card(70, 'CHF'), card(9000, 'EUR', 'voucher_disabled'), card(25, 'EUR', 'voucher_not_active')]), [['EUR', 525], ['CHF', 70]])
+  assert.deepEqual(sumsOf([card(500, 'EUR'), card(70, 'CHF'), card(9000, 'EUR', 'voucher_disabled'), card(25, 'EUR', 'voucher_not_active'), card(25, 'EUR')]), [['EUR', 525], ['CHF', 70]])
   assert.deepEqual(sumsOf([card(9000, 'EUR', 'voucher_disabled')]), [])
 })
 
@@ -32,6 +32,11 @@ test('points end by the clocks of their card, and stand under what ends soon', (
   assert.equal(pointsEndOf(card), Date.parse('2026-12-31T23:00:00Z'))
   assert.deepEqual(sorted([card], Date.parse('2026-12-26')).soon, [card])
   assert.deepEqual(sorted([card], Date.parse('2026-10-26')).soon, [])
+})
+
+test('a voucher for a first order is over for who has ordered', () => {
+  const late = { voucher: {}, refusal: { key: 'customer_rules_violated', lacks: { needs: [{ kind: 'first_order' }] } } }
+  assert.deepEqual(sorted([late], 0).past, [late])
 })
 
 test('a duration is said in words', () => {
