@@ -51,7 +51,7 @@ func (x *exchange) guessable() error {
 var harmless = map[string]bool{
 	"junction": true, "status": true, "result": true, "active": true, "type": true, "voucher_type": true, "discount_type": true, "currency": true,
 	"created_at": true, "updated_at": true, "date": true, "start_date": true, "expiration_date": true,
-	"campaign": true, "campaign_id": true, "campaign_name": true, "category": true, "categories": true, "category_id": true,
+	"campaign": true, "campaign_id": true, "campaign_name": true, "category": true, "categories": true, "category_id": true, "branch_id": true, "till_id": true,
 	"amount": true, "initial_amount": true, "total_amount": true, "discount_amount": true, "total_discount_amount": true, "items_discount_amount": true,
 	"applied_discount_amount": true, "total_applied_discount_amount": true, "returned_amount": true, "order_amount": true, "gift_amount": true, "gift_balance": true,
 	"loyalty_points": true, "loyalty_balance": true, "redemption_quantity": true, "redemption_count": true,

@@ -13,6 +13,7 @@ import { First } from './pages/first'
 import { Entered } from './pages/people/provider'
 import { Team } from './pages/team'
 import { Welcome } from './pages/welcome'
+import type { Asked } from './pages/service/redemptions'
 import { Failed, PageHead } from './parts'
 import { guardPresses } from './presses'
 import { SignedIn } from './session'
@@ -49,7 +50,7 @@ const routes = top.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/products', component: lazyRouteComponent(() => import('./pages/products/tabs'), 'Goods'), validateSearch: texts('tab', 'q', 'cursor') }),
     createRoute({ getParentRoute: () => inside, path: '/rules', component: lazyRouteComponent(() => import('./pages/rules/rules'), 'Rules'), validateSearch: (s) => ({ q: text(s['q']), page: number(s['page']) }) }),
     createRoute({ getParentRoute: () => inside, path: '/rules/$id', component: lazyRouteComponent(() => import('./pages/rules/rule'), 'Rule') }),
-    createRoute({ getParentRoute: () => inside, path: '/redemptions', component: lazyRouteComponent(() => import('./pages/service/redemptions'), 'Redemptions'), validateSearch: texts('result', 'campaign', 'customer', 'from', 'until', 'request', 'cursor') }),
+    createRoute({ getParentRoute: () => inside, path: '/redemptions', component: lazyRouteComponent(() => import('./pages/service/redemptions'), 'Redemptions'), validateSearch: (s): Asked => ({ ...texts('result', 'campaign', 'customer', 'from', 'until', 'request', 'cursor')(s), branch: text(s['branch']) || undefined }) }),
     createRoute({ getParentRoute: () => inside, path: '/redemptions/$id', component: lazyRouteComponent(() => import('./pages/service/redemption'), 'Redemption') }),
     createRoute({ getParentRoute: () => inside, path: '/customers', component: lazyRouteComponent(() => import('./pages/service/customers'), 'Customers'), validateSearch: texts('q', 'cursor') }),
     createRoute({ getParentRoute: () => inside, path: '/customers/$id', component: lazyRouteComponent(() => import('./pages/service/customer'), 'Customer') }),

@@ -140,6 +140,7 @@ function Limits({ v }: { v: Voucher }) {
     [t.starts, f.time(v.start_date)],
     [t.ends, v.expiration_date && when(endOf(v.expiration_date, f.zone))],
     [t.pin.name, v.has_pin && t.pin.has],
+    [t.trace.idInFiles, v.gift && may('liability') && v.id],
   ].filter(([, value]) => value)
   if (facts.length === 0 && !may('codes', 'change')) return null
   return (

@@ -1,6 +1,7 @@
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
-import { useNavigate, useSearch } from '@tanstack/react-router'
+import { Link, useNavigate, useSearch } from '@tanstack/react-router'
+import type { ReactNode } from 'react'
 import * as branches from '../../api/branches'
 import type { components } from '../../api/schema'
 import { shown } from '../../api/shown'
@@ -15,6 +16,7 @@ import { useText } from '../../text'
 import './branches.css'
 import { dayRows } from './day-file'
 import { Places } from './places'
+import { webShop } from './places-of'
 
 type Schemas = components['schemas']
 
@@ -59,11 +61,14 @@ export function Branches() {
 function Sums({ day, total }: { day: Schemas['DaySums']; total: Schemas['DayRow'] }) {
   const { t } = useText()
   const f = useFormat()
+  const may = useMay()
+  const date = dayOf(Date.parse(day.to) - 1, f.zone)
+  const entriesOf = (b: Schemas['DayRow']) => ({ result: 'both', branch: b.branch_id ?? webShop, from: date, until: date, campaign: '', customer: '', request: '', cursor: '' })
   const final = Date.parse(day.as_of) >= Date.parse(day.to)
   const rows = day.branches.filter((b) => b.currency === total.currency).flatMap((b) => {
     const tills = day.tills.filter((one) => one.currency === b.currency && one.branch_id === b.branch_id)
     return [
-      <Row key={b.branch_id ?? ''} name={b.branch ?? t.br.noBranch} row={b} />,
+      <Row key={b.branch_id ?? ''} name={may('redemptions') ? <Link to="/redemptions" search={entriesOf(b)}>{b.branch ?? t.br.noBranch}</Link> : (b.branch ?? t.br.noBranch)} row={b} />,
       ...(tills.some((one) => one.till_id) ? tills : []).map((one) => <Row key={`${b.branch_id} ${one.till_id}`} name={one.till ?? t.br.withoutTill} row={one} inBranch={b.branch} />),
     ]
   })
@@ -79,7 +84,7 @@ function Sums({ day, total }: { day: Schemas['DaySums']; total: Schemas['DayRow'
   )
 }
 
-function Row({ name, row: r, inBranch }: { name: string; row: Schemas['DayRow']; inBranch?: string | undefined }) {
+function Row({ name, row: r, inBranch }: { name: ReactNode; row: Schemas['DayRow']; inBranch?: string | undefined }) {
   const { t } = useText()
   const f = useFormat()
   const money = (minor: number) => f.money(minor, r.currency)

@@ -47,7 +47,8 @@ export function useChoices(text: string, pages: Page[]) {
   ]
   const { related, holderOf } = useRelated(found)
   const once = [...found, ...related].filter((o, i, all) => o.object === 'refusal' || all.findIndex((one) => one.id === o.id) === i)
-  const things = useOrderAmounts(once).map(useThing(text, holderOf))
+  const things = useOrderAmounts(once).map(useThing(text, holderOf)).map((one, i, all) => // two cards may end alike
+    (once[i]?.object === 'voucher' && all.some((other) => other !== one && other.title === one.title) ? { ...one, title: `${one.title} #${once[i].id?.slice(-4)}` } : one))
   const has = (name: string) => name.toLowerCase().includes(text.toLowerCase())
   const results = [...things, ...pages.filter((p) => hits && has(p.name)).map((p): Choice => ({ key: p.to, group: t.desk.findPages, Sign: IconArrowRight, title: p.name, go: () => navigate({ to: p.to }) }))]
 

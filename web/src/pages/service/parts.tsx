@@ -8,9 +8,9 @@ import { Select } from '../../dropdowns'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 
-/** A code where it is one of many. Of a short one that the viewer does not see, the end of its id tells it from others. */
-export function CodeName({ id, code }: { id: string; code: string | undefined }) {
-  return <span className="mono">{code || '…'}{code === '…' && <span className="dim"> #{id.slice(-4)}</span>}</span>
+/** A code where it is one of many. Of one that the viewer does not see, or sees alike with another, the end of its id tells it from others. */
+export function CodeName({ id, code, alike }: { id: string; code: string | undefined; alike?: boolean }) {
+  return <span className="mono">{code || '…'}{(code === '…' || alike) && <span className="dim"> #{id.slice(-4)}</span>}</span>
 }
 
 /** The way to a customer, where the viewer may go. */

@@ -1,6 +1,7 @@
 import { Button } from '@mantine/core'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useNavigate, useSearch } from '@tanstack/react-router'
+import * as branches from '../../api/branches'
 import * as redemptions from '../../api/redemptions'
 import * as refusals from '../../api/refusals'
 import { beginOf } from '../../days'
@@ -12,10 +13,11 @@ import { SavedFilters } from '../../saved'
 import { Search } from '../../search'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { webShop } from '../branches/places-of'
 import { CampaignPick, More } from './parts'
 import { RedemptionRows, RefusalRows } from './rows'
 
-type Asked = { result: string; campaign: string; customer: string; from: string; until: string; request: string; cursor: string }
+export type Asked = { /** An id, or webShop. */ branch?: string | undefined; result: string; campaign: string; customer: string; from: string; until: string; request: string; cursor: string }
 const nothing: Asked = { result: '', campaign: '', customer: '', from: '', until: '', request: '', cursor: '' }
 
 /** What was redeemed, rolled back or refused. What is asked for is in the address. */
@@ -25,8 +27,9 @@ export function Redemptions() {
   const asked = useSearch({ from: '/in/redemptions' })
   const navigate = useNavigate({ from: '/redemptions' })
   const set = (change: Partial<Asked>, replace = false) => void navigate({ search: { ...asked, cursor: '', ...change }, replace })
+  const places = useQuery(branches.all).data ?? []
   const backwards = asked.until !== '' && asked.from > asked.until
-  const days = `${asked.from} ${asked.until}` // the rows of other days do not stay while these are read
+  const days = `${asked.from} ${asked.until} ${asked.branch}` // the rows of other days do not stay while these are read
   const filtered = Object.values({ ...asked, cursor: '' }).some(Boolean)
   return (
     <>
@@ -37,6 +40,10 @@ export function Redemptions() {
         {may('offers') && <CampaignPick value={asked.campaign} onPick={(campaign) => set({ campaign })} label={t.campaign} />}
         <DayInput label={t.desk.from} value={asked.from} max="9999-12-31" atOnce onDay={(day, again) => set({ from: day }, again)} />
         <DayInput label={t.desk.until} value={asked.until} max="9999-12-31" atOnce onDay={(day, again) => set({ until: day }, again)} error={backwards && t.desk.wrongDays} />
+        {places.length > 0 && (
+          <Select label={t.trace.branch} value={asked.branch ?? ''} allowDeselect={false} onChange={(branch) => set({ branch: branch || undefined })} disabled={asked.result === 'refused'}
+            data={[{ value: '', label: t.desk.anyResult }, ...places.map((b) => ({ value: b.id, label: b.name })), { value: webShop, label: t.br.noBranch }]} />
+        )}
         {may('customers') && <Search value={asked.customer} label={t.desk.customerNumber} onSearch={(customer) => set({ customer })} />}
         {filtered && <Button variant="subtle" onClick={() => void navigate({ search: nothing })}>{t.desk.clear}</Button>}
       </div>
@@ -59,9 +66,10 @@ function Redeemed({ asked, filtered, go }: Part & { filtered: boolean }) {
   const { t } = useText()
   const f = useFormat()
   const days = useDays(asked)
-  const { result, campaign, customer, cursor } = asked
+  const { result, campaign, customer, cursor, branch } = asked
+  const there = branch && { filters: JSON.stringify({ branch_id: { conditions: branch === webShop ? { $is_unknown: true } : { $is: [branch] } } }) }
   const status = ({ succeeded: 'SUCCEEDED', rolled_back: 'ROLLED_BACK' } as const)[result]
-  const list = useQuery({ ...redemptions.list({ limit: 50, ...days, ...(status && { status }), ...(result === 'both' && { with_rollbacks: true }), campaign, customer, cursor }), placeholderData: keepPreviousData })
+  const list = useQuery({ ...redemptions.list({ limit: 50, ...days, ...there, ...(status && { status }), ...(result === 'both' && { with_rollbacks: true }), campaign, customer, cursor }), placeholderData: keepPreviousData })
   const data = list.data
   if (list.error) return <Failed error={list.error} again={() => void list.refetch()} />
   if (data?.redemptions.length === 0 && !data.has_more) return <Blank title={filtered ? t.desk.noMatch : t.noRedemptions} />

@@ -38,6 +38,7 @@ export function RedemptionRows({ redemptions, who }: { redemptions: Entry[]; who
   const what = useWhat()
   const knownBy = useKnownBy()
   const reason = useReason()
+  const isAlike = (v: { id: string; code: string }) => redemptions.some((other) => other.voucher?.code === v.code && other.voucher.id !== v.id)
   const worth = (r: Entry, n: number) => (r.voucher?.type === 'LOYALTY_CARD' ? t.desk.points(n) : f.money(n, currencyOf(r, r.voucher)))
   const may = useMay()
   return (
@@ -46,7 +47,7 @@ export function RedemptionRows({ redemptions, who }: { redemptions: Entry[]; who
         <tr key={r.id}>
           <td className="nowrap a3"><Link to="/redemptions/$id" params={{ id: r.id }} className="row">{f.time(r.date)}</Link></td>
           <td className="a1">
-            {r.voucher ? (may('code') ? <Link to="/codes/$id" params={{ id: r.voucher.id }}><CodeName id={r.voucher.id} code={r.voucher.code} /></Link> : <CodeName id={r.voucher.id} code={r.voucher.code} />) : (r.promotion_tier?.name ?? t.desk.noCode)}
+            {r.voucher ? (may('code') ? <Link to="/codes/$id" params={{ id: r.voucher.id }}><CodeName id={r.voucher.id} code={r.voucher.code} alike={isAlike(r.voucher)} /></Link> : <CodeName id={r.voucher.id} code={r.voucher.code} alike={isAlike(r.voucher)} />) : (r.promotion_tier?.name ?? t.desk.noCode)}
             <span className="sub">{knownBy(r.voucher)}</span>
           </td>
           {who && <td className="a5"><CustomerLink customer={r.customer} /></td>}
