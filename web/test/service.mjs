@@ -75,6 +75,19 @@ await test(async () => {
   await sam.getByRole('button', { name: 'Try it' }).click()
   await sam.getByRole('heading', { name: 'Refused: It is for first orders only' }).waitFor()
 
+  // A sum says nothing of what she buys.
+  await sam.getByRole('textbox', { name: /^Code/ }).fill('winter 20')
+  await sam.getByRole('button', { name: 'Try it' }).click()
+  await sam.getByRole('heading', { name: 'The code is good, for certain products' }).waitFor()
+  expect('she is told that her cart lacks something', (await sam.getByText('A sentence to send').count()) === 0)
+
+  await asks(olga, 'POST', '/v1/customers', { source_id: 'zoe', name: 'Zoe Chain', phone: '+49 171 555 01 23' })
+  await find(sam, '0171 5550123', /^Customer Zoe Chain/)
+  await olga.goto(`${address}/console/customers/zoe`)
+  await olga.getByRole('button', { name: 'New card for goodwill' }).click()
+  await olga.getByRole('button', { name: 'Add goodwill' }).waitFor()
+  await olga.getByRole('link', { name: 'Zoe Chain' }).first().waitFor()
+
   await find(sam, 'b 20101', /Order B-20101/)
   await sam.getByRole('heading', { name: 'B-20101' }).waitFor()
   await examine(sam, 'order')
@@ -119,6 +132,8 @@ await test(async () => {
   await sam.goto(`${address}/console/orders/B-2CODES`)
   for (const off of ['10.00', '5.00']) await sam.getByRole('cell', { name: `US$${off}`, exact: true }).waitFor()
   await asks(olga, 'POST', `/v1/redemptions/${both.parent_redemption.id}/returns`, { items: [{ line: 0 }] })
+  await sam.reload()
+  await sam.getByRole('cell', { name: /^US\$85\.00 were due back to the customer\. Came back: 1 × / }).waitFor()
   await sam.goto(`${address}/console/orders`)
   await sam.getByRole('row').filter({ hasText: 'B-2CODES' }).getByRole('cell', { name: 'US$0.00', exact: true }).waitFor()
 
@@ -200,6 +215,11 @@ await test(async () => {
   expect(`the costs do not add up: ${costs}`, costs.slice(1, costs.indexOf('')).reduce((sum, line) => sum + cost(line), 0) === cost(costs.find((line) => line.startsWith('Summe;'))))
   await fritz.getByRole('link', { name: 'bell-week' }).click()
   await fritz.getByRole('row', { name: /Zurückgegeben/ }).first().waitFor()
+  await fritz.getByRole('link', { name: 'Filialen', exact: true }).click()
+  await fritz.getByRole('rowheader').getByRole('link').click() // of all that was redeemed in no branch
+  await fritz.getByRole('cell', { name: /^…ONCE/ }).first().waitFor()
+  await fritz.getByRole('combobox', { name: 'Filiale' }).press('h')
+  await fritz.getByRole('table').waitFor({ state: 'detached' })
   const { redemptions: paid } = await asks(olga, 'GET', '/v1/redemptions?limit=1&campaign=gift-cards')
   await olga.goto(`${address}/console/codes/${paid[0].voucher.id}`)
   await olga.getByRole('heading', { name: 'Statement' }).waitFor()

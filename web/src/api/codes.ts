@@ -13,7 +13,7 @@ const keys = {
 }
 const at = (code: string) => ({ params: { path: { code } } })
 
-/** A page of codes. With readOut it has a whole code that was typed without its dashes, which no filter finds. */
+/** A page of codes. With readOut it has codes that were typed without their dashes, which the same filter does not find. */
 export const list = (query: Query) => queryOptions({
   queryKey: keys.list(query),
   queryFn: async ({ signal }) => {
@@ -22,7 +22,10 @@ export const list = (query: Query) => queryOptions({
     const heard = search && !query.cursor ? await page({ ...others, read_out: search }) : undefined
     // A search finds what has the very text in it, and other codes with that.
     if (heard?.vouchers.some((v) => !v.code.toLowerCase().includes(search.toLowerCase()))) return { ...heard, readOut: true }
-    return { ...await further(query.cursor ?? '', (cursor) => page({ ...query, cursor }), (found) => found.vouchers.length), readOut: false }
+    const matching = (text: string) => further(query.cursor ?? '', (cursor) => page({ ...query, search: text, cursor }), (found) => found.vouchers.length)
+    const found = await matching(search)
+    const dashed = search.trim().replace(/\s+/g, '-')
+    return found.vouchers.length > 0 || dashed === search ? { ...found, readOut: false } : { ...await matching(dashed), readOut: true }
   },
 })
 export const one = (code: string) => queryOptions({ queryKey: keys.one(code), queryFn: ({ signal }) => ask(api.GET('/v1/vouchers/{code}', { signal, ...at(code) })) })
@@ -83,3 +86,6 @@ export const add = (campaignId: string) => change(async (more: More) => {
   return 'codes' in more ? ask(api.POST('/v1/campaigns/{campaignId}/import', { params: { path, header }, body: rows(more.codes) }))
     : ask(api.POST('/v1/campaigns/{campaignId}/vouchers', { params: { path, query: { vouchers_count: more.count }, header }, body: more.pins ? { draw_pin: true } : {} }))
 }, 'codes', 'campaigns', 'jobs')
+
+/** A gift card of a customer, with nothing on it. */
+export const makeEmptyCard = change((holder: string) => ask(api.POST('/v1/vouchers', { body: { type: 'GIFT_VOUCHER', gift: { amount: 0 }, holder_id: holder, redemption: { quantity: null } } })), 'codes', 'customers')

@@ -39,7 +39,7 @@ export function Codes() {
   const which = { ...(q && { search: q }), ...(campaign && { campaign_id: campaign }), ...(active[0] && { filters: active[0] as never }), ...(!q && !campaign && !only && { all: true }) }
   return (
     <>
-      <PageHead title={t.codes} lead={<><span role="status">{list.data && (q || campaign || only ? t.matching(total) : t.total(total))}</span> {!sees_codes && t.lastFour} {!sees_codes && !campaign && may('offers', 'change') && t.rq.pickCampaign}</>}>
+      <PageHead title={t.codes} lead={<><span role="status">{list.data && !list.isPlaceholderData && (q || campaign || only ? t.matching(total) : t.total(total))}</span> {!sees_codes && t.lastFour} {!sees_codes && !campaign && may('offers', 'change') && t.rq.pickCampaign}</>}>
         <SavedFilters list="codes" />
         {filtered && <ExportAll of="voucher" campaign={campaign} filters={[...(q ? [{ $search: q }] : []), ...active]} />}
         {filtered && may('codes', 'change') && <Button variant="default" onClick={() => setChanging(true)}>{t.j.many.button}</Button>}

@@ -15,6 +15,7 @@ import { useText } from '../../text'
 import { HandOut } from './hand-out'
 import { MayGet, useUsedOn } from './may-get'
 import { OrderRows, RedemptionRows, RefusalRows } from './rows'
+import { NewCard } from './new-card'
 import { CodeName } from './parts'
 import { CodeState } from './replaced'
 
@@ -36,11 +37,12 @@ export function Customer() {
       <PageHead crumb={<Link to="/customers" search={{ q: '', cursor: '' }}>{t.customers}</Link>} title={c.name || t.desk.nameless}
         lead={[c.email, c.phone, t.desk.customerSince(f.day(c.created_at))].filter(Boolean).join(' · ')}>
         {may('hand_out', 'change') && <HandOut customer={c} />}
+        {may('codes', 'change') && may('goodwill', 'change') && <NewCard holder={c.id} />}
         {may('customers', 'change') && <ActButton danger label={t.desk.erase} question={t.desk.eraseSure} change={customers.erase(c.id)} />}
       </PageHead>
       <dl className="figs">
         <div><dt>{t.desk.ordersCount}</dt><dd>{f.count(o?.total_count)}{may('redemptions') && <Uncounted customer={c.id} counted={o?.total_count ?? 0} />}</dd></div>
-        <div><dt>{t.desk.ordersSum}</dt><dd>{f.money(o?.total_amount)}{others > 0 && <small>{t.otherMoneyOrders(others)}</small>}</dd></div>
+        <div><dt>{t.desk.ordersSum}</dt><dd>{f.money(o?.total_amount)}{may('redemptions') && <WithReturns customer={c.id} />}{others > 0 && <small>{t.otherMoneyOrders(others)}</small>}</dd></div>
         <div><dt>{t.desk.lastOrder}</dt><dd>{f.day(o?.last_order_date) || '–'}</dd></div>
         <div><dt>{t.redemptions}</dt><dd>{f.count(c.summary?.redemptions.total_succeeded)}</dd></div>
       </dl>
@@ -112,6 +114,12 @@ function Uncounted({ customer, counted }: { customer: string; counted: number })
   const f = useFormat()
   const total = useOrders(customer).data?.total ?? 0
   return total > counted && <small>{t.desk.uncounted(f.count(total))}</small>
+}
+
+/** A return leaves an order what it was bought for. */
+function WithReturns({ customer }: { customer: string }) {
+  const { t } = useText()
+  return useOrders(customer).data?.orders.some((o) => o.returned_amount) && <small>{t.desk.beforeReturns}</small>
 }
 
 function Orders({ customer }: { customer: string }) {

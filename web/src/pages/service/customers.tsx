@@ -19,7 +19,7 @@ export function Customers() {
   const data = list.data
   return (
     <>
-      <PageHead title={t.customers} lead={data && (q ? t.matching(data.total) : t.total(data.total))}>
+      <PageHead title={t.customers} lead={<span role="status">{data && !list.isPlaceholderData && (q ? t.matching(data.total) : t.total(data.total))}&nbsp;</span>}>
         <SavedFilters list="customers" />
         {(data?.total ?? 0) > 0 && !data?.alike && <ExportAll of="customer" filters={q ? [{ $search: q }] : []} />}
         <ImportLink of="customers" />

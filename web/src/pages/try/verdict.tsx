@@ -18,7 +18,7 @@ const refuses = (one: Explained) => one.checks?.some((c) => c.passed === false) 
 const failed = (one: Explained, check: string) => one.checks?.find((c) => c.name === check && c.passed === false)
 
 /** The code that stands in the way, if one does, and what is said of it: to the viewer, and in tell to the customer. */
-function useVerdict({ answer: { whole: { order }, codes, voucher = '' }, currency }: Props) {
+function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines }, currency }: Props) {
   const { t } = useText()
   const f = useFormat()
   const inWords = useSaid()
@@ -38,6 +38,9 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '' }, currenc
     return said('ok', title, [order ? t.toPay(f.money(order.total_amount, currency), f.money(order.total_amount + off, currency)) : t.tried.withoutCart, until])
   }
   const name = terms?.campaign ? `“${terms.campaign}”` : t.tried.theCode
+  if (needs && !withLines && needs.some((n) => n.kind === 'item' || n.of || n.except)) { // nobody has said what she buys
+    return { ...said('warn', t.tried.dependsOnCart, [t.tried.addProducts]), needs: undefined, stops: undefined }
+  }
   if (needs) {
     const lacks = w.lacks(needs)
     const ofCart = needs.filter((n) => n.kind !== 'customer')

@@ -1,0 +1,14 @@
+import { Button } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
+import { useNavigate } from '@tanstack/react-router'
+import * as codes from '../../api/codes'
+import { Failed } from '../../parts'
+import { useText } from '../../text'
+
+/** Makes an empty gift card for a customer, and leads to it: there goodwill is given, and its code is read. */
+export function NewCard({ holder }: { holder: string }) {
+  const { t } = useText()
+  const navigate = useNavigate()
+  const make = useMutation({ ...codes.makeEmptyCard, onSuccess: (card) => navigate({ to: '/codes/$id', params: { id: card.id } }) })
+  return <>{make.error && <Failed error={make.error} />}<Button variant="default" loading={make.isPending} onClick={() => make.mutate(holder)}>{t.tried.makeCard}</Button></>
+}
