@@ -54,10 +54,32 @@ async function till(olga) {
   await tim.getByText('Take one article back').click()
   await button('Take back 1 × Trail boots').click()
   await tim.getByText('Trail boots, dark green is back').waitFor()
+  await line('Trail boots').waitFor({ state: 'detached' })
+  await tim.getByRole('status').filter({ hasText: /^To pay now.*79\.49$/ }).waitFor()
+  await tim.getByRole('status').filter({ hasText: /^If .*143\.22 is paid already, give back.*63\.73$/ }).waitFor()
+  await tim.locator('.worth').getByText(/29\.41/).waitFor()
+  await tim.getByText(/8\.19 stay on the card •••• 3TVA/).waitFor()
   await examine(tim, 'an article is back')
   await button(/^Undo/).click()
   await tim.getByRole('heading', { name: 'Undone' }).waitFor()
   expect('not all is undone', (await voucher('CARD-3TVA')).gift.balance === 1840 && (await voucher('BOOTS-9HWD')).redemption.redeemed_quantity === 0)
+  await tim.getByRole('status').filter({ hasText: /^To pay now.*108\.90$/ }).waitFor()
+  await scan(tim, 'CARD-3TVA') // joins what she has kept
+  await tim.getByRole('status').filter({ hasText: /^To pay.*90\.50$/ }).waitFor()
+  await button('Leave the card out').click()
+  await button('Empty the cart').click()
+
+  // A slow scanner types an article and a code into the field for the sum.
+  for (const [text, shown] of [['4001234567890', line('Trail boots')], ['BOOTS-9HWD', tim.getByLabel(/^How much of .*50\.00 is/)]]) {
+    await scan(tim, 'CARD-3TVA')
+    await tim.getByLabel('Sum of the sale').fill('50')
+    await tim.getByRole('heading', { name: 'Partly' }).waitFor()
+    await tim.getByLabel('Sum of the sale').click()
+    await tim.keyboard.type(`${text}\n`, { delay: 70 })
+    await shown.waitFor()
+    await tim.reload()
+    await button('Begin a new sale').click()
+  }
 
   // All or none, also where the project takes what it can: another till is quicker with one of them.
   await asks(olga, 'PUT', '/v1/project', { stacking_rules: { redeemables_application_mode: 'PARTIAL' } })
@@ -108,6 +130,16 @@ async function till(olga) {
   await button(/^Redeem .*17\.98$/).click()
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
   await tim.getByText(/111\.02/).waitFor()
+  await button(/^Undo/).click()
+  await tim.getByText('The sale stays open').waitFor()
+  await tim.getByLabel('Article, code or customer').fill('BOOTS-SUN1')
+  await button('Show').click()
+  await tim.getByText('There is no such code').waitFor()
+  await examine(tim, 'misheard')
+  expect('a misheard code has left the field', (await tim.getByLabel('Article, code or customer').inputValue()) === 'BOOTS-SUN1')
+  await button('Go on without it').click()
+  await scan(tim, 'BOOTS-SUM1')
+  await button(/^Redeem .*17\.98$/).click() // sum and part are still there
   await button('Next sale').click()
   await tim.context().setOffline(true)
   await tim.getByText('No code and no gift card can be taken').waitFor()

@@ -179,6 +179,7 @@ await test(async () => {
   await tim.getByText('•••• CE-5 can be used again.').waitFor()
   await tim.getByText(/20\.00 is back on the card •••• D-20/).waitFor()
   await tim.getByRole('status').filter({ hasText: /^To pay now.*100\.00$/ }).waitFor()
+  await tim.getByRole('button', { name: 'Next sale' }).click()
   await tim.setViewportSize({ width: 1440, height: 900 })
 
   // A card whose balance somebody asked for a while ago pays for no other customer, and the till says so.

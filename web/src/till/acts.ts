@@ -39,7 +39,7 @@ export type Act = {
   at: number
 }
 
-export type Paid = { code: string; amount: number }
+export type Paid = { code: string; amount: number; /** What stays on the card. */ left?: number | undefined }
 type Redeemed = { cards?: Paid[]; id: string; amount?: number; order?: { initial_amount?: number; total_discount_amount?: number; total_amount?: number; items?: { discount_amount?: number }[] } | null; reward?: { voucher?: { code: string } | null } | null; replayed?: boolean }
 export type Outcome =
   | { is: 'done'; redemption?: Redeemed }
@@ -141,7 +141,7 @@ export async function attempt(act: Act): Promise<Outcome> {
     const answer = await ask(api.POST('/v1/redemptions', { body: act.body ?? { redeemables: [] }, headers, signal, middleware }))
     forget(act)
     const whole = answer.parent_redemption ?? answer.redemptions[0]
-    const cards = answer.redemptions.flatMap((r) => (r.gift && r.voucher ? [{ code: r.voucher.code, amount: r.gift.amount }] : []))
+    const cards = answer.redemptions.flatMap((r) => (r.gift && r.voucher ? [{ code: r.voucher.code, amount: r.gift.amount, left: 'gift' in r.voucher ? r.voucher.gift?.balance : undefined }] : []))
     return { is: 'done', redemption: whole && cards.length > 0 ? { ...whole, cards } : whole }
   } catch (e) {
     const status = e instanceof Refused ? e.status : 0

@@ -6,7 +6,19 @@ import type { Held } from './look'
 import type { Sum } from './sum'
 
 /** What one customer has put on the counter. Who scans no articles types a sum, and says how much of it is of the goods that a code asks for. */
-export type Basket = { lines: Line[]; sum?: Sum | undefined; parts: Part[]; codes: Held[]; customer?: Customer | undefined; /** When the last code or customer came. */ scannedAt?: number }
+export type Basket = {
+  lines: Line[]
+  sum?: Sum | undefined
+  parts: Part[]
+  codes: Held[]
+  customer?: Customer | undefined
+  /** When the last code or customer came. */
+  scannedAt?: number
+  /** It is of a sale that was undone: its sum stays without a code, too. */
+  undone?: boolean
+  /** The parts of the sum that stood in the field before. */
+  earlier?: { text: string | undefined; parts: Part[] } | undefined
+}
 export type Part = { goods: Goods; amount: number }
 
 export const empty: Basket = { lines: [], parts: [], codes: [] }
@@ -15,6 +27,18 @@ export const empty: Basket = { lines: [], parts: [], codes: [] }
 const lookLasts = 120_000
 
 export const without = (b: Basket, code: string): Basket => ({ ...b, codes: b.codes.filter((c) => c.code !== code) })
+
+/** Parts are of one sum. A scanner types into its field and takes that out again: then they are back. */
+export function withSum(b: Basket, sum: Sum): Basket {
+  const earlier = b.parts.length > 0 ? { text: b.sum?.text, parts: b.parts } : b.earlier
+  return earlier?.text === sum.text ? { ...b, sum, parts: earlier.parts, earlier: undefined } : { ...b, sum, parts: [], earlier }
+}
+
+/** What is on the counter when a sale is undone: its goods, and none of its codes. */
+export const reopened = (b: Basket): Basket => ({ ...b, lines: b.lines.filter((l) => l.quantity > 0), codes: [], undone: costOf(b) !== undefined })
+
+/** Whether a sale is begun. A sum was typed for the codes alone, and goes with the last one. */
+export const isBegun = (b: Basket) => b.codes.length + b.lines.length > 0 || (b.undone === true && costOf(b) !== undefined)
 
 /** Reports codes that somebody only asked about, a while ago: her card must not pay for the next customer. */
 export const isLeftOver = (b: Basket, now: number) => costOf(b) === undefined && b.scannedAt !== undefined && now - b.scannedAt > lookLasts

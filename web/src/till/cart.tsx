@@ -3,7 +3,7 @@ import { keyOf, ofCollection, other, unitsOf, type Article, type Collection } fr
 import { useMidway } from '../midway'
 import { costOf, linesOf } from './basket'
 import { MoneyInput } from './fields'
-import { isOver, type Selling } from './sale'
+import { isClosed, type Selling } from './sale'
 import { Sign } from './sign'
 import type { Format } from './spent'
 import { readSum, whyNoSum } from './sum'
@@ -21,7 +21,7 @@ export function Cart({ sale, collections, format, onPriced }: { sale: Selling; c
   const lines = linesOf(basket, basket.parts.length > 0 ? t.cart.other : t.sumAlone)
   const cost = costOf(basket)
   const offs = step.at === 'answer' && step.fresh && step.answer.is === 'worth' ? step.answer.worth.lines : step.at === 'done' ? step.last.lines : undefined
-  const fixed = isOver(step) || step.at === 'acting' || basket.lines.length === 0
+  const fixed = isClosed(step) || step.at === 'acting' || basket.lines.length === 0
   const shown = all || collections.length <= buttonsMax ? collections : collections.slice(0, buttonsMax - 1)
   return (
     <section className={open ? 'cart open' : 'cart'} aria-label={t.cart.cart}>
@@ -31,7 +31,7 @@ export function Cart({ sale, collections, format, onPriced }: { sale: Selling; c
         <Sign name="down" size={18} />
       </button>
       <ul className="lines">
-        {lines.map((l, i) => (
+        {lines.map((l, i) => l.quantity > 0 && (
           <li key={keyOf(l)}>
             <span>{l.quantity}</span>
             <span><b>{l.name}</b>{l.of && <span className="small">{l.of}</span>}</span>

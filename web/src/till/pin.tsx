@@ -12,7 +12,7 @@ export function PIN({ code, wrong, give, leave }: { code: string; wrong: boolean
   }
   return (
     <>
-      {wrong ? <Result tone="bad" sign="no" title={t.pinWrong} code={code}>{t.pinWrongWhy}</Result> : <Result tone="shown" title={t.pinNeeded} code={code}>{t.pinNeededWhy}</Result>}
+      {wrong ? <Result tone="bad" sign="no" title={t.pinWrong} code={code}>{t.pinWrongWhy}</Result> : <Result tone="plain" sign="ask" title={t.pinNeeded} code={code}>{t.pinNeededWhy}</Result>}
       <form className="sum" id="pin" onSubmit={submit}>
         <label>{t.pin}<input type="password" value={pin} onChange={(e) => setPIN(e.currentTarget.value)} autoComplete="one-time-code" maxLength={16} autoFocus /></label>
       </form>

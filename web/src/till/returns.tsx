@@ -2,7 +2,7 @@ import { useRef, useState } from 'react'
 import { api, ask, Refused } from '../api/client'
 import { keyOf, type Line } from '../cart/lines'
 import { newKey } from './acts'
-import type { Last } from './sale'
+import { refundsOf, type Last, type Return } from './last'
 import { Sign } from './sign'
 import type { Format } from './spent'
 import { useText } from './text'
@@ -11,11 +11,16 @@ import { useSecondsLeft } from './undo'
 
 const answerMax = 10_000
 
+/** What she gets if she had paid before an article came back. */
+export function Refunds({ last, format }: { last: Last; format: Format }) {
+  const { t } = useText()
+  return <div className="refunds" role="status">{refundsOf(last).map(({ paid, back }) => <dl key={paid} className="bill"><dt>{t.ifPaid(format.money(paid))}</dt><dd>{format.money(back)}</dd></dl>)}</div>
+}
+
 /** Takes single articles back from the sale that was just made. */
-export function Returns({ last, lines, format, onBack }: { last: Last; lines: Line[]; format: Format; onBack: () => void }) {
+export function Returns({ last, lines, format, onBack }: { last: Last; lines: Line[]; format: Format; onBack: (of: Last, back: Return) => void }) {
   const { t } = useText()
   const over = useSecondsLeft(last) <= 0 // what was said stays
-  const [back, setBack] = useState<number[]>([])
   const [said, setSaid] = useState('')
   const [asking, setAsking] = useState(false)
   const keys = useRef(new Map<number, string>()) // of all attempts for a line, until the server has answered
@@ -26,10 +31,9 @@ export function Returns({ last, lines, format, onBack }: { last: Last; lines: Li
     try {
       const done = await ask(api.POST('/v1/redemptions/{redemptionId}/returns', { params: { path: { redemptionId: last.redemption }, header: headers }, headers, body: { items: [{ line, quantity: 1 }], reason: 'till' }, signal: AbortSignal.timeout(answerMax) }))
       keys.current.delete(line)
-      setBack([...back, line])
-      onBack()
+      onBack(last, done)
       const onCards = done.redemptions.reduce((sum, r) => sum + Math.abs(r.gift?.amount ?? 0), 0)
-      setSaid(`${t.returned(name, format.money(done.amount))}${onCards > 0 ? ` ${t.returnedToCard(format.money(onCards))}` : ''}`)
+      setSaid(`${t.isBack(name)}${onCards > 0 ? ` ${t.returnedToCard(format.money(onCards))}` : ''}`)
     } catch (e) {
       const refused = e instanceof Refused && isFinal(e)
       if (refused) keys.current.delete(line)
@@ -41,7 +45,7 @@ export function Returns({ last, lines, format, onBack }: { last: Last; lines: Li
   return (
     <details className="returns">
       <summary>{t.takeBack}<Sign name="down" size={18} /></summary>
-      {lines.map((l, i) => <button key={keyOf(l)} type="button" className="big plain" disabled={asking || back.filter((n) => n === i).length >= l.quantity} onClick={() => void take(i, l.name)}>{t.takeBackOne(l.name)}</button>)}
+      {lines.map((l, i) => <button key={keyOf(l)} type="button" className="big plain" disabled={asking || l.quantity === 0} onClick={() => void take(i, l.name)}>{t.takeBackOne(l.name)}</button>)}
       <p role="status">{said}</p>
     </details>
   )

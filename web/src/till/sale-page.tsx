@@ -1,8 +1,8 @@
-import { useEffect, useRef, useState, type FormEvent } from 'react'
+import { useEffect, useRef, useState, type FormEvent, type RefObject } from 'react'
 import { keyOf, named } from '../cart/lines'
 import { unhandled } from '../unhandled'
 import type { Place } from './acts'
-import { costOf } from './basket'
+import { costOf, isBegun } from './basket'
 import { Camera } from './camera'
 import { Cart } from './cart'
 import { useCatalog } from './catalog'
@@ -11,12 +11,13 @@ import type { Entered } from './new-till'
 import { useOnline } from './online'
 import { Outcome, RestsAfterTaps } from './rest'
 import { Result } from './result'
-import { Returns } from './returns'
-import { isOver, useSale, type Selling, type Step } from './sale'
+import { Refunds, Returns } from './returns'
+import { isClosed, isOver, isUnknown, useSale, type Selling, type Step } from './sale'
 import { listenToScanner } from './scanner'
 import { Bill, Shown } from './shown'
 import { Sign } from './sign'
-import { tail, useSpent, type Format } from './spent'
+import { tail, useCardsLeft, useSpent, type Format } from './spent'
+import { isNoSum } from './sum'
 import { useText } from './text'
 import { Undo, Undone } from './undo'
 import { Who } from './who'
@@ -47,7 +48,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
     setCamera(false)
     scan.current(text, scanned)
   }
-  useEffect(() => listenToScanner((text) => take(text), () => field.current), [])
+  useEffect(() => listenToScanner(take, () => field.current, (text) => isNoSum(text, format)), [])
   useEffect(() => {
     const one = first()
     if (one) take(one.text, one.scanned)
@@ -56,6 +57,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
     if (entered.current) document.querySelector<HTMLElement>('.choices button')?.focus()
   }, [sale.choices])
   useFocusKept(sale.step)
+  useMisheard(sale, field)
   const typed = (e: FormEvent) => {
     e.preventDefault()
     take(field.current?.value ?? '', false)
@@ -93,7 +95,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
             {sale.choices.length > choicesMax && <li className="small">{t.typeOn(sale.choices.length - choicesMax)}</li>}
           </ul>
         )}
-        {sale.basket.customer && <Who who={sale.basket.customer} forget={isOver(sale.step) || sale.step.at === 'acting' ? undefined : () => sale.name(undefined)} />}
+        {sale.basket.customer && <Who who={sale.basket.customer} forget={isClosed(sale.step) || sale.step.at === 'acting' ? undefined : () => sale.name(undefined)} />}
         <Cart sale={sale} collections={catalog.collections} format={format} onPriced={onPriced} />
       </div>
       <RestsAfterTaps className="verdict">
@@ -106,6 +108,19 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
       </RestsAfterTaps>
     </div>
   )
+}
+
+/** A typed text that is no code stays in the field while it is refused: one letter may mend it. */
+function useMisheard({ step, basket }: Selling, field: RefObject<HTMLInputElement | null>) {
+  const text = step.at === 'answer' && step.fresh && isUnknown(step.answer) ? basket.codes.find((c) => c.code === step.answer.code && !c.given.scanned)?.code : undefined
+  useEffect(() => {
+    const input = field.current
+    if (text === undefined || !input || input.value !== '') return
+    input.value = text
+    return () => {
+      if (input.value === text) input.value = ''
+    }
+  }, [text, field])
 }
 
 /** Gives the focus a place when what had it is gone. */
@@ -131,6 +146,7 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
   const bought = step.at === 'done' && sale.isHere(step.last) ? step.last.gives : undefined
   const next = <button type="button" className={bought ? 'big plain' : 'big'} onClick={sale.next}>{t.nextSale}</button>
   const spent = useSpent(format)
+  const cardsLeft = useCardsLeft(format)
   switch (step.at) {
     case 'ready':
       return (
@@ -140,7 +156,7 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
             ? <Result tone="dark" sign="scan" title={t.scan}>{t.scanWhy}</Result>
             : <Result tone="plain" sign="offline" title={t.noNetwork}>{t.noCodesNow}</Result>}
           {!online && <Bill toPay={costOf(basket)} format={format} />}
-          {basket.lines.length > 0 && <div className="thumb"><button type="button" className="big plain" onClick={sale.next}>{t.emptyCart}</button></div>}
+          {isBegun(basket) && <div className="thumb"><button type="button" className="big plain" onClick={sale.next}>{t.emptyCart}</button></div>}
         </>
       )
     case 'looking':
@@ -163,14 +179,15 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
       return (
         <Outcome key="done">
           <Undo last={sale.last ?? last} format={format} undo={sale.undo} alone />
-          <Result tone="done" sign="yes" title={t.done} worth={spent(last)} words={last.off === 0 || last.reward !== undefined} code={last.code} also={last.also}>{t.at(format.clock(last.at))}{last.discount && <><br />{t.takeItOff}</>}{last.already && <><br />{t.already}</>}{last.reward && <><br />{last.reward.name}</>}</Result>
-          <Bill toPay={last.toPay} currency={last.place?.currency} format={format} />
+          <Result tone="done" sign="yes" title={t.done} worth={spent(last)} words={last.off === 0 || last.reward !== undefined} code={last.code} also={last.also}>{t.at(format.clock(last.at))}{last.cards && <><br />{cardsLeft(last.cards, last.place?.currency)}</>}{last.discount && <><br />{t.takeItOff}</>}{last.already && <><br />{t.already}</>}{last.reward && <><br />{last.reward.name}</>}</Result>
+          <Bill toPay={last.toPay} label={last.asked ? t.toPayNow : t.toPay} currency={last.place?.currency} format={format} />
+          {last.asked && <Refunds last={last} format={format} />}
           <div className="thumb">{bought && <button type="button" className="big" onClick={() => sale.scan(bought)}>{t.useBought}</button>}{next}{!last.reward && basket.lines.length > 0 && <Returns last={last} lines={basket.lines} format={format} onBack={sale.returned} />}</div>
         </Outcome>
       )
     }
     case 'undone':
-      return <Outcome key="undone"><Undone act={step.act} format={format} /><div className="thumb">{step.beside ? <button type="button" className="big" onClick={sale.goOn}>{t.day.back}</button> : next}</div></Outcome>
+      return <Outcome key="undone"><Undone act={step.act} format={format} />{!step.beside && isBegun(basket) && <p className="hint">{t.cartStays}</p>}<div className="thumb">{step.beside ? <button type="button" className="big" onClick={sale.goOn}>{t.day.back}</button> : next}</div></Outcome>
     case 'unsettled': // the notice above says what to do
       return <Outcome key="unsettled"><Result tone="bad" sign="no" title={step.act.kind === 'undo' ? t.refused : t.unsure} code={step.act.code}>{step.act.kind === 'undo' ? t.undoRefused : t.unsureWhy}</Result><div className="thumb">{next}</div></Outcome>
     default:

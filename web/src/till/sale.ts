@@ -2,10 +2,11 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import { Refused } from '../api/client'
 import { change, exactly, named, type Article } from '../cart/lines'
 import { askAgainAfter, attempt, forget, givingBack, keep, newKey, openActs, tookOff, undoing, type Act, type Place } from './acts'
-import { costOf, empty, isLeftOver, linesOf, orderFor, without, type Basket, type Part } from './basket'
+import { costOf, empty, isBegun, isLeftOver, linesOf, orderFor, reopened, without, withSum, type Basket, type Part } from './basket'
 import type { Catalog } from './catalog'
 import { readCustomer, type Customer } from './customer'
 import { keepBasket, keptBasket } from './kept'
+import { afterReturn, type Last, type Return } from './last'
 import { useLeft } from './left'
 import { look, meantBy, type Answer, type Reward } from './look'
 import { play } from './sound'
@@ -15,8 +16,6 @@ import type { Trouble } from './trouble'
 
 export const undoFor = 60_000
 
-/** What was redeemed last, and can be undone for a minute. */
-export type Last = Pick<Act, 'place' | 'code' | 'also' | 'off' | 'discount' | 'cards' | 'cost' | 'reward' | 'at'> & { redemption: string; toPay?: number; /** The code that the points have bought. */ gives?: string; /** An earlier attempt had done it. */ already?: boolean; /** What was taken off each line. */ lines?: number[] | undefined }
 /** What was asked about the codes. Only a fresh answer is to the cart as it is now. */
 export type Asked = { at: 'answer'; answer: Answer | { is: 'failed'; code: string; trouble: Trouble; /** Nobody knows yet whether the text is a code or an article. */ unread?: { scanned: boolean } }; fresh: boolean }
 export type Step =
@@ -47,7 +46,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const [step, stepNow, setStep] = useCurrent(begin)
   const [basket, basketNow, setBasket] = useCurrent(() => keptBasket(place.project))
   const [kept] = useState(basket) // as the page has found it
-  const [last, setLast] = useState<Last | undefined>(() => JSON.parse(localStorage.getItem(storedLast) ?? 'null') ?? undefined)
+  const [last, lastNow, setLast] = useCurrent<Last | undefined>(() => JSON.parse(localStorage.getItem(storedLast) ?? 'null') ?? undefined)
   const { left, free, lookAgain, forgetFree } = useLeft()
   const [aside, setAside] = useState<string[]>([]) // codes that were left over when this sale began
   const [unsold, setUnsold] = useState<string>() // a blank card whose place the next scan has taken
@@ -113,7 +112,8 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       const r = outcome.redemption
       const lines = r?.order?.items?.map((it) => it.discount_amount ?? 0)
       const [off, toPay] = [tookOff(r, act), r?.order?.total_amount]
-      const done = { place: act.place, redemption: r?.id ?? '', code: act.code, also: act.also, off, toPay, cost: toPay === undefined ? undefined : toPay + off, discount: act.discount, cards: r?.cards, at: Date.now(), reward: act.reward, gives: r?.reward?.voucher?.code, already: r?.replayed, lines }
+      const goods = { lines: basketNow.current.lines, sum: basketNow.current.sum, parts: basketNow.current.parts }
+      const done = { place: act.place, redemption: r?.id ?? '', code: act.code, also: act.also, off, toPay, cost: toPay === undefined ? undefined : toPay + off, discount: act.discount, cards: r?.cards, at: Date.now(), reward: act.reward, gives: r?.reward?.voucher?.code, already: r?.replayed, lines, goods }
       remember(done)
       forgetFree()
       setAside([])
@@ -140,14 +140,14 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   }, [waiting, run])
 
   /**
-   * The basket to go on with. After a redemption that is the next customer's; points that were spent end no sale.
+   * The basket to go on with. After a redemption that is the next customer's; points that were spent end no sale, nor does Undo.
    * A blank card is no part of it: once it is sold, it would pay. Nor is a text that is no code.
    */
   const open = (): Basket => {
     const now = stepNow.current
     if (now.at === 'done' && now.last.reward) return without(basketNow.current, now.last.code)
     if (now.at === 'answer' && (now.answer.is === 'blank' || isUnknown(now.answer))) return without(basketNow.current, now.answer.code)
-    return isOver(now) && !(now.at === 'undone' && now.beside) ? empty : basketNow.current
+    return isClosed(now) ? empty : basketNow.current
   }
 
   /** The basket that a scan goes into. */
@@ -244,8 +244,10 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     setUnsold(undefined)
     void show(empty)
   }
+  /** Whether it was sold for the project that this till sells for now. */
+  const isHere = (one: Last) => one.place?.project === place.project
   return {
-    step, basket, last, left, free, pricing, choices, next, scan, add, setChoices,
+    step, basket, last, left, free, pricing, choices, next, scan, add, setChoices, isHere,
     /** The sale is from before the page was opened, and nobody has touched it since. */
     reopened: basket === kept && kept.codes.length > 0 && step.at === 'answer',
     aside: aside.filter((code) => !basket.codes.some((c) => c.code === code)),
@@ -255,17 +257,15 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       selling.current = code
       setUnsold((was) => (was === code ? undefined : was))
     },
-    /** Whether it was sold for the project that this till sells for now. */
-    isHere: (one: Last) => one.place?.project === place.project,
     stopPricing: () => setPricing(undefined),
-    /** Goes on without a code. A sum was typed for the codes alone, and goes with the last one. */
+    /** Goes on without a code. */
     drop: (code: string) => {
       const b = without(basket, code)
-      void show(b.codes.length + b.lines.length > 0 ? b : empty, true)
+      void show(isBegun(b) ? b : empty, true)
     },
     again, name: (customer: Customer | undefined) => void name(customer),
-    changeSum: (sum: Sum) => void show({ ...basket, sum, parts: [] }, true),
-    setParts: (parts: Part[]) => void show({ ...basket, parts }),
+    changeSum: (sum: Sum) => void show(withSum(basket, sum), true),
+    setParts: (parts: Part[]) => void show({ ...basket, parts, earlier: undefined }),
     redeem: () => {
       if (step.at !== 'answer' || !step.fresh || scans.current.waiting > 0) return
       const { answer } = step
@@ -292,10 +292,21 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       lookAgain()
       next()
     },
-    /** With an article back, the sale costs something else. */
-    returned: () => last && remember({ ...last, cost: undefined }),
+    /** An article is back. The answer may come when the next sale has begun. */
+    returned: (of: Last, back: Return) => {
+      if (lastNow.current?.redemption !== of.redemption) return
+      const now = afterReturn(lastNow.current, back)
+      remember(now)
+      if (stepNow.current.at !== 'done') return
+      setBasket({ ...basketNow.current, ...now.goods })
+      setStep({ at: 'done', last: now })
+    },
+    /** The goods of the sale are on the counter again, unless another sale is begun there. */
     undo: (what: Last) => {
-      undoneBeside.current = step.at === 'ready' && basket.lines.length > 0
+      const counter = step.at === 'answer' ? without(basket, step.answer.code) : open()
+      undoneBeside.current = isBegun(counter)
+      const goods = isHere(what) && !what.reward ? what.goods : undefined
+      setBasket(undoneBeside.current ? counter : reopened({ ...empty, ...goods, customer: step.at === 'done' ? basket.customer : undefined }))
       void run(undoing(what.redemption, what))
     },
     goOn: () => void show(open(), true),
@@ -304,7 +315,10 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
 
 export type Selling = ReturnType<typeof useSale>
 
-export const isOver = (step: Step) => step.at === 'done' || step.at === 'undone' || step.at === 'unsettled'
+/** Nothing can be changed in the sale any more. */
+export const isClosed = (step: Step) => step.at === 'done' || step.at === 'unsettled'
+
+export const isOver = (step: Step) => isClosed(step) || step.at === 'undone'
 
 export const isUnknown = (answer: Asked['answer']) => answer.is === 'refused' && answer.error?.key === 'not_found'
 

@@ -2,8 +2,7 @@ import { useRef, useState, type FormEvent, type ReactNode } from 'react'
 import type { Voucher } from '../api/client'
 import { capital, cartWords } from '../cart/words'
 import { useMidway } from '../midway'
-import { codesOf } from './acts'
-import { costOf, restOf, toAsk } from './basket'
+import { costOf, isBegun, restOf, toAsk, without } from './basket'
 import { Blank } from './blank'
 import { MoneyInput, useFocusSoon } from './fields'
 import type { Answer } from './look'
@@ -12,7 +11,7 @@ import { PIN } from './pin'
 import { Result } from './result'
 import { isUnknown, type Asked, type Selling } from './sale'
 import { Sign } from './sign'
-import { tail, type Format } from './spent'
+import { tail, useCardsLeft, type Format } from './spent'
 import { canAsk, readSum, whyNoSum } from './sum'
 import { useText } from './text'
 import { inWords, whyOf } from './trouble'
@@ -30,7 +29,7 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
   const { basket } = sale
   const { code } = answer
   const voucher = answer.is === 'failed' ? undefined : answer.voucher
-  const goesOn = basket.lines.length > 0 || basket.codes.some((c) => c.code !== code)
+  const goesOn = isBegun(without(basket, code))
   const leaveWords = !goesOn ? t.notNow : voucher?.gift ? t.leaveCard : t.leaveCode
   const leave = <button type="button" className="big plain quiet" onClick={() => sale.drop(code)}>{leaveWords}</button>
   const field = basket.lines.length === 0 && <Sum sale={sale} fresh={fresh} format={format} focus={costOf(basket) === undefined} />
@@ -58,7 +57,7 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
       const why = isUnknown(answer) && basket.lines.length > 0 ? t.nothingLikeIt : w.refusal(answer)
       return screen(
         <>
-          {sale.last && codesOf(sale.last).includes(code) && sale.isHere(sale.last) && <Undo last={sale.last} format={format} undo={sale.undo} />}
+          {sale.last && <Undo last={sale.last} format={format} undo={sale.undo} />}
           <Result tone="bad" sign="no" title={t.refused} worth={why} words code={code} whole={isUnknown(answer)}>{own && <>{own}<br /></>}{t.nothingTaken}</Result>
         </>,
         <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code)}>{goesOn ? t.goOnWithout : t.next}</button></div>, basket.sum ? field : null)
@@ -96,15 +95,17 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
   }
 }
 
-/** The large amount is what all codes take off the sale. The sentence is about the last one. */
+/** The large amount is what all codes take off the sale. The sentence is about its gift cards, or else about its only code. */
 function Good({ answer: { code, voucher, worth }, format }: { answer: Of<'worth'>; format: Format }) {
   const { t } = useText()
   const w = useWords(format)
+  const cardsLeft = useCardsLeft(format)
   const { gift } = voucher
   const off = worth.uses.find((u) => u.code === code)?.off
   const partly = gift !== undefined && (worth.toPay ?? 0) > 0
   const also = worth.uses.map((u) => u.code).filter((one) => one !== code)
-  const ofCard = gift && off !== undefined && (off === gift.balance ? (also.length > 0 ? t.cardEmptied : t.allOnCard) : t.left(format.money((gift.balance ?? 0) - off, gift.currency)))
+  const cards = worth.uses.flatMap((u) => (u.voucher.gift && u.off !== undefined ? [{ code: u.code, amount: u.off, left: (u.voucher.gift.balance ?? 0) - u.off }] : []))
+  const ofCard = also.length > 0 ? cardsLeft(cards) : gift && off !== undefined && (off === gift.balance ? t.allOnCard : t.left(format.money((gift.balance ?? 0) - off, gift.currency)))
   return (
     <Result tone={partly ? 'part' : 'shown'} sign={partly ? 'half' : 'yes'} title={partly ? t.partly : t.valid} worth={worth.off ? `−${format.money(worth.off)}` : w.worth(voucher)} words={!worth.off} code={code} also={also}>
       {t.notYet} {ofCard || (also.length === 0 && voucher.campaign)}

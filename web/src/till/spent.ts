@@ -1,6 +1,6 @@
 import { cartWords } from '../cart/words'
 import type { formats } from '../formats'
-import type { Act } from './acts'
+import type { Act, Paid } from './acts'
 import { useText } from './text'
 
 export type Format = ReturnType<typeof formats>
@@ -10,6 +10,13 @@ export function useSpent(format: Format) {
   const { t } = useText()
   return ({ place, off, reward, discount }: Pick<Act, 'place' | 'off' | 'reward' | 'discount'>) =>
     (reward ? `−${t.points(format.count(reward.points))}` : off > 0 ? `−${format.money(off, place?.currency)}` : cartWords(t.cart, format).gives(discount) || undefined)
+}
+
+/** What stays on each gift card of a sale. */
+export function useCardsLeft(format: Format) {
+  const { t } = useText()
+  return (cards: Paid[] = [], currency?: string) =>
+    cards.flatMap(({ code, left }) => (left === undefined ? [] : [left > 0 ? t.leftOn(format.money(left, currency), tail(code)) : t.noneLeftOn(tail(code))])).join(' ')
 }
 
 /** A code as the till shows it: others look at the screen, too. */

@@ -1,4 +1,4 @@
-import { isTwoAmounts, type Formats } from '../formats'
+import { isOtherMoney, isTwoAmounts, type Formats } from '../formats'
 import type { en } from '../text/till'
 
 /** What stands in the field for the sum of a sale. While it is begun or unclear, there is nothing to ask the server. */
@@ -12,6 +12,10 @@ export function readSum(text: string, read: (typed: string) => number | undefine
 }
 
 export const canAsk = (sum: Sum | undefined) => sum?.is !== 'begun' && sum?.is !== 'unclear'
+
+/** Reports what is a barcode or a code, and neither a sum nor a slip in one. */
+export const isNoSum = (text: string, format: Formats) =>
+  /^\d{12,}$/.test(text) || (/\p{L}/u.test(text) && !/^\d+[.,]|\s|^\d{1,5}\p{L}\d{0,2}$/u.test(text) && format.amount(text) === undefined && !isOtherMoney(text, format.currency))
 
 /** What is wrong with a text that is unclear. */
 export const whyNoSum = (t: typeof en, format: Formats, text: string, currency?: string) => format.notMoney(text, isTwoAmounts(text) ? t.sumTwo : t.sumFigures, t.sumOther, currency)

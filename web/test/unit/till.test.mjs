@@ -6,7 +6,7 @@ import { runnerImport } from 'vite'
 
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
 const { inWords, isFinal } = await load('./src/till/trouble.ts')
-const { canAsk, readSum, whyNoSum } = await load('./src/till/sum.ts')
+const { canAsk, isNoSum, readSum, whyNoSum } = await load('./src/till/sum.ts')
 const { formats } = await load('./src/formats.ts')
 const texts = await load('./src/text/till.ts')
 const keys = readdirSync('../docs/errors').map((name) => name.replace('.md', '')).filter((key) => key !== 'README')
@@ -49,6 +49,12 @@ test('letters are neither two sums nor another currency', () => {
   for (const text of ['abc', '12x', '1o', '1o5', 'zwölf', '12 Stück', '1,2,3', '-5']) assert.equal(why(text), texts.en.sumFigures, text)
   for (const text of ['1.500', '12,345 €']) assert.equal(why(text), texts.en.sumTwo, text)
   for (const text of ['12 $', '12 aud', '12 zł']) assert.equal(why(text), texts.en.sumOther('EUR'), text)
+})
+
+test('a code in a field for money is told from a sum, and from a slip in one', () => {
+  const format = formats('en', { currency: 'EUR' })
+  for (const text of ['4006381333931', '012345678905', 'SHOES20', 'GIFT-CD56-PQ88', '20OFF-X']) assert.ok(isNoSum(text, format), text)
+  for (const text of ['1850', '142,85', '1.500', '12EUR', '12usd', '12,5o', '1o50', '12 Stück']) assert.ok(!isNoSum(text, format), text)
 })
 
 const { readCustomer } = await load('./src/till/customer.ts')
