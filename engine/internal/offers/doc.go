@@ -116,7 +116,7 @@
 //	card_added.go             which gift card a customer may put in her own name
 //	card_successor.go         the card that replaces a lost one, and the step that moves the money
 //	timeline.go               all that happened to a code, and why
-//	order_changes.go          when an order was changed, and what was due
+//	order_changes.go          when an order was changed or goods came back, and what was due
 //	liability.go              what is owed on gift cards at a date
 //	liability_cards.go        the same by card, as a list and as a file
 //	deleted_card.go           who may still read about a gift card that is deleted
@@ -201,6 +201,7 @@
 // Orders and products:
 //
 //	order.go                  orders as the shop writes them; which status counts as an order of the customer
+//	order_compose.go          the record of an order, from what it was and what a request says
 //	order_read.go             finds an order, and lists them
 //	order_written.go          whose lines count where an order was written down and redeemed on with different ones
 //	order_list.go             lists orders

@@ -1,0 +1,187 @@
+package offers
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// ComposeSale is the order as it is to be.
+func (e *Offers) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderChange, was *ShopOrder) (*shard.Sale, error) {
+	now, customer, err := was.said()
+	if err != nil {
+		return nil, core.AsWire(c, err)
+	}
+	before, lines, in := now.Metadata, now.Items, now.Currency
+	if ch.anew && len(ch.Req.Items) == 0 && ch.Req.Amount == wire.Some[int64](0) { // everything came back
+		now.Items = nil
+	}
+	redeemed, err := was.isRedeemed()
+	if err != nil {
+		return nil, core.AsWire(c, err)
+	}
+	if err := e.editOrder(c, p, now, ch.Req, redeemed || isPaid(now.Status)); err != nil {
+		return nil, err
+	}
+	if err := was.keepsCurrency(c, in, now.Currency); err != nil {
+		return nil, err
+	}
+	if err := e.checkChanged(c, schemaOrder, before, now.Metadata); err != nil {
+		return nil, err
+	}
+	if err := e.orderMeetsSchemas(e.core.Catalog.View(), c, &wire.Order{Items: newMetadata(ch.Req.Items, lines)}, ""); err != nil {
+		return nil, err
+	}
+	if who := ch.customer.ID; who != (coupon.ID{}) {
+		if customer != (coupon.ID{}) && e.LeadingID(customer) != e.LeadingID(who) {
+			return nil, core.Field(c, wire.KeyInvalidOrder, "customer", "The order is another customer's, "+e.CustomerID(e.LeadingID(customer)))
+		}
+		customer = who
+	}
+	currency := new(cart).projectCurrency(p)
+	if now.Currency != "" {
+		if currency, err = coupon.ParseCurrency(now.Currency); err != nil {
+			return nil, core.Field(c, wire.KeyInvalidOrder, "currency", "is no currency of ISO 4217")
+		}
+	}
+	sale := &shard.Sale{Project: p.Ordinal, Order: was.ID, Customer: customer, Currency: currency.Numeric(),
+		Amount: now.Amount.Value, Discount: min(now.DiscountAmount.Or(0), now.Amount.Value), Over: now.Status == wire.OrderCanceled}
+	if now.Status == wire.OrderPaid || now.Status == wire.OrderFulfilled {
+		sale.Count = 1
+	}
+	cancelledBeforeTheMove := ch.Req.Past.Value || was.IsPast() && was.Sale != nil && was.Sale.IsCancelled() // and was given back there
+	sale.GivesBack = sale.Over && p.CancelRollsBack && !cancelledBeforeTheMove
+	cards, err := e.sellCards(c, p, ch, was, lines, now, sale)
+	if err != nil {
+		return nil, err
+	}
+	if sale.Details, err = detailsOfSale(c, now); err != nil {
+		return nil, err
+	}
+	if orderHasText(now) {
+		sale.Details = e.EncryptTexts(shard.KindSale, p.Ordinal, customer, sale.Details, textsBytesMax)
+	}
+	if was.Sale != nil {
+		sale.Details = shard.AppendBefore(sale.Details, was.Sale.Counted())
+	}
+	sale.Details, err = e.appendCameBack(shard.AppendCards(sale.Details, cards), was)
+	return sale, OrNil(c, err)
+}
+
+// newMetadata are the lines of a request, without metadata that a line of the order had before: a
+// newer schema does not stop the whole order from being sent back.
+func newMetadata(said, before []wire.OrderItem) []wire.OrderItem {
+	out := slices.Clone(said)
+	for i := range out {
+		had := func(line wire.OrderItem) bool { return bytes.Equal(line.Metadata, out[i].Metadata) }
+		if slices.ContainsFunc(before, had) {
+			out[i].Metadata = nil
+		}
+	}
+	return out
+}
+
+// said is what the shop said of an order up to now, with a redemption or by itself, and whose it
+// is.
+func (o *ShopOrder) said() (*wire.Order, coupon.ID, error) {
+	if o.Sale == nil {
+		if len(o.Redemptions) == 0 {
+			return &wire.Order{SourceID: string(o.Name), Status: orderCreated}, coupon.ID{}, nil
+		}
+		return o.saidRedeeming()
+	}
+	head, _ := orderHead(o.Sale)
+	items, amount, err := o.written()
+	return &wire.Order{SourceID: head.SourceID, Status: head.Status, Currency: head.Currency, Items: items, Metadata: head.Metadata,
+		Amount: wire.Some(amount), DiscountAmount: wire.Some(o.Sale.Discount)}, o.Sale.Customer, err
+}
+
+// saidRedeeming is what redemptions have said of an order: without what its codes have added.
+func (o *ShopOrder) saidRedeeming() (*wire.Order, coupon.ID, error) {
+	b, err := o.bought()
+	if err != nil {
+		return nil, coupon.ID{}, err
+	}
+	s, err := SaleOf(b.on.G, b.on.Rec.ID, b.on.Rec.Project)
+	if err != nil || s == nil {
+		return nil, coupon.ID{}, errors.Join(node.ErrHistory, err)
+	}
+	now := &wire.Order{SourceID: s.head.SourceID, Status: s.head.Status, Currency: s.head.Currency, Metadata: s.head.Metadata, Amount: wire.Some(s.Order.Amount)}
+	if s.has {
+		now.Items = s.bought()
+	}
+	return now, b.on.Rec.Customer, nil
+}
+
+// editOrder writes what a request says over what an order was.
+func (e *Offers) editOrder(c *core.Call, p *catalog.Project, now *wire.Order, req *wire.OrderPut, isSold bool) error {
+	if req.SourceID != "" && now.SourceID != req.SourceID {
+		return core.Field(c, wire.KeyInvalidOrder, "source_id", "The order has another number or none, and keeps it")
+	}
+	if req.Status != "" {
+		now.Status = req.Status
+	}
+	if req.Currency != "" {
+		now.Currency = req.Currency
+	}
+	if req.HasItems() {
+		currency := cmp.Or(now.Currency, p.Currency)
+		now.Items = e.pricedItems(p, e.atPricesOf(p, withoutDiscounts(withoutAdded(req.Items)), now.Items, isSold), currency)
+		if err := e.checkPriced(c, p, now.Items, currency); err != nil && !req.Amount.Set {
+			return err
+		}
+		now.Amount = wire.Some(saidAmount(&wire.Order{Items: now.Items}))
+	}
+	if req.Amount.Set {
+		now.Amount = wire.Some(amountWithoutAdded(&req.Order))
+	}
+	if req.DiscountAmount.Set {
+		now.DiscountAmount = req.DiscountAmount
+	}
+	now.Amount.Set = true
+	now.Metadata = now.Metadata.Patch(req.Metadata)
+	if coupon.CheckAmount(now.Amount.Value) != nil {
+		return core.Field(c, wire.KeyInvalidOrder, "amount", "is larger than any order")
+	}
+	return nil
+}
+
+// withoutDiscounts are lines of an answer as the shop would say them: what codes did to them is
+// in the redemptions.
+func withoutDiscounts(items []wire.OrderItem) []wire.OrderItem {
+	if !discountsSaid(items) {
+		return items
+	}
+	plain := append([]wire.OrderItem(nil), items...)
+	for i := range plain {
+		it := &plain[i]
+		it.InitialAmount, it.InitialQuantity, it.DiscountAmount, it.DiscountQuantity = wire.Opt[int64]{}, wire.Opt[int64]{}, wire.Opt[int64]{}, wire.Opt[int64]{}
+		it.ReturnedQuantity = wire.Opt[int64]{}
+	}
+	return plain
+}
+
+// detailsOfSale is what a record keeps of an order, in ascending order of tags.
+func detailsOfSale(c *core.Call, o *wire.Order) ([]byte, error) {
+	var items []byte
+	if len(o.Items) > 0 {
+		items = wire.AppendItems(nil, o.Items)
+	}
+	if err := core.CheckBytes(c, wire.KeyInvalidOrder, "items", len(items)+len(o.Metadata), coupon.KeptBytesMax); err != nil {
+		return nil, err
+	}
+	b := shard.AppendDetail(nil, shard.TagOrderSource, []byte(o.SourceID))
+	if string(o.Metadata) != "{}" {
+		b = shard.AppendLong(b, shard.TagOrderMetadata, o.Metadata)
+	}
+	b = shard.AppendLong(b, shard.TagItems, items)
+	return shard.AppendDetail(b, shard.TagOrderStatus, []byte(o.Status)), nil
+}
