@@ -9844,6 +9844,7 @@ components:
         period: {type: string, enum: [day, week, month]}
         empty_at: {type: string, format: date-time, description: 'When nothing is free at the pace of the last seven days, if that is within a year. A limit with a period has none.'}
         missing: {type: integer, description: 'By how much the limit has to grow to last until the end of the campaign, at that pace. Absent if it lasts, or if the end is too far away to say.'}
+        too_early: {type: boolean, description: 'It was used too seldom, or for too short a time, to know a pace: there is no empty_at and no missing.'}
         former_discount: {type: boolean, description: 'The pace is that of a former discount, from which the cost of this one cannot be told. Another percentage or amount alone is reckoned with.'}
     WeekOverview:
       description: 'WeekOverview is this week of a project beside the last one, from maintained counters.'
@@ -10609,6 +10610,7 @@ components:
         free_codes: {type: boolean, description: 'An addition to the Voucherify API. Of the codes of parameters.campaign_id only those that nobody has, and that no file keeps.'}
         keep_codes: {type: boolean, description: 'An addition to the Voucherify API. As free_codes, and they are not handed out any more.'}
         purpose: {type: string, maxLength: 500, description: 'What the codes are kept for.'}
+        single_use_only: {type: boolean, description: 'An addition to the Voucherify API. Discount codes that work more than once stay out.'}
         kept_id: {type: string, maxLength: 255, description: 'A file for which codes are kept: it is made again, with those that are still unused.'}
     ExportParameters:
       description: 'ExportParameters say what is in the file.'
@@ -10711,6 +10713,7 @@ components:
         campaign_id: {type: string, maxLength: 255}
         reason: {type: string, maxLength: 500}
         keep_codes: {type: boolean, description: 'Once the file is given, its codes are not handed out any more.'}
+        with_many_uses: {type: boolean, description: 'The file has codes that work more than once, though those of the campaign work once.'}
     RequestDecline:
       description: 'RequestDecline says why not.'
       type: object
@@ -10728,6 +10731,8 @@ components:
         files: {type: array, items: {$ref: '#/components/schemas/KeptFile'}}
         free_most_amount: {type: integer, description: 'The most that the free codes can cost, in minor units. Absent: nothing bounds it.'}
         free_of_many_uses_count: {type: integer, description: 'How many of the free codes work more than once.'}
+        single_use: {type: boolean, description: 'The codes of the campaign work once, unless one has a number of its own.'}
+        single_use_most_amount: {type: integer, description: 'With single_use: free_most_amount without the codes that work more than once.'}
         of_many_uses: {type: array, items: {$ref: '#/components/schemas/CodeOfManyUses'}, description: 'Up to five of them that have a number of uses of their own.'}
     CodeOfManyUses:
       description: 'CodeOfManyUses is a code that works more than once.'
@@ -10749,6 +10754,8 @@ components:
       type: object
       required: [codes_count, codes_made, created_at, id]
       properties:
+        first_codes_count: {type: integer, description: 'How many codes it had when it was made.'}
+        single_use_only: {type: boolean, description: 'It has no codes that work more than once.'}
         codes_made: {type: array, items: {$ref: '#/components/schemas/KeptSpan'}, description: 'When its codes were made. Those of them that nobody has or has used are the kept ones.'}
         id: {type: string}
         purpose: {type: string}

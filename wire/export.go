@@ -31,6 +31,8 @@ type ExportCreate struct {
 	KeepCodes bool   `json:"keep_codes,omitempty"`
 	Purpose   string `json:"purpose,omitempty" max:"500"`
 	KeptID    string `json:"kept_id,omitempty" max:"255"`
+	// SingleUse is ours: discount codes that work more than once stay out.
+	SingleUse bool `json:"single_use_only,omitempty"`
 }
 
 // ExportParameters say what is in the file.

@@ -85,6 +85,8 @@ type Allowance struct {
 	// FormerDiscount says that the pace is that of a former discount, from which today's cost cannot be told.
 	// Another percentage or amount alone is reckoned with.
 	FormerDiscount bool `json:"former_discount,omitempty"`
+	// TooEarly says that it was used too seldom, or for too short a time, to know a pace.
+	TooEarly bool `json:"too_early,omitempty"`
 }
 
 // Free is what is neither used nor reserved.

@@ -110,6 +110,8 @@ type FileRequest struct {
 	CampaignID string `json:"campaign_id" max:"255"`
 	Reason     string `json:"reason,omitempty" max:"500"`
 	KeepCodes  bool   `json:"keep_codes,omitempty"`
+	// ManyUses: the file has codes that work more than once, though those of the campaign work once.
+	ManyUses bool `json:"with_many_uses,omitempty"`
 }
 
 // RequestDecline is the body of POST /v1/requests/{id}/decline.
@@ -130,6 +132,9 @@ type KeptCodes struct {
 	// FreeOfManyUses is how many of the free codes work more than once. OfManyUses are some of them: those with a number of their own.
 	FreeOfManyUses int64            `json:"free_of_many_uses_count"`
 	OfManyUses     []CodeOfManyUses `json:"of_many_uses,omitempty"`
+	// SingleUse: the codes of the campaign work once. SingleUseMost is FreeMost without those that work more often.
+	SingleUse     bool       `json:"single_use,omitempty"`
+	SingleUseMost Opt[int64] `json:"single_use_most_amount,omitzero"`
 }
 
 // CodeOfManyUses is a code that works more than once.
@@ -143,6 +148,9 @@ type CodeOfManyUses struct {
 type KeptFile struct {
 	ID      string `json:"id"`
 	Purpose string `json:"purpose,omitempty"`
+	// First is how many codes it had when it was made. SingleUse: it has none that work more than once.
+	First     int64 `json:"first_codes_count,omitempty"`
+	SingleUse bool  `json:"single_use_only,omitempty"`
 	// Codes is how many of them nobody has used so far.
 	Codes     int64  `json:"codes_count"`
 	By        *Actor `json:"by,omitempty"`

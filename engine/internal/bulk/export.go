@@ -70,6 +70,11 @@ func (e *Bulk) createExport(ctx context.Context, c core.Call, x *exportContent) 
 		return nil, core.Fail(&c, wire.KeyCapacity, fmt.Sprintf("There are %d exports; delete some, or wait until they are a day old", exportsMax))
 	}
 	x.Status, x.AppID = wire.ExportScheduled, e.offers.Channel(&c, v, c.Caller.Key).ID
+	if req.SingleUse {
+		if err := e.core.VersionFor(ctx, keptVersion); err != nil {
+			return nil, core.Replication(&c, err)
+		}
+	}
 	said := *x // a retry may find other codes free
 	if isOfFreeCodes(req) {
 		if err := e.chooseFree(ctx, &c, x); err != nil {

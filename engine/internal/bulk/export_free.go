@@ -32,10 +32,10 @@ func (e *Bulk) chooseFree(ctx context.Context, c *core.Call, x *exportContent) e
 	}
 	switch x.FreeOf = m.Ordinal; {
 	case req.KeepCodes:
-		x.Kept, x.Issued, err = e.offers.Keep(ctx, c, m, req.Purpose)
+		x.Kept, x.Issued, err = e.offers.Keep(ctx, c, m, req.Purpose, req.SingleUse)
 	case req.KeptID != "":
 		x.Kept = req.KeptID
-		x.Issued, err = e.offers.KeptFor(c, m, req.KeptID)
+		x.Issued, req.SingleUse, err = e.offers.KeptFor(c, m, req.KeptID)
 	default:
 		x.Issued = e.offers.FreeSpans(e.core.Catalog.View(), m)
 	}
@@ -47,12 +47,18 @@ const keptVersion = 3
 
 // belongs reports whether an object is for the file.
 func (e *Bulk) belongs(x *exportContent, object []byte) (bool, error) {
-	if x.FreeOf == 0 {
+	if x.FreeOf == 0 && !x.Request.SingleUse {
 		return true, nil
 	}
-	var code wire.IDRef
+	var code struct {
+		ID, Type   string
+		Redemption struct{ Quantity *int64 }
+	}
 	if err := json.Unmarshal(object, &code); err != nil {
 		return false, err
 	}
-	return e.offers.IsFreeIn(e.core.Catalog.View().Campaign(x.FreeOf), x.Issued, code.ID), nil
+	if uses := code.Redemption.Quantity; x.Request.SingleUse && code.Type == wire.VoucherDiscount && (uses == nil || *uses > 1) {
+		return false, nil
+	}
+	return x.FreeOf == 0 || e.offers.IsFreeIn(e.core.Catalog.View().Campaign(x.FreeOf), x.Issued, code.ID), nil
 }

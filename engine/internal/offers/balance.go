@@ -118,7 +118,7 @@ func (e *Offers) mayChangeBalance(c *core.Call, l *shard.Look, req *wire.Balance
 	if err := inCurrency(c, wire.KeyInvalidAddBalanceParams, "currency", req.Currency, l.View.Currency); err != nil {
 		return err
 	}
-	return e.mayTopUp(c, l, req.Amount.Value)
+	return e.mayTopUp(c, l, req)
 }
 
 // leftOn says what is on a card from which more was to be taken.
@@ -130,16 +130,16 @@ func (e *Offers) leftOn(c *core.Call, g *core.ShardGroup, v *shard.CodeView, o c
 	if err != nil {
 		return ""
 	}
-	left, locked := int64(0), int64(0)
+	left, locked, currency := int64(0), int64(0), "" // points have none
 	if w := card.Gift; w != nil {
-		left, locked = w.Balance.Or(0), w.LockedBalance.Or(0)
+		left, locked, currency = w.Balance.Or(0), w.LockedBalance.Or(0), coupon.Currency(v.Currency).String()
 	} else if w := card.LoyaltyCard; w != nil {
 		left, locked = w.Balance.Or(0), w.LockedBalance.Or(0)
 	}
 	if locked == 0 {
-		return fmt.Sprintf("The card has %d", left)
+		return fmt.Sprintf("The card has %s", wire.Money(left, currency))
 	}
-	return fmt.Sprintf("The card has %d, of which %d are reserved", left, locked)
+	return fmt.Sprintf("The card has %s, of which %s are reserved", wire.Money(left, currency), wire.Money(locked, currency))
 }
 
 // notSpendable says why what was put on a card cannot be spent as the card is now.

@@ -105,7 +105,7 @@ func TestBalancesSayWhatIsOnACard(t *testing.T) {
 	}
 	_, err := change(-501)
 	w.Wants(err, wire.KeyInvalidAmount)
-	if !strings.Contains(err.Error(), "The card has 500") {
+	if !strings.Contains(err.Error(), "The card has 5.00 ") {
 		t.Error(err)
 	}
 	got, err := change(100)

@@ -33,6 +33,9 @@ type keptFile struct {
 	By      uint32      `json:"by,omitempty"`
 	At      int64       `json:"at"`
 	Issued  shard.Spans `json:"issued"`
+	// Codes is how many it had at first. With SingleUse it has none that work more than once.
+	Codes     int64 `json:"codes,omitempty"`
+	SingleUse bool  `json:"single_use,omitempty"`
 }
 
 // keptOf reads the files of a campaign; the document is nil if there never was one.
@@ -81,6 +84,20 @@ func (e *Offers) CountFree(m *catalog.Campaign, in shard.Spans) (n int64) {
 	return n
 }
 
+// CountForFile is CountFree, with singleUse less the codes that work more than once.
+func (e *Offers) CountForFile(v catalog.View, m *catalog.Campaign, in shard.Spans, singleUse bool) int64 {
+	n := e.CountFree(m, in)
+	if singleUse && m.Voucher.Type == wire.VoucherDiscount {
+		n -= e.worthOf(v, v.Project(m.Project), m, n, &in).ofManyUses
+	}
+	return max(0, n)
+}
+
+// IsSingleUse reports a campaign whose codes work once, unless one has a number of its own.
+func IsSingleUse(m *catalog.Campaign) bool {
+	return m.Voucher.Type == wire.VoucherDiscount && m.Voucher.Quantity == 1 && !IsShared(m)
+}
+
 // IsFreeIn reports a code that CountFree counts.
 func (e *Offers) IsFreeIn(m *catalog.Campaign, in shard.Spans, id string) bool {
 	var l shard.Look
@@ -107,7 +124,7 @@ func MayKeep(c *core.Call, m *catalog.Campaign) error {
 }
 
 // Keep keeps the free codes of a campaign for a file, and says when they were issued. A retry finds those of its first attempt.
-func (e *Offers) Keep(ctx context.Context, c *core.Call, m *catalog.Campaign, purpose string) (id string, issued shard.Spans, err error) {
+func (e *Offers) Keep(ctx context.Context, c *core.Call, m *catalog.Campaign, purpose string, singleUse bool) (id string, issued shard.Spans, err error) {
 	if err := MayKeep(c, m); err != nil {
 		return "", nil, err
 	}
@@ -121,10 +138,13 @@ func (e *Offers) Keep(ctx context.Context, c *core.Call, m *catalog.Campaign, pu
 		if len(files) >= keptFilesMax {
 			return nil, core.Field(c, wire.KeyInvalidPayload, "keep_codes", fmt.Sprintf("is for %d files of a campaign at most", keptFilesMax))
 		}
-		if issued = e.FreeSpans(v, m); e.CountFree(m, issued) == 0 {
+		issued = e.FreeSpans(v, m)
+		codes := e.CountForFile(v, m, issued, singleUse)
+		if codes == 0 {
 			return nil, NoneFree(c)
 		}
-		return append(files, keptFile{ID: id, Purpose: string([]rune(purpose)[:min(utf8.RuneCountInString(purpose), purposeCharsMax)]), By: e.core.Doer(c), At: e.core.DayOf(v), Issued: issued}), nil
+		return append(files, keptFile{ID: id, Purpose: string([]rune(purpose)[:min(utf8.RuneCountInString(purpose), purposeCharsMax)]),
+			By: e.core.Doer(c), At: e.core.DayOf(v), Issued: issued, Codes: codes, SingleUse: singleUse}), nil
 	})
 	return id, issued, err
 }
@@ -134,13 +154,13 @@ func NoneFree(c *core.Call) error {
 	return core.Fail(c, wire.KeyNoVoucherSuitableForPublishing, "No code of the campaign is free")
 }
 
-// KeptFor says when the codes of a file were issued.
-func (e *Offers) KeptFor(c *core.Call, m *catalog.Campaign, id string) (shard.Spans, error) {
+// KeptFor says when the codes of a file were issued, and whether it has only those that work once.
+func (e *Offers) KeptFor(c *core.Call, m *catalog.Campaign, id string) (issued shard.Spans, singleUse bool, err error) {
 	_, files := e.keptOf(e.core.Catalog.View(), m)
 	if i := slices.IndexFunc(files, func(f keptFile) bool { return f.ID == id }); i >= 0 {
-		return files[i].Issued, nil
+		return files[i].Issued, files[i].SingleUse, nil
 	}
-	return nil, core.Missing(c, keptKind.Name, id)
+	return nil, false, core.Missing(c, keptKind.Name, id)
 }
 
 // FreeKeptCodes lets the codes that were kept for a file be handed out again.
@@ -149,7 +169,7 @@ func (e *Offers) FreeKeptCodes(ctx context.Context, c core.Call, campaign, id st
 	if err != nil {
 		return err
 	}
-	if _, err := e.KeptFor(&c, m, id); err != nil {
+	if _, _, err := e.KeptFor(&c, m, id); err != nil {
 		return err
 	}
 	return e.editKept(ctx, &c, m, func(_ catalog.View, files []keptFile) ([]keptFile, error) {
@@ -190,9 +210,13 @@ func (e *Offers) KeptCodes(ctx context.Context, c core.Call, campaign string) (*
 	out := &wire.KeptCodes{Object: "kept_codes", Free: e.CountFree(m, free), Files: []wire.KeptFile{}}
 	w := e.worthOf(v, p, m, out.Free, &free)
 	out.FreeMost, out.FreeOfManyUses, out.OfManyUses = e.withinLimits(p, m, w).Most, w.ofManyUses, w.named
+	if out.SingleUse = IsSingleUse(m); out.SingleUse {
+		out.SingleUseMost = e.withinLimits(p, m, w.once).Most
+	}
 	_, files := e.keptOf(v, m)
 	for _, f := range slices.Backward(files) {
-		one := wire.KeptFile{ID: f.ID, Purpose: f.Purpose, Codes: e.CountFree(m, f.Issued), By: e.whoDid(&c, v, f.By), CreatedAt: wire.Time(f.At)}
+		one := wire.KeptFile{ID: f.ID, Purpose: f.Purpose, First: f.Codes, SingleUse: f.SingleUse,
+			Codes: e.CountForFile(v, m, f.Issued, f.SingleUse), By: e.whoDid(&c, v, f.By), CreatedAt: wire.Time(f.At)}
 		for _, s := range f.Issued {
 			one.Made = append(one.Made, wire.KeptSpan{After: wire.Time(s.After), Until: wire.Time(s.Until)})
 		}

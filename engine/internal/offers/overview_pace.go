@@ -42,9 +42,9 @@ func (s *survey) paceAfter(r *progress, stored *catalog.Campaign) error {
 		r.recent.HandedOut += b.HandedOut
 		r.recent.Issued += b.Issued
 	}
-	foresee(r.Uses, taken[wire.MeasureRedemptions], from, until, m.End)
-	foresee(r.Budget, taken[r.measure], from, until, m.End)
-	if former && r.measure == wire.MeasureDiscountAmount && r.Budget.Period == "" {
+	foresee(r.Uses, taken[wire.MeasureRedemptions], r.recent.Redemptions, from, until, m.End)
+	foresee(r.Budget, taken[r.measure], r.recent.Redemptions, from, until, m.End)
+	if former && r.measure == wire.MeasureDiscountAmount && r.Budget.Period == "" && !r.Budget.TooEarly {
 		r.Budget.FormerDiscount = true
 	}
 	return nil
@@ -99,9 +99,16 @@ func costsTimes(former, now []byte) (times float64, known bool) {
 	return is / was, true
 }
 
-// foresee says when a limit is reached, of which so much was taken between two instants, and what it lacks until end.
-func foresee(a *wire.Allowance, taken float64, from, until, end int64) {
+// foresee says when a limit is reached, of which some uses took so much between two instants, and what it lacks until end.
+func foresee(a *wire.Allowance, taken float64, uses, from, until, end int64) {
 	if a == nil || a.Period != "" || taken <= 0 {
+		return
+	}
+	span := paceMillisMin
+	if a.Used*littlePart >= a.Limit {
+		span = rushMillisMin
+	}
+	if a.TooEarly = uses < paceUsesMin || until-from < span; a.TooEarly {
 		return
 	}
 	if left := end - until; left > 0 && left <= reachTimes*(until-from) {

@@ -17,6 +17,11 @@ const (
 	minuteMillis = int64(60_000)
 	// paceMillis is the time whose pace is taken to go on: a week has each weekday once.
 	paceMillis = 7 * 24 * 60 * minuteMillis
+	// paceUsesMin uses make a pace: fewer may be one customer, or a trial.
+	paceUsesMin = 5
+	// paceMillisMin is the shortest time that makes a pace: a day has its quiet hours. Where a tenth of a limit
+	// is gone, nobody can wait that long, and rushMillisMin is enough.
+	paceMillisMin, rushMillisMin = 24 * 60 * minuteMillis, 60 * minuteMillis
 	// warnMillis is how long before its end a limit is told of: time to ask for more.
 	warnMillis = 2 * paceMillis
 	// earlyMillis is the same for a campaign that was promised until a day: a month, so that a raise that is too small is told of.

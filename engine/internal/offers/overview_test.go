@@ -323,3 +323,27 @@ func TestAPausedCampaignSaysSinceWhen(t *testing.T) {
 		}
 	}
 }
+
+// Without it three orders in the first minute say that a budget for two months ends tonight.
+func TestNoForecastFromTooLittle(t *testing.T) {
+	w := newWorld(t, 1)
+	for _, name := range []string{"few", "many"} {
+		w.sale(name, `,"limits":[{"scope":"per_campaign","discount_amount":10000}]`+w.dateIn("expiration_date", 60*aDay))
+	}
+	for range 4 {
+		w.Redeem("few", anOrder)
+		w.Redeem("many", anOrder)
+	}
+	w.Redeem("many", anOrder)
+	f := func(name string, early bool) {
+		t.Helper()
+		got, _ := w.overview(offers.OverviewQuery{Search: name})
+		if a := got.Data[0].Budget; a.TooEarly != early || (a.EmptyAt == 0) != early {
+			t.Errorf("%s: %+v", name, a)
+		}
+	}
+	f("many", true)
+	w.Advance(aDay)
+	f("many", false)
+	f("few", true)
+}

@@ -21,6 +21,8 @@ type worth struct {
 	// ofManyUses counts the codes that work more than once. named are some that have their own number.
 	ofManyUses int64
 	named      []wire.CodeOfManyUses
+	// once is the worth of the others.
+	once *worth
 }
 
 // add counts uses of which each gives up to an amount.
@@ -41,6 +43,8 @@ func (w *worth) addCodes(codes, quantity int64, each bound) {
 	w.add(bound{times64(codes, quantity), quantity != catalog.Unlimited}, each)
 	if worksOften(quantity) {
 		w.ofManyUses += codes
+	} else if w.once != nil {
+		w.once.addCodes(codes, quantity, each)
 	}
 }
 
@@ -50,6 +54,7 @@ func worksOften(quantity int64) bool { return quantity > 1 || quantity == catalo
 func (e *Offers) worthOf(v catalog.View, p *catalog.Project, m *catalog.Campaign, codes int64, freeIn *shard.Spans) *worth {
 	usual, quantity, isCard := e.eachOf(v, p, m), m.Voucher.Quantity, m.Voucher.Type == wire.VoucherGift
 	w := &worth{uses: bound{set: true}, all: bound{set: true}, each: usual}
+	w.once = &worth{uses: w.uses, all: w.all, each: usual}
 	if isCard { // however often it pays, it gives what is on it
 		quantity = 1
 	}

@@ -277,9 +277,9 @@ func (e *Offers) mayMakeCard(c *core.Call, p *catalog.Project, m *catalog.Campai
 
 // mayTopUp is mayWithoutRelease for money that is put on a card. What counts is what the card has afterwards, so many small
 // amounts come no further than one.
-func (e *Offers) mayTopUp(c *core.Call, l *shard.Look, amount int64) error {
+func (e *Offers) mayTopUp(c *core.Call, l *shard.Look, req *wire.BalanceChange) error {
 	rules, looks := e.releasesFor(c)
-	v := &l.View
+	v, amount := &l.View, req.Amount.Value
 	if !looks || l.HasReceipt || amount < 0 || v.InPoints() {
 		return nil
 	}
@@ -291,6 +291,11 @@ func (e *Offers) mayTopUp(c *core.Call, l *shard.Look, amount int64) error {
 	}
 	n.Money, n.Currency = amount, coupon.Currency(v.Currency).String()
 	n.Changes = []wire.RequestChange{{Field: "balance", Before: fmt.Append(nil, v.Balance), After: fmt.Append(nil, v.Balance+amount)}}
+	if req.Goodwill {
+		n.Changes = append(n.Changes, becomes("goodwill", req.Reason))
+	} else if req.Reason != "" {
+		n.Changes = append(n.Changes, becomes("reason", req.Reason))
+	}
 	if reaches(v.Balance+amount, rules.CardFrom) {
 		n.Kind = wire.RequestCard
 	}

@@ -295,7 +295,8 @@ func (s *selling) newCard(i int, g *goods) (card shard.SoldCard, err error) {
 	case cost%it.Quantity != 0:
 		return card, s.refuse(i, ".amount", fmt.Sprintf("cannot be divided into %d gift cards of one amount", it.Quantity))
 	case card.Amount < terms.MinAmount || card.Amount > terms.MaxAmount:
-		return card, s.refuse(i, ".price", fmt.Sprintf("is %d, and this gift card is sold for %d to %d", card.Amount, terms.MinAmount, terms.MaxAmount))
+		return card, s.refuse(i, ".price", fmt.Sprintf("is %s, and this gift card is sold for %s to %s",
+			wire.Money(card.Amount, currency), wire.Money(terms.MinAmount, currency), wire.Money(terms.MaxAmount, currency)))
 	}
 	wish, err := s.deliver(&card, i)
 	if err != nil {

@@ -70,7 +70,8 @@ func (e *Offers) countSold(ctx context.Context, c *core.Call, p *catalog.Project
 			return nil
 		}
 		if left := max(p.CardSalesADay-sold.Sum, 0); ch.sells > left {
-			return core.Fail(c, wire.KeyForbidden, fmt.Sprintf("These gift cards are worth %d, and %d are left of card_sales_a_day for today", ch.sells, left))
+			return core.Fail(c, wire.KeyForbidden, fmt.Sprintf("These gift cards are worth %s, and %s are left of card_sales_a_day for today",
+				wire.Money(ch.sells, p.Currency), wire.Money(left, p.Currency)))
 		}
 		sold.Sum, sold.Last = sold.Sum+ch.sells, append(sold.Last[max(0, len(sold.Last)+1-cardSalesKept):], name)
 		if err := e.core.PutOwn(ctx, p.Ordinal, catalog.DocumentCardSales, seller, d, &sold); !core.IsOvertaken(err) {

@@ -106,11 +106,15 @@ func (e *People) AskForFile(ctx context.Context, c core.Call, req *wire.FileRequ
 	v := e.core.Catalog.View()
 	need := offers.NeedAbout(v, m)
 	need.Kind, need.Changes = wire.RequestFile, []wire.RequestChange{{Field: "keep_codes", After: fmt.Append(nil, req.KeepCodes)}}
-	if need.Codes = e.offers.CountFree(m, e.offers.FreeSpans(v, m)); need.Codes == 0 {
+	singleUse := offers.IsSingleUse(m) && !req.ManyUses
+	if singleUse {
+		need.Changes = append(need.Changes, wire.RequestChange{Field: "single_use_only", After: fmt.Append(nil, true)})
+	}
+	if need.Codes = e.offers.CountForFile(v, m, e.offers.FreeSpans(v, m), singleUse); need.Codes == 0 {
 		return nil, offers.NoneFree(&c)
 	}
 	file := &wire.ExportCreate{ExportedObject: "voucher", Amounts: wire.AmountsMajor, FreeCodes: true, KeepCodes: req.KeepCodes, Purpose: req.Reason,
-		Parameters: wire.ExportParameters{CampaignID: m.ID, Fields: []string{"code"}}}
+		SingleUse: singleUse, Parameters: wire.ExportParameters{CampaignID: m.ID, Fields: []string{"code"}}}
 	return e.addRequest(ctx, &c, &requestBody{Need: *need, Reason: req.Reason, Call: &keptCall{File: file}})
 }
 

@@ -120,7 +120,8 @@ func (e *People) decide(ctx context.Context, c *core.Call, id, status, answer st
 func (e *People) hasMoreCodes(body *requestBody) bool {
 	v := e.core.Catalog.View()
 	m := v.Campaign(body.Need.Campaign)
-	return body.Need.Kind == wire.RequestFile && e.offers.CountFree(m, e.offers.FreeSpans(v, m)) > body.Need.Codes
+	singleUse := body.Call != nil && body.Call.File != nil && body.Call.File.SingleUse
+	return body.Need.Kind == wire.RequestFile && e.offers.CountForFile(v, m, e.offers.FreeSpans(v, m), singleUse) > body.Need.Codes
 }
 
 func (e *People) tellAsker(ctx context.Context, c *core.Call, d *catalog.Document, body *requestBody) {

@@ -90,7 +90,7 @@ func (e *People) GiveGoodwill(ctx context.Context, c *core.Call, card *shard.Cod
 			return nil
 		}
 		if left := p.GoodwillADay - sum; amount > left || len(given) >= goodwillsMax {
-			return core.Field(c, wire.KeyForbidden, "amount", fmt.Sprintf("is more than the %d that are left of your goodwill of today", max(0, left)))
+			return core.Field(c, wire.KeyForbidden, "amount", fmt.Sprintf("is more than the %s that are left of your goodwill of today", wire.Money(max(0, left), p.Currency)))
 		}
 		given[key] = amount
 		return nil
