@@ -5,6 +5,7 @@ import { QueryClientProvider } from '@tanstack/react-query'
 import { createRootRoute, createRoute, createRouter, lazyRouteComponent, Link, Outlet, RouterProvider, type ErrorComponentProps } from '@tanstack/react-router'
 import { setNonce } from 'get-nonce'
 import { createRoot } from 'react-dom/client'
+import { readAnew } from './api/anew'
 import { projectPath, toLastProject } from './api/client'
 import { queries } from './api/queries'
 import { Account } from './pages/account'
@@ -97,6 +98,7 @@ declare module '@tanstack/react-router' {
   }
 }
 
+readAnew()
 const begins = guardPresses()
 queries.getMutationCache().subscribe((e) => e.type === 'added' && Boolean(e.mutation.meta?.outdates.length) && begins(e.mutation)) // a question changes nothing
 

@@ -12,7 +12,6 @@ async function choose(box, label, name) {
 
 await test(async () => {
   const olga = await owner()
-  const { token } = await asks(olga, 'POST', '/staff/v1/members', { email: 'kim@shop.example', name: 'Kim', role: 'till' })
   const fill = async (button, steps) => {
     await olga.getByRole('button', { name: button, exact: true }).press('Enter')
     const box = await opened(olga)
@@ -35,6 +34,8 @@ await test(async () => {
   await twice.getByRole('button', { name: 'Save' }).evaluate((save) => [save.click(), save.click()])
   await twice.waitFor({ state: 'detached' })
   expect('a double click makes two branches', (await asks(olga, 'GET', '/v1/branches')).data.length === 3)
+  // The page has not heard of her: the dialog reads the team.
+  const { token } = await asks(olga, 'POST', '/staff/v1/members', { email: 'kim@shop.example', name: 'Kim', role: 'till' })
   await fill('New till in Harbour', async (box) => {
     await olga.keyboard.type('Door')
     await choose(box, 'Cashiers', 'Kim')
@@ -58,6 +59,11 @@ await test(async () => {
   await olga.reload()
   await olga.getByText('US$5.00 of US$20.00 a day').waitFor()
   await examine(olga, 'the budgets of branches')
+  await fill('Change Branches', async (box) => {
+    await box.getByText('counts from when you save').waitFor()
+    await box.getByLabel('Begins anew').selectOption('week')
+  })
+  await olga.getByText(/US\$0\.00 of US\$20\.00 a week ?Counts since/).waitFor()
 
   // The budget of each branch binds the web shop, which can have its own. Home says when one turns customers away.
   const weekly = await asks(olga, 'POST', '/v1/campaigns', { name: 'Weekly', voucher })

@@ -225,6 +225,7 @@ await test(async () => {
   await (await opened(mia)).getByLabel('How many?').fill('3')
   await mia.keyboard.press('Enter')
   await mia.waitForURL(/\/jobs\//)
+  await mia.getByRole('link', { name: /^To the codes of/ }).waitFor()
 
   // Settings show the limit of the whole campaign, and warn before a budget ends early. A last day stays that day.
   await mia.goto(`${address}/console/campaigns/winter-wear?tab=settings`)

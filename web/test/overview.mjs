@@ -20,7 +20,7 @@ await test(async () => {
   await needs.getByRole('link', { name: 'See the refusals' }).press('Enter')
   await olga.getByText(/^15% off on Safety, for first orders\./).waitFor()
   await olga.getByText('It holds only for first orders.').waitFor()
-  await olga.getByText('It was not her first order').first().waitFor()
+  await olga.getByText('It is for first orders only').first().waitFor()
   await olga.getByRole('heading', { name: 'None since then' }).waitFor()
   await olga.getByRole('tab', { name: 'Overview' }).click()
   await olga.getByText(/^Refused \d+ times in 7 days/).waitFor()

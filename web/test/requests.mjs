@@ -31,6 +31,7 @@ async function campaign(olga, name, codes, more = {}) {
 await test(async () => {
   const olga = await owner()
   const club = await campaign(olga, 'Trail club', ['TRAIL-0001', 'TRAIL-0002', 'TRAIL-0003'], { join_once: true, limits: [{ scope: 'per_campaign', discount_amount: 3600000 }] })
+  await asks(olga, 'POST', `/v1/campaigns/${club}/vouchers/TRAIL-TEAM`, { redemption: { quantity: 50 } }) // stays out of a file
   const draft = await campaign(olga, 'Spring draft', ['SPRING-0001'], { draft: true, metadata: { draft: { count: '1' } } })
   const posters = await campaign(olga, 'Posters', ['POSTER-0001', 'POSTER-0002'])
   const knives = await campaign(olga, 'Knives', ['KNIVES10'], { voucher: { ...tenOff, redemption: { quantity: null } }, limits: [{ scope: 'per_customer_per_campaign', redemptions: 1 }] })
@@ -64,6 +65,7 @@ await test(async () => {
   await ivo.goto(`${address}/console/campaigns/${club}?tab=codes`)
   await ivo.getByRole('checkbox', { name: 'Keep the 2 free codes for this file' }).waitFor()
   await ivo.getByRole('textbox', { name: 'What is it for?' }).fill('January issue, printed on Monday')
+  await ivo.getByRole('checkbox', { name: 'Also codes that work more than once', checked: false }).waitFor()
   await shot(ivo, 'ask')
   await examine(ivo, 'asking for a file')
   await ivo.keyboard.press('Enter')
@@ -180,8 +182,12 @@ await test(async () => {
   await ivo.goto(`${address}/console/campaigns/${club}?tab=codes`)
   const [download] = await Promise.all([ivo.waitForEvent('download'), ivo.getByRole('button', { name: 'Load the file' }).press('Enter')])
   const file = readFileSync(await download.path(), 'utf8')
-  expect(`the file is ${file}`, file.includes('TRAIL-0001') && file.includes('TRAIL-0003') && !file.includes('TRAIL-0002'))
+  expect(`the file is ${file}`, file.includes('TRAIL-0001') && file.includes('TRAIL-0003') && !file.includes('TRAIL-0002') && !file.includes('TRAIL-TEAM'))
+  expect('the file is not named after its purpose', download.suggestedFilename().includes('January issue'))
   await ivo.getByRole('row', { name: /0003.*In a file.*January issue/ }).waitFor()
+  await asks(olga, 'POST', '/v1/vouchers/TRAIL-0001/redemption', { order: { amount: 5000 } })
+  await ivo.evaluate(() => dispatchEvent(new Event('focus'))) // she comes back to the tab
+  await ivo.getByRole('cell', { name: /^2 ?1 used/ }).waitFor()
   await shot(ivo, 'files')
 
   // Who makes a file is asked, and can undo it.

@@ -24,14 +24,17 @@ export function useEntered(code: string, state: string) {
   const queries = useQueryClient()
   const { data, error } = useQuery({ queryKey: keys.entered(code), queryFn: () => ask(api.POST('/staff/v1/provider/session', { body: { code, state } })), enabled: code !== '', retry: false, staleTime: Infinity })
   useEffect(() => {
-    if (data) queries.setQueryData(keys.current, data)
+    if (!data) return
+    queries.setQueryData(keys.current, data)
+    void queries.invalidateQueries({ queryKey: keys.current })
   }, [data, queries])
   return { session: data, error }
 }
 
 export const toProvider = question(() => ask(api.POST('/staff/v1/provider')))
-export const enter = replace(keys.current, (body: { email: string; password: string; code: string }) => ask(api.POST('/staff/v1/session', { body })))
-export const enterByLink = replace(keys.current, (body: { token: string; email: string; name: string; password: string; code: string }) => ask(api.POST('/staff/v1/links', { body })))
+// The answer to a sign-in lacks what is left of the day's goodwill, so the session is read anew.
+export const enter = replace(keys.current, (body: { email: string; password: string; code: string }) => ask(api.POST('/staff/v1/session', { body })), 'session')
+export const enterByLink = replace(keys.current, (body: { token: string; email: string; name: string; password: string; code: string }) => ask(api.POST('/staff/v1/links', { body })), 'session')
 export const forgotten = question((email: string) => ask(api.POST('/staff/v1/resets', { body: { email } })))
 export const leave = () => ask(api.DELETE('/staff/v1/session'))
 export const end = (sessionId: string) => change(() => ask(api.DELETE('/staff/v1/sessions/{sessionId}', { params: { path: { sessionId } } })), 'sessions')

@@ -1,4 +1,4 @@
-import { Button, PasswordInput, TextInput } from '@mantine/core'
+import { Button, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import { renderSVG } from 'uqr'
@@ -6,6 +6,7 @@ import * as session from '../api/session'
 import { ActButton } from '../confirm'
 import { useFormat } from '../format'
 import { Failed, Note, PageHead, Section } from '../parts'
+import { PasswordInput } from '../password-input'
 import { useSession } from '../session'
 import { useText } from '../text'
 

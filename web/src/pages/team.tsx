@@ -39,9 +39,9 @@ export function Team() {
                 {may('access', 'change') && m.id !== me.id && (me.role === 'owner' || m.role !== 'owner') && (
                   <div className="acts end of-member">
                     <RoleButton member={m} />
-                    <ActButton label={t.newLink} change={team.newLink(m.id)} then={setWay} />
-                    <ActButton label={m.state === 'disabled' ? t.enable : t.disable} question={m.state === 'disabled' ? undefined : [t.disableSure(m.name || m.email), ...follows(m)].join(' ')} change={team.disable(m.id, m.state !== 'disabled')} />
-                    <ActButton danger label={t.remove} question={[t.removeSure(m.name || m.email), ...follows(m)].join(' ')} change={team.remove(m.id)} />
+                    <ActButton about={m.name || m.email} label={t.newLink} change={team.newLink(m.id)} then={setWay} />
+                    <ActButton about={m.name || m.email} label={m.state === 'disabled' ? t.enable : t.disable} question={m.state === 'disabled' ? undefined : [t.disableSure(m.name || m.email), ...follows(m)].join(' ')} change={team.disable(m.id, m.state !== 'disabled')} />
+                    <ActButton about={m.name || m.email} danger label={t.remove} question={[t.removeSure(m.name || m.email), ...follows(m)].join(' ')} change={team.remove(m.id)} />
                   </div>
                 )}
               </td>
@@ -93,7 +93,7 @@ function RoleButton({ member }: { member: Member }) {
   }
   return (
     <>
-      <Button variant="default" onClick={() => setRole(member.role)}>{t.role}</Button>
+      <Button variant="default" aria-label={`${t.role}: ${member.name || member.email}`} onClick={() => setRole(member.role)}>{t.role}</Button>
       <Modal opened={role !== undefined} onClose={() => setRole(undefined)} title={t.changeRole} centered closeButtonProps={{ 'aria-label': t.close }}>
         <form className="form" onSubmit={submit}>
           <RolePick role={role} onPick={setRole} />

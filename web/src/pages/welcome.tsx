@@ -1,10 +1,11 @@
-import { Button, PasswordInput, TextInput } from '@mantine/core'
+import { Button, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
 import { useState, type FormEvent } from 'react'
 import { Refused } from '../api/client'
 import * as session from '../api/session'
 import { Failed, Note } from '../parts'
+import { PasswordInput } from '../password-input'
 import { useText } from '../text'
 import { Door } from './sign-in'
 

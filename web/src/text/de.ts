@@ -75,6 +75,7 @@ export const de: Text = {
   signIn: 'Anmelden',
   email: 'E-Mail-Adresse',
   password: 'Passwort',
+  showPassword: 'Passwort zeigen oder verbergen',
   newPassword: 'Neues Passwort',
   currentPassword: 'Bisheriges Passwort',
   appCode: 'Code Ihrer Authentifizierungs-App',

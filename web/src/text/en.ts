@@ -74,6 +74,7 @@ export const en = {
   signIn: 'Sign in',
   email: 'E-mail address',
   password: 'Password',
+  showPassword: 'Show or hide the password',
   newPassword: 'New password',
   currentPassword: 'Current password',
   appCode: 'Code of your authenticator app',

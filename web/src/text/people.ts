@@ -124,7 +124,7 @@ export const en = {
   auditHappened: (area: string, deed: string) => `${area}, ${deed}:`,
   auditDeeds: {
     created: 'created', updated: 'changed', deleted: 'deleted', enabled: 'switched on', disabled: 'switched off', finished: 'finished', revoked: 'revoked', rotated: 'renewed', balance_changed: 'balance changed', balances_ended: 'balances ended', put: 'changed', published: 'handed out', exported: 'exported', page_link_created: 'link to her page', token_created: 'key to her page', pin_set: 'new PIN', pin_removed: 'PIN removed', pin_wait_ended: 'wait after wrong PINs ended',
-    'request.created': 'asked', 'staff_session.created': 'signed in', 'staff_session.deleted': 'signed out', 'staff_session.ended': 'ended for', 'export.created': 'file made', 'export.deleted': 'file deleted', 'kept_codes.created': 'first file', 'kept_codes.updated': 'a further file, or let go', cancelled: 'stopped', initialised: 'set up', restored: 'restored from a backup', signing_key_changed: 'new key for signing',
+    'campaign.enabled': 'started', 'campaign.disabled': 'paused', 'request.created': 'asked', 'staff_session.created': 'signed in', 'staff_session.deleted': 'signed out', 'staff_session.ended': 'ended for', 'export.created': 'file made', 'export.deleted': 'file deleted', 'kept_codes.created': 'first file', 'kept_codes.updated': 'a further file, or let go', cancelled: 'stopped', initialised: 'set up', restored: 'restored from a backup', signing_key_changed: 'new key for signing',
   } as Record<string, string>,
   keys: 'Keys',
   keysLead: 'Programs ask with a key: your shop, your tills, your newsletter.',
@@ -305,7 +305,7 @@ export const de: typeof en = {
   auditHappened: (area, deed) => `${area}, ${deed}:`,
   auditDeeds: {
     created: 'angelegt', updated: 'geändert', deleted: 'gelöscht', enabled: 'eingeschaltet', disabled: 'ausgeschaltet', finished: 'beendet', revoked: 'widerrufen', rotated: 'erneuert', balance_changed: 'geändert', balances_ended: 'Guthaben verfallen', put: 'geändert', published: 'ausgegeben', exported: 'mitgenommen', page_link_created: 'Link zur eigenen Seite', token_created: 'Schlüssel zur eigenen Seite', pin_set: 'neue PIN', pin_removed: 'PIN entfernt', pin_wait_ended: 'Wartezeit nach falschen PINs beendet',
-    'request.created': 'gestellt', 'staff_session.created': 'angemeldet', 'staff_session.deleted': 'abgemeldet', 'staff_session.ended': 'beendet für', 'export.created': 'Datei erstellt', 'export.deleted': 'Datei gelöscht', 'kept_codes.created': 'erste Datei', 'kept_codes.updated': 'weitere Datei oder wieder frei', cancelled: 'angehalten', initialised: 'eingerichtet', restored: 'aus einer Sicherung zurückgeholt', signing_key_changed: 'neuer Schlüssel zum Signieren',
+    'campaign.enabled': 'gestartet', 'campaign.disabled': 'angehalten', 'request.created': 'gestellt', 'staff_session.created': 'angemeldet', 'staff_session.deleted': 'abgemeldet', 'staff_session.ended': 'beendet für', 'export.created': 'Datei erstellt', 'export.deleted': 'Datei gelöscht', 'kept_codes.created': 'erste Datei', 'kept_codes.updated': 'weitere Datei oder wieder frei', cancelled: 'angehalten', initialised: 'eingerichtet', restored: 'aus einer Sicherung zurückgeholt', signing_key_changed: 'neuer Schlüssel zum Signieren',
   },
   keys: 'Schlüssel',
   keysLead: 'Programme fragen mit einem Schlüssel: Ihr Shop, Ihre Kassen, Ihr Newsletter.',

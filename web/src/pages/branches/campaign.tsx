@@ -8,9 +8,10 @@ import type { components } from '../../api/schema'
 import { MultiSelect } from '../../dropdowns'
 import { useFormat } from '../../format'
 import { MoneyInput } from '../../money-input'
-import { Failed, Section } from '../../parts'
+import { Failed, Note, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useCountsSince, useWasUsed } from '../offers/counts-since'
 import { mostOf, webShop } from './places-of'
 
 type Limit = components['schemas']['CampaignLimit']
@@ -23,6 +24,7 @@ export function InBranches({ campaign: c }: { campaign: Campaign }) {
   const may = useMay()
   const [edits, setEdits] = useState(false)
   const all = useQuery(branches.all)
+  const since = useCountsSince(c)
   const hasBudgets = c.limits?.some((l) => l.scope === 'per_branch') ?? false
   const budgets = useQuery({ ...branches.budgets(c.id), enabled: hasBudgets })
   if (!all.data?.length) return all.error && <Failed error={all.error} again={() => void all.refetch()} />
@@ -36,7 +38,7 @@ export function InBranches({ campaign: c }: { campaign: Campaign }) {
       {budgets.error && <Failed error={budgets.error} again={() => void budgets.refetch()} />}
       {hasBudgets && (
         <dl className="sums wrap">
-          {budgets.data?.data.map((b) => <div key={b.branch_id ?? ''}><dt>{b.branch ?? t.br.webShop}</dt><dd>{b.limits.map(taken).join(' · ') || t.br.noBudget}</dd></div>)}
+          {budgets.data?.data.map((b) => <div key={b.branch_id ?? ''}><dt>{b.branch ?? t.br.webShop}</dt><dd>{b.limits.map(taken).join(' · ') || t.br.noBudget}{[...new Set(b.limits.map((l) => since(l, b.branch_id || webShop)))].map((said) => said && <span key={said} className="sub">{said}</span>)}</dd></div>)}
         </dl>
       )}
       {may('offers', 'change') && <Button variant="default" aria-label={t.br.changeIt(t.branches)} onClick={() => setEdits(true)}>{t.br.change}</Button>}
@@ -52,6 +54,7 @@ const always = ['', webShop]
 function Edit({ campaign: c, all, close }: { campaign: Campaign; all: branches.Branch[]; close: () => void }) {
   const { t } = useText()
   const f = useFormat()
+  const used = useWasUsed(c)
   const measure = c.voucher?.gift ? 'gift_amount' : 'discount_amount'
   const currency = c.voucher?.gift?.currency
   const first = c.limits?.find((l) => l.scope === 'per_branch' && l[measure])
@@ -92,6 +95,7 @@ function Edit({ campaign: c, all, close }: { campaign: Campaign; all: branches.B
             <NativeSelect label={t.br.period} data={Object.entries(t.br.periods).map(([value, label]) => ({ value, label }))} value={period} onChange={(e) => setPeriod(e.currentTarget.value as Period)} />
             <MultiSelect label={t.br.own} searchable data={choices} value={own} onChange={(now) => setTyped(Object.fromEntries([...always, ...now].map((id) => [id, typed[id] ?? ''])))} nothingFoundMessage={t.nothingFound} />
             {own.map((id) => budget(id, t.br.ownOf(all.find((b) => b.id === id)?.name ?? id)))}
+            {used && <Note>{t.going.branchesCount}</Note>}
           </>
         )}
         {save.error && <Failed error={save.error} />}

@@ -11,6 +11,8 @@ export const webShop = 'brn_none'
 
 const measures = ['redemptions', 'discount_amount', 'gift_amount', 'order_amount'] as const
 
+export const measureOf = (l: Limit) => measures.find((m) => l[m] !== undefined)
+
 /** The number of a limit. */
 export const mostOf = (l: Limit) => l.redemptions ?? l.discount_amount ?? l.gift_amount ?? l.order_amount ?? 0
 

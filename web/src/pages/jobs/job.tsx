@@ -2,6 +2,7 @@ import { Button, Progress } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'
 import * as jobs from '../../api/jobs'
+import * as overview from '../../api/overview'
 import type { components } from '../../api/schema'
 import { ActButton } from '../../confirm'
 import { useFormat } from '../../format'
@@ -37,6 +38,13 @@ export function JobState({ job: j }: { job: Job }) {
     default:
       return unhandled(j.status, null)
   }
+}
+
+/** The way back to the campaign of a job, while there is one of that name. */
+function ToCodes({ campaign }: { campaign: string }) {
+  const { t } = useText()
+  const id = useQuery(overview.campaigns({ search: campaign })).data?.data.find((p) => p.campaign.name === campaign)?.campaign.id
+  return id && <p className="pad"><Link to="/campaigns/$id" params={{ id }} search={{ tab: 'codes', range: '30d', as: 'chart', cursor: '' }}>{t.j.toCodes(campaign)}</Link></p>
 }
 
 /** One job: how far it is, what came of it, what it left out, and the way back. */
@@ -75,6 +83,7 @@ export function OneJob() {
         {!jobs.isOver(j) && !j.cancelled_at && may('offers', 'change') && <ActButton key={id} label={t.j.cancel} question={t.j.cancelSure} change={jobs.cancel(id)} />}
         {j.can_undo && may('codes', 'change') && <ActButton key={id} label={t.j.undo} question={j.type === 'VOUCHERS.BULK_UPDATE' ? t.j.undoChange : `${t.j.undoSure(r?.done_count ?? 0)} ${t.j.undoStays}`} danger={j.type !== 'VOUCHERS.BULK_UPDATE'} change={jobs.undo(id)} then={(made) => navigate({ to: '/jobs/$id', params: { id: made.async_action_id }, search: { undoes: id } })} />}
       </PageHead>
+      {j.campaign && may('offers') && may('codes') && <ToCodes campaign={j.campaign} />}
       {j.file?.differing && <Differing rows={j.file.differing} />}
       {undoes && <p className="pad"><Link to="/jobs/$id" params={{ id: undoes }}>{t.j.undoes}</Link></p>}
       {!jobs.isOver(j) && (

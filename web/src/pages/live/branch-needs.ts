@@ -7,7 +7,8 @@ import { useFormat } from '../../format'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { mostOf } from '../branches/places-of'
-import { day, useNear } from './near'
+import { periodBegin } from '../offers/counts-since'
+import { useNear } from './near'
 import { useWhoChangesOffers, type Need } from './needs'
 
 type Usage = components['schemas']['LimitUsage']
@@ -18,13 +19,6 @@ const littlePart = 10
 const namedMax = 3
 
 const freeOf = (l: Usage) => Math.max(0, mostOf(l) - l.used - l.locked)
-
-/** When the period of a limit began, but for a change of the clocks. */
-function begin({ period, until }: Usage) {
-  if (!period || !until) return 0
-  const end = Date.parse(until)
-  return end - day * { day: 1, week: 7, month: new Date(end - 2 * day).getUTCDate() + 1 }[period]
-}
 
 /** The campaigns whose limits of branches, or of the web shop, turn customers away now or soon. */
 export function useBranchNeeds(running: Progress[]) {
@@ -40,7 +34,7 @@ export function useBranchNeeds(running: Progress[]) {
   const needs = limited.flatMap((c, i): Need[] => {
     const changed = Date.parse(c.updated_at ?? c.created_at) // a budget may have been raised since a refusal
     const turnedAway = (place: string | undefined, l: Usage) => l.redemptions === undefined &&
-      refused[i]?.data?.data.some((r) => r.cause === 'per_branch' && r.branch_id === place && Date.parse(r.created_at) > Math.max(changed, begin(l)))
+      refused[i]?.data?.data.some((r) => r.cause === 'per_branch' && r.branch_id === place && Date.parse(r.created_at) > Math.max(changed, periodBegin(l)))
     const tight = (budgets[i]?.data?.data ?? []).flatMap((b) => {
       const l = b.limits.toSorted((x, y) => freeOf(x) / mostOf(x) - freeOf(y) / mostOf(y))[0]
       const gone = l !== undefined && (freeOf(l) === 0 || Boolean(turnedAway(b.branch_id, l)))
@@ -51,11 +45,11 @@ export function useBranchNeeds(running: Progress[]) {
     if (told.length === 0) return []
     const left = ({ name, l }: (typeof told)[number]) => {
       const write = l.redemptions === undefined ? (n: number) => f.money(n, l.gift_amount ? c.voucher?.gift?.currency : undefined) : f.count
-      return [`${name}: ${g.free(write(freeOf(l)), write(mostOf(l)))}`, l.until && g.anew(near.moment(Date.parse(l.until)))].filter(Boolean).join(' ')
+      return [`${name}: ${g.takenOf(write(l.used + l.locked), write(mostOf(l)))}`, l.until && g.anew(near.moment(Date.parse(l.until)))].filter(Boolean).join(' ')
     }
     const places = [...told.slice(0, namedMax).map((one) => one.name), ...(told.length > namedMax ? [g.morePlaces(told.length - namedMax)] : [])].join(', ')
     return [{
-      key: `branches ${c.id}`, when: g.now, urgent: gone.length > 0, what: (gone.length > 0 ? g.placesGone : g.placesLow)(places, c.name),
+      key: `branches ${c.id}`, when: g.now, urgent: gone.length > 0, refuses: gone.length > 0, what: (gone.length > 0 ? g.placesGone : g.placesLow)(places, c.name),
       why: [gone.length > 0 && g.nowRefused, ...told.slice(0, namedMax).map(left)].filter(Boolean).join(' '), who, label: g.see, to: `/campaigns/${c.id}`,
     }]
   })

@@ -50,10 +50,12 @@ export function useGoing() {
     const left = a.money ? f.money(free) : g.nUses(free)
     const empty = a.empty_at ? Date.parse(a.empty_at) : Infinity
     if (a.used >= a.limit) return a.period ? g.goneUntilNext[a.period] : a.money ? g.budgetGone : g.usesGone
-    if (empty < end && end < Date.now() + 365 * day) return (a.money ? g.budgetEnds : g.usesEnd)(near.about(empty)) + g.early(near.span(end - empty))
+    // Only what Home names is said to end early.
+    if (p.attention === 'runs_out' && empty < end && end < Date.now() + 365 * day) return (a.money ? g.budgetEnds : g.usesEnd)(near.about(empty)) + g.early(near.span(end - empty))
     if (p.attention === 'runs_out') return empty < end ? (a.money ? g.budgetEnds : g.usesEnd)(near.about(empty)) : a.money ? g.onlyLeft(left) : g.usesLeft(free)
     if (end < Date.now() + day) return g.bothLeft(near.span(end - Date.now()), left)
     if (p.codes_left !== undefined && !a.money) return g.codesLeft(p.codes_left)
+    if (a.too_early) return g.leftTooEarly(left)
     if (!a.empty_at) return p.used === 0 ? g.notUsedLeft(left) : a.money ? g.moneyLeft(left) : g.usesLeft(free)
     return empty >= end ? (a.money ? g.budgetToEnd : g.usesToEnd) : (a.money ? g.budgetLasts : g.usesLast)(near.about(empty))
   }

@@ -17,6 +17,8 @@ const shown = 8
 /** Among so many the busiest are looked for. */
 const asked = 50
 
+const weight = (n: Need) => (n.refuses ? 2 : n.urgent ? 1 : 0)
+
 /** What needs somebody, and how the week goes. */
 export function Home() {
   const { t } = useText()
@@ -29,7 +31,7 @@ export function Home() {
   const places = useBranchNeeds(rows)
   const campaigns = rows.slice(0, shown).flatMap(ofCampaign)
   const more = (list.data?.counts.attention ?? 0) - campaigns.length
-  const needs = [...others.needs.filter((n) => !campaigns.some((of) => of.key === n.key)), ...campaigns, ...places.needs].sort((a, b) => Number(b.urgent ?? false) - Number(a.urgent ?? false))
+  const needs = [...others.needs.filter((n) => !campaigns.some((of) => of.key === n.key)), ...campaigns, ...places.needs].sort((a, b) => weight(b) - weight(a))
   const failed = [list, week, others.failed, places.failed].find((q) => q?.error)
   if (!failed && (list.isPending || week.isPending || others.loading || places.loading)) return <div aria-busy="true"><PageHead title={t.home} /></div>
   const isNew = list.data !== undefined && Object.values(list.data.counts).every((n) => n === 0)

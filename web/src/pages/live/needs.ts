@@ -19,7 +19,7 @@ import { freeOf, raiseOf, tightest, useGoing, useRemedy } from './going'
 import { useNear } from './near'
 
 /** Something that needs somebody. Where it is urgent, customers feel it now or soon. */
-export type Need = { key: string; when: string; urgent?: boolean; what: string; why: string; who: string; label: string; to: string; search?: Record<string, string> }
+export type Need = { key: string; when: string; urgent?: boolean; /** Customers are refused now. */ refuses?: boolean; what: string; why: string; who: string; label: string; to: string; search?: Record<string, string> }
 
 /** What is wrong with a campaign: one sentence, and what else there is to know. */
 export function useTrouble() {
@@ -29,16 +29,16 @@ export function useTrouble() {
   const near = useNear()
   const reason = useReason()
   const g = t.going
-  return (p: Progress, attention: NonNullable<Progress['attention']>): { when: string; urgent?: boolean; head: string; more: string } => {
+  return (p: Progress, attention: NonNullable<Progress['attention']>): { when: string; urgent?: boolean; refuses?: boolean; head: string; more: string } => {
     const a = tightest(p)
     const write = a?.money ? f.money : f.count
     const free = a ? g.free(write(freeOf(a)), write(a.limit)) : ''
     const lasts = a?.missing ? (a.money ? g.lastsWith : g.lastsWithUses)(write(raiseOf(a.missing))) : ''
     const head = `${going(p)}.`
     switch (attention) {
-      case 'used_up': return { when: g.now, urgent: true, head, more: `${g.nowRefused} ${lasts}` }
+      case 'used_up': return { when: g.now, urgent: true, refuses: true, head, more: `${g.nowRefused} ${lasts}` }
       case 'no_codes': return { when: g.now, head, more: g.noCodesWhy }
-      case 'codes_off': return { when: g.now, urgent: true, head, more: g.codesOffWhy }
+      case 'codes_off': return { when: g.now, urgent: true, refuses: true, head, more: g.codesOffWhy }
       case 'runs_out': return { when: a?.empty_at ? g.by(near.about(Date.parse(a.empty_at))) : g.now, urgent: true, head, more: [lasts || free, a?.former_discount && g.formerPace].filter(Boolean).join(' ') }
       case 'refused': return { when: g.timesAWeek(f.count(p.refused)), urgent: true, head: g.refusedOften(f.count(p.refused)), more: g.mostly(reason(p.campaign, { key: p.refused_key ?? '', cause: p.refused_cause }).title) }
       case 'few_codes': return { when: g.now, head, more: '' }

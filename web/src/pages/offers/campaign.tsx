@@ -20,6 +20,7 @@ import { useRemedy } from '../live/going'
 import { useMending, useRequestNeed, useTrouble } from '../live/needs'
 import { useNear } from '../live/near'
 import { RequestsOf, useAsking, useGoingOnWaits } from '../requests/of-campaign'
+import { useCountsSince } from './counts-since'
 import { Settings } from './edit'
 import { isPlain } from './form'
 import { History, LastChanges } from './history'
@@ -168,6 +169,7 @@ function Overview({ c, summary: s, error }: { c: Shown; summary: Summary | undef
   const { t } = useText()
   const may = useMay()
   const limits = s?.limits ?? []
+  const since = useCountsSince(c)
   return (
     <>
       {error !== null && <Failed error={error} />}
@@ -179,7 +181,7 @@ function Overview({ c, summary: s, error }: { c: Shown; summary: Summary | undef
           {may('redemptions') && <WhyRefused campaign={c} linked />}
         </div>
         <div>
-          {limits.filter((l) => l.redemptions === undefined).map((l, i) => <Budget key={i} limit={l} />)}
+          {limits.filter((l) => l.redemptions === undefined).map((l, i) => <Budget key={i} limit={l} since={since(l)} />)}
           <Terms c={c} uses={limits.filter((l) => l.redemptions !== undefined)} codes={s?.vouchers.total} />
           <InBranches campaign={c} />
           {may('audit', 'own') && <LastChanges campaign={c.id} />}
@@ -214,7 +216,7 @@ function Figures({ c, summary: s }: { c: Shown; summary: Summary | undefined }) 
 }
 
 /** Spent, reserved and free: they add up to the budget. */
-function Budget({ limit: l }: { limit: Usage }) {
+function Budget({ limit: l, since }: { limit: Usage; since: string }) {
   const { t } = useText()
   const f = useFormat()
   const most = l.discount_amount ?? l.gift_amount ?? l.order_amount ?? 0
@@ -227,6 +229,7 @@ function Budget({ limit: l }: { limit: Usage }) {
         <div><dt><i className="key reserved" />{t.o.reserved}</dt><dd>{f.money(l.locked)}</dd></div>
         <div><dt><i className="key free" />{t.o.free}</dt><dd className="strong">{f.money(Math.max(0, most - l.used - l.locked))}</dd></div>
       </dl>
+      {since && <p className="sub">{since}</p>}
     </Section>
   )
 }
@@ -235,6 +238,7 @@ function Terms({ c, uses, codes }: { c: Shown; uses: Usage[]; codes: number | un
   const { t } = useText()
   const f = useFormat()
   const near = useNear()
+  const since = useCountsSince(c)
   const limits = c.voucher?.redemption
   const person = limits?.per_customer ?? c.limits?.find((l) => l.scope === 'per_customer_per_campaign' && !l.period)?.redemptions
   const d = termsOf(c).discount
@@ -242,7 +246,7 @@ function Terms({ c, uses, codes }: { c: Shown; uses: Usage[]; codes: number | un
   return (
     <Section title={t.limits}>
       <dl className="sums">
-        {uses.map((l, i) => <div key={i}><dt>{t.going.uses}</dt><dd>{f.count(l.used)} {t.going.of(f.count(l.redemptions))}{l.period && ` ${t.o.periods[l.period]}`}{l.locked > 0 && <span className="sub">{t.reserved} {f.count(l.locked)}</span>}</dd></div>)}
+        {uses.map((l, i) => <div key={i}><dt>{t.going.uses}</dt><dd>{f.count(l.used)} {t.going.of(f.count(l.redemptions))}{l.period && ` ${t.o.periods[l.period]}`}{l.locked > 0 && <span className="sub">{t.reserved} {f.count(l.locked)}</span>}{since(l) && <span className="sub">{since(l)}</span>}</dd></div>)}
         {c.voucher && <div><dt>{t.usesCode}</dt><dd>{limits?.quantity == null ? t.unlimited : t.uses(limits.quantity)}{c.vouchers_count > 1 && <span className="sub">{t.going.unlessOwn}</span>}</dd></div>}
         {cap ? <div><dt>{t.o.eachOrder}</dt><dd>{t.atMost(f.money(cap, d?.currency))}</dd></div> : null}
         <div><dt>{t.usesCustomer}</dt><dd>{person == null ? t.unlimited : t.uses(person)}</dd></div>

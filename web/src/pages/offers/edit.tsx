@@ -9,6 +9,7 @@ import { Failed, Note, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { useCommonRules } from './conditions'
+import { useWasUsed } from './counts-since'
 import { useFocusWrong } from './fields'
 import { changesOf, createOf, formOf, isPlain, type Form, type Update } from './form'
 import { Outlook } from './outlook'
@@ -29,6 +30,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
   const [wrong, setWrong] = useState<Problems>({})
   const body = useFocusWrong(wrong)
   const common = useCommonRules()
+  const used = useWasUsed(campaign)
   const [checked, setChecked] = useState<Update>()
   const [theirs, setTheirs] = useState<Campaign>()
   const found = usePreflight(checked && campaign.id, checked ? { changes: checked } : {})
@@ -80,6 +82,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
           {campaign.campaign_type !== 'PROMOTION' && <GivesStep {...step} />}
           <WhoStep {...step} />
           <LimitsStep {...step} />
+          {used && form.kind !== 'cards' && <p className="dim">{t.going.limitsCount}</p>}
         </div>
         {common.error && <Failed error={common.error} />}
         <footer className="finish"><Button type="submit" variant={checked ? 'default' : 'filled'}>{t.o.checkChange}</Button></footer>
@@ -94,7 +97,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
           <>
             {codes && <Note tone={codes.held_count > 0 ? 'warn' : 'plain'}><b>{t.o.touches(codes.count)}{codes.held_count > 0 && `, ${t.o.touchesHeld(codes.held_count)}`}.</b> {t.o.keepsTerms}</Note>}
             {found.data && <Outlook found={found.data} />}
-            <Preflight found={found} shared={campaign.vouchers_count === 1} onAlone={() => void check({ ...form, exclusive: true })} />
+            <Preflight found={found} begun={campaign.creation_status !== 'DRAFT'} shared={campaign.vouchers_count === 1} onAlone={() => void check({ ...form, exclusive: true })} />
             <footer className="finish"><Button loading={put.isPending} disabled={!found.data} onClick={() => save(checked)}>{t.save}</Button></footer>
           </>
         )}

@@ -7,7 +7,7 @@ import { useFormat } from '../../format'
 import { Blank, Failed, Section, Waiting } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
-import { Changes, Happened, useWho } from '../people/changes'
+import { Changes, Happened, saysNothing, useWho } from '../people/changes'
 import { useNear } from '../live/near'
 
 /** Who has changed a campaign, with what stood before and after. */
@@ -28,7 +28,7 @@ export function History({ campaign }: { campaign: string }) {
           <thead><tr><th>{t.auditWhat}</th><th>{t.auditBy}</th><th>{t.auditWhen}</th></tr></thead>
           <tbody aria-busy={!list.data}>
             {!list.data && <Waiting columns={3} />}
-            {list.data?.data.map((a) => (
+            {list.data?.data.filter((a) => !saysNothing(a)).map((a) => (
               <tr key={a.id}><td className="a5"><Happened entry={a} /><Changes entry={a} /></td><td className="a1">{who(a)}<span className="sub">{a.by_type === 'key' && t.auditKey}</span></td><td className="nowrap a2">{f.time(a.created_at)}</td></tr>
             ))}
           </tbody>
@@ -55,7 +55,7 @@ export function LastChanges({ campaign }: { campaign: string }) {
   const who = useWho()
   const list = useQuery(audit.page({ resource: campaign, cursor: '' }))
   if (list.error) return <Failed error={list.error} again={() => void list.refetch()} />
-  const byPeople = list.data?.data.filter((a) => a.by) ?? []
+  const byPeople = list.data?.data.filter((a) => a.by && !saysNothing(a)) ?? []
   if (byPeople.length === 0) return null
   return (
     <Section title={t.going.lastChanges} aside={<Link from="/campaigns/$id" to="." search={{ ...place, tab: 'history' }}>{t.o.history}</Link>}>

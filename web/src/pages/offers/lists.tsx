@@ -4,6 +4,7 @@ import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { lazy, Suspense, useState, type ReactNode } from 'react'
 import type { Campaign, Voucher } from '../../api/client'
 import * as codes from '../../api/codes'
+import * as exports from '../../api/exports'
 import * as publications from '../../api/publications'
 import * as redemptions from '../../api/redemptions'
 import * as refusals from '../../api/refusals'
@@ -12,7 +13,7 @@ import { useFormat } from '../../format'
 import { Blank, Failed, Section, StateWord, Waiting } from '../../parts'
 import { currencyOf, tookOff, useWhat } from '../../redemption'
 import { Search } from '../../search'
-import { useMay } from '../../session'
+import { useMay, useSession } from '../../session'
 import { useText } from '../../text'
 import { useRefusedIn } from '../branches/places-of'
 import { ExportAll } from '../jobs/export-all'
@@ -72,10 +73,12 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   const may = useMay()
   const changes = may('codes', 'change') && !search && Boolean(found.data?.vouchers.length)
   const whole = useOwnCode(c)
+  const masked = !useSession().sees_codes && hasSharedCode(c) && found.data?.vouchers.some((v) => whole(v.code).includes('…'))
   const fileOf = useFileOf(c)
   const where = (v: Voucher) => (v.holder_id ? t.o.handedOut : fileOf(v) ? t.rq.inAFile : v.redemption?.redeemed_quantity ? t.o.inUse : hasSharedCode(c) ? t.story.usable : t.o.isFree)
   return (
     <>
+      {masked && <p className="dim pad">{t.rq.sharedMasked}</p>}
       <Suspense><Files campaign={campaign} /></Suspense>
       <div className="filters">
         <Search value={search} label={t.searchCodes} onSearch={look} />
@@ -119,9 +122,10 @@ export function Redemptions({ campaign }: { campaign: string }) {
 export function HandedOut({ campaign }: { campaign: string }) {
   const { t } = useText()
   const f = useFormat()
+  const inFiles = Boolean(useQuery(exports.kept(campaign)).data?.files.length)
   const found = useQuery({ ...publications.list(usePage(campaign)), placeholderData: keepPreviousData })
   return (
-    <List found={found} empty={t.o.nothingHandedOut} head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.customer}</th></tr>} rows={found.data?.publications.map((p) => (
+    <List found={found} empty={t.o.nothingHandedOut} why={inFiles ? t.rq.seeFiles : ''} head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.customer}</th></tr>} rows={found.data?.publications.map((p) => (
       <tr key={p.id}>
         <td className="nowrap a3">{f.time(p.created_at)}</td>
         <td className="a1 mono">{p.voucher ? <Link to="/codes/$id" params={{ id: p.voucher.id }}>{p.voucher.code}</Link> : t.o.codesText(p.vouchers_id.length)}</td>

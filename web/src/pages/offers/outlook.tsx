@@ -12,12 +12,14 @@ export function Outlook({ found }: { found: components['schemas']['Preflight'] }
   const near = useNear()
   const g = t.going
   const end = Date.parse(found.expiration_date ?? '')
-  return [found.budget, found.uses].map((a, i) => {
+  const all = [found.budget, found.uses]
+  return all.map((a, i) => {
     if (!a) return null
     const money = a === found.budget
     const empty = Date.parse(a.empty_at ?? '')
     const head = a.used >= a.limit ? (money ? g.budgetGone : g.usesGone) : empty < end && (money ? g.budgetEnds : g.usesEnd)(near.about(empty)) + g.early(near.span(end - empty))
     const lasts = a.missing ? (money ? g.lastsWith(f.money(raiseOf(a.missing))) : g.lastsWithUses(f.count(raiseOf(a.missing)))) : ''
+    if (!head && a.too_early) return a === all.find((one) => one?.too_early) && <Note key={i}>{g.tooEarly}</Note>
     return (head || a.former_discount) && <Note key={i} tone="warn">{head && <b>{head}.</b>} {lasts} {a.former_discount && g.formerPace}</Note>
   })
 }

@@ -24,13 +24,13 @@ export function usePreflight(campaignId: string | undefined, asked: Asked) {
 }
 
 /** What would come of a campaign. shared: its one code is no secret. onAlone lets it go with no other discount. */
-export function Preflight({ found, shared, onAlone }: { found: ReturnType<typeof usePreflight>; shared: boolean; onAlone: () => void }) {
+export function Preflight({ found, shared, begun = false, onAlone }: { found: ReturnType<typeof usePreflight>; shared: boolean; begun?: boolean; onAlone: () => void }) {
   if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
   if (!found.data) return <div className="verdicts waiting" aria-busy="true" />
   return (
     <>
       <Verdicts found={found.data} shared={shared} />
-      <Zones start={found.data.start_date} end={found.data.expiration_date} />
+      <Zones begun={begun} start={found.data.start_date} end={found.data.expiration_date} />
       <Carts found={found.data} asked={found.asked} onAlone={onAlone} />
     </>
   )
@@ -64,7 +64,7 @@ function Verdicts({ found, shared }: { found: Found; shared: boolean }) {
 }
 
 /** The same two instants by the clocks of the shop, of who looks, and of the API. */
-export function Zones({ start, end }: { start: string | undefined; end: string | undefined }) {
+export function Zones({ start, end, begun }: { begun: boolean; start: string | undefined; end: string | undefined }) {
   const { t, locale } = useText()
   const f = useFormat()
   const own = Intl.DateTimeFormat().resolvedOptions().timeZone
@@ -79,7 +79,7 @@ export function Zones({ start, end }: { start: string | undefined; end: string |
           {zones.map(([zone, who]) => (
             <tr key={zone} className={zone === f.zone ? 'strong' : undefined}>
               <td className="wide">{cityOf(zone)} <span className="dim small">{who}</span></td>
-              <td className="tab wide" data-l={t.starts}>{start ? shown(wallAt(Date.parse(start), zone)) : t.o.atStart}</td>
+              <td className="tab wide" data-l={t.starts}>{start ? shown(wallAt(Date.parse(start), zone)) : begun ? t.o.hasBegun : t.o.atStart}</td>
               <td className="tab wide" data-l={t.ends}>{end ? shown(endOf(end, zone)) : t.noEnd}</td>
             </tr>
           ))}

@@ -36,7 +36,7 @@ export function Raise({ of, close }: { of: Progress; close: () => void }) {
   return (
     <Modal opened onClose={close} centered title={a.money ? g.raiseBudget : g.raiseLimit} closeButtonProps={{ 'aria-label': t.close }}>
       <form className="form wide" noValidate onSubmit={submit}>
-        <p>{g.takenOf(write(a.used), write(a.limit))} {enough && g.enough(write(enough))} {a.former_discount && g.formerPace}</p>
+        <p>{g.takenOf(write(a.used), write(a.limit))} {enough && g.enough(write(enough))} {a.too_early && g.tooEarly} {a.former_discount && g.formerPace}</p>
         <UnitInput label={a.money ? g.newBudget : g.newUses} value={typed} error={wrong} inputMode="decimal" autoComplete="off" data-autofocus unit={a.money ? f.currency : undefined}
           onChange={(e) => { setTyped(e.currentTarget.value); setWrong(''); put.reset() }} />
         <p className="dim" role="status">{more > 0 && `${g.thatIsMore(write(next), write(more))} ${more < (a.missing ?? 0) ? g.stillEarly : ''}`}</p>

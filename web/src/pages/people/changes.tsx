@@ -18,6 +18,9 @@ const isWord = (field: string) => !field.startsWith('metadata.') && /(type|effec
 const isNote = ({ field }: Change, event: string) =>
   /^metadata\.draft\.|\.(logic|evaluation|related_object_parent\.(id|object))$|^assigned_at$/.test(field) || (field === 'key' && !/^(staff_member|branch|till|product|sku)\./.test(event))
 
+/** A step of the wizard that has changed nothing but its notes. */
+export const saysNothing = (a: AuditEntry) => a.event === 'campaign.updated' && a.changes.every((c) => isNote(c, a.event))
+
 const isId = (text: string) => /^([0-9a-f]{32}|[a-z]+_[0-9a-z]{16,})$/.test(text)
 
 /** The name of what an entry is about, unless the server has made it up of ids. */

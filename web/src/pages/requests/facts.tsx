@@ -3,6 +3,7 @@ import { useQueries, useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import * as campaigns from '../../api/campaigns'
 import type { Campaign } from '../../api/client'
+import * as cards from '../../api/codes'
 import * as exports from '../../api/exports'
 import * as overview from '../../api/overview'
 import type { Request } from '../../api/requests'
@@ -11,6 +12,7 @@ import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { useGives } from '../../gives'
 import { Failed } from '../../parts'
+import { useMay } from '../../session'
 import { useText } from '../../text'
 import { endOf, wallAt } from '../../zone'
 import { useLimitWords } from '../offers/limit-words'
@@ -19,6 +21,8 @@ import { useNear } from '../live/near'
 import { useWhen } from '../offers/sentence'
 import { useOffer } from '../offers/terms'
 import { useRuleSentence } from '../rules/sentence'
+import { useNames } from '../service/orders'
+import { CustomerLink } from '../service/parts'
 import { useManyUses } from './many-uses'
 import { changeOf, goesOn, isOfList, nameOf, starts } from './shown'
 
@@ -82,15 +86,23 @@ export function Facts({ request: r }: { request: Request }) {
     <dl className="sums">
       {r.changes.filter((c) => !plain(c)).sort((a, b) => place(a.field) - place(b.field)).map((c) => (
         <Line key={c.field} name={t.rq.fields[c.field] ?? c.field}>
-          {whole || c.field === 'rule' ? <b>{value(c.field, c.after)}</b> : <Becomes from={value(c.field, c.before)} to={value(c.field, c.after)} />}
+          {whole || ['rule', 'goodwill', 'reason'].includes(c.field) ? <b>{value(c.field, c.after)}</b> : <Becomes from={value(c.field, c.before)} to={value(c.field, c.after)} />}
         </Line>
       ))}
+      {r.about.type === 'voucher' && r.about.id && <Holder card={r.about.id} />}
       {now && starts(r) && <Terms campaign={now} />}
       {r.about.type !== 'voucher' && Boolean(r.codes_count) && <Line name={t.rq.codes}><b>{f.count(r.codes_count)}</b></Line>}
       {r.about.type !== 'voucher' && Boolean(r.money) && <Line name={t.rq.money}><b>{f.money(r.money, r.currency)}</b></Line>}
       {campaign && (starts(r) ? <Most name={t.rq.most} campaign={campaign} codes={r.codes_count} spent={goesOn(r)} /> : changeOf(r, 'budget') && <Left request={r} campaign={campaign} />)}
     </dl>
   )
+}
+
+function Holder({ card }: { card: string }) {
+  const { t } = useText()
+  const id = useQuery({ ...cards.one(card), enabled: useMay()('code') }).data?.holder_id
+  const customer = useNames([id])
+  return id && <Line name={t.rq.whoseCard}><CustomerLink customer={customer(id)} /></Line>
 }
 
 /** What the tiers and rules of a campaign say. If they had changed since it was asked for, the request would wait no more. */
@@ -114,16 +126,18 @@ function FileFacts({ request: r }: { request: Request }) {
   const f = useFormat()
   const manyUses = useManyUses()
   const { data: free, error, refetch } = useQuery({ ...exports.kept(r.about.id ?? ''), staleTime: 0 })
+  const singleUse = Boolean(changeOf(r, 'single_use_only'))
+  const most = singleUse && free?.single_use ? free.single_use_most_amount : free?.free_most_amount
   return (
     <>
       <dl className="sums">
         <Line name={t.rq.inFile}><b>{t.rq.freeCodes(r.codes_count ?? 0)}</b></Line>
-        <Line name={t.rq.mostOfFile}><b>{!free ? '…' : free.free_most_amount === undefined ? t.rq.noBound : f.money(free.free_most_amount, r.currency)}</b></Line>
+        <Line name={t.rq.mostOfFile}><b>{!free ? '…' : most === undefined ? t.rq.noBound : f.money(most, r.currency)}</b></Line>
         <Line name={t.rq.kept}>{changeOf(r, 'keep_codes')?.after ? t.rq.keptYes : t.rq.keptNo}</Line>
         <Line name={t.rq.canLoad(nameOf(r.asked_by))}>{t.rq.forADay}</Line>
       </dl>
       {error && <Failed error={error} again={() => void refetch()} />}
-      {free && manyUses(free) && <p className="outdates">{manyUses(free)}</p>}
+      {free && manyUses(free) && (singleUse ? <p className="dim">{t.rq.manyLeftOut}</p> : <p className="outdates">{manyUses(free)}</p>)}
     </>
   )
 }

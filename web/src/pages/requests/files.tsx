@@ -11,10 +11,10 @@ import { ActButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { Failed, Section } from '../../parts'
 import { saveFile } from '../../save'
-import { useMay, useSession } from '../../session'
+import { useMay } from '../../session'
 import { useText } from '../../text'
 import { hasSharedCode } from '../offers/terms'
-import { useManyUses } from './many-uses'
+import { contentOf, useManyUses } from './many-uses'
 import './requests.css'
 import { changeOf, nameOf, usePeople } from './shown'
 
@@ -32,7 +32,7 @@ export const isLoaded = (r: Request) => loaded().includes(r.id)
 export function LoadFile({ request: r }: { request: Request }) {
   const { t } = useText()
   const save = (file: Blob) => {
-    saveFile(`${r.about.name}.csv`, file)
+    saveFile(`${[r.about.name, r.reason?.slice(0, 100)].filter(Boolean).join(' - ')}.csv`, file)
     localStorage.setItem(loadedName, [r.id, ...loaded()].slice(0, loadedMax).join(' '))
   }
   return <ActButton label={t.rq.load} change={requests.file(r.id)} then={save} />
@@ -40,9 +40,7 @@ export function LoadFile({ request: r }: { request: Request }) {
 
 /** The files of a campaign, and for who sees only the ends of its codes the way to one. */
 export default function Files({ campaign }: { campaign: string }) {
-  const { t } = useText()
   const may = useMay()
-  const { sees_codes } = useSession()
   const c = useQuery(campaigns.one(campaign))
   const kept = useQuery(exports.kept(campaign))
   const list = useQuery(requests.all).data
@@ -55,7 +53,6 @@ export default function Files({ campaign }: { campaign: string }) {
   const asks = may('offers', 'change') && !may('exports', 'change') && list.deciders.length > 0 && (!shared || waiting !== undefined)
   return (
     <>
-      {shared && !sees_codes && <p className="dim pad">{t.rq.sharedMasked}</p>}
       {asks && <AskForFile campaign={campaign} kept={kept.data} deciders={list.deciders} waiting={waiting} />}
       <FileList campaign={campaign} kept={kept.data} ready={mine.filter(isReady)} />
     </>
@@ -68,6 +65,7 @@ function AskForFile({ campaign, kept, deciders, waiting }: { campaign: string; k
   const people = usePeople()
   const [reason, setReason] = useState('')
   const [keep, setKeep] = useState(true)
+  const [many, setMany] = useState(false)
   const box = useRef<HTMLDivElement>(null)
   const stay = () => box.current?.focus() // the button that was pressed is gone
   const ask = useMutation({ ...requests.askForFile, onSuccess: stay })
@@ -82,11 +80,12 @@ function AskForFile({ campaign, kept, deciders, waiting }: { campaign: string; k
           <ActButton label={t.rq.takeBack} change={requests.withdraw(waiting.id)} then={stay} />
         </div>
       ) : (
-        <form className="handover" onSubmit={(e) => { e.preventDefault(); ask.mutate({ campaign_id: campaign, reason, keep_codes: keep }) }}>
+        <form className="handover" onSubmit={(e) => { e.preventDefault(); ask.mutate({ campaign_id: campaign, reason, keep_codes: keep, with_many_uses: many }) }}>
           <h2><IconFileText size={18} stroke={1.6} aria-hidden="true" />{t.rq.askFile}</h2>
           <p className="dim">{t.rq.askFileLead(people.oneOf(deciders))}</p>
           <TextInput label={t.rq.purpose} value={reason} maxLength={100} autoComplete="off" onChange={(e) => setReason(e.currentTarget.value)} />
-          <Checkbox checked={keep} onChange={(e) => setKeep(e.currentTarget.checked)} label={t.rq.keep(kept.free_count)} description={<KeepHelp kept={kept} />} />
+          <Checkbox checked={keep} onChange={(e) => setKeep(e.currentTarget.checked)} label={t.rq.keep(contentOf(kept, many).count)} description={<KeepHelp kept={kept} />} />
+          {kept.free_of_many_uses_count > 0 && <WithManyUses kept={kept} ticked={many} onTick={setMany} />}
           {ask.error && <Failed error={ask.error} />}
           <Button type="submit" loading={ask.isPending}>{t.rq.askFileButton}</Button>
         </form>
@@ -97,8 +96,24 @@ function AskForFile({ campaign, kept, deciders, waiting }: { campaign: string; k
 
 export function KeepHelp({ kept }: { kept: exports.Kept }) {
   const { t } = useText()
-  const manyUses = useManyUses()
-  return <>{t.rq.keepHelp} {kept.taken_count > 0 && t.rq.takenOut(kept.taken_count)} {kept.kept_count > 0 && t.rq.keptOut(kept.kept_count)} {manyUses(kept)}</>
+  return <>{t.rq.keepHelp} {kept.taken_count > 0 && t.rq.takenOut(kept.taken_count)} {kept.kept_count > 0 && t.rq.keptOut(kept.kept_count)}</>
+}
+
+/** Where the codes of a campaign work once, others are in a file only if somebody ticks them in. */
+export function WithManyUses({ kept, ticked, onTick }: { kept: exports.Kept; ticked: boolean; onTick: (ticked: boolean) => void }) {
+  const { t } = useText()
+  const said = useManyUses()(kept)
+  if (!kept.single_use) return said && <p className="sub">{said}</p>
+  return <Checkbox checked={ticked} onChange={(e) => onTick(e.currentTarget.checked)} label={t.rq.withManyUses} description={said} />
+}
+
+/** The codes that a file had when it was made, and how many of them are gone since. */
+function Count({ file, asked }: { file: exports.Kept['files'][number] | undefined; asked?: number | undefined }) {
+  const { t } = useText()
+  const f = useFormat()
+  const all = file?.first_codes_count ?? asked ?? file?.codes_count ?? 0
+  const gone = file ? all - file.codes_count : 0
+  return <td className="num a2">{f.count(all)}{gone > 0 && <span className="sub">{t.rq.takenOfFile(f.count(gone))}</span>}</td>
 }
 
 function FileList({ campaign, kept, ready }: { campaign: string; kept: exports.Kept; ready: Request[] }) {
@@ -118,7 +133,7 @@ function FileList({ campaign, kept, ready }: { campaign: string; kept: exports.K
             {ready.map((r) => (
               <tr key={r.id}>
                 <td className="a1">{r.reason || t.rq.unnamed}{!changeOf(r, 'keep_codes')?.after && <span className="sub">{t.rq.notKept}</span>}</td>
-                <td className="num a2">{f.count(kept.files.find((one) => one.id === r.kept_id)?.codes_count ?? r.codes_count)}</td>
+                <Count file={kept.files.find((one) => one.id === r.kept_id)} asked={r.codes_count} />
                 <td className="wide">{t.rq.by(nameOf(r.decided_by), f.near(r.decided_at))}<span className="sub">{t.rq.readyUntil(f.near(r.expires_at))}</span></td>
                 <td className="wide"><div className="acts"><LoadFile request={r} /></div></td>
               </tr>
@@ -126,7 +141,7 @@ function FileList({ campaign, kept, ready }: { campaign: string; kept: exports.K
             {files.map((one) => (
               <tr key={one.id}>
                 <td className="a1">{one.purpose || t.rq.unnamed}</td>
-                <td className="num a2">{f.count(one.codes_count)}</td>
+                <Count file={one} />
                 <td className="wide">{one.by?.name ? t.rq.by(one.by.name, f.near(one.created_at)) : f.near(one.created_at)}</td>
                 <td className="wide">
                   {may('exports', 'change') && (

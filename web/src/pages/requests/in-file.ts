@@ -10,6 +10,7 @@ export function useFileOf({ id, expiration_date: end }: Campaign) {
     const made = Date.parse(v.created_at)
     const isOver = v.expiration_date != null && Date.parse(v.expiration_date) <= dataUpdatedAt && v.expiration_date !== end // an end of its own
     if (v.holder_id || v.redemption?.redeemed_quantity || v.active === false || isOver) return undefined
-    return kept?.files.find((one) => one.codes_made.some((s) => (!s.after || Date.parse(s.after) < made) && made <= Date.parse(s.until)))
+    const worksOnce = v.redemption?.quantity === 1
+    return kept?.files.find((one) => (worksOnce || !one.single_use_only) && one.codes_made.some((s) => (!s.after || Date.parse(s.after) < made) && made <= Date.parse(s.until)))
   }
 }

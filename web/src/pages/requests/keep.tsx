@@ -7,7 +7,8 @@ import { Failed } from '../../parts'
 import { useText } from '../../text'
 import { Choice } from '../offers/fields'
 import '../offers/offers.css'
-import { KeepHelp } from './files'
+import { KeepHelp, WithManyUses } from './files'
+import { contentOf } from './many-uses'
 
 type Props = { list: exports.Create; onClose: () => void; onMade: () => unknown }
 
@@ -21,7 +22,9 @@ export default function Keep({ list, onClose, onMade }: Props) {
   const [answer, setAnswer] = useState<'yes' | 'no' | ''>('')
   const [purpose, setPurpose] = useState('')
   const [open, setOpen] = useState(false)
-  const make = useMutation({ ...exports.make(kept && answer === 'yes' ? { exported_object: 'voucher', keep_codes: true, purpose, parameters: { campaign_id: campaign } } : list), onSuccess: onMade })
+  const [many, setMany] = useState(false)
+  const file: exports.Create = kept && answer === 'yes' ? { exported_object: 'voucher', keep_codes: true, purpose, parameters: { campaign_id: campaign } } : list
+  const make = useMutation({ ...exports.make({ ...file, ...(found.data && contentOf(found.data, many).singleUse && { single_use_only: true }) }), onSuccess: onMade })
   const submit = (e: FormEvent) => {
     e.preventDefault()
     if (kept && !answer) setOpen(true)
@@ -33,7 +36,7 @@ export default function Keep({ list, onClose, onMade }: Props) {
         {!campaign && <p>{t.rq.keepNeedsCampaign}</p>}
         {found.data && !kept && <p>{t.rq.keepNoHelp}</p>}
         {kept && (
-          <Choice label={t.rq.keepQuestion(kept.free_count)} value={answer} onChange={setAnswer} error={open && !answer ? t.rq.keepChoose : undefined} options={[
+          <Choice label={t.rq.keepQuestion(contentOf(kept, many).count)} value={answer} onChange={setAnswer} error={open && !answer ? t.rq.keepChoose : undefined} options={[
             { value: 'yes', label: t.rq.keepYes, more: (
               <>
                 <p className="sub"><KeepHelp kept={kept} /> {list.parameters?.filters && t.rq.keepAll}</p>
@@ -43,6 +46,7 @@ export default function Keep({ list, onClose, onMade }: Props) {
             { value: 'no', label: t.rq.keepNo, help: t.rq.keepNoHelp },
           ]} />
         )}
+        {found.data && !shared && <WithManyUses kept={found.data} ticked={many} onTick={setMany} />}
         {(found.error ?? make.error) && <Failed error={found.error ?? make.error} />}
         <div className="acts end">
           <Button variant="default" onClick={onClose}>{t.cancel}</Button>

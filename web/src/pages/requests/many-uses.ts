@@ -10,3 +10,9 @@ export function useManyUses() {
     return [t.rq.manyUses(count), named.length > 0 && `(${[...named, ...(count > named.length ? ['…'] : [])].join('; ')})`].filter(Boolean).join(' ') + '.'
   }
 }
+
+/** Whether a file leaves out the codes of many uses, and how many codes it has then. ticked: somebody wants them in it. */
+export function contentOf(kept: Kept, ticked: boolean) {
+  const singleUse = Boolean(kept.single_use) && !ticked
+  return { singleUse, count: kept.free_count - (singleUse ? kept.free_of_many_uses_count : 0) }
+}
