@@ -72,8 +72,8 @@ func (e *Offers) FreeSpans(v catalog.View, m *catalog.Campaign) (free shard.Span
 	return free
 }
 
-// CountFree counts the codes of a campaign that nobody has, of those that were issued in some spans.
-func (e *Offers) CountFree(m *catalog.Campaign, in shard.Spans) (n int64) {
+// countFree counts the codes of a campaign that nobody has, of those that were issued in some spans.
+func (e *Offers) countFree(m *catalog.Campaign, in shard.Spans) (n int64) {
 	var found []shard.CodePlace
 	for _, g := range e.core.Shards {
 		search := shard.FreeCodes{Campaign: m.Ordinal, Shared: IsShared(m), Among: in.Has}
@@ -84,9 +84,9 @@ func (e *Offers) CountFree(m *catalog.Campaign, in shard.Spans) (n int64) {
 	return n
 }
 
-// CountForFile is CountFree, with singleUse less the codes that work more than once.
+// CountForFile is countFree, with singleUse less the codes that work more than once.
 func (e *Offers) CountForFile(v catalog.View, m *catalog.Campaign, in shard.Spans, singleUse bool) int64 {
-	n := e.CountFree(m, in)
+	n := e.countFree(m, in)
 	if singleUse && m.Voucher.Type == wire.VoucherDiscount {
 		n -= e.worthOf(v, v.Project(m.Project), m, n, &in).ofManyUses
 	}
@@ -98,7 +98,7 @@ func IsSingleUse(m *catalog.Campaign) bool {
 	return m.Voucher.Type == wire.VoucherDiscount && m.Voucher.Quantity == 1 && !IsShared(m)
 }
 
-// IsFreeIn reports a code that CountFree counts.
+// IsFreeIn reports a code that countFree counts.
 func (e *Offers) IsFreeIn(m *catalog.Campaign, in shard.Spans, id string) bool {
 	var l shard.Look
 	r := e.Resolve(e.core.Catalog.View().Project(m.Project), id, nil)
@@ -207,7 +207,7 @@ func (e *Offers) KeptCodes(ctx context.Context, c core.Call, campaign string) (*
 	}
 	v := e.core.Catalog.View()
 	p, free := ProjectOf(&c, v), e.FreeSpans(v, m)
-	out := &wire.KeptCodes{Object: "kept_codes", Free: e.CountFree(m, free), Files: []wire.KeptFile{}}
+	out := &wire.KeptCodes{Object: "kept_codes", Free: e.countFree(m, free), Files: []wire.KeptFile{}}
 	w := e.worthOf(v, p, m, out.Free, &free)
 	out.FreeMost, out.FreeOfManyUses, out.OfManyUses = e.withinLimits(p, m, w).Most, w.ofManyUses, w.named
 	if out.SingleUse = IsSingleUse(m); out.SingleUse {
