@@ -1,0 +1,1 @@
+import{sr as e}from"./index-BeurKtwP.js";var t=t=>e.ensureQueryData(t);export{t};
