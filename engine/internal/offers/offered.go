@@ -75,7 +75,7 @@ func (e *Offers) appendOffers(offers []Offer, v catalog.View, p *catalog.Project
 		return offers
 	}
 	if !IsPromotion(c) {
-		if c.Voucher.Type != wire.VoucherDiscount { // who gets a card has paid for it
+		if c.Voucher.Type != wire.VoucherDiscount && (c.Voucher.Type != wire.VoucherGift || !c.Claimable) { // who gets a card has paid for it
 			return offers
 		}
 		return append(offers, Offer{asked: [1]wire.Redeemable{{Object: wire.ObjectCampaign, ID: c.ID}}, Ref: codeRef{imagined: c, Group: e.core.Shards[0]},
@@ -176,6 +176,10 @@ func (r *codeRef) imagine(l *shard.Look) {
 	l.Now = r.Group.State.Now()
 	l.View = shard.CodeView{Found: true, Project: r.imagined.Project, Campaign: r.imagined.Ordinal, Ordinal: shard.NoCode, Limit: 1,
 		From: shard.AlwaysFrom, Until: shard.AlwaysUntil, Holder: r.Query.Customer}
+	if terms := &r.imagined.Voucher; terms.Type == wire.VoucherGift {
+		currency, _ := coupon.ParseCurrency(terms.Currency) // the campaign was refused with another
+		l.View.IsGift, l.View.Balance, l.View.Currency = true, terms.GiftAmount, currency.Numeric()
+	}
 }
 
 // ValidatePromotions finds the promotion tiers that apply to an order now, the best first: each

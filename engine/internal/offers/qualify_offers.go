@@ -111,6 +111,9 @@ func (q *Qualification) canGive(campaign uint32) bool {
 	if !q.Campaigns || c == nil || !MayJoin(q.C, q.project, c) {
 		return false
 	}
+	if who := core.AsShopper(q.C); c.Voucher.Type != wire.VoucherDiscount && (who == nil || !who.Entered) {
+		return false // a card is claimed on her own page, and is no offer for a cart
+	}
 	home := q.customer.Home(q.E)
 	return c.Type == wire.CampaignAutoUpdate || q.E.CodesOf(c) > 0 && slices.ContainsFunc(q.E.core.Shards, func(g *core.ShardGroup) bool {
 		return (home == nil || g == home) && q.E.CodePools.hasFree(g, campaign, IsShared(c), q.E.KeptSpans(q.View, c))

@@ -28,7 +28,7 @@ export function CodePage({ code, format }: Seen) {
     <>
       {added && <p className="added" role="status">{t.added}</p>}
       <div className="head">
-        <h1 tabIndex={-1}>{card ? <><small>{name}</small> <span className={stuck ? 'large void' : 'large'}>{v.gift ? worth.figure : worth.words}</span></> : worth.words}</h1>
+        <h1 tabIndex={-1}>{card ? <><small>{name}{v.gift && ` · …${v.code.slice(-4)}`}</small> <span className={stuck ? 'large void' : 'large'}>{v.gift ? worth.figure : worth.words}</span></> : worth.words}</h1>
         {[...new Set([name, code.description])].map((line) => line && line !== (card ? name : worth.words) && <p key={line}>{line}</p>)}
         <ul className="terms">
           {words.conditions(code.terms).map((one) => <li key={one}><b>{one}</b></li>)}
@@ -47,13 +47,13 @@ export function CodePage({ code, format }: Seen) {
 }
 
 /** A code as a till reads it: black on white with its margin, in the dark scheme, too. */
-function Ticket({ code: { voucher: v, refusal, qr, barcode } }: { code: Code }) {
+function Ticket({ code: { voucher: v, refusal, qr, barcode, program } }: { code: Code }) {
   const { t } = useText()
   const [copied, setCopied] = useState(false)
   const copy = () => void navigator.clipboard.writeText(v.code).then(() => setCopied(true), () => undefined) // the code is there to read
   return (
     <>
-      {!refusal && <p className="dim">{t.showIt}</p>}
+      {!refusal && !program?.rewards.some((r) => !r.missing) && <p className="dim">{t.showIt}</p>}
       <div className="ticket">
         {qr && <img src={picture(qr)} alt="" />}
         {barcode && <img className="bars" src={picture(barcode)} alt="" />}

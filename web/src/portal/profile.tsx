@@ -88,12 +88,13 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
             <label>{t.city}<input value={profile.city} onChange={set('city')} autoComplete="address-level2" /></label>
             <button type="submit" className="big">{t.save}</button>
             {unsaved && <p className="wrong">{t.detailsUnsaved}</p>}
+            <p role="status" className="said">{said}</p>
           </form>
           <dl className="fixed"><dt>{t.email}</dt><dd>{profile.email || '–'}</dd><dt>{t.phone}</dt><dd>{profile.phone || '–'}</dd></dl>
           <p className="dim">{t.fixedWhy}</p>
         </section>
       )}
-      <p role="status" className="said">{said}</p>
+      {!profile && <p role="status" className="said">{said}</p>}
       {consents.length > 0 && <section><h2>{t.consents}</h2>{consents.map((one) => <label key={one.id} className="consent"><input type="checkbox" checked={one.given} onChange={() => agree(one)} />{one.name}</label>)}<p role="status" className="said">{agreed}</p></section>}
       <section className="thumb">
         <h2>{t.data}</h2>
