@@ -10511,7 +10511,7 @@ components:
       required: [code, row, stays, what]
       properties:
         code: {type: string}
-        what: {type: string, enum: [balance, active, last_day, limit, used, gives]}
+        what: {type: string, enum: [balance, active, last_day, limit, used, gives, conditions]}
         row: {type: string, description: 'What the row says, as people write it: 12.50 EUR, 10% off, 2027-01-31.'}
         stays: {type: string, description: 'What the code has.'}
         voucher_id: {type: string, description: 'Absent for a code that is not there yet: it stays as an earlier row of the file has it.'}

@@ -140,6 +140,8 @@ const (
 	DiffersLimit   = "limit"
 	DiffersUsed    = "used"
 	DiffersGives   = "gives"
+	// DiffersConditions has the names of validation rules.
+	DiffersConditions = "conditions"
 )
 
 // ImportDifference is one thing in which a row is not as its code.

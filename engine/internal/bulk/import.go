@@ -94,7 +94,7 @@ func (e *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 		return nil, nil, spoolError(&c, err, req.Format, limit)
 	}
 	put.Spool, put.Digest = name, digest
-	asked := e.asked(&c, req, found)
+	asked := e.asked(ctx, &c, req, found)
 	products := e.resolveProducts(&c, &asked.Reading.ImportHints)
 	studied, err := e.Jobs.Runner.Study(ctx, name, asked)
 	if err != nil {
@@ -263,7 +263,7 @@ func (e *Bulk) madeBy(job uint32) (made []wire.CampaignMade) {
 }
 
 // asked adds what the campaign and the project say to the request.
-func (e *Bulk) asked(c *core.Call, req *ImportRequest, campaign *catalog.Campaign) *jobs.Asked {
+func (e *Bulk) asked(ctx context.Context, c *core.Call, req *ImportRequest, campaign *catalog.Campaign) *jobs.Asked {
 	p := offers.ProjectOf(c, e.core.Catalog.View())
 	how := wire.ImportReading{ImportHints: req.ImportHints, Currency: p.Currency}
 	if campaign == nil {
@@ -288,7 +288,7 @@ func (e *Bulk) asked(c *core.Call, req *ImportRequest, campaign *catalog.Campaig
 		_, err := offers.RulesOf(p).ParseNew(code)
 		return err == nil && e.exists(p, code)
 	}
-	check := func() jobs.RowCheck { return e.rowCheck(c, p, campaign) }
+	check := func() jobs.RowCheck { return e.rowCheck(ctx, c, p, campaign) }
 	if req.DryRun {
 		q.Check = check
 	} else {
@@ -299,7 +299,7 @@ func (e *Bulk) asked(c *core.Call, req *ImportRequest, campaign *catalog.Campaig
 
 // rowCheck says why a row would not become a code, as far as that can be told without creating it. It
 // remembers the codes of one reading.
-func (e *Bulk) rowCheck(c *core.Call, p *catalog.Project, campaign *catalog.Campaign) jobs.RowCheck {
+func (e *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, campaign *catalog.Campaign) jobs.RowCheck {
 	before, said := make(map[coupon.Hash]struct{}), make(map[coupon.Hash]standing)
 	return func(row *wire.VoucherImport) (*wire.Error, []wire.ImportDifference) {
 		code, err := offers.RulesOf(p).ParseNew(row.Code)
@@ -320,7 +320,8 @@ func (e *Bulk) rowCheck(c *core.Call, p *catalog.Project, campaign *catalog.Camp
 		isThere := l.View.Found && !l.View.Deleted
 		var differs []wire.ImportDifference
 		if isThere && (err == nil || says != standing{}) {
-			differs = says.differences(standingOfCode(&l.View), e.wordsOf(p, of), e.offers.VoucherID(l.View.Slot, l.View.Ordinal))
+			id := e.offers.VoucherID(l.View.Slot, l.View.Ordinal)
+			differs = append(says.differences(standingOfCode(&l.View), e.wordsOf(p, of), id), e.otherConditions(ctx, c, p, row.Conditions, &l.View, id)...)
 		}
 		if err != nil {
 			return core.AsWire(c, err), differs

@@ -1,7 +1,9 @@
 package bulk
 
 import (
+	"bytes"
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strconv"
@@ -11,6 +13,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -86,6 +89,27 @@ func (row standing) differences(stays standing, w words, id string) (all []wire.
 		compare(wire.DiffersUsed, row.used, stays.used)
 	}
 	return all
+}
+
+// otherConditions says so where a row asks something of an order that no rule of its code does.
+func (e *Bulk) otherConditions(ctx context.Context, c *core.Call, p *catalog.Project, said *wire.Conditions, code *shard.CodeView, id string) []wire.ImportDifference {
+	if said.Empty() {
+		return nil
+	}
+	var definition []byte
+	rule, err := ruleOf(said, p)
+	if err == nil {
+		definition, err = e.offers.DefineRule(ctx, c, rule)
+	}
+	var names []string
+	for _, has := range e.offers.RulesOfCode(e.core.Catalog.View(), p, code) {
+		// What cannot be defined before its import, as a collection that it makes, is told by its name.
+		if err == nil && bytes.Equal(has.Definition, definition) || err != nil && has.Name == rule.Name {
+			return nil
+		}
+		names = append(names, has.Name)
+	}
+	return []wire.ImportDifference{{What: wire.DiffersConditions, Row: rule.Name, Stays: cmp.Or(strings.Join(names, "; "), "∞"), VoucherID: id}}
 }
 
 func (s standing) uses() any {

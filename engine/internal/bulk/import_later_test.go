@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -50,6 +51,22 @@ func TestALaterExportOfAShopSaysWhatDiffers(t *testing.T) {
 	}
 	w.hasAll(w.dryWith(file), "!differ", `"refused":[]`)
 	w.hasAll(w.dryWith(strings.NewReplacer("37", "52", "-20", "-25", ",9,", ",11,").Replace(file)), `"row":"52"`, `"row":"25.00 USD off"`, `"row":"11"`, `!"row":"10% off"`)
+}
+
+// Without this a higher least order of a later list is missed, and leaves a rule that no code follows.
+func TestALaterListSaysOtherConditions(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "Code,Discount,Limit,Minimum order\nFIVER,$5.00,9,$40.00\n"
+	w.importedAs("", FormatCSV, file, wire.ImportHints{})
+	w.hasAll(w.dryWith(file), "!differ")
+	later := strings.Replace(file, "40", "60", 1)
+	w.hasAll(w.dryWith(later), `"what":"conditions","row":"Order from 60.00 on","stays":"Order from 40.00 on"`)
+	w.importedAs("", FormatCSV, later, wire.ImportHints{})
+	rules := 0
+	w.Core.Catalog.View().EachValidationRule(w.Call.Caller.Project, func(*catalog.ValidationRule) { rules++ })
+	if rules != 1 {
+		t.Errorf("there are %d rules", rules)
+	}
 }
 
 // Without this a code that names its product as people do is for no order.

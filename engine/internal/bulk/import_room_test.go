@@ -79,7 +79,7 @@ func (w *world) saidToTake(campaign, file string) (need, most int64) {
 	i.put.Spool, _, _, err = w.Jobs.Runner.Spool(w.Context(), strings.NewReader(file), coupon.UploadBytesMax)
 	w.OK(err)
 	defer w.Jobs.Runner.Discard(i.put.Spool)
-	i.Studied, err = w.Jobs.Runner.Study(w.Context(), i.put.Spool, w.asked(&c, i.req, i.found))
+	i.Studied, err = w.Jobs.Runner.Study(w.Context(), i.put.Spool, w.asked(w.Context(), &c, i.req, i.found))
 	w.OK(err)
 	if len(i.Report.Refused) > 0 {
 		w.Fatal(i.Report.Refused)

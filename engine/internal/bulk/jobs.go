@@ -166,6 +166,9 @@ func (j *jobRunner) Spec(ctx context.Context, project uint32, campaign *catalog.
 	if campaign != nil && row.Campaign == campaign.Name {
 		ofCampaign(campaign, &spec)
 	}
+	if !row.Conditions.Empty() && j.e.exists(p, row.Code) { // it is about to be refused, and leaves no rule behind
+		return spec, nil
+	}
 	if row, err = j.conditionsRule(ctx, &c, p, withoutSchedule(&c, campaign, row)); err != nil {
 		return spec, err
 	}

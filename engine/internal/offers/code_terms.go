@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"reflect"
+	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -72,6 +73,22 @@ func (e *Offers) TermsOf(v catalog.View, p *catalog.Project, issued []byte) *cat
 	}
 	d, _ := v.DocumentByRef(p.Ordinal, catalog.DocumentTerms, e.termsKey(p, issued))
 	return d
+}
+
+// RulesOfCode are the validation rules of a code itself, and those of its campaign.
+func (e *Offers) RulesOfCode(v catalog.View, p *catalog.Project, code *shard.CodeView) (rules []*catalog.ValidationRule) {
+	if d := e.TermsOf(v, p, code.Code); d != nil {
+		if t, ok := e.terms.of(d); ok && t.Rule != "" {
+			own, _ := v.ValidationRuleByID(p.Ordinal, t.Rule)
+			rules = append(rules, own)
+		}
+	}
+	if m := v.Campaign(code.Campaign); m != nil {
+		for _, a := range m.Rules {
+			rules = append(rules, v.ValidationRule(a.Rule))
+		}
+	}
+	return slices.DeleteFunc(rules, func(r *catalog.ValidationRule) bool { return r == nil })
 }
 
 // changeTerms writes the terms of a code. edit runs again when somebody else changed them

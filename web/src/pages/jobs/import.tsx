@@ -80,6 +80,7 @@ export function MoveIn() {
       {begin.error && <Failed error={begin.error} />}
       {report?.differing && !isUnread(report) && <Differing rows={report.differing} />}
       {report && <InUTC report={report} />}
+      {report && <AddUp report={report} />}
       {!dropped && <SegmentedControl className="kinds" aria-label={t.j.l.what} value={list} onChange={setList} data={imports.lists.map((value) => ({ value, label: t.j.l.lists[value] }))} />}
       {!dropped && <Drop onFile={choose} help={list === 'codes' ? t.j.dropHelp : t.j.l.dropHelp} />}
       <p className="hidden" role="status">{report && !tried.isFetching && (ready ? (report.differing ? t.j.later.differ(report.differing.rows_count) : t.j.l.ready(count)) : open > 0 && t.j.l.stillOpen(open))}</p>
@@ -93,12 +94,20 @@ export function MoveIn() {
   )
 }
 
+/** The old shop has said of each code with which others it goes. The rules open beside the page, which would forget its file. */
+function AddUp({ report }: { report: components['schemas']['ImportReport'] }) {
+  const { t } = useText()
+  const column = report.columns.find((c) => c.field?.includes('which codes go together'))
+  if (!column || report.codes_count === 0) return null
+  return <Note tone="warn" action={<Button variant="default" renderRoot={(props) => <Link to="/promotions" target="_blank" {...props} />}>{t.j.later.toStacking}</Button>}>{t.j.later.addUp(column.name)}</Note>
+}
+
 /** Days would begin and end at other hours than in the shop. A new project has UTC until somebody chooses. */
 function InUTC({ report }: { report: components['schemas']['ImportReport'] }) {
   const { t } = useText()
   const may = useMay()
   const codes = [...report.first, ...(report.review ?? []).flatMap((row) => row.as ?? [])]
-  const days = report.columns.some((c) => /^(start|expiration)_date$/.test(c.field ?? '')) || codes.some((v) => /T00:00:00/.test(`${v.start_date} ${v.expiration_date}`))
+  const days = report.columns.some((c) => /^(start|expiration)_date$/.test(c.field ?? '')) || codes.some((v) => v.start_date ?? v.expiration_date)
   if (useFormat().zone !== 'UTC' || !days) return null
   return <Note action={may('project', 'change') && <Button variant="default" renderRoot={(props) => <Link to="/settings" {...props} />}>{t.j.setZone}</Button>}>{t.j.inUTC}</Note>
 }

@@ -57,7 +57,7 @@ export function Review({ report, fixes, say }: { report: Report; fixes: string[]
               {fixes.filter((fix) => fix.startsWith(ofLine(row))).map((fix) => back(fix, worded(fix)))}
             </div>
             <Button id={`correct-${row.line}`} variant="subtle" aria-label={w.correctOf(row.code || w.line(row.line))} aria-expanded={open === row.line} onClick={() => setOpen(open === row.line ? undefined : row.line)}>{w.correct}</Button>
-            {open === row.line && <Correct focused first={/one free of/.test(row.rejected ?? '') ? 'one_free_of' : /product/.test(row.doubt ?? row.rejected ?? '') ? 'applicable_to' : 'off'} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
+            {open === row.line && <Correct focused first={/one free of/.test(row.rejected ?? '') ? 'one_free_of' : /product/.test(row.doubt ?? row.rejected ?? '') ? 'applicable_to' : 'off'} wrong={report.columns.find((c) => reasonOf(row)?.startsWith(`${c.name} is `))?.name} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
           </li>
         ))}
       </ul>
@@ -98,11 +98,11 @@ function Becomes({ row }: { row: Row }) {
   return <div>{gives(v as Parameters<typeof gives>[0])} {v.active === false && <span className="state warn">{w.off}</span>}<span className="sub">{terms.filter(Boolean).join(' · ')}</span></div>
 }
 
-function Correct({ report, first, focused, others, take }: { report: Report; first: string; focused: boolean; others: number; take: (what: string, all: boolean) => void }) {
+function Correct({ report, first, wrong, focused, others, take }: { report: Report; first: string; /** The column whose cell cannot be read. */ wrong?: string | undefined; focused: boolean; others: number; take: (what: string, all: boolean) => void }) {
   const { t } = useText()
   const w = t.j.l
-  const [what, setWhat] = useState(first)
-  const [column, setColumn] = useState(report.columns[0]?.name ?? '')
+  const [what, setWhat] = useState(wrong && first === 'off' ? 'other' : first)
+  const [column, setColumn] = useState(wrong ?? report.columns[0]?.name ?? '')
   const [cell, setCell] = useState('')
   const [all, setAll] = useState(false)
   const how = useRef<HTMLSelectElement>(null)
