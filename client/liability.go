@@ -53,7 +53,7 @@ func (c *Client) DiscountCosts(ctx context.Context, from, to string) (*wire.Disc
 	return get[wire.DiscountCosts](ctx, c, reading("discount-costs").ask(v))
 }
 
-// OrderChanges lists when a redeemed order was changed, and what was due for that.
+// OrderChanges lists when a redeemed order was changed or goods of it came back, and what was due for that.
 func (c *Client) OrderChanges(ctx context.Context, order string) (*wire.List[wire.OrderChanged], error) {
 	return get[wire.List[wire.OrderChanged]](ctx, c, reading("orders", order, "changes"))
 }

@@ -26,7 +26,7 @@ func (e *Engine) DiscountCosts(ctx context.Context, c Call, q ReportQuery) (*wir
 	return e.offers.DiscountCosts(ctx, c, q)
 }
 
-// OrderChanges lists when a redeemed order was changed, and what was due for that, from the first change to the newest.
+// OrderChanges lists when a redeemed order was changed or goods of it came back, and what was due for that, from the first to the newest.
 func (e *Engine) OrderChanges(ctx context.Context, c Call, order string) (*wire.List[wire.OrderChanged], error) {
 	return e.offers.OrderChanges(ctx, c, order)
 }

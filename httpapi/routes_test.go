@@ -14,7 +14,7 @@ var calls = map[string]struct {
 }{
 	"redemptions.create":    {"/v1/redemptions", redeemBody, "Redeem SPRING", 200},
 	"redemptions.batch":     {"/v1/redemptions/batch", `{"redemptions":[` + redeemBody + `,{"redeemables":7}]}`, "Redeem SPRING", 200},
-	"redemptions.list":      {"/v1/redemptions", "", "Redemptions {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} Result: Status: Campaign: Customer: Voucher: Order: After: Before:}", 200},
+	"redemptions.list":      {"/v1/redemptions", "", "Redemptions {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} Result: Status: Campaign: Customer: Voucher: Order: WithRollbacks:false After: Before:}", 200},
 	"redemptions.get":       {"/v1/redemptions/r_1", "", "Redemption r_1", 200},
 	"redemptions.rollback":  {"/v1/redemptions/r_1/rollback?reason=late&tracking_id=t1", "", "Rollback r_1 late t1", 200},
 	"redemptions.rollbacks": {"/v1/redemptions/r_1/rollbacks?tracking_id=t1", `{"reason":"late"}`, "Rollbacks r_1 late t1", 200},
