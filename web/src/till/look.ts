@@ -64,11 +64,19 @@ export async function look(codes: Held[], order: Request['order'], customer: Cus
       known.splice(twice < 0 ? known.length : twice, 1, one)
     }
     const answer = await (order || known.length === 1 ? together(known, order, customer) : beforeTheSum(known, customer))
-    return { ...answer, held: known.map((k) => ({ code: k.code, voucher: k.voucher })) }
+    return { ...((await refusedBehind(answer, known, order, customer)) ?? answer), held: known.map((k) => ({ code: k.code, voucher: k.voucher })) }
   } catch (e) {
     if (e instanceof Refused && isFinal(e)) return { is: 'refused', code, error: e.answer }
     throw e
   }
+}
+
+/** While an earlier code waits for something, the one that came last is not judged. It is refused at once if it is over. */
+async function refusedBehind(answer: Answer, known: Known[], order: Request['order'], customer: Customer | undefined) {
+  const last = known.slice(-1)
+  if ((answer.is !== 'needs' && answer.is !== 'lacks') || answer.code === last[0]?.code) return undefined
+  const alone = await together(last, order, whoShows(known, customer))
+  return alone.is === 'refused' ? alone : undefined
 }
 
 /** A refusal of the till's own, for which it has words. */

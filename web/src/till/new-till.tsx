@@ -25,13 +25,15 @@ export function NewTill({ onDone }: { onDone: (first?: Entered) => void }) {
   }
   const [title, field] = [useRef<HTMLHeadingElement>(null), useRef<HTMLInputElement>(null)]
   useEffect(() => title.current?.focus(), [title])
+  const wasRight = useRef(false)
   const typed = (e: FormEvent) => {
     e.preventDefault()
     const text = field.current?.value.trim() ?? ''
-    if (text.toUpperCase() === said) setGot(text) // by a slow scanner
-    else done(good ? 'right' : 'none', text ? { text, scanned: false } : undefined)
+    if (text.toUpperCase() !== said) return done(good ? 'right' : 'none', text ? { text, scanned: false } : undefined)
+    if (field.current) field.current.value = '' // a slow scanner has typed it
+    wasRight.current = true
+    setGot(text)
   }
-  const wasRight = useRef(false)
   useEffect(
     () =>
       listenToScanner((text) => {

@@ -9,7 +9,7 @@ import type { Answer } from './look'
 import { useOnline } from './online'
 import { PIN } from './pin'
 import { Result } from './result'
-import { isUnknown, type Asked, type Selling } from './sale'
+import { isUnknown, undoFor, type Asked, type Selling } from './sale'
 import { Sign } from './sign'
 import { tail, useCardsLeft, type Format } from './spent'
 import { canAsk, readSum, whyNoSum } from './sum'
@@ -32,7 +32,7 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
   const goesOn = isBegun(without(basket, code))
   const leaveWords = !goesOn ? t.notNow : voucher?.gift ? t.leaveCard : t.leaveCode
   const leave = <button type="button" className="big plain quiet" onClick={() => sale.drop(code)}>{leaveWords}</button>
-  const field = basket.lines.length === 0 && <Sum sale={sale} fresh={fresh} format={format} focus={costOf(basket) === undefined} />
+  const field = basket.lines.length === 0 && <><Sum sale={sale} fresh={fresh} format={format} focus={costOf(basket) === undefined} />{voucher?.gift && <RestOfLast sale={sale} format={format} />}</>
   const all = answer.is === 'failed' ? [] : (answer.held ?? [])
   const held = all.length > 1 && <Rows rows={all.map((u) => ({ what: w.nameOf(u.voucher), much: w.worth(u.voucher) ?? '', drop: () => sale.drop(u.code) }))} />
   /** The field for the sum keeps its place, and so its focus, whatever the answer is. */
@@ -196,6 +196,15 @@ function Sum({ sale, fresh, format, focus }: Seen & { fresh: boolean; focus: boo
       {bad && <p id="sum-bad" className="wrong" role="alert">{whyNoSum(t, format, text)}</p>}
     </form>
   )
+}
+
+/** A card that comes just after Redeem may be for what that sale has left to pay. */
+function RestOfLast({ sale, format }: Seen) {
+  const { t } = useText()
+  const { last, basket } = sale
+  const rest = last?.toPay
+  if (!last || !rest || basket.sum || !sale.isHere(last) || Date.now() - last.at > undoFor) return null
+  return <p className="aside" aria-live="polite">{t.newSaleBegun} <button type="button" onClick={() => sale.changeSum(readSum(format.field(rest), format.amount))}>{t.payRest(format.money(rest))}</button></p>
 }
 
 /** A line of a bill. A code that has one can be taken out of the sale there. */
