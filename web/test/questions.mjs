@@ -28,6 +28,9 @@ await test(async () => {
   await olga.getByText('All of it is done.').waitFor()
   expect('an unsold card pays', !(await asks(olga, 'GET', '/v1/vouchers/JAN-2')).active && (await asks(olga, 'GET', '/v1/vouchers/JAN-1')).active)
 
+  await olga.goto(`${address}/console/codes/JAN-1`)
+  await olga.getByRole('definition').getByText('Wedding').waitFor()
+
   await choose(stock('FEB'))
   await olga.getByText('As answered for an earlier list').first().waitFor()
   await olga.getByRole('button', { name: 'Create 3 codes' }).waitFor()

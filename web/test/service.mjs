@@ -75,6 +75,11 @@ await test(async () => {
   await sam.getByRole('button', { name: 'Try it' }).click()
   await sam.getByRole('heading', { name: 'Refused: It is for first orders only' }).waitFor()
 
+  await sam.getByText('Tried for Elif Saddle.').waitFor()
+  await sam.getByRole('textbox', { name: 'Customer' }).fill('elif sadle')
+  await sam.getByRole('button', { name: 'Try it' }).click()
+  await sam.getByText('No customer is known as “elif sadle”').waitFor()
+
   // A sum says nothing of what she buys.
   await sam.getByRole('textbox', { name: /^Code/ }).fill('winter 20')
   await sam.getByRole('button', { name: 'Try it' }).click()
@@ -85,7 +90,7 @@ await test(async () => {
   await find(sam, '0171 5550123', /^Customer Zoe Chain/)
   await olga.goto(`${address}/console/customers/zoe`)
   await olga.getByRole('button', { name: 'New card for goodwill' }).click()
-  await olga.getByRole('button', { name: 'Add goodwill' }).waitFor()
+  await olga.getByRole('dialog', { name: 'Add goodwill' }).getByRole('button', { name: 'Cancel' }).click()
   await olga.getByRole('link', { name: 'Zoe Chain' }).first().waitFor()
 
   await find(sam, 'b 20101', /Order B-20101/)

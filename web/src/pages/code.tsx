@@ -1,7 +1,7 @@
 import { Button, Modal } from '@mantine/core'
 import { useDisclosure, useMediaQuery } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
-import { Link, useParams } from '@tanstack/react-router'
+import { Link, useParams, useRouterState } from '@tanstack/react-router'
 import * as campaigns from '../api/campaigns'
 import { Refused, root, type Campaign, type Voucher } from '../api/client'
 import * as codes from '../api/codes'
@@ -21,6 +21,7 @@ import { Goodwill } from './service/goodwill'
 import { Life } from './service/life'
 import { LostCard } from './service/lost-card'
 import { cardEnd, useWhere } from './service/names'
+import { Notes } from './service/notes'
 import { useNames } from './service/orders'
 import { CustomerLink } from './service/parts'
 import { PIN } from './service/pin'
@@ -45,6 +46,7 @@ function One({ v }: { v: Voucher }) {
   const canceled = state === 'noMoney' && newest?.details.cause === 'SALE_CANCELED'
   const oneColumn = useMediaQuery('(max-width: 1100px)', false, { getInitialValueInEffect: false }) // as .cols
   const [further, more] = useDisclosure(false)
+  const asksGoodwill = useRouterState({ select: (s) => s.location.state.goodwill })
   const isCard = Boolean(v.gift ?? v.loyalty_card)
   const takesGoodwill = v.gift && v.active !== false && may('goodwill', 'change')
   const folds = takesGoodwill && (sees_codes || may('codes', 'change')) // on a phone, or its buttons push the balance down
@@ -61,7 +63,7 @@ function One({ v }: { v: Voucher }) {
           {Boolean(v.gift?.balance) && may('balances', 'change') && may('goodwill', 'change') && <Deduct v={v} />}
           {v.gift && may('goodwill', 'change') && <LostCard card={v} />}
         </div>
-        {takesGoodwill && <Goodwill card={v.id} currency={v.gift?.currency} loud />}
+        {takesGoodwill && <Goodwill card={v.id} currency={v.gift?.currency} loud atOnce={asksGoodwill && v.gift?.balance === 0} />}
       </PageHead>
       {isCard && oneColumn && <Balance v={v} />}
       <div className="cols">
@@ -74,6 +76,7 @@ function One({ v }: { v: Voucher }) {
             </Section>
           )}
           <Limits v={v} />
+          <Notes of={v.metadata} />
         </div>
       </div>
     </>

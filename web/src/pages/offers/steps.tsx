@@ -1,13 +1,14 @@
 import { Button, Checkbox, SegmentedControl, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import * as collections from '../../api/collections'
 import * as products from '../../api/products'
 import { MultiSelect } from '../../dropdowns'
 import { useFormat } from '../../format'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useGoods } from '../rules/sentence'
 import { languages } from '../../text/speech'
 import { UnitInput } from '../../unit-input'
 import { NewCollection } from '../products/collections'
@@ -95,9 +96,11 @@ function Products({ form, wrong, set }: StepProps) {
   const [collects, setCollects] = useState(false)
   const found = useQuery(products.found(text))
   const sets = useQuery(collections.all)
-  const known = new Map(form.targets.map((id) => [id, found.isPending || sets.isPending ? '…' : (id.split(' ')[1] ?? id)]))
+  const names = useGoods()
+  const seen = useRef(new Map<string, string>()) // what is chosen keeps its name while another is looked for
+  const known = new Map(form.targets.map((id) => [id, seen.current.get(id) ?? names.get(id.split(' ')[1] ?? '') ?? (found.isPending || sets.isPending ? '…' : (id.split(' ')[1] ?? id))]))
   for (const c of sets.data?.data ?? []) known.set(`products_collection ${c.id}`, c.name)
-  for (const p of found.data?.products ?? []) known.set(`product ${p.id}`, p.name || p.source_id || p.id)
+  for (const p of found.data?.products ?? []) for (const to of [known, seen.current]) to.set(`product ${p.id}`, p.name || p.source_id || p.id)
   if (found.data?.total === 0 && !text && sets.data?.data.length === 0) return <p className="dim">{t.o.noProducts} <Link to="/products" search={{ tab: '', q: '', cursor: '' }}>{t.plan.toProducts}</Link></p>
   return (
     <>

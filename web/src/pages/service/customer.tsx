@@ -16,6 +16,7 @@ import { HandOut } from './hand-out'
 import { MayGet, useUsedOn } from './may-get'
 import { OrderRows, RedemptionRows, RefusalRows } from './rows'
 import { NewCard } from './new-card'
+import { Notes } from './notes'
 import { CodeName } from './parts'
 import { CodeState } from './replaced'
 
@@ -78,6 +79,7 @@ function Profile({ c }: { c: Known }) {
           <dl className="sums">{consents.data?.consents.data.map((one) => <div key={one.id}><dt>{one.name}</dt><dd>{said(one.id)}</dd></div>)}</dl>
         </Section>
       )}
+      {consents.data && <Notes of={c.metadata} without={consents.data.consents.data.map((one) => one.id)} />}
     </div>
   )
 }

@@ -13,17 +13,17 @@ import { useProject, useSession } from '../../session'
 import { useText } from '../../text'
 
 /** Makes up for a mistake with money on a gift card. The server knows how much somebody may give today. */
-export function Goodwill({ card, currency, loud, named }: { card: string; currency?: string | undefined; /** It is the main thing of its page. */ loud?: boolean; /** What the card is called, on a page that is not its own. */ named?: string }) {
+export function Goodwill({ card, currency, loud, named, atOnce }: { card: string; /** The dialog is open from the start. */ atOnce?: boolean | undefined; currency?: string | undefined; /** It is the main thing of its page. */ loud?: boolean; /** What the card is called, on a page that is not its own. */ named?: string }) {
   const { t } = useText()
   const f = useFormat()
   const session = useSession()
   const project = useProject()
   const allowed = session.goodwill_left === undefined || Boolean(project?.goodwill_a_day) // who has no limit needs none
   const left = chosenProject() ? undefined : session.goodwill_left // that of the first project; in others the server says when it is too much
-  const [open, box] = useDisclosure(false)
+  const [open, box] = useDisclosure(atOnce)
   const [sum, setSum] = useState('')
   const [reason, setReason] = useState('')
-  const key = useRef('') // of all attempts: the money is given once
+  const key = useRef(atOnce ? crypto.randomUUID() : '') // of all attempts: the money is given once
   const sumField = useRef<HTMLInputElement>(null)
   const amount = f.amount(sum, currency)
   const inCurrency = currency ?? f.currency

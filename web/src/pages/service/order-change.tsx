@@ -114,7 +114,7 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
       {lines.length > 0 && !done && <p><button type="button" className="link" onClick={() => setAdded([...added, blank])}>{t.desk.takesMore}</button></p>}
       {keepsNothing && <Checkbox label={t.desk.freeCodes} description={t.desk.freeCodesHelp} checked={frees} disabled={done} onChange={(e) => { edit(); setFrees(e.currentTarget.checked) }} />}
       <TextInput label={t.desk.reason} description={t.desk.reasonHelp} value={reason} disabled={done} required autoComplete="off" onChange={(e) => { edit(); setReason(e.currentTarget.value) }} />
-      {answer && <Due answer={answer} done={done} />}
+      {answer && <Due answer={answer} done={done} byCards={Boolean(o.applied_payment_amount)} />}
       {(act.error ?? ask.error) && <Failed error={act.error ?? ask.error} />}
       <div className="acts end">
         <Button variant="default" onClick={close}>{done ? t.close : t.cancel}</Button>
@@ -125,7 +125,7 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
 }
 
 /** What somebody tells the customer. */
-function Due({ answer, done }: { answer: Schemas['RedeemResponse']; done: boolean }) {
+function Due({ answer, done, byCards }: { answer: Schemas['RedeemResponse']; done: boolean; /** Gift cards have paid of the order. */ byCards: boolean }) {
   const { t } = useText()
   const f = useFormat()
   const { difference_due: due = 0, credits_due: credits = 0, spent_of_cards: spent = 0, order } = answer
@@ -135,6 +135,7 @@ function Due({ answer, done }: { answer: Schemas['RedeemResponse']; done: boolea
       {done && <>{t.desk.orderChanged} </>}
       <b>{due > 0 ? t.desk.stillPays(money(due)) : due < 0 ? t.desk.getsBack(money(due)) : t.desk.evenChange}</b>
       {credits !== 0 && <span className="sub">{credits > 0 ? t.desk.cardsPay(money(credits)) : t.desk.cardsGet(money(credits))}</span>}
+      {due < 0 && byCards && <span className="sub">{t.desk.moneyFirst}</span>}
       {spent > 0 && <span className="sub">{t.desk.cardsSpent(money(spent))}</span>}
     </Note>
   )

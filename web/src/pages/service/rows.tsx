@@ -14,6 +14,9 @@ import { CodeName, CustomerLink, OrderNumber } from './parts'
 type Schemas = components['schemas']
 type Entry = Schemas['RedemptionList']['redemptions'][number]
 
+/** A change has taken everything out of it. */
+const isEmptied = (o: Schemas['OrderCalculated']) => o.amount === 0 && Boolean(o.updated_at) && !o.items?.length
+
 export function OrderRows({ orders, who }: { orders: Schemas['OrderCalculated'][]; who?: (o: Schemas['OrderCalculated']) => ReactNode }) {
   const { t } = useText()
   const f = useFormat()
@@ -24,13 +27,16 @@ export function OrderRows({ orders, who }: { orders: Schemas['OrderCalculated'][
         <tr key={o.id}>
           <td className="a1"><Link to="/orders/$id" params={{ id: o.id ?? '' }} className="row">{nameOf(o)}</Link>{who && <span className="sub">{who(o)}</span>}</td>
           <td className="nowrap a3">{f.time(o.created_at)}</td>
-          <td className="a4">{t.desk.orderStatus[o.status ?? ''] ?? o.status}</td>
+          <td className="a4">{t.desk.orderStatus[o.status ?? ''] ?? o.status}{(Boolean(o.returned_amount) || isEmptied(o)) && <span className="sub">{toPay(o) === 0 && !o.total_discount_amount ? t.desk.allCameBack : t.desk.cameBack}</span>}</td>
           <td className="num a2">{f.money(toPay(o), o.currency)}</td>
         </tr>
       ))}
     </tbody>
   )
 }
+
+/** Its amount was taken off on its day, and counts there. */
+const isUndone = (r: Entry) => r.object === 'redemption' && r.status === 'ROLLED_BACK' && !r.replaced_by
 
 export function RedemptionRows({ redemptions, who }: { redemptions: Entry[]; who?: boolean }) {
   const { t } = useText()
@@ -52,7 +58,8 @@ export function RedemptionRows({ redemptions, who }: { redemptions: Entry[]; who
           </td>
           {who && <td className="a5"><CustomerLink customer={r.customer} /></td>}
           <td className="a4">
-            {what(r)}
+            {isUndone(r) ? <>{t.redeemed}<span className="sub">{t.trace.allBack}</span></> : what(r)}
+            {'replaced_by' in r && r.replaced_by && <span className="sub">{t.trace.backAtChange}</span>}
             {'reason' in r && r.reason && <span className="sub">{reason(r.reason)}</span>}
             {cameBack(r) > 0 && <span className="sub">{t.trace.ofItBack(worth(r, cameBack(r)))}</span>}
             {'past' in r && r.past && <span className="sub">{t.trace.past}</span>}

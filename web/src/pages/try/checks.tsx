@@ -41,6 +41,7 @@ function tellingOf({ checks = [], terms }: Explained) {
   const isBounded = checks.some((c) => c.unit === 'uses' && c.wanted_number !== undefined)
   return checks.filter((c) => {
     if (c.unit === 'uses' && c.wanted_number === undefined) return !isBounded // "unlimited" is untrue beside a limit
+    if (c.key === 'missing_customer' && c.passed) return !checks.some((one) => one.key === c.key && one.passed === false)
     if (c.key === 'gift_amount_exceeded') return !terms?.discount
     if (c.name.startsWith('validation_rule ')) return c.passed ? failed.length > 0 : failed.length === 0
     return c.need || c.passed !== false || c.name !== c.key || !failed.some((one) => one.key === c.key)
@@ -78,6 +79,7 @@ function useCheckWords(currency: string) {
   }
   return (c: Check) => {
     if (c.name.startsWith('validation_rule ')) return [t.tried.rulesHold, '', '']
+    if (c.key === 'missing_customer' && within(c.name)) return [t.tried.needsCustomer, '', '']
     if (c.name === 'branch') return [t.tried.holdsHere, said(c.wanted), '']
     if (!c.need) return [t.reasons[c.name] ?? [t.reasons[c.key] ?? t.tried.subjects.other, within(c.name)].filter(Boolean).join(': '), fact(c, 'wanted'), fact(c, 'actual')]
     const subject = c.name.replace(/^rule \S+: /, '')

@@ -10,7 +10,7 @@ import { useText } from '../../text'
 import { useReplacement } from '../service/replaced'
 import { Checks } from './checks'
 import { Remedies } from './remedies'
-import { useWhy } from './why'
+import { decisive, useWhy } from './why'
 
 type Props = { answer: Tried & { is: 'answer' }; currency: string }
 
@@ -54,13 +54,15 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
   if (several && !refuses(stops)) return said('warn', t.tried.notTogether(stops.code), [t.tried.notTogetherWhy])
   if (stops.key === 'not_found') return said('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [about, t.tried.readAgain], t.tried.tellUnknown)
   const { why, tell } = replaced && stops === codes[0] ? { why: t.lost.wasLost, tell: t.lost.tell } : whyOf(stops)
-  return said('bad', `${t.refusedAnswer}: ${why}`, [about], stops.key === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : t.tried.tellRefused(tell))
+  return said('bad', `${t.refusedAnswer}: ${why}`, [about], (decisive(stops)?.key ?? stops.key) === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : t.tried.tellRefused(tell))
 }
 
 /** One sentence is the verdict. */
 export function Headline(props: Props) {
+  const { t } = useText()
   const { tone, title, sentence } = useVerdict(props)
-  return <div className={`answer ${tone}`}><div><h2>{title}</h2><p>{sentence}</p></div></div>
+  const { caller, stranger } = props.answer
+  return <div className={`answer ${stranger && tone === 'ok' ? 'warn' : tone}`}><div><h2>{title}</h2><p>{sentence}</p>{caller ? <p>{t.tried.triedFor(caller.name)}</p> : stranger && <p><b>{t.tried.stranger(stranger)}</b></p>}</div></div>
 }
 
 /** What is missing, then what one can do. */

@@ -5,8 +5,8 @@ import { useWhyRefused } from '../offers/reason'
 
 type Check = NonNullable<Explained['checks']>[number]
 
-/** Refusals that another cart would mend. */
-const ofCart = ['order_rules_violated', 'no_effect', 'missing_order', 'missing_amount']
+/** Refusals that another cart would mend, or saying who buys. */
+const ofCart = ['order_rules_violated', 'no_effect', 'missing_order', 'missing_amount', 'missing_customer']
 
 /** The check that says most of a refusal: one that no cart can mend, and of its kind the one that names a condition or a limit. */
 export function decisive({ key, checks = [] }: Explained): Check | undefined {
