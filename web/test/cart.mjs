@@ -16,6 +16,8 @@ async function stock(olga) {
   await post('campaigns/Warm feet/vouchers/WARM-4LXP', {})
   await post('vouchers/CARD-3TVA', { type: 'GIFT_VOUCHER', gift: { amount: 1840 } })
   await post('vouchers/SHIP-FREE', { discount: { type: 'UNIT', unit_off: 1, unit_type: 'prod_5h1pp1ng', effect: 'ADD_MISSING_ITEMS' } })
+  await post('vouchers/CARD-LATE', { type: 'GIFT_VOUCHER', gift: { amount: 1000 } })
+  await post('vouchers/LONG-OVER', { discount: { type: 'PERCENT', percent_off: 5 }, expiration_date: '2020-01-01T00:00:00Z' })
   await post('customers', { source_id: 'jw', name: 'Juniper Wadeley' })
 }
 
@@ -110,10 +112,17 @@ async function till(olga) {
   for (const text of ['WEL-31', 'woolly', 'WARM-4LXP']) await scan(tim, text)
   await tim.getByRole('status').getByText(/12\.00 more/).waitFor()
   await examine(tim, 'not yet')
+  await scan(tim, 'LONG-OVER') // is refused though the other code waits
+  await button('Go on without it').click()
+  await tim.getByRole('status').getByText(/12\.00 more/).waitFor()
   await button('Autumn shoes').press('Enter')
   await tim.getByLabel('Autumn shoes: how much?').fill('12')
   await tim.keyboard.press('Enter')
   await button(/^Redeem .*15\.00$/).click()
+  await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
+  await scan(tim, 'CARD-LATE')
+  await button(/^Use the card for the .*57\.90 that the last one left/).click()
+  await button(/^Redeem .*10\.00$/).click()
   await button('Next sale').click()
 
   // Who has only a sum is asked for the part that counts.
