@@ -2,7 +2,7 @@ import { Button, Skeleton } from '@mantine/core'
 import { useDocumentTitle } from '@mantine/hooks'
 import { IconAlertTriangle, IconCheck, IconInfoCircle } from '@tabler/icons-react'
 import { lazy, Suspense, useEffect, useState, type ReactNode } from 'react'
-import { Refused } from './api/client'
+import { isOlderCopy, Refused } from './api/client'
 import { useSaid } from './said'
 import { useText } from './text'
 
@@ -61,13 +61,13 @@ export function Note({ tone = 'plain', action, children }: { tone?: Tone; action
 
 const AskForRelease = lazy(() => import('./pages/requests/ask'))
 
-/** An error says what happened, whether anything was done, and what to do. kept is what earlier steps have left, where "nothing was changed" would be untrue. */
-export function Failed({ error, again, kept }: { error: unknown; again?: () => void; kept?: ReactNode }) {
+/** An error says what happened, whether anything was done, and what to do. kept is what earlier steps have left, where "nothing was changed" would be untrue. readAnew is called if the question for a release meets a newer copy. */
+export function Failed({ error, again, kept, readAnew }: { error: unknown; again?: () => void; kept?: ReactNode; readAnew?: () => Promise<void> }) {
   const { t } = useText()
   const said = useSaid()
   const answer = error instanceof Refused ? error.answer : undefined
-  const details = answer?.validation_rule_id ? answer.details : said(answer?.details) // those of a rule are the shop's words
-  if (error instanceof Refused && answer?.key === 'release_required' && error.request) return <Suspense><AskForRelease key={answer.request_id} refused={error} kept={kept} /></Suspense>
+  const details = isOlderCopy(error) ? t.olderCopy : answer?.validation_rule_id ? answer.details : said(answer?.details) // those of a rule are the shop's words
+  if (error instanceof Refused && answer?.key === 'release_required' && error.request) return <Suspense><AskForRelease key={answer.request_id} refused={error} kept={kept} readAnew={readAnew} /></Suspense>
   return (
     <Note tone="bad" action={again && <Button variant="default" onClick={again}>{t.again}</Button>}>
       <b>{answer ? sentence(t.errors[answer.key] ?? t.refusals[answer.key] ?? answer.message) : t.failed}</b> {answer ? sentence(details) : error instanceof Refused ? t.noAnswer : t.pageBroke}{' '}

@@ -79,6 +79,18 @@ await test(async () => {
   await olga.goto(`${address}/console/home`)
   await olga.getByRole('heading', { name: 'Web shop: the budget for Weekly is used up' }).waitFor()
 
+  // A branch that is nearly empty is named beside it. The link opens at the budgets.
+  await asks(olga, 'PUT', '/v1/campaigns/Weekly', { limits: [{ scope: 'per_branch', discount_amount: 520 }, { scope: 'per_branch', branch_id: 'brn_none', discount_amount: 400 }] })
+  for (const place of [{}, { 'X-Scrip-Branch': 'M' }]) await olga.request.post(`${address}/v1/redemptions`, { headers: { 'X-Scrip-Console': '1', ...place }, data: { ...sale, redeemables: [{ object: 'voucher', id: 'WEEKLY' }] } })
+  await olga.reload()
+  await olga.getByRole('heading', { name: 'Market: the budget for Weekly is almost used up' }).waitFor()
+  await olga.getByRole('listitem').filter({ hasText: 'Web shop: the budget for Weekly is used up' }).getByRole('link').click()
+  await olga.locator('.opens-here:focus').waitFor()
+  await olga.getByText('US$4.00 left: a redemption did not fit').waitFor()
+  await olga.getByRole('button', { name: 'Change Branches' }).click()
+  await olga.getByLabel('Budget of each branch').fill('5')
+  await olga.getByText('Market has spent US$5.00 already').waitFor()
+
   const kim = await person({ locale: 'de-DE' })
   await kim.goto(`${address}/console/welcome#${token}`)
   await kim.getByLabel('Neues Passwort').fill('another good password')
@@ -94,7 +106,7 @@ await test(async () => {
   await asks(kim, 'POST', `/v1/redemptions/${(await pay(300)).redemptions[0].id}/rollback`, {})
   await kim.locator('summary', { hasText: 'Kim' }).press('Enter')
   await kim.getByRole('button', { name: 'Heute an dieser Kasse' }).press('Enter')
-  await kim.getByRole('dialog').filter({ hasText: /Harbour, Door.*Mit Karten bezahlt15,50.*Zurück auf Karten−3,00.*Mit Karten bezahlt, verbleibend12,50/ }).waitFor()
+  await kim.getByRole('dialog').filter({ hasText: /Harbour, Door.*Mit Geschenkkarten bezahlt15,50.*Zurück auf Geschenkkarten−3,00.*Mit Geschenkkarten bezahlt, verbleibend12,50/ }).waitFor()
   await examine(kim, 'the day of a till')
   await kim.keyboard.press('Escape')
   await kim.getByRole('dialog').waitFor({ state: 'detached' })

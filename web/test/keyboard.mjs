@@ -104,7 +104,7 @@ async function plans(mia) {
   await press('button', /^Start on/)
   await mia.getByText('Scheduled', { exact: true }).first().waitFor()
   await focused('heading', 'Winter shoes')
-  await heard(mia, 'Winter shoes is started.')
+  await heard(mia, 'Winter shoes is scheduled.')
   const c = await asks(mia, 'GET', '/v1/campaigns/Winter shoes')
   const zone = (await asks(mia, 'GET', '/v1/project')).time_zone || 'UTC'
   const made = [...[c.start_date, c.expiration_date].map((at) => new Date(at).toLocaleString('en-GB', { timeZone: zone })), c.limits[0].discount_amount, c.voucher.code_config.pattern, c.voucher.discount.applicable_to[0].object].join('; ')

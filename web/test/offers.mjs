@@ -68,6 +68,7 @@ await test(async () => {
   const tried = await asks(olga, 'POST', `/v1/campaigns/${id}/preflight`, { orders: [{ amount: 989 }, { amount: 990 }] })
   expect(`the least order does not hold: ${JSON.stringify(tried.carts)}`, tried.carts[0].discount_amount === 0 && tried.carts[1].discount_amount > 0)
   await olga.getByRole('button', { name: 'Let only this one apply' }).click()
+  await olga.locator('[aria-live]').getByText('is ticked now').waitFor()
   await olga.getByText('Only one of them can be used').first().waitFor()
   await olga.getByText('Try a cart of your own').click()
   await olga.getByRole('radio', { name: 'Somebody who has ordered before' }).check()
@@ -210,6 +211,13 @@ await test(async () => {
   await press('Save')
   await mia.getByText(/off on Dynamo lamp and Winter tyre, for each piece/).waitFor()
   await takes('two', 6000)
+
+  // A budget below what is spent is warned of, and promises nothing.
+  await mia.getByRole('textbox', { name: 'Yes, it stops' }).fill('50')
+  await press('Check the change')
+  await mia.getByText(/75\.00 is spent already/).first().waitFor()
+  await mia.getByText('It gives nothing more.').waitFor()
+  expect('a budget that is spent is said to last', (await mia.getByText(/enough for|too early/).count()) === 0)
 
   // Its uses are gone: she raises them. She reads the code that she has typed, and adds codes.
   await asks(olga, 'GET', `/v1/campaigns/${pedal.split('/').pop()}/report`) // answers once the lists have it

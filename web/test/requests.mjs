@@ -1,6 +1,6 @@
 // Work goes from hand to hand: a file of codes that is asked for and kept, changes that a second person releases, and what support hands out.
 import { readFileSync } from 'node:fs'
-import { address, asks, examine, expect, opened, owner, person, test } from './browser.mjs'
+import { address, asks, examine, expect, opened, owner, person, provoked, test } from './browser.mjs'
 
 const shot = async (page, name) => {
   if (!process.env.PICTURES) return
@@ -128,6 +128,36 @@ await test(async () => {
   await ivo.getByRole('heading', { name: 'Outdated: Going on with Spring draft.' }).waitFor()
   await shot(ivo, 'outdated')
 
+  // A form warns before it outdates a request. One that meets a newer copy keeps what was typed.
+  const budget = (sum) => ({ limits: [{ scope: 'per_campaign', discount_amount: sum }] })
+  const small = await campaign(olga, 'Small', ['SMALL-0001', 'SMALL-0002'], { draft: true, ...budget(500) })
+  await asking(olga, 'POST', `/v1/campaigns/${small}/enable`)
+  const releaseNewest = async () => asks(ravi, 'POST', `/v1/requests/${(await asks(ravi, 'GET', '/v1/requests')).data[0].id}/release`)
+  await releaseNewest()
+  await asking(ivo, 'PUT', `/v1/campaigns/${small}`, budget(1100000))
+  await olga.goto(`${address}/console/campaigns/${small}?tab=raise`)
+  await (await opened(olga)).getByText('This change outdates the request of Ivo: More budget for Small.').waitFor()
+  await shot(olga, 'outdates')
+  await olga.getByRole('dialog').getByRole('textbox').fill('12000')
+  await olga.keyboard.press('Enter')
+  await olga.getByRole('textbox', { name: 'Why is it needed?' }).fill('For the fair')
+  await asks(ravi, 'PUT', `/v1/campaigns/${small}`, budget(600))
+  await olga.getByRole('button', { name: 'Ask for release' }).click()
+  await olga.getByText(/Its limits are now: \S*6\.00/).waitFor()
+  provoked(409)
+  await shot(olga, 'anew')
+  await olga.getByRole('dialog').getByRole('button', { name: 'Save' }).click()
+  expect('the reason is lost', (await olga.getByRole('textbox', { name: 'Why is it needed?' }).inputValue()) === 'For the fair')
+  await olga.getByRole('button', { name: 'Ask for release' }).click()
+  await olga.getByRole('link', { name: 'See your requests' }).waitFor()
+  await releaseNewest()
+  // The outdated request has more than it asked for.
+  await ivo.goto(`${address}/console/campaigns/${small}`)
+  await ivo.getByText(/The budget is now \S*12,000\.00/).waitFor()
+  await ivo.goto(`${address}/console/home`)
+  await ivo.getByRole('heading', { name: 'Outdated: Going on with Spring draft.' }).waitFor()
+  expect('a wish that is met needs somebody', (await ivo.getByRole('heading', { name: /More budget for Small/ }).count()) === 0)
+
   // A new code that may not start yet is kept.
   await ivo.goto(`${address}/console/codes`)
   await ivo.getByRole('button', { name: 'New code' }).press('Enter')
@@ -189,6 +219,14 @@ await test(async () => {
   await ivo.evaluate(() => dispatchEvent(new Event('focus'))) // she comes back to the tab
   await ivo.getByRole('cell', { name: /^2 ?1 used/ }).waitFor()
   await shot(ivo, 'files')
+  await ivo.getByRole('link', { name: /0003/ }).click()
+  await ivo.getByText('An owner or admin can switch this code off. Ask Olga or Ravi.').waitFor()
+  await shot(ivo, 'who-switches')
+  await ivo.goto(`${address}/console/campaigns/${club}?tab=settings`)
+  await ivo.getByRole('textbox', { name: 'Yes, it stops' }).fill('30')
+  await ivo.getByRole('button', { name: 'Check the change' }).click()
+  await ivo.getByText('One unused code is in the file “January issue, printed on Monday”.').waitFor()
+  await shot(ivo, 'touches')
 
   // Who makes a file is asked, and can undo it.
   await olga.goto(`${address}/console/codes?campaign=${posters}`)

@@ -57,5 +57,5 @@ export const preflight = (id: string, { codes, changes, orders, first }: { codes
 
 /** A campaign to begin another one from. */
 export const former = question((id: string) => read(id))
-export const save = (id: string) => change((body: Update) => ask(api.PUT('/v1/campaigns/{campaignId}', { ...at(id), body })), 'campaigns', 'promotions')
-export const turn = (id: string, on: boolean) => change(() => ask(api.POST(on ? '/v1/campaigns/{campaignId}/enable' : '/v1/campaigns/{campaignId}/disable', at(id))), 'campaigns', 'promotions')
+export const save = (id: string) => change((body: Update) => ask(api.PUT('/v1/campaigns/{campaignId}', { ...at(id), body })), 'campaigns', 'promotions', 'requests')
+export const turn = (id: string, on: boolean) => change(() => ask(api.POST(on ? '/v1/campaigns/{campaignId}/enable' : '/v1/campaigns/{campaignId}/disable', at(id))), 'campaigns', 'promotions', 'requests')

@@ -15,6 +15,7 @@ import { useMay, useSession } from '../session'
 import { useText } from '../text'
 import { endOf } from '../zone'
 import { useWhen } from './offers/sentence'
+import { WhoSwitches } from './requests/who-switches'
 import { ChangeCode, Deduct } from './service/change-code'
 import { DeletedCard } from './service/deleted-card'
 import { Goodwill } from './service/goodwill'
@@ -59,6 +60,7 @@ function One({ v }: { v: Voucher }) {
         <div className={folds && !further ? 'further folded' : 'further'}>
           {sees_codes && <Whole v={v} />}
           {may('codes', 'change') && <ActButton label={v.active === false ? t.switchOn : t.switchOff} change={codes.turn(v.id, v.active === false)} />}
+          {!may('codes', 'change') && <WhoSwitches off={v.active === false} />}
           {may('codes', 'change') && <ChangeCode v={v} />}
           {Boolean(v.gift?.balance) && may('balances', 'change') && may('goodwill', 'change') && <Deduct v={v} />}
           {v.gift && may('goodwill', 'change') && <LostCard card={v} />}

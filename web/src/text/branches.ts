@@ -55,7 +55,6 @@ export const en = {
     fileName: 'day-sums',
     sums: (currency: string) => `Sums of the day, ${currency}`,
     where: 'Where',
-    noBranch: 'No branch',
     withoutTill: 'Without a till',
     all: 'All together',
     undoneThere: 'What is undone counts where and when it is undone.',
@@ -104,6 +103,10 @@ export const en = {
     noBudget: 'no budget',
     taken: 'Taken',
     usedOf: (used: string, most: string) => `${used} of ${most}`,
+    noneLeft: 'Nothing is left: customers are refused.',
+    didNotFit: (left: string) => `${left} left: a redemption did not fit and was refused.`,
+    littleLeft: (left: string) => `Only ${left} left.`,
+    spentThere: (place: string, money: string) => `${place} has spent ${money} already. With this budget every code is refused there.`,
   },
 }
 
@@ -120,7 +123,6 @@ export const de: typeof en = {
     fileName: 'tagessummen',
     sums: (currency) => `Summen des Tages, ${currency}`,
     where: 'Wo',
-    noBranch: 'Keine Filiale',
     withoutTill: 'Ohne Kasse',
     all: 'Alle zusammen',
     undoneThere: 'Eine Rücknahme zählt dort und an dem Tag, wo sie geschieht.',
@@ -169,5 +171,9 @@ export const de: typeof en = {
     noBudget: 'kein Budget',
     taken: 'Verbraucht',
     usedOf: (used, most) => `${used} von ${most}`,
+    noneLeft: 'Nichts ist übrig: Kunden werden abgelehnt.',
+    didNotFit: (left) => `${left} übrig: Eine Einlösung passte nicht mehr und wurde abgelehnt.`,
+    littleLeft: (left) => `Nur noch ${left} übrig.`,
+    spentThere: (place, money) => `${place} hat schon ${money} verbraucht. Mit diesem Budget wird dort jeder Code abgelehnt.`,
   },
 }

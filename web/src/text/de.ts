@@ -135,6 +135,7 @@ export const de: Text = {
   ordersWith: 'Bestellungen damit',
   refused: 'Abgelehnt',
   whyRefused: 'Warum abgelehnt wurde',
+  olderCopy: 'Diese Seite zeigte noch den Stand davor. Laden Sie sie neu, und ändern Sie dann.',
   sinceStart: (when) => `seit ${when}`,
   nothingRefused: 'Nichts wurde abgelehnt.',
   limits: 'Grenzen',

@@ -134,6 +134,7 @@ export const en = {
   ordersWith: 'Orders with it',
   refused: 'Refused',
   whyRefused: 'Why it was refused',
+  olderCopy: 'This page still showed how it was before. Load it anew, and make your change again.',
   sinceStart: (when: string) => `since ${when}`,
   nothingRefused: 'Nothing was refused.',
   limits: 'Limits',

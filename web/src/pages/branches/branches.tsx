@@ -68,7 +68,7 @@ function Sums({ day, total }: { day: Schemas['DaySums']; total: Schemas['DayRow'
   const rows = day.branches.filter((b) => b.currency === total.currency).flatMap((b) => {
     const tills = day.tills.filter((one) => one.currency === b.currency && one.branch_id === b.branch_id)
     return [
-      <Row key={b.branch_id ?? ''} name={may('redemptions') ? <Link to="/redemptions" search={entriesOf(b)}>{b.branch ?? t.br.noBranch}</Link> : (b.branch ?? t.br.noBranch)} row={b} />,
+      <Row key={b.branch_id ?? ''} name={may('redemptions') ? <Link to="/redemptions" search={entriesOf(b)}>{b.branch ?? t.br.webShop}</Link> : (b.branch ?? t.br.webShop)} row={b} />,
       ...(tills.some((one) => one.till_id) ? tills : []).map((one) => <Row key={`${b.branch_id} ${one.till_id}`} name={one.till ?? t.br.withoutTill} row={one} inBranch={b.branch} />),
     ]
   })

@@ -1,9 +1,9 @@
 import { Button, Modal, NativeSelect, Radio } from '@mantine/core'
-import { useMutation, useQuery } from '@tanstack/react-query'
-import { useState, type FormEvent } from 'react'
+import { useIsFetching, useMutation, useQuery } from '@tanstack/react-query'
+import { useEffect, useRef, useState, type FormEvent } from 'react'
 import * as branches from '../../api/branches'
 import * as campaigns from '../../api/campaigns'
-import type { Campaign } from '../../api/client'
+import { isOlderCopy, type Campaign } from '../../api/client'
 import type { components } from '../../api/schema'
 import { MultiSelect } from '../../dropdowns'
 import { useFormat } from '../../format'
@@ -12,13 +12,16 @@ import { Failed, Note, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { useCountsSince, useWasUsed } from '../offers/counts-since'
+import { copyOf, ReadAnew } from '../offers/read-anew'
+import { Outdates } from '../requests/outdates'
 import { mostOf, webShop } from './places-of'
+import { useTightPlaces } from './tight'
 
 type Limit = components['schemas']['CampaignLimit']
 type Period = NonNullable<Limit['period']> | ''
 
-/** Where the codes of a campaign hold, and what each branch has taken of its budget. A shop without branches sees nothing of it. */
-export function InBranches({ campaign: c }: { campaign: Campaign }) {
+/** Where the codes of a campaign hold, and what each branch has taken of its budget. A shop without branches sees nothing of it. sought: the page opens here. */
+export function InBranches({ campaign: c, sought }: { campaign: Campaign; sought: boolean }) {
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
@@ -26,7 +29,9 @@ export function InBranches({ campaign: c }: { campaign: Campaign }) {
   const all = useQuery(branches.all)
   const since = useCountsSince(c)
   const hasBudgets = c.limits?.some((l) => l.scope === 'per_branch') ?? false
-  const budgets = useQuery({ ...branches.budgets(c.id), enabled: hasBudgets })
+  const budgets = useQuery({ ...branches.budgets(c.id), enabled: hasBudgets, staleTime: 0 })
+  const tight = useTightPlaces([c]).all[0]?.places ?? []
+  const top = useOpensHere(sought && budgets.isFetchedAfterMount)
   if (!all.data?.length) return all.error && <Failed error={all.error} again={() => void all.refetch()} />
   const taken = (l: components['schemas']['LimitUsage']) => {
     const shown = l.redemptions === undefined ? (n: number) => f.money(n, l.gift_amount ? c.voucher?.gift?.currency : undefined) : f.count
@@ -34,26 +39,44 @@ export function InBranches({ campaign: c }: { campaign: Campaign }) {
   }
   return (
     <Section title={t.branches}>
-      <p className="pad">{c.branch_ids?.length ? `${t.br.onlyIn}: ${all.data.filter((b) => c.branch_ids?.includes(b.id)).map((b) => b.name).join(', ')}` : t.br.everywhere}</p>
+      <p className="pad opens-here" ref={top} tabIndex={-1}>{c.branch_ids?.length ? `${t.br.onlyIn}: ${all.data.filter((b) => c.branch_ids?.includes(b.id)).map((b) => b.name).join(', ')}` : t.br.everywhere}</p>
       {budgets.error && <Failed error={budgets.error} again={() => void budgets.refetch()} />}
       {hasBudgets && (
         <dl className="sums wrap">
-          {budgets.data?.data.map((b) => <div key={b.branch_id ?? ''}><dt>{b.branch ?? t.br.webShop}</dt><dd>{b.limits.map(taken).join(' · ') || t.br.noBudget}{[...new Set(b.limits.map((l) => since(l, b.branch_id || webShop)))].map((said) => said && <span key={said} className="sub">{said}</span>)}</dd></div>)}
+          {budgets.data?.data.map((b) => <div key={b.branch_id ?? ''}><dt>{b.branch ?? t.br.webShop}</dt><dd>{b.limits.map(taken).join(' · ') || t.br.noBudget}{tight.map((one) => one.id === b.branch_id && <span key={one.name} className="sub urgent">{one.left}</span>)}{[...new Set(b.limits.map((l) => since(l, b.branch_id || webShop)))].map((said) => said && <span key={said} className="sub">{said}</span>)}</dd></div>)}
         </dl>
       )}
       {may('offers', 'change') && <Button variant="default" aria-label={t.br.changeIt(t.branches)} onClick={() => setEdits(true)}>{t.br.change}</Button>}
-      {edits && <Edit campaign={c} all={all.data} close={() => setEdits(false)} />}
+      {edits && <Edit campaign={c} taken={budgets.data?.data ?? []} all={all.data} close={() => setEdits(false)} />}
     </Section>
   )
 }
+
+/** Goes to an element once, when what stands above it is loaded and moves it no more. */
+function useOpensHere(sought: boolean) {
+  const at = useRef<HTMLParagraphElement>(null)
+  const done = useRef(false)
+  const ready = useIsFetching() === 0 && sought
+  useEffect(() => {
+    if (!ready || done.current || !at.current) return
+    done.current = true
+    at.current.focus({ preventScroll: true })
+    at.current.scrollIntoView()
+  }, [ready])
+  return at
+}
+
+type Taken = { branch_id?: string; branch?: string; limits: components['schemas']['LimitUsage'][] }
 
 /** The budgets that the form always asks for, and that may stay empty: that of each branch, and that of the web shop. */
 const always = ['', webShop]
 
 /** The form has the budgets in money of one period. Other limits stay as they are. */
-function Edit({ campaign: c, all, close }: { campaign: Campaign; all: branches.Branch[]; close: () => void }) {
+function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Taken[]; all: branches.Branch[]; close: () => void }) {
   const { t } = useText()
   const f = useFormat()
+  const [c, setC] = useState(campaign) // the copy whose other limits are sent back
+  const [anew, setAnew] = useState(false)
   const used = useWasUsed(c)
   const measure = c.voucher?.gift ? 'gift_amount' : 'discount_amount'
   const currency = c.voucher?.gift?.currency
@@ -64,7 +87,12 @@ function Edit({ campaign: c, all, close }: { campaign: Campaign; all: branches.B
   const [period, setPeriod] = useState<Period>(first?.period ?? '')
   const [typed, setTyped] = useState<Record<string, string>>({ '': '', [webShop]: '', ...Object.fromEntries((c.limits ?? []).filter(isAsked).map((l) => [l.branch_id ?? '', f.typed(l[measure] ?? 0, currency)])) })
   const [tried, setTried] = useState(false)
-  const save = useMutation({ ...campaigns.save(c.id), onSuccess: close })
+  const readAnew = async (): Promise<void> => {
+    setC(await campaigns.read(c.id))
+    setAnew(true)
+    save.reset()
+  }
+  const save = useMutation({ ...campaigns.save(c.id), onSuccess: close, onError: (e) => isOlderCopy(e) && readAnew() })
   const choices = all.map((b) => ({ value: b.id, label: b.name }))
   const wrong = (id: string) => !(some && id === webShop) && (!always.includes(id) || typed[id]?.trim() !== '') && !f.amount(typed[id] ?? '', currency)
   const submit = (e: FormEvent) => {
@@ -72,7 +100,7 @@ function Edit({ campaign: c, all, close }: { campaign: Campaign; all: branches.B
     setTried(true)
     if ((some && ids.length === 0) || Object.keys(typed).some(wrong)) return
     const own = Object.entries(typed).filter(([id, sum]) => sum.trim() && !(some && id === webShop)).map(([id, sum]): Limit => ({ scope: 'per_branch', [measure]: f.amount(sum, currency), ...(period && { period }), ...(id && { branch_id: id }) }))
-    save.mutate({ branch_ids: some ? ids : null, limits: [...(c.limits ?? []).filter((l) => !isAsked(l)), ...own] })
+    save.mutate({ branch_ids: some ? ids : null, limits: [...(c.limits ?? []).filter((l) => !isAsked(l)), ...own], ...copyOf(c) })
   }
   const budget = (id: string, label: string, help?: string) => (
     <MoneyInput key={id} label={label} description={help} value={typed[id]} onText={(text) => setTyped({ ...typed, [id]: text })}
@@ -80,9 +108,14 @@ function Edit({ campaign: c, all, close }: { campaign: Campaign; all: branches.B
   )
   const own = Object.keys(typed).filter((id) => !always.includes(id))
   const each = f.amount(typed[''] ?? '', currency)
+  const spent = taken.filter((b) => !some || ids.includes(b.branch_id ?? '')).flatMap((b) => {
+    const given = b.limits.find((l) => l[measure] !== undefined && (l.period ?? '') === period)?.used ?? 0
+    return (f.amount(typed[b.branch_id || webShop] ?? '', currency) || each || Infinity) <= given ? [t.br.spentThere(b.branch ?? t.br.webShop, f.money(given, currency))] : []
+  })
   return (
     <Modal opened onClose={close} centered title={t.branches} closeButtonProps={{ 'aria-label': t.close }}>
       <form className="form" onSubmit={submit}>
+        {spent.length > 0 && <Note tone="warn"><b>{spent.join(' ')}</b></Note>}
         <Radio.Group label={t.br.holds} value={some ? 'some' : 'all'} onChange={(value) => setSome(value === 'some')}>
           <Radio mt={8} value="all" label={t.br.everywhere} />
           <Radio mt={8} value="some" label={t.br.onlyIn} />
@@ -98,7 +131,9 @@ function Edit({ campaign: c, all, close }: { campaign: Campaign; all: branches.B
             {used && <Note>{t.going.branchesCount}</Note>}
           </>
         )}
-        {save.error && <Failed error={save.error} />}
+        {anew && !save.error && <ReadAnew campaign={c} />}
+        <Outdates key={c.updated_at} campaigns={[c.id]} error={save.error} />
+        {save.error && <Failed error={save.error} readAnew={readAnew} />}
         <div className="acts end"><Button variant="default" onClick={close}>{t.cancel}</Button><Button type="submit" loading={save.isPending}>{t.save}</Button></div>
       </form>
     </Modal>

@@ -9,7 +9,7 @@ export function dayRows(day: Schemas['DaySums'], t: (typeof en)['br']): SheetCel
   const head = [t.day, t.branch, t.till, t.currency, t.redemptions, t.discounts, t.paid, t.howMany(t.sold), t.sold, t.howMany(t.undone), t.discountsBack, t.paidBack, t.howMany(t.soldBack), t.soldBack]
   return [head, ...day.tills.map((r) => {
     const money = (minor: number) => ({ minor, currency: r.currency })
-    return [day.date, r.branch ?? t.noBranch, r.till ?? t.withoutTill, r.currency, String(r.redemptions), money(r.discount_amount), money(r.gift_amount), String(r.cards_sold), money(r.sold_amount),
+    return [day.date, r.branch ?? t.webShop, r.till ?? t.withoutTill, r.currency, String(r.redemptions), money(r.discount_amount), money(r.gift_amount), String(r.cards_sold), money(r.sold_amount),
       String(r.rollbacks), money(r.discount_back_amount), money(r.gift_back_amount), String(r.cards_canceled), money(r.canceled_amount)]
   })]
 }

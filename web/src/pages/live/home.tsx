@@ -31,7 +31,7 @@ export function Home() {
   const places = useBranchNeeds(rows)
   const campaigns = rows.slice(0, shown).flatMap(ofCampaign)
   const more = (list.data?.counts.attention ?? 0) - campaigns.length
-  const needs = [...others.needs.filter((n) => !campaigns.some((of) => of.key === n.key)), ...campaigns, ...places.needs].sort((a, b) => weight(b) - weight(a))
+  const needs = [...others.needs.filter((n) => !campaigns.some((of) => of.key === n.key)), ...places.needs, ...campaigns].sort((a, b) => weight(b) - weight(a))
   const failed = [list, week, others.failed, places.failed].find((q) => q?.error)
   if (!failed && (list.isPending || week.isPending || others.loading || places.loading)) return <div aria-busy="true"><PageHead title={t.home} /></div>
   const isNew = list.data !== undefined && Object.values(list.data.counts).every((n) => n === 0)

@@ -12,7 +12,7 @@ import { useText } from '../../text'
 import { byReason, useReason } from '../offers/reason'
 import { useDates, useOffer } from '../offers/terms'
 import { useTurn } from '../offers/turn'
-import { useAsking, useGoingOnWaits } from '../requests/of-campaign'
+import { useAsking, useBeforeTurn } from '../requests/of-campaign'
 import { budgetOf, useBudgetFigure, usesOf } from './budget'
 import { Meter } from './meter'
 import { Bars, LastMinute, SecondsTable } from './seconds'
@@ -33,12 +33,12 @@ export function Live() {
   const offer = useOffer()
   const dates = useDates()
   const reason = useReason()
-  const waits = useGoingOnWaits()
   const asking = useAsking()
   const turn = useTurn()
   const figure = useBudgetFigure()
   const { id: campaignId } = useParams({ from: '/in/live/$id' })
   const campaign = useQuery({ ...campaigns.one(campaignId), refetchInterval: 5000 })
+  const before = useBeforeTurn(campaign.data?.id ?? '')
   const live = useQuery(campaigns.live(campaignId))
   const now = useNow()
   const s = live.data?.summary
@@ -81,7 +81,7 @@ export function Live() {
           <ul aria-label={t.whyRefused}>{why.slice(0, 5).map((r) => <li key={r.id}><b>{f.count(r.count)}</b> {reason(c, r).title}</li>)}</ul>
           <SecondsTable live={live.data} />
         </div>
-        {may('offers', 'change') && stateOf(c) !== 'ended' && (paused ? <ActButton loud label={asking?.goOn ?? t.goOnSelling} change={turn(c, true)} /> : <ActButton danger loud label={t.pauseSale} question={`${t.pauseSaleSure} ${waits}`} change={turn(c, false)} />)}
+        {may('offers', 'change') && stateOf(c) !== 'ended' && (paused ? <ActButton loud label={asking?.goOn ?? t.goOnSelling} question={before.on} change={turn(c, true)} /> : <ActButton danger loud label={t.pauseSale} question={`${t.pauseSaleSure} ${before.off}`} change={turn(c, false)} />)}
       </footer>
     </div>
   )

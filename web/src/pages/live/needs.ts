@@ -13,6 +13,7 @@ import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
 import { useReason } from '../offers/reason'
 import { isLoaded, isReady } from '../requests/files'
+import { isMet } from '../requests/met'
 import { toldFor, useLost, useRequestsOf, useWhyLost } from '../requests/of-campaign'
 import { changeOf, isAskedAgain, nameOf, starts, usePeople, useSubject, useSubjects } from '../requests/shown'
 import { freeOf, raiseOf, tightest, useGoing, useRemedy } from './going'
@@ -155,7 +156,7 @@ function useLostNeeds(): Need[] {
   const found = useQueries({ queries: lost.map((r) => campaigns.one(r.about.id ?? '')) })
   return lost.flatMap((r, i) => {
     const c = found[i]?.data // none for one that is deleted
-    if (!c || (starts(r) && c.active !== false)) return []
+    if (!c || isMet(r, c) || (starts(r) && c.active !== false)) return []
     return [{
       key: r.id, when: t.going.now, urgent: starts(r) && r.status !== 'declined', what: t.rq.cameTo(t.rq.states[r.status], subjects(r)), why: [starts(r) && t.going.stillPaused, why(r) || (r.status === 'declined' && t.going.declined(nameOf(r.decided_by)))].filter(Boolean).join(' '),
       who: r.mine ? t.going.you : nameOf(r.asked_by), label: t.going.see, to: `/campaigns/${c.id}`,

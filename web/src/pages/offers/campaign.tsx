@@ -19,7 +19,7 @@ import { InBranches } from '../branches/campaign'
 import { useRemedy } from '../live/going'
 import { useMending, useRequestNeed, useTrouble } from '../live/needs'
 import { useNear } from '../live/near'
-import { RequestsOf, useAsking, useGoingOnWaits } from '../requests/of-campaign'
+import { RequestsOf, useAsking, useBeforeTurn } from '../requests/of-campaign'
 import { useCountsSince } from './counts-since'
 import { Settings } from './edit'
 import { isPlain } from './form'
@@ -42,7 +42,7 @@ export function Campaign() {
   const navigate = useNavigate({ from: '/campaigns/$id' })
   const campaign = useQuery(campaigns.one(campaignId))
   const summary = useQuery({ ...campaigns.summary(campaignId), refetchInterval: 5000 })
-  const waits = useGoingOnWaits()
+  const before = useBeforeTurn(campaign.data?.id ?? '')
   const asking = useAsking()
   const turn = useTurn()
   const mending = useMending()
@@ -66,7 +66,7 @@ export function Campaign() {
             {isPlain(c) && <Button variant="default" renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 1, draft: '', from: campaignId }} {...props} />}>{t.o.clone}</Button>}
             {draft && isPlain(c) ? <Button renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 6, draft: campaignId, from: '' }} {...props} />}>{t.o.goOn}</Button>
               : stateOf(c) === 'ended' && !draft ? null
-              : c.active === false ? <ActButton label={draft ? (asking?.start ?? t.o.startNow) : (asking?.goOn ?? t.resume)} change={turn(c, true)} /> : <ActButton label={t.pause} question={`${t.pauseSure} ${waits}`} change={turn(c, false)} />}
+              : c.active === false ? <ActButton label={draft ? (asking?.start ?? t.o.startNow) : (asking?.goOn ?? t.resume)} question={before.on} change={turn(c, true)} /> : <ActButton label={t.pause} question={`${t.pauseSure} ${before.off}`} change={turn(c, false)} />}
             {!draft && <Button variant="default" onClick={() => open('settings')}>{t.o.edit}</Button>}
           </>
         )}
@@ -75,7 +75,7 @@ export function Campaign() {
       <RequestsOf campaign={c.id} but={at === 'overview' && progress ? mending(progress).waits : undefined} />
       <Tabs value={at} onChange={(next) => open(next ?? 'overview')} keepMounted={false} className="tabs">
         <TabRow label={c.name} tabs={tabs} at={at} open={open} />
-        <Tabs.Panel value="overview"><Attention campaign={c.id} raising={tab === 'raise'} open={open} /><Overview c={c} summary={summary.data} error={summary.error} /></Tabs.Panel>
+        <Tabs.Panel value="overview"><Attention campaign={c.id} open={open} />{tab === 'raise' && may('offers', 'change') && <Raising campaign={c.id} close={() => open('overview')} />}<Overview c={c} summary={summary.data} error={summary.error} toBranches={tab === 'branches'} /></Tabs.Panel>
         <Tabs.Panel value="codes"><Codes campaign={c} /></Tabs.Panel>
         <Tabs.Panel value="redemptions"><Redemptions campaign={campaignId} /></Tabs.Panel>
         <Tabs.Panel value="refused"><Refused campaign={c} /></Tabs.Panel>
@@ -110,8 +110,8 @@ function TabRow({ label, tabs, at, open }: { label: string; tabs: [string, strin
 }
 
 /** How a running campaign is going. */
-function useProgress(campaign: string) {
-  const found = useQuery(overview.campaigns({ search: campaign, state: 'running' }))
+function useProgress(campaign: string, how?: { staleTime: number }) {
+  const found = useQuery({ ...overview.campaigns({ search: campaign, state: 'running' }), ...how })
   return { found, progress: found.data?.data.find((one) => one.campaign.id === campaign) }
 }
 
@@ -143,7 +143,7 @@ function Paused({ campaign }: { campaign: string }) {
 }
 
 /** The one thing that is wrong, with the button that mends it. */
-function Attention({ campaign, raising, open }: { campaign: string; raising: boolean; open: (tab: string) => void }) {
+function Attention({ campaign, open }: { campaign: string; open: (tab: string) => void }) {
   const may = useMay()
   const trouble = useTrouble()
   const remedy = useRemedy()
@@ -157,15 +157,17 @@ function Attention({ campaign, raising, open }: { campaign: string; raising: boo
   const { waits } = mending(p)
   const action = waits ? <Button component={Link} to="/requests" variant={waits.may_decide ? 'filled' : 'default'}>{asked(waits).label}</Button>
     : (tab === 'refused' ? may('redemptions') : may('offers', 'change')) && <Button onClick={() => open(tab)}>{label}</Button>
-  return (
-    <>
-      <Note tone="warn" action={action}><b>{head}</b> {more} {waits && asked(waits).why}</Note>
-      {raising && may('offers', 'change') && found.isFetchedAfterMount && <Raise of={p} close={() => open('overview')} />}
-    </>
-  )
+  return <Note tone="warn" action={action}><b>{head}</b> {more} {waits && asked(waits).why}</Note>
 }
 
-function Overview({ c, summary: s, error }: { c: Shown; summary: Summary | undefined; error: unknown }) {
+/** The dialog begins with fresh figures, and stays if a colleague mends the campaign meanwhile. */
+function Raising({ campaign, close }: { campaign: string; close: () => void }) {
+  const { found, progress } = useProgress(campaign, { staleTime: 0 })
+  const read = async () => (await found.refetch({ throwOnError: true })).data?.data.find((one) => one.campaign.id === campaign)
+  return progress && found.isFetchedAfterMount && <Raise of={progress} read={read} close={close} />
+}
+
+function Overview({ c, summary: s, error, toBranches }: { c: Shown; summary: Summary | undefined; error: unknown; toBranches: boolean }) {
   const { t } = useText()
   const may = useMay()
   const limits = s?.limits ?? []
@@ -183,7 +185,7 @@ function Overview({ c, summary: s, error }: { c: Shown; summary: Summary | undef
         <div>
           {limits.filter((l) => l.redemptions === undefined).map((l, i) => <Budget key={i} limit={l} since={since(l)} />)}
           <Terms c={c} uses={limits.filter((l) => l.redemptions !== undefined)} codes={s?.vouchers.total} />
-          <InBranches campaign={c} />
+          <InBranches campaign={c} sought={toBranches} />
           {may('audit', 'own') && <LastChanges campaign={c.id} />}
         </div>
       </div>

@@ -3,11 +3,12 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import * as campaigns from '../../api/campaigns'
 import { quiet } from '../../api/change'
-import { Refused, type Campaign } from '../../api/client'
+import { isOlderCopy, type Campaign } from '../../api/client'
 import { useFormat } from '../../format'
 import { Failed, Note, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { Outdates } from '../requests/outdates'
 import { useCommonRules } from './conditions'
 import { useWasUsed } from './counts-since'
 import { useFocusWrong } from './fields'
@@ -15,8 +16,11 @@ import { changesOf, createOf, formOf, isPlain, type Form, type Update } from './
 import { Outlook } from './outlook'
 import { Preflight, usePreflight } from './preflight'
 import { problemsOf, type Problems } from './problems'
+import { copyOf } from './read-anew'
 import { useSentence } from './sentence'
+import { Spent, useSpent } from './spent'
 import { GivesStep, LimitsStep, NameForCustomers, WhoStep } from './steps'
+import { Touches } from './touches'
 
 /** What can change of a campaign that is there: the steps of the wizard, with what the change would come to. */
 export function Settings({ campaign }: { campaign: Campaign }) {
@@ -34,6 +38,8 @@ export function Settings({ campaign }: { campaign: Campaign }) {
   const [checked, setChecked] = useState<Update>()
   const [theirs, setTheirs] = useState<Campaign>()
   const found = usePreflight(checked && campaign.id, checked ? { changes: checked } : {})
+  const { spent, gone } = useSpent(campaign, form)
+  const readAnew = async () => setTheirs(await campaigns.read(campaign.id))
   const put = useMutation({
     ...quiet(campaigns.save(campaign.id)), // a note says it
     onSuccess: (now) => {
@@ -42,9 +48,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
       setChecked(undefined)
       setTheirs(undefined)
     },
-    onError: async (e) => {
-      if (e instanceof Refused && e.answer?.key === 'outdated_copy') setTheirs(await campaigns.read(campaign.id))
-    },
+    onError: (e) => isOlderCopy(e) && readAnew(),
   })
   // What it cannot say whole it does not change: something would be lost.
   const said = <p className="pad">{(isPlain(campaign) && sentence(before)) || t.o.notHere}</p>
@@ -70,9 +74,13 @@ export function Settings({ campaign }: { campaign: Campaign }) {
     }
     setChecked(changes)
   }
-  // Of which copy it was made says whether somebody else has changed the same meanwhile.
-  const save = (body: Update) => put.mutate({ ...body, created_at: was.created_at, ...(was.updated_at && { updated_at: was.updated_at }) })
-  const codes = found.data?.codes
+  const save = (body: Update) => put.mutate({ ...body, ...copyOf(was) })
+  // Limits are sent as one list. Those that the form does not ask about stay as the other person has left them.
+  const saveMine = (now: Campaign) => {
+    const { limits = null } = createOf({ ...form, rest: formOf(now, f).rest }, f.zone, f.amount)
+    setTheirs(undefined)
+    put.mutate({ ...checked, ...(checked?.limits !== undefined && { limits }), ...copyOf(now) })
+  }
   const step = { form, wrong, set }
   return (
     <div className="cols settings">
@@ -81,23 +89,26 @@ export function Settings({ campaign }: { campaign: Campaign }) {
           <NameForCustomers {...step} />
           {campaign.campaign_type !== 'PROMOTION' && <GivesStep {...step} />}
           <WhoStep {...step} />
-          <LimitsStep {...step} />
+          <Spent value={spent}><LimitsStep {...step} /></Spent>
           {used && form.kind !== 'cards' && <p className="dim">{t.going.limitsCount}</p>}
         </div>
         {common.error && <Failed error={common.error} />}
         <footer className="finish"><Button type="submit" variant={checked ? 'default' : 'filled'}>{t.o.checkChange}</Button></footer>
       </form>
       <div>
+        {gone && <Note tone="warn"><b>{gone}</b></Note>}
         <Section title={t.o.understood}><p className="pad">{sentence(form)}</p></Section>
         {checked && Object.keys(checked).length === 0 && <Note>{t.o.noChange}</Note>}
-        {theirs && <Conflict mine={form} theirs={theirs} onTheirs={() => { setWas(theirs); setForm(formOf(theirs, f)); setTheirs(undefined); setChecked(undefined); put.reset() }} onMine={() => checked && put.mutate(checked)} />}
-        {put.error && !theirs && <Failed error={put.error} />}
+        {theirs && <Conflict mine={form} theirs={theirs} onTheirs={() => { setWas(theirs); setForm(formOf(theirs, f)); setTheirs(undefined); setChecked(undefined); put.reset() }} onMine={() => saveMine(theirs)} />}
+        {put.error && !theirs && <Failed error={put.error} readAnew={readAnew} />}
         {put.isSuccess && <Note tone="ok">{t.o.changed}</Note>}
         {checked && Object.keys(checked).length > 0 && !theirs && (
           <>
-            {codes && <Note tone={codes.held_count > 0 ? 'warn' : 'plain'}><b>{t.o.touches(codes.count)}{codes.held_count > 0 && `, ${t.o.touchesHeld(codes.held_count)}`}.</b> {t.o.keepsTerms}</Note>}
-            {found.data && <Outlook found={found.data} />}
-            <Preflight found={found} begun={campaign.creation_status !== 'DRAFT'} shared={campaign.vouchers_count === 1} onAlone={() => void check({ ...form, exclusive: true })} />
+            {found.data && <Touches found={found.data} gone={gone !== ''} />}
+            {found.data && !gone && <Outlook found={found.data} />}
+            <Preflight found={found} gone={gone !== ''} begun={campaign.creation_status !== 'DRAFT'} shared={campaign.vouchers_count === 1} onAlone={() => void check({ ...form, exclusive: true })} />
+            {gone && <p className="pad urgent">{gone}</p>}
+            <Outdates campaigns={[campaign.id]} error={put.error} />
             <footer className="finish"><Button loading={put.isPending} disabled={!found.data} onClick={() => save(checked)}>{t.save}</Button></footer>
           </>
         )}
@@ -121,6 +132,7 @@ function OnlyNames({ campaign }: { campaign: Campaign }) {
   return (
     <form className="fields" onSubmit={(e) => { e.preventDefault(); put.mutate(changesOf(createOf(before, f.zone, f.amount), createOf(form, f.zone, f.amount), undefined)) }}>
       <NameForCustomers form={form} wrong={{}} set={set} />
+      <Outdates campaigns={[campaign.id]} error={put.error} />
       {put.error && <Failed error={put.error} />}
       {put.isSuccess && <Note tone="ok">{t.o.changed}</Note>}
       <div className="acts"><Button type="submit" loading={put.isPending}>{t.save}</Button></div>

@@ -1,9 +1,10 @@
 import { TextInput } from '@mantine/core'
-import { useState } from 'react'
+import { use, useState } from 'react'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { mostOf, readBudget } from './form'
 import { useLimitWords } from './limit-words'
+import { Spent } from './spent'
 import type { StepProps } from './steps'
 
 /** The uses of all codes together. One code for everybody needs no second number, unless its campaign has one. */
@@ -19,7 +20,9 @@ export function Covers({ form }: Pick<StepProps, 'form'>) {
   const { t } = useText()
   const f = useFormat()
   const [budget, most] = [readBudget(form, f.amount), mostOf(form, f.amount)]
-  return <p className="sub" aria-live="polite">{budget && most ? t.o.covers(Math.floor(budget / most), f.money(most)) : ''}</p>
+  const spent = use(Spent)
+  const covers = spent > 0 ? t.plan.leftCovers : t.o.covers
+  return <p className="sub" aria-live="polite">{!budget ? '' : budget <= spent ? t.plan.nothingLeft : most ? covers(Math.floor((budget - spent) / most), f.money(most)) : ''}</p>
 }
 
 /** The limits that the form keeps and does not ask about. */

@@ -172,7 +172,7 @@ export function WhyRefused({ campaign, linked }: { campaign: Campaign; linked?: 
   const all = rows.reduce((sum, r) => sum + r.count, 0)
   const most = rows[0]?.count ?? 1
   return (
-    <Section title={t.whyRefused} aside={linked && all > 0 ? <Link from="/campaigns/$id" to="." search={{ ...place, tab: 'refused' }}>{t.o.allRefusals(f.count(all))}</Link> : counts.data && t.sinceStart(f.time(counts.data.since))}>
+    <Section title={t.whyRefused} aside={linked && all > 0 ? <Link from="/campaigns/$id" to="." search={{ ...place, tab: 'refused' }}>{t.o.allRefusals(f.count(all))}</Link> : counts.data && t.sinceStart(f.time(Date.parse(counts.data.since) > Date.parse(campaign.created_at) ? counts.data.since : campaign.created_at))}>
       {counts.error && <Failed error={counts.error} again={() => void counts.refetch()} />}
       {counts.data && rows.length === 0 && <p className="dim pad">{t.nothingRefused}</p>}
       {rows.length > 0 && campaign.updated_at && <SinceChange campaign={campaign.id} at={campaign.updated_at} all={all} />}

@@ -23,20 +23,22 @@ export function usePreflight(campaignId: string | undefined, asked: Asked) {
   return { data, error, refetch, asked }
 }
 
-/** What would come of a campaign. shared: its one code is no secret. onAlone lets it go with no other discount. */
-export function Preflight({ found, shared, begun = false, onAlone }: { found: ReturnType<typeof usePreflight>; shared: boolean; begun?: boolean; onAlone: () => void }) {
+/** What would come of a campaign. shared: its one code is no secret. onAlone lets it go with no other discount. gone: its limits leave nothing. */
+export function Preflight({ found, shared, begun = false, gone = false, onAlone }: { found: ReturnType<typeof usePreflight>; shared: boolean; begun?: boolean; gone?: boolean; onAlone: () => void }) {
+  const { t } = useText()
+  const [alone, setAlone] = useState(false)
   if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
-  if (!found.data) return <div className="verdicts waiting" aria-busy="true" />
   return (
     <>
-      <Verdicts found={found.data} shared={shared} />
-      <Zones begun={begun} start={found.data.start_date} end={found.data.expiration_date} />
-      <Carts found={found.data} asked={found.asked} onAlone={onAlone} />
+      {found.data ? <Verdicts found={found.data} shared={shared} gone={gone} /> : <div className="verdicts waiting" aria-busy="true" />}
+      {found.data && <Zones begun={begun} start={found.data.start_date} end={found.data.expiration_date} />}
+      <p className={alone ? 'pad' : 'hidden'} aria-live="polite">{alone && t.plan.aloneNow}</p>
+      {found.data && <Carts found={found.data} asked={found.asked} onAlone={() => { setAlone(true); onAlone() }} />}
     </>
   )
 }
 
-function Verdicts({ found, shared }: { found: Found; shared: boolean }) {
+function Verdicts({ found, shared, gone }: { found: Found; shared: boolean; gone: boolean }) {
   const { t, locale } = useText()
   const f = useFormat()
   const { cost, codes } = found
@@ -49,8 +51,8 @@ function Verdicts({ found, shared }: { found: Found; shared: boolean }) {
     <div className="verdicts">
       <div>
         <h2>{t.o.mostCost}</h2>
-        <b>{cost.most_amount === undefined ? t.o.noBound : money(cost.most_amount)}</b>
-        <p>{why} {cost.spent_amount > 0 && t.o.givenAlready(money(cost.spent_amount))}</p>
+        <b>{gone ? money(cost.spent_amount) : cost.most_amount === undefined ? t.o.noBound : money(cost.most_amount)}</b>
+        {gone ? <p>{t.plan.nothingMore}</p> : <p>{why} {cost.spent_amount > 0 && t.o.givenAlready(money(cost.spent_amount))}</p>}
       </div>
       {(shared || codes.guesses_per_hit !== undefined) && (
         <div>

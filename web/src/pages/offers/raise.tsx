@@ -3,19 +3,23 @@ import { useMutation } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import * as campaigns from '../../api/campaigns'
 import { saying } from '../../api/change'
+import { isOlderCopy } from '../../api/client'
 import type { Progress } from '../../api/overview'
 import { useFormat } from '../../format'
-import { Failed } from '../../parts'
+import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
 import { raised, raiseOf, tightest } from '../live/going'
+import { Outdates } from '../requests/outdates'
 import { readCount } from './form'
+import { copyOf, ReadAnew } from './read-anew'
 
 /** One question for the limit that ends a campaign first. It proposes what lasts until the end. */
-export function Raise({ of, close }: { of: Progress; close: () => void }) {
+export function Raise({ of, read, close }: { of: Progress; read: () => Promise<Progress | undefined>; close: () => void }) {
   const { t } = useText()
   const f = useFormat()
-  const [p] = useState(of) // what she decides on does not change under her hands
+  const [p, setP] = useState(of) // what she decides on does not change under her hands
+  const [anew, setAnew] = useState(false)
   const a = tightest(p)
   const enough = a?.missing ? a.limit + raiseOf(a.missing) : undefined
   const [typed, setTyped] = useState(!enough ? '' : a?.money ? f.field(enough) : String(enough))
@@ -24,23 +28,38 @@ export function Raise({ of, close }: { of: Progress; close: () => void }) {
   const g = t.going
   const write = a?.money ? f.money : f.count
   const next = a?.money ? f.amount(typed) : readCount(typed)
-  const put = useMutation({ ...saying(campaigns.save(c.id), () => (a?.money ? t.plan.budgetNow : t.plan.usesNow)(c.name, write(next))), onSuccess: close })
+  const readAnew = async (): Promise<void> => {
+    const now = await read()
+    if (!now) return
+    if (tightest(now)?.money !== a?.money) setTyped('') // a sum is no number of uses
+    setP(now)
+    setAnew(true)
+    put.reset()
+  }
+  const put = useMutation({
+    ...saying(campaigns.save(c.id), () => (a?.money ? t.plan.budgetNow : t.plan.usesNow)(c.name, write(next))),
+    onSuccess: close,
+    onError: (e) => isOlderCopy(e) && readAnew(),
+  })
   if (!a || !raised(p, a.limit)) return null
   const submit = (e: FormEvent) => {
     e.preventDefault()
     if (!next) return setWrong(a.money ? f.notMoney(typed, t.o.badMoney, t.otherMoney) : g.badUses)
     if (next <= a.limit) return setWrong(g.notMore(write(a.limit)))
-    return put.mutate({ ...raised(p, next), created_at: c.created_at, ...(c.updated_at && { updated_at: c.updated_at }) })
+    return put.mutate({ ...raised(p, next), ...copyOf(c) })
   }
   const more = next && next > a.limit ? next - a.limit : 0
   return (
     <Modal opened onClose={close} centered title={a.money ? g.raiseBudget : g.raiseLimit} closeButtonProps={{ 'aria-label': t.close }}>
       <form className="form wide" noValidate onSubmit={submit}>
+        {anew && !put.error && <ReadAnew campaign={c} />}
+        {more > 0 && a.limit + more <= a.used && <Note tone="warn"><b>{a.money ? t.plan.budgetSpent(f.money(a.used)) : t.plan.usesSpent(a.used)}</b></Note>}
         <p>{g.takenOf(write(a.used), write(a.limit))} {enough && g.enough(write(enough))} {a.too_early && g.tooEarly} {a.former_discount && g.formerPace}</p>
         <UnitInput label={a.money ? g.newBudget : g.newUses} value={typed} error={wrong} inputMode="decimal" autoComplete="off" data-autofocus unit={a.money ? f.currency : undefined}
           onChange={(e) => { setTyped(e.currentTarget.value); setWrong(''); put.reset() }} />
         <p className="dim" role="status">{more > 0 && `${g.thatIsMore(write(next), write(more))} ${more < (a.missing ?? 0) ? g.stillEarly : ''}`}</p>
-        {put.error && <Failed error={put.error} />}
+        <Outdates key={c.updated_at} campaigns={[c.id]} error={put.error} />
+        {put.error && <Failed error={put.error} readAnew={readAnew} />}
         <div className="acts end">
           <Button variant="default" onClick={close}>{put.error ? t.close : t.cancel}</Button>
           <Button type="submit" variant={put.error ? 'default' : 'filled'} loading={put.isPending}>{t.save}</Button>

@@ -45,6 +45,6 @@ export function useReason() {
       voucher_expired: [c.expiration_date && Date.parse(c.expiration_date) <= Date.now() && b.ended(f.lastDay(c.expiration_date))],
       voucher_not_active: [c.start_date && b.begins(f.day(c.start_date))],
     }
-    return { title: causeOf({ key, cause }), because: own[key]?.filter(Boolean).join(' ') || (!cause && b.keys[key]) || '' }
+    return { title: key === 'quantity_exceeded' && cause === 'per_code' && (times ?? 0) > 1 ? b.allTimes : causeOf({ key, cause }), because: own[key]?.filter(Boolean).join(' ') || (!cause && b.keys[key]) || '' }
   }
 }

@@ -47,7 +47,7 @@ export function DayByDay({ campaign }: { campaign: Campaign }) {
       {r && (
         <footer className="more">
           <Button variant="default" onClick={() => saveTable(`${campaign.name} ${r.from} ${r.to}.csv`, tableOf(r))}>{t.o.download}</Button>
-          <p className="sub">{t.asOf(f.time(r.as_of))}. {r.refusals_since > `${r.from}T00:00:00Z` && t.o.refusalsSince(f.time(r.refusals_since))}</p>
+          <p className="sub">{t.asOf(f.time(r.as_of))}. {r.refusals_since > campaign.created_at && r.refusals_since > `${r.from}T00:00:00Z` && t.o.refusalsSince(f.time(r.refusals_since))}</p>
         </footer>
       )}
     </Section>

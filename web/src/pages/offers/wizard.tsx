@@ -9,7 +9,7 @@ import { saying } from '../../api/change'
 import { Refused, type Campaign } from '../../api/client'
 import { extraOf, save, savedOf, start, underWay, unsaved, type Saved } from '../../api/drafts'
 import { useFormat } from '../../format'
-import { Failed, Note, PageHead, StateWord } from '../../parts'
+import { Failed, Note, PageHead, stateOf, StateWord } from '../../parts'
 import { useText } from '../../text'
 import { apiCall } from './api-call'
 import { useCommonRules } from './conditions'
@@ -99,7 +99,7 @@ function Wizard({ first, stored, offered }: Props) {
     },
   })
   const begin = useMutation({
-    ...saying(start, () => t.plan.started(form.name.trim())),
+    ...saying(start, () => (stateOf({ start_date: createOf(form, f.zone, f.amount).start_date ?? '' }) === 'scheduled' ? t.plan.scheduled : t.plan.started)(form.name.trim())),
     onSuccess: (_, { id }) => navigate({ to: '/campaigns/$id', params: { id } }),
   })
   // Who comes to a step begins with its first field, and else with the step itself.

@@ -10,6 +10,7 @@ import { moved, MoveButtons } from '../../ordered'
 import { Blank, Failed, PageHead, Section, stateOf, StateWord, Waiting } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { Outdates, useOutdates } from '../requests/outdates'
 import { Stacking } from './stacking'
 
 type Tier = components['schemas']['PromotionTier']
@@ -35,6 +36,7 @@ function groupsOf(tiers: Tier[]): Tier[][] {
 
 function Tiers() {
   const { t } = useText()
+  const may = useMay()
   const [said, setSaid] = useState('')
   const list = useQuery(promotions.tiers)
   const put = useMutation({ ...promotions.order, onError: () => list.refetch() }) // some may have moved
@@ -44,6 +46,7 @@ function Tiers() {
   return (
     <Section title={t.p.offers} aside={t.p.offersAside}>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
+      {may('offers', 'change') && <Outdates campaigns={groups.flatMap((group) => (group.length > 1 && group[0]?.campaign_id) || [])} error={put.error} />}
       {put.error && <Failed error={put.error} />}
       {list.data && groups.length === 0 && <Blank title={t.p.none}><p>{t.p.noneHelp}</p></Blank>}
       {!list.error && (!list.data || groups.length > 0) && (
@@ -65,6 +68,7 @@ function TierRow({ tier, place: [at, of], busy, move }: { tier: Tier; place: [nu
   const f = useFormat()
   const gives = useGives()
   const may = useMay()
+  const outdates = useOutdates()(tier.campaign_id)
   const own = stateOf(tier)
   return (
     <tr>
@@ -77,8 +81,8 @@ function TierRow({ tier, place: [at, of], busy, move }: { tier: Tier; place: [nu
           <div className="acts end">
             {of > 1 && <MoveButtons name={tier.name} first={at === 0} last={at === of - 1} busy={busy} move={move} />}
             {tier.active
-              ? <ActButton label={t.switchOff} question={t.p.switchOffSure(tier.name)} change={promotions.turn(tier.id, false)} />
-              : <ActButton label={t.switchOn} change={promotions.turn(tier.id, true)} />}
+              ? <ActButton label={t.switchOff} question={`${t.p.switchOffSure(tier.name)} ${outdates}`.trim()} change={promotions.turn(tier.id, false)} />
+              : <ActButton label={t.switchOn} question={outdates} change={promotions.turn(tier.id, true)} />}
           </div>
         )}
       </td>

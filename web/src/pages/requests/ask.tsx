@@ -2,7 +2,7 @@ import { Button, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useState, type ReactNode } from 'react'
-import type { Refused } from '../../api/client'
+import { isOlderCopy, type Refused } from '../../api/client'
 import * as requests from '../../api/requests'
 import { Failed, Note } from '../../parts'
 import { useSaid } from '../../said'
@@ -10,16 +10,28 @@ import { useText } from '../../text'
 import './requests.css'
 import { changeOf, outdatedBy, starts, useSubjects } from './shown'
 
+/** By the address of a change, the reason of a question that has met a newer copy: its form is sent once more. */
+const unsent = new Map<string, string>()
+
 /** What every form shows for a change that needs a second person. It stands inside the form, so it is none itself. */
-export default function AskForRelease({ refused, kept }: { refused: Refused; kept?: ReactNode }) {
+export default function AskForRelease({ refused, kept, readAnew }: { refused: Refused; kept?: ReactNode; readAnew?: (() => Promise<void>) | undefined }) {
   const { t } = useText()
   const said = useSaid()
-  const [reason, setReason] = useState('')
-  const ask = useMutation(requests.askFor(refused))
+  const url = refused.request?.url ?? ''
+  const [reason, setReason] = useState(unsent.get(url) ?? '')
+  const ask = useMutation({
+    ...requests.askFor(refused),
+    onSuccess: () => unsent.delete(url),
+    onError: async (e, typed) => {
+      if (!isOlderCopy(e)) return
+      unsent.set(url, typed)
+      await readAnew?.()
+    },
+  })
   const list = useQuery({ ...requests.all, staleTime: 0 }).data
   const subjects = useSubjects()
-  const rivals = outdatedBy(/\/v1\/campaigns\/([^/?]+)/.exec(refused.request?.url ?? '')?.[1], list?.data ?? [])
-    .filter((r) => !r.mine || changeOf(r, 'job') || starts(r) === Boolean(refused.request?.url.endsWith('/enable'))) // her own change and start go together
+  const rivals = outdatedBy(/\/v1\/campaigns\/([^/?]+)/.exec(url)?.[1], list?.data ?? [])
+    .filter((r) => !r.mine || changeOf(r, 'job') || starts(r) === url.endsWith('/enable')) // her own change and start go together
   if (list?.deciders.length === 0) return <Note tone="bad"><b>{t.rq.askTitle}</b> {t.rq.alone} {kept ?? t.nothingChanged}</Note>
   if (ask.data === 'done') return <Note tone="ok">{t.u.saved}</Note>
   if (ask.data) return <Note tone="ok"><b>{t.rq.askedNow}</b> <Link to="/requests" ref={focus}>{t.rq.seeRequests}</Link></Note>

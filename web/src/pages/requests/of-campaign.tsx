@@ -6,6 +6,8 @@ import { Note } from '../../parts'
 import { useSaid } from '../../said'
 import { useProject } from '../../session'
 import { useText } from '../../text'
+import { useMet } from './met'
+import { useOutdates } from './outdates'
 import { isAskedAgain, nameOf, outdatedBy, useSubjects } from './shown'
 
 /** For so long the pages tell of what has happened, such as a request that has come to nothing. */
@@ -33,10 +35,11 @@ export function useWhyLost() {
   return (r: Request) => (r.status === 'stale' ? t.rq.staleWhy : r.status !== 'declined' ? said(r.answer) : r.answer ? t.rq.says(nameOf(r.decided_by), r.answer) : '')
 }
 
-/** What a question before a pause has to add, if anything. */
-export function useGoingOnWaits(): string {
+/** What a question before a pause has to add, and the question before a campaign goes on. Either may be empty. */
+export function useBeforeTurn(campaign: string) {
   const { t } = useText()
-  return useProject()?.releases.campaigns ? t.rq.goingOnWaits : ''
+  const outdates = useOutdates()(campaign)
+  return useProject()?.releases.campaigns ? { off: `${t.rq.goingOnWaits} ${outdates}`, on: '' } : { off: outdates, on: outdates }
 }
 
 /** What the buttons that start a campaign are called, if a second person has to release that. */
@@ -52,11 +55,13 @@ export function RequestsOf({ campaign, but }: { campaign: string; but?: Request 
   const subjects = useSubjects()
   const { waiting: all, lost } = useRequestsOf()(campaign)
   const waiting = all.filter((r) => r.id !== but?.id)
+  const met = useMet(lost)
   const more = <Link className="nowrap" to="/requests">{t.rq.toRequests}</Link>
   return (
     <>
       {waiting.length > 0 && <Note action={more}><b>{t.rq.waitsForRelease(subjects(...waiting))}</b> {outdatedBy(campaign, waiting).length > 0 && t.rq.changeOutdates}</Note>}
-      {lost && <Note tone="warn" action={waiting.length === 0 && more}><b>{t.rq.cameTo(t.rq.states[lost.status], subjects(lost))}</b> {why(lost)}</Note>}
+      {lost && met && <Note><b>{t.rq.cameTo(t.rq.met, subjects(lost))}</b> {met}</Note>}
+      {lost && !met && <Note tone="warn" action={waiting.length === 0 && more}><b>{t.rq.cameTo(t.rq.states[lost.status], subjects(lost))}</b> {why(lost)}</Note>}
     </>
   )
 }

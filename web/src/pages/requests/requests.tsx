@@ -15,6 +15,7 @@ import { useText } from '../../text'
 import { useDeadlines } from '../live/needs'
 import { Facts } from './facts'
 import { isReady, LoadFile } from './files'
+import { useMet } from './met'
 import './requests.css'
 import { changeOf, goesOn, goTogether, isAskedAgain, nameOf, outdatedBy, raiseOf, Subject, usePeople, useSubjects } from './shown'
 
@@ -119,7 +120,9 @@ function Row({ request: r }: { request: Request }) {
   const people = usePeople()
   const may = useMay()
   const waits = r.status === 'waiting'
+  const met = useMet(r)
   const why = waits ? [r.mine && may('project', 'change') && t.rq.notYou, t.rq.until(f.near(r.expires_at))]
+    : met ? [met]
     : r.status === 'stale' ? [t.rq.staleWhy]
     : r.status === 'released' && r.send_again ? [t.rq.sendAgain(f.near(r.expires_at))]
     : r.status === 'declined' && r.answer ? [t.rq.says(nameOf(r.decided_by), r.answer)] : [said(r.answer)]
@@ -131,7 +134,7 @@ function Row({ request: r }: { request: Request }) {
         {r.decided_by && <span className="sub">{t.rq.by(nameOf(r.decided_by), f.near(r.decided_at))}</span>}
       </div>
       <div className="acts">
-        {!waits && <span className={`state ${tones[r.status] ?? ''}`}>{t.rq.states[r.status]}</span>}
+        {!waits && <span className={`state ${tones[met ? 'done' : r.status] ?? ''}`}>{met ? t.rq.met : t.rq.states[r.status]}</span>}
         {waits && r.mine && <ActButton label={t.rq.takeBack} change={requests.withdraw(r.id)} />}
         {isReady(r) && <LoadFile request={r} />}
         {r.about.type === 'voucher' && !r.about.id && r.result_id && may('code') && <Link to="/codes/$id" params={{ id: r.result_id }}>{t.rq.open}</Link>}

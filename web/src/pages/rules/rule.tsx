@@ -12,6 +12,7 @@ import { useFormat } from '../../format'
 import { Failed, Note, PageHead, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { Outdates } from '../requests/outdates'
 import { linesOf, messageOf, rawOf, rulesOf, type Line, type Message } from './conditions'
 import { LineFields } from './line'
 import { useLineSentence } from './sentence'
@@ -79,6 +80,7 @@ function Edit({ rule, again }: { rule: Stored | undefined; again: () => void }) 
               <Button variant="default" onClick={() => change([...lines, empty])}>{t.r.addLine}</Button>
             </fieldset>
             <Words said={said} change={(next) => { setSaid(next); save.reset() }} />
+            {rule && <OutdatesOfRule id={rule.id} error={save.error} />}
             {save.error && !outdated && <Failed error={save.error} />}
             {outdated && <Note tone="warn" action={<Button variant="default" onClick={again}>{t.r.load}</Button>}>{t.r.changedMeanwhile}</Note>}
             {save.isSuccess && <Note tone="ok">{t.r.saved}</Note>}
@@ -145,6 +147,12 @@ function TryIt({ id, lines }: { id: string; lines: Line[] | undefined }) {
 }
 
 /** The campaigns, codes and promotion tiers that follow a rule. */
+/** A campaign changes with its rules. */
+function OutdatesOfRule({ id, error }: { id: string; error: unknown }) {
+  const followers = useQuery(rules.followers(id)).data?.data ?? []
+  return <Outdates campaigns={followers.filter((a) => a.related_object_type === 'campaign').map((a) => a.related_object_id)} error={error} />
+}
+
 function Followers({ id }: { id: string }) {
   const { t } = useText()
   const list = useQuery(rules.followers(id))

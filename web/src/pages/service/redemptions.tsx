@@ -42,7 +42,7 @@ export function Redemptions() {
         <DayInput label={t.desk.until} value={asked.until} max="9999-12-31" atOnce onDay={(day, again) => set({ until: day }, again)} error={backwards && t.desk.wrongDays} />
         {places.length > 0 && (
           <Select label={t.trace.branch} value={asked.branch ?? ''} allowDeselect={false} onChange={(branch) => set({ branch: branch || undefined })} disabled={asked.result === 'refused'}
-            data={[{ value: '', label: t.desk.anyResult }, ...places.map((b) => ({ value: b.id, label: b.name })), { value: webShop, label: t.br.noBranch }]} />
+            data={[{ value: '', label: t.desk.anyResult }, ...places.map((b) => ({ value: b.id, label: b.name })), { value: webShop, label: t.br.webShop }]} />
         )}
         {may('customers') && <Search value={asked.customer} label={t.desk.customerNumber} onSearch={(customer) => set({ customer })} />}
         {filtered && <Button variant="subtle" onClick={() => void navigate({ search: nothing })}>{t.desk.clear}</Button>}

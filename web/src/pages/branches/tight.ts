@@ -1,0 +1,49 @@
+import { useQueries } from '@tanstack/react-query'
+import * as branches from '../../api/branches'
+import type { Campaign } from '../../api/client'
+import { every } from '../../api/overview'
+import * as refusals from '../../api/refusals'
+import type { components } from '../../api/schema'
+import { useFormat } from '../../format'
+import { useMay } from '../../session'
+import { useText } from '../../text'
+import { periodBegin } from '../offers/counts-since'
+import { mostOf } from './places-of'
+
+type Usage = components['schemas']['LimitUsage']
+
+/** A place that turns customers away (gone), or soon will. left says how much it still has. */
+export type Tight = { id: string | undefined; name: string; limit: Usage; gone: boolean; taken: string; left: string }
+
+/** With less than one part in so many free, a budget is too small for most orders. */
+const littlePart = 10
+
+const freeOf = (l: Usage) => Math.max(0, mostOf(l) - l.used - l.locked)
+
+/** For each campaign with limits of branches, the places that need somebody. */
+export function useTightPlaces(campaigns: Campaign[]) {
+  const { t } = useText()
+  const f = useFormat()
+  const may = useMay()
+  const limited = campaigns.filter((c) => c.limits?.some((l) => l.scope === 'per_branch'))
+  const budgets = useQueries({ queries: limited.map((c) => ({ ...branches.budgets(c.id), refetchInterval: every })) })
+  const refused = useQueries({ queries: limited.map((c) => ({ ...refusals.list({ campaign: c.id, key: 'budget_exceeded', limit: 100 }), enabled: may('redemptions'), refetchInterval: every })) })
+  const all = limited.map((c, i) => {
+    const changed = Date.parse(c.updated_at ?? c.created_at) // a budget may have been raised since a refusal
+    const turnedAway = (place: string | undefined, l: Usage) => l.redemptions === undefined &&
+      Boolean(refused[i]?.data?.data.some((r) => r.cause === 'per_branch' && r.branch_id === place && Date.parse(r.created_at) > Math.max(changed, periodBegin(l))))
+    const places = (budgets[i]?.data?.data ?? []).flatMap((b): Tight[] => {
+      const l = b.limits.toSorted((x, y) => freeOf(x) / mostOf(x) - freeOf(y) / mostOf(y))[0]
+      if (!l) return []
+      const free = freeOf(l)
+      const gone = free === 0 || turnedAway(b.branch_id, l)
+      if (!gone && free * littlePart >= mostOf(l)) return []
+      const write = l.redemptions === undefined ? (n: number) => f.money(n, l.gift_amount ? c.voucher?.gift?.currency : undefined) : f.count
+      const left = free === 0 ? t.br.noneLeft : (gone ? t.br.didNotFit : t.br.littleLeft)(write(free))
+      return [{ id: b.branch_id, name: b.branch ?? t.br.webShop, limit: l, gone, taken: t.going.takenOf(write(l.used + l.locked), write(mostOf(l))), left }]
+    })
+    return { campaign: c, places }
+  })
+  const asked = [...budgets, ...refused]
+  return { all, loading: asked.some((q) => q.isLoading), failed: asked.find((q) => q.error) }
+}
