@@ -63,7 +63,7 @@ export function CartEditor({ lines, onChange, currency, children, ref }: { lines
       <p className="hidden" aria-live="polite">{said}</p>
       <div className="foot">
         <Button ref={opener} variant="subtle" size="compact-sm" leftSection={<IconPlus size={16} />} aria-expanded={adding} onClick={() => setAdding(!adding)}>{t.tried.add}</Button>
-        {lines.length > 0 && <b className="num">{f.money(totalOf(lines), currency)}</b>}
+        {lines.length > 0 && <b className="num"><span className="dim">{t.desk.sum}</span> {f.money(totalOf(lines), currency)}</b>}
       </div>
       {adding && <Add ref={adder} currency={currency} onAdd={(article) => {
         put(article, 1)

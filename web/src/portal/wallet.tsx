@@ -87,9 +87,9 @@ function Mine({ code, among, format }: { code: Code; among: Code[]; format: Form
       <a {...to(`codes/${v.id}`)}>
         <span className={isBlocked(code) ? 'figure void' : 'figure'}>{words.worth(v).figure}</span>
         <span>
-          <b>{name}</b>
+          <b>{name}{(v.gift || among.some((other) => other !== code && words.name(other) === name)) && <Tail code={v.code} />}</b>
           {conditions.length > 0 && <small>{conditions.join(' · ')}</small>}
-          <small><span className={when.urgent ? 'soon' : undefined}>{when.text}</span>{(v.gift || among.some((other) => other !== code && words.name(other) === name)) && <Tail code={v.code} />}</small>
+          <small><span className={when.urgent ? 'soon' : undefined}>{when.text}</span></small>
           {v.gift && isEarly(code) && <small>{t.notInSumYet}</small>}
           {refusal && (isBlocked(code) || !words.begins(v)) && <small>{words.why(refusal)}{v.gift && isBlocked(code) && `. ${t.notInSum}`}</small>}
         </span>

@@ -37,10 +37,13 @@ export function useWords(f: Format) {
 
   /** A day, with the time of an end that leaves only a part of it. */
   const upTo = (day: string, end: number) => (calendar.endsDay(end) ? day : t.dayAt(day, f.clock(end)))
-  const lastDay = (end: string) => upTo(f.lastDay(end), Date.parse(end))
+  const lastDay = (at: string) => {
+    const end = calendar.useful(Date.parse(at))
+    return upTo(f.lastDay(new Date(end).toISOString()), end)
+  }
 
   const ends = (at: string, card: boolean): When => {
-    const end = Date.parse(at)
+    const end = calendar.useful(Date.parse(at))
     const left = calendar.until(end - 1) // an end at midnight is the day before
     if (left < 0 || left > (card ? cardSoonDays : soonDays)) return { text: t.until(lastDay(at)) }
     const urgent = card || left <= urgentDays

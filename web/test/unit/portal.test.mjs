@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
-const { duration } = await load('./src/portal/days.ts')
+const { days, duration } = await load('./src/portal/days.ts')
 const { aged, nextChange, pointsEndOf, sorted, stuckSumsOf, sumsOf } = await load('./src/portal/sorted.ts')
 const { movement } = await load('./src/portal/movement.ts')
 const { en } = await load('./src/text/portal.ts')
@@ -37,6 +37,14 @@ test('points end by the clocks of their card, and stand under what ends soon', (
 test('a voucher for a first order is over for who has ordered', () => {
   const late = { voucher: {}, refusal: { key: 'customer_rules_violated', lacks: { needs: [{ kind: 'first_order' }] } } }
   assert.deepEqual(sorted([late], 0).past, [late])
+})
+
+test('an end in the small hours counts as the day before, until that is over', () => {
+  const end = Date.parse('2027-01-10T00:00:00Z')
+  const useful = (now, at = end) => new Date(days('de', 'Europe/Berlin', Date.parse(now)).useful(at)).toISOString()
+  assert.equal(useful('2027-01-01'), '2027-01-09T23:00:00.000Z')
+  assert.equal(useful('2027-01-09T23:30:00Z'), '2027-01-10T00:00:00.000Z')
+  assert.equal(useful('2027-01-01', end + 5 * 3_600_000), '2027-01-10T05:00:00.000Z')
 })
 
 test('a duration is said in words', () => {

@@ -79,12 +79,12 @@ export function MoveIn() {
       </PageHead>
       {begin.error && <Failed error={begin.error} />}
       {report?.differing && !isUnread(report) && <Differing rows={report.differing} />}
-      {report && <InUTC report={report} />}
-      {report && <AddUp report={report} />}
       {!dropped && <SegmentedControl className="kinds" aria-label={t.j.l.what} value={list} onChange={setList} data={imports.lists.map((value) => ({ value, label: t.j.l.lists[value] }))} />}
       {!dropped && <Drop onFile={choose} help={list === 'codes' ? t.j.dropHelp : t.j.l.dropHelp} />}
       <p className="hidden" role="status">{report && !tried.isFetching && (ready ? (report.differing ? t.j.later.differ(report.differing.rows_count) : t.j.l.ready(count)) : open > 0 && t.j.l.stillOpen(open))}</p>
       {told && <div className="tried" aria-busy={tried.isFetching}>{!asked && <Figures list={list} report={told.report} open={false} />}<Questions {...told} busy={tried.isFetching} />{asked && <Figures list={list} report={told.report} open={open > 0} />}</div>}
+      {report && <InUTC report={report} />}
+      {report && <AddUp report={report} />}
       {tried.error && <Failed error={tried.error} again={() => void tried.refetch()} />}
       {dropped && !report && tried.isFetching && <p className="reading" role="status"><Loader size="sm" /> {t.j.reading(dropped.file.name)}</p>}
       {told && <div className="tried" aria-busy={tried.isFetching}><Understood list={list} {...told} say={say} /></div>}

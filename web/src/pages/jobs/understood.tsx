@@ -89,7 +89,7 @@ function Columns({ report, kept }: { report: Report; kept: string }) {
   if (columns.length === 0) return null
   return (
     <Section title={columns.length < report.columns.length ? t.j.l.otherColumns : t.j.columns}>
-      <table className="stack">
+      <table className="stack columns">
         <thead><tr><th>{t.j.inFile}</th>{examples && <th>{t.j.example}</th>}<th>{t.j.becomes}</th></tr></thead>
         <tbody>
           {columns.map((c) => (

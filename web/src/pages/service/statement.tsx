@@ -56,11 +56,12 @@ function useLines({ deleted }: Card) {
       const d = entry.details
       return {
         key: entry.id, at: entry.created_at, amount: d.balance.amount, balance: d.balance.balance, name: nameOf(entry), who: did(entry.by),
+        byHand: entry.by?.type === 'staff' || d.cause === 'GOODWILL', // of the others the file and the steps beside it say who and why
         order: d.order ?? orders.get(d.redemption?.id ?? ''), why: d.cause && d.order ? undefined : reason(entry.reason), // that of a sale is the server's
       }
     })
     if (!deleted) return lines
-    return withDeletion(lines, deleted.at, upToNow).map((line) => ('name' in line ? line : { ...line, name: t.closing.deleted, who: deleted.who, why: deleted.why, order: undefined }))
+    return withDeletion(lines, deleted.at, upToNow).map((line) => ('name' in line ? line : { ...line, name: t.closing.deleted, who: deleted.who, why: deleted.why, byHand: true, order: undefined }))
   }
 }
 
@@ -81,9 +82,9 @@ export function Statement(card: Card) {
       <table className="ledger" aria-label={t.desk.statement}>
         <thead><tr><th>{t.desk.entry}</th><th className="num">{t.amount}</th><th className="num">{t.balance}</th></tr></thead>
         <tbody>
-          {linesOf(list.data?.data.toReversed() ?? [], uses, cursor === '').toReversed().map(({ key, name, at, order, why, who, amount, balance }) => (
+          {linesOf(list.data?.data.toReversed() ?? [], uses, cursor === '').toReversed().map(({ key, name, at, order, why, who, byHand, amount, balance }) => (
             <tr key={key}>
-              <td>{name}<span className="sub links">{[at && f.day(at), orderLink(order), why, who].filter(Boolean).map((one, i) => <span key={i}>{one}</span>)}</span></td>
+              <td>{name}<span className="sub links">{[at && f.day(at), orderLink(order), ...(byHand ? [why, who] : [])].filter(Boolean).map((one, i) => <span key={i}>{one}</span>)}</span></td>
               <td className="num">{amount > 0 && '+'}{worth(amount)}</td>
               <td className="num">{worth(balance)}</td>
             </tr>
