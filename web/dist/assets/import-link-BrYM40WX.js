@@ -1,1 +1,0 @@
-import{Fn as e,Qn as t,gr as n,jr as r}from"./index-BeurKtwP.js";import{W as i}from"./words-Ctje-1si.js";var a=i();function o({of:i}){let{t:o}=t();return e()(`codes`,`change`)&&a.jsx(r,{variant:`default`,renderRoot:e=>a.jsx(n,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

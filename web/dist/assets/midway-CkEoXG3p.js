@@ -1,1 +1,0 @@
-import{K as e,Y as t}from"./words-Ctje-1si.js";var n=t(e(),1);function r(e){let[t,r]=n.useState(e),i=()=>r(e);return[t!==e,{onBlur:()=>document.querySelector(`button:active`)?addEventListener(`mouseup`,i,{once:!0}):i(),onKeyDown:e=>e.key===`Enter`&&i()}]}export{r as t};

@@ -1,1 +1,0 @@
-import{Tr as e}from"./index-BeurKtwP.js";import{K as t,W as n,Y as r}from"./words-Ctje-1si.js";import{t as i}from"./midway-CkEoXG3p.js";var a=r(t(),1),o=n();function s({onText:t,error:n,...r}){let[s,c]=a.useState(0),[l,u]=i(s);return o.jsx(e,{inputMode:`decimal`,autoComplete:`off`,...r,...u,error:!l&&n,onChange:e=>{c(s+1),t(e.currentTarget.value)}})}export{s as t};

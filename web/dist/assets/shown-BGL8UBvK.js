@@ -1,1 +1,0 @@
-import{sr as e}from"./index-BeurKtwP.js";var t=t=>e.ensureQueryData(t);export{t};

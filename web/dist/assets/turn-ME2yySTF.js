@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-BDE03Odf.js";import{Qn as t,pr as n}from"./index-BeurKtwP.js";function r(){let{t:r}=t();return(t,i)=>n(e(t.id,i),e=>(e.active?r.plan.started:r.plan.paused)(e.name))}export{r as t};
