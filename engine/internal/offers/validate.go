@@ -223,7 +223,7 @@ func (r *Redemption) trackingID() string {
 
 // noted notes a refusal as one of a code, unless nothing was really asked.
 func (r *Redemption) noted(p *part, why *wire.Error) *wire.Error {
-	if !r.simulated() {
+	if !r.simulated() && !r.asksOn(why) {
 		r.blamed = p
 		r.note(refusals.Validation, why)
 	}
