@@ -76,8 +76,10 @@ await test(async () => {
   await ann.context().setOffline(false)
   await later.getByText('No network. As of').waitFor({ state: 'detached' })
 
+  await asks(olga, 'POST', '/v1/validations', { redeemables: [{ object: 'voucher', id: 'ANNS-CARD' }], order: { amount: 500 }, customer: { source_id: 'ann' }, session: { type: 'LOCK' } })
   await later.getByRole('link', { name: 'Back' }).click()
   await later.getByText('…CARD').click()
+  await later.getByText(/holds \S*5\.00 of it for a while\. Other orders get \S*33\.00/).waitFor()
   await later.getByText('Paid', { exact: true }).waitFor()
   await later.getByRole('heading', { name: /38\.00$/ }).and(later.locator(':focus')).waitFor()
   await later.getByRole('button', { name: 'Pay with it' }).click()

@@ -32,6 +32,7 @@ export function CodePage({ code, format }: Seen) {
         {[...new Set([name, code.description])].map((line) => line && line !== (card ? name : worth.words) && <p key={line}>{line}</p>)}
         <ul className="terms">
           {words.conditions(code.terms).map((one) => <li key={one}><b>{one}</b></li>)}
+          {words.reserved(v) && <li className="soon">{words.reserved(v)}</li>}
           {!over && (dated || !v.loyalty_card) && <li className={when.urgent ? 'soon' : 'dim'}>{when.text}</li>}
           {!over && limit != null && !v.loyalty_card && <li className="dim">{t.usesLeft(Math.max(0, limit - (v.redemption?.redeemed_quantity ?? 0)))}</li>}
           {!over && words.pointsEnd(code) && <li className={pointsEndSoon(code, format.now) ? 'soon' : 'dim'}>{words.pointsEnd(code)}</li>}

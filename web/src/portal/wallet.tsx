@@ -90,6 +90,7 @@ function Mine({ code, among, format }: { code: Code; among: Code[]; format: Form
           <b>{name}{(v.gift || among.some((other) => other !== code && words.name(other) === name)) && <Tail code={v.code} />}</b>
           {conditions.length > 0 && <small>{conditions.join(' · ')}</small>}
           <small><span className={when.urgent ? 'soon' : undefined}>{when.text}</span></small>
+          {words.reserved(v) && <small className="soon">{words.reserved(v)}</small>}
           {v.gift && isEarly(code) && <small>{t.notInSumYet}</small>}
           {refusal && (isBlocked(code) || !words.begins(v)) && <small>{words.why(refusal)}{v.gift && isBlocked(code) && `. ${t.notInSum}`}</small>}
         </span>
@@ -120,7 +121,7 @@ function PointsThatEnd({ code, format }: { code: Code; format: Format }) {
 
 /** Tells one from another of the same name. */
 function Tail({ code }: { code: string }) {
-  return <> <span className="tail">· …{code.slice(-4)}</span></>
+  return <>&nbsp;· <span className="tail">…{code.slice(-4)}</span></>
 }
 
 /** A loyalty card: what its points are enough for, and how far it is to the next reward. */

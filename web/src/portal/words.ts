@@ -69,8 +69,9 @@ export function useWords(f: Format) {
   }
 
   const pointsEnd = (code: Code) => {
-    const [end, points] = [pointsEndOf(code), t.points(code.voucher.loyalty_card?.next_expiration_points ?? 0)]
-    if (end === undefined) return ''
+    const [at, points] = [pointsEndOf(code), t.points(code.voucher.loyalty_card?.next_expiration_points ?? 0)]
+    if (at === undefined) return ''
+    const end = calendar.useful(at)
     return calendar.endsDay(end) ? t.pointsEnd(points, calendar.date(end - 1)) : t.pointsEndAt(points, upTo(calendar.date(end), end))
   }
 
@@ -79,6 +80,8 @@ export function useWords(f: Format) {
     /** A card without a name for customers is called by its day: that of its campaign would be the same on all. */
     name: ({ voucher: v, display_name: shown, description, reward }: Code) =>
       reward || shown || (v.gift ? t.cardOf(calendar.date(Date.parse(v.created_at))) : v.loyalty_card ? t.pointsCard : description || v.campaign || worth(v).words),
+    /** What a checkout that is not finished holds of a card. */
+    reserved: ({ gift }: Gives) => (gift?.locked_balance ? t.reserved(f.money(gift.locked_balance, gift.currency), f.money((gift.balance ?? 0) - gift.locked_balance, gift.currency)) : ''),
     /** What the figure of a discount leaves out. */
     cap: ({ discount: d }: Gives) => (capOf(d) ? [t.atMost(f.money(capOf(d), d?.currency))] : []),
     sums: (sums: [string | undefined, number][]) => sums.map(([currency, sum]) => f.money(sum, currency)).join(' + '),
