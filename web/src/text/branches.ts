@@ -4,7 +4,7 @@ import { plural } from './plural'
 export const dayEn = {
   redemptions: 'Codes and cards taken',
   discounts: 'Discounts',
-  paid: 'Paid by cards',
+  paid: 'Paid by gift cards',
   sold: 'Cards sold',
   undone: 'Undone',
   discountsBack: 'Discounts undone',
@@ -25,7 +25,7 @@ export const dayEn = {
 export const dayDe: typeof dayEn = {
   redemptions: 'Codes und Karten eingelöst',
   discounts: 'Rabatte',
-  paid: 'Mit Karten bezahlt',
+  paid: 'Mit Geschenkkarten bezahlt',
   sold: 'Karten verkauft',
   undone: 'Zurückgenommen',
   discountsBack: 'Rabatte zurück',

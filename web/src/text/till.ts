@@ -3,7 +3,7 @@ import * as errors from './errors'
 import { dayDe, dayEn } from './branches'
 
 export const en = {
-  day: { ...dayEn, paid: 'Paid by gift cards', paidBack: 'Back on gift cards', undone: 'Codes and cards undone, also in part' },
+  day: { ...dayEn, paidBack: 'Back on gift cards', undone: 'Steps back: each Undo and each article, for each code and card' },
   discountsNet: 'Discounts, net',
   paidNet: 'Paid by gift cards, net',
   soldNet: 'Cards sold, net',
@@ -51,6 +51,10 @@ export const en = {
   scanMore: 'Scan one more article',
   toPayNow: 'To pay now',
   toPayWithout: 'To pay without codes',
+  toPayWithoutAll: 'Before any code or card',
+  added: (name: string) => `The last one: ${name}.`,
+  paysLast: (sum: string) => `The gift card pays its last ${sum}.`,
+  centRounded: 'Money and card were rounded each, so they differ from its price by a cent.',
   stillToPay: 'Still to pay',
   giftCard: 'Gift card',
   redeemBoth: (what: string) => `Redeem both, ${what}`,
@@ -214,6 +218,7 @@ export const en = {
     quantity_exceeded: 'It was used before',
     gift_amount_exceeded: 'The card is empty',
     budget_exceeded: 'The offer is used up',
+    branch_spent: 'This branch’s share of the offer is used up',
     no_effect: 'It takes nothing off this sale',
     locked_by_session: 'Another sale holds it',
     forbidden: 'Your role does not allow this',
@@ -231,7 +236,7 @@ export const en = {
 }
 
 export const de: typeof en = {
-  day: { ...dayDe, paid: 'Mit Geschenkkarten bezahlt', paidBack: 'Zurück auf Geschenkkarten', undone: 'Codes und Karten zurückgenommen, auch zum Teil' },
+  day: { ...dayDe, paidBack: 'Zurück auf Geschenkkarten', undone: 'Rücknahmen: jedes Rückgängig und jeder Artikel, je Code und Karte' },
   discountsNet: 'Rabatte, verbleibend',
   paidNet: 'Mit Geschenkkarten bezahlt, verbleibend',
   soldNet: 'Karten verkauft, verbleibend',
@@ -279,6 +284,10 @@ export const de: typeof en = {
   scanMore: 'Weiteren Artikel scannen',
   toPayNow: 'Jetzt zu zahlen',
   toPayWithout: 'Ohne Codes zu zahlen',
+  toPayWithoutAll: 'Vor allen Codes und Karten',
+  added: (name) => `Zuletzt: ${name}.`,
+  paysLast: (sum) => `Die Geschenkkarte zahlt ihre letzten ${sum}.`,
+  centRounded: 'Geld und Karte sind je für sich gerundet und weichen darum um einen Cent vom Preis ab.',
   stillToPay: 'Noch zu zahlen',
   giftCard: 'Geschenkkarte',
   redeemBoth: (what) => `Beide einlösen, ${what}`,
@@ -441,6 +450,7 @@ export const de: typeof en = {
     quantity_exceeded: 'Er wurde schon benutzt',
     gift_amount_exceeded: 'Die Karte ist leer',
     budget_exceeded: 'Das Angebot ist aufgebraucht',
+    branch_spent: 'Der Anteil dieser Filiale am Angebot ist aufgebraucht',
     no_effect: 'Er bringt für diesen Einkauf nichts',
     locked_by_session: 'Ein anderer Einkauf hält ihn fest',
     forbidden: 'Ihre Rolle erlaubt das nicht',

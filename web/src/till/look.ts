@@ -118,7 +118,7 @@ async function together(known: Known[], order: Request['order'], customer: Custo
   const answer = await ask(api.POST('/v1/validations', { body }))
   const verdicts = known.map((k, i) => ({ ...k, verdict: answer.redeemables.find((v) => v.id === k.voucher.code) ?? answer.redeemables[i] }))
   const stops = verdicts.find((k) => k.verdict?.status === 'INAPPLICABLE') ?? verdicts.find((k) => k.verdict?.status !== 'APPLICABLE')
-  if (stops) return refusal(stops, stops.verdict, order !== undefined, Boolean(who))
+  if (stops) return (await beyondWho(stops, stops.verdict?.result.error, body)) ?? refusal(stops, stops.verdict, order !== undefined, Boolean(who))
   const uses = verdicts.map(({ code, voucher, verdict }) => ({ code, voucher, off: order && offOf(verdict) }))
   // The server may let a code be used up for nothing. A free article is something, whatever it costs.
   const idle = uses.find(({ voucher: { discount }, off }) => (isFreeShipping(discount) ? !off : off === 0 && discount?.type !== 'UNIT'))
@@ -127,6 +127,14 @@ async function together(known: Known[], order: Request['order'], customer: Custo
   const off = answer.order ? (answer.order.initial_amount ?? answer.order.amount) - answer.order.total_amount : undefined
   const items = answer.order && 'items' in answer.order ? answer.order.items : undefined
   return { is: 'worth', code, voucher, worth: { uses, body, off, toPay: answer.order?.total_amount, lines: items?.map((it) => it.discount_amount ?? 0) ?? [] } }
+}
+
+/** A code lacks its customer first, and would be refused for a budget or a limit after that. */
+async function beyondWho(one: Known, error: ApiError | undefined, { order }: Request): Promise<Answer | undefined> {
+  if (error?.key !== 'missing_customer' || error.lacks?.not_yet) return undefined
+  const { checks = [] } = await ask(api.POST('/v1/explain', { body: { redeemables: [redeemable(one)], ...(order && { order }) } }))
+  const spent = checks.find((c) => c.passed === false && ['budget_exceeded', 'quantity_exceeded'].includes(c.key) && /_per_(branch|campaign)/.test(c.name))
+  return spent && { is: 'refused', code: one.code, voucher: one.voucher, error: own(spent.name.includes('_per_branch') ? 'branch_spent' : 'budget_exceeded') }
 }
 
 /** What the customer pays less. An article that the code adds was not in the cart. */

@@ -33,7 +33,9 @@ export function Returns({ last, lines, format, onBack }: { last: Last; lines: Li
       keys.current.delete(line)
       onBack(last, done)
       const onCards = done.redemptions.reduce((sum, r) => sum + Math.abs(r.gift?.amount ?? 0), 0)
-      setSaid(`${t.isBack(name)}${onCards > 0 ? ` ${t.returnedToCard(format.money(onCards))}` : ''}`)
+      const worth = done.redemptions.reduce((sum, r) => sum + Math.abs(r.discount_amount ?? 0), done.amount + onCards)
+      const isRounded = onCards > 0 && Math.abs(worth - (lines[line]?.price ?? 0)) === 1
+      setSaid([t.isBack(name), onCards > 0 && t.returnedToCard(format.money(onCards)), isRounded && t.centRounded].filter(Boolean).join(' '))
     } catch (e) {
       const refused = e instanceof Refused && isFinal(e)
       if (refused) keys.current.delete(line)

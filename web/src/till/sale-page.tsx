@@ -56,7 +56,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
   useEffect(() => {
     if (entered.current) document.querySelector<HTMLElement>('.choices button')?.focus()
   }, [sale.choices])
-  useFocusKept(sale.step)
+  useFocusKept(sale.step, sale.basket.lines)
   useMisheard(sale, field)
   const typed = (e: FormEvent) => {
     e.preventDefault()
@@ -124,13 +124,13 @@ function useMisheard({ step, basket }: Selling, field: RefObject<HTMLInputElemen
 }
 
 /** Gives the focus a place when what had it is gone. */
-function useFocusKept(step: Step) {
+function useFocusKept(step: Step, lines: unknown) {
   const give = (to: string) => document.activeElement === document.body && document.querySelector<HTMLElement>(to)?.focus({ preventScroll: true })
   // After a press it goes to the result, where a second Enter does nothing.
   const atRest = step.at === 'ready' || isOver(step) ? step.at : undefined
   useEffect(() => {
     if (atRest) give('.verdict h1')
-  }, [atRest])
+  }, [atRest, lines])
   // After an answer, such as a refusal, it goes to the way on.
   useEffect(() => {
     if (step.at !== 'answer' || !step.fresh) return

@@ -51,6 +51,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const [aside, setAside] = useState<string[]>([]) // codes that were left over when this sale began
   const [unsold, setUnsold] = useState<string>() // a blank card whose place the next scan has taken
   const selling = useRef<string>(undefined) // the blank card that is activated, or may be
+  const [added, setAdded] = useState<string>() // the article that came last
   const [pricing, setPricing] = useState<Article>()
   const [choices, setChoices] = useState<Article[]>([])
   const turn = useRef(0) // an answer to an earlier question is not shown
@@ -169,6 +170,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     setChoices([])
     setPricing(price === undefined ? article : undefined)
     if (price === undefined) return
+    setAdded(by > 0 ? article.name : undefined)
     const b = current()
     void show({ ...b, lines: change(linesOf(b, t.sumAlone), { ...article, price }, by), sum: undefined, parts: [], scannedAt: Date.now() }, true)
   }
@@ -247,7 +249,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   /** Whether it was sold for the project that this till sells for now. */
   const isHere = (one: Last) => one.place?.project === place.project
   return {
-    step, basket, last, left, free, pricing, choices, next, scan, add, setChoices, isHere,
+    step, basket, added, last, left, free, pricing, choices, next, scan, add, setChoices, isHere,
     /** The sale is from before the page was opened, and nobody has touched it since. */
     reopened: basket === kept && kept.codes.length > 0 && step.at === 'answer',
     aside: aside.filter((code) => !basket.codes.some((c) => c.code === code)),

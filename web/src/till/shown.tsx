@@ -75,7 +75,7 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
     }
     case 'lacks': {
       const ask = toAsk(basket, answer.needs)
-      if (!ask) return screen(<Lacking answer={answer} format={format} />, <><Parts sale={sale} format={format} />{held}<Bill rows={w.inCart(answer)} toPay={costOf(basket)} label={t.toPayNow} format={format} /><div className="thumb"><button type="button" className="big" onClick={toField}>{t.scanMore}</button>{leave}</div></>)
+      if (!ask) return screen(<Lacking answer={answer} format={format} />, <><Parts sale={sale} format={format} />{held}<Bill rows={w.inCart(answer)} toPay={costOf(basket)} label={all.length > 1 ? t.toPayWithoutAll : t.toPayNow} format={format} /><div className="thumb"><button type="button" className="big" onClick={toField}>{t.scanMore}</button>{leave}</div></>)
       const title = ask.need.of && ask.need.kind !== 'no_item' ? t.cart.onlyFor(w.names(ask.goods, 'conjunction')) : t.cart.notFor(w.names(ask.goods, 'conjunction'))
       return screen(<Result tone="plain" sign="ask" title={title} code={code}>{[answer.voucher.campaign, w.worth(answer.voucher)].filter(Boolean).join(': ')}</Result>,
         <Part key={ask.first.id} of={w.names(ask.goods)} rest={restOf(basket)} format={format} give={(amount) => sale.setParts([...basket.parts, { goods: ask.first, amount }])} leave={leave} />)
@@ -105,10 +105,11 @@ function Good({ answer: { code, voucher, worth }, format }: { answer: Of<'worth'
   const partly = gift !== undefined && (worth.toPay ?? 0) > 0
   const also = worth.uses.map((u) => u.code).filter((one) => one !== code)
   const cards = worth.uses.flatMap((u) => (u.voucher.gift && u.off !== undefined ? [{ code: u.code, amount: u.off, left: (u.voucher.gift.balance ?? 0) - u.off }] : []))
-  const ofCard = also.length > 0 ? cardsLeft(cards) : gift && off !== undefined && (off === gift.balance ? t.allOnCard : t.left(format.money((gift.balance ?? 0) - off, gift.currency)))
+  const [only] = cards.length === 1 ? cards : []
+  const ofCard = also.length > 0 ? (only?.left === 0 ? t.paysLast(format.money(only.amount)) : cardsLeft(cards)) : gift && off !== undefined && (off === gift.balance ? t.allOnCard : t.left(format.money((gift.balance ?? 0) - off, gift.currency)))
   return (
     <Result tone={partly ? 'part' : 'shown'} sign={partly ? 'half' : 'yes'} title={partly ? t.partly : t.valid} worth={worth.off ? `−${format.money(worth.off)}` : w.worth(voucher)} words={!worth.off} code={code} also={also}>
-      {t.notYet} {ofCard || (also.length === 0 && voucher.campaign)}
+      {ofCard && also.length > 0 ? <>{ofCard} {t.notYet}</> : <>{t.notYet} {ofCard || (also.length === 0 && voucher.campaign)}</>}
     </Result>
   )
 }
@@ -192,7 +193,7 @@ function Sum({ sale, fresh, format, focus }: Seen & { fresh: boolean; focus: boo
   }
   return (
     <form className="sum" onSubmit={submit}>
-      <label>{t.sum}<MoneyInput currency={format.currency} ref={field} value={text} onChange={(e) => sale.changeSum(readSum(e.currentTarget.value, format.amount))} autoFocus={focus} {...ends} aria-invalid={bad} aria-describedby={bad ? 'sum-bad' : undefined} /></label>
+      <label data-change={t.changePart}>{t.sum}<MoneyInput currency={format.currency} ref={field} value={text} onChange={(e) => sale.changeSum(readSum(e.currentTarget.value, format.amount))} autoFocus={focus} {...ends} aria-invalid={bad} aria-describedby={bad ? 'sum-bad' : undefined} /></label>
       {bad && <p id="sum-bad" className="wrong" role="alert">{whyNoSum(t, format, text)}</p>}
     </form>
   )

@@ -18,6 +18,7 @@ export function inWords(t: Texts, { status, answer }: Trouble): [title: string, 
 /** Why the server has refused. */
 export function whyOf(t: Texts, error: ApiError | undefined): string | undefined {
   if (error?.key === 'resource_not_found' && error.resource_type === 'customer') return t.customerGone
+  if (error?.limit_scope === 'per_branch') return t.reasons['branch_spent']
   return ofBranch(error, t.day) ?? t.reasons[error?.key ?? ''] ?? t.errors[error?.key ?? ''] ?? error?.message
 }
 
