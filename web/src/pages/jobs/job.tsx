@@ -85,6 +85,7 @@ export function OneJob() {
       </PageHead>
       {j.campaign && may('offers') && may('codes') && <ToCodes campaign={j.campaign} />}
       {j.file?.differing && <Differing rows={j.file.differing} />}
+      {j.undone_at && imported && <Note>{t.j.later.stayed}</Note>}
       {undoes && <p className="pad"><Link to="/jobs/$id" params={{ id: undoes }}>{t.j.undoes}</Link></p>}
       {!jobs.isOver(j) && (
         <>

@@ -40,7 +40,7 @@ export function Questions({ report, hints, say, busy }: Shown & { busy: boolean 
   const settled = [
     ...(hints.amounts ? [{ what: t.j.l.unit, is: t.j.q.means[hints.amounts], back: () => say({ amounts: undefined }) }] : []),
     ...(['drop', 'skip'] as const).flatMap((how) => hints[how].map((column) => (
-      { what: column === usersColumn ? t.j.l.users : column, is: t.j.answered[how], back: () => say({ answers: [], [how]: hints[how].filter((c) => c !== column) }) }
+      { what: column === usersColumn ? t.j.l.users : column, is: column === usersColumn && how === 'drop' ? t.j.later.usersUnknown : t.j.answered[how], back: () => say({ answers: [], [how]: hints[how].filter((c) => c !== column) }) }
     ))),
   ]
   if (asked.length + all.length + settled.length === 0) return null
