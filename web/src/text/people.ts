@@ -98,7 +98,7 @@ export const en = {
   } as Record<string, string>,
   auditValues: {
     DISCOUNT_COUPONS: 'discount codes', GIFT_VOUCHERS: 'gift cards', PROMOTION: 'without a code', LOYALTY_PROGRAM: 'loyalty program', REFERRAL_PROGRAM: 'referrals', DISCOUNT_VOUCHER: 'discount code', GIFT_VOUCHER: 'gift card', LOYALTY_CARD: 'loyalty card',
-    STATIC: 'fixed', AUTO_UPDATE: 'grows by itself', PERCENT: 'per cent', AMOUNT: 'amount', APPLY_TO_ORDER: 'the whole order', APPLY_TO_ITEMS: 'each of certain products', APPLY_TO_ITEMS_PROPORTIONALLY: 'certain products, once an order', APPLY_TO_ITEMS_BY_QUANTITY: 'each piece of certain products', unlimited: 'unlimited',
+    STATIC: 'a set number of codes', AUTO_UPDATE: 'grows by itself', PERCENT: 'per cent', AMOUNT: 'amount', APPLY_TO_ORDER: 'the whole order', APPLY_TO_ITEMS: 'each of certain products', APPLY_TO_ITEMS_PROPORTIONALLY: 'certain products, once an order', APPLY_TO_ITEMS_BY_QUANTITY: 'each piece of certain products', unlimited: 'unlimited',
     'evaluation.1': 'all lines of an order count', 'evaluation.2': 'only goods count', product: 'a product', products_collection: 'a collection', sku: 'a variant', FIXED: 'a fixed price', UNIT: 'free articles',
     order: 'the order', redemption: 'a redemption', event: 'event', LAST: 'last', SKIP: 'is left out',
     GOODWILL: 'goodwill', SALE: 'a sale', SALE_CANCELED: 'a cancelled sale', REPLACEMENT: 'a replacement', STANDALONE: 'one code',
@@ -281,7 +281,7 @@ export const de: typeof en = {
   },
   auditValues: {
     DISCOUNT_COUPONS: 'Rabattcodes', GIFT_VOUCHERS: 'Geschenkkarten', PROMOTION: 'ohne Code', LOYALTY_PROGRAM: 'Treueprogramm', REFERRAL_PROGRAM: 'Empfehlungen', DISCOUNT_VOUCHER: 'Rabattcode', GIFT_VOUCHER: 'Geschenkkarte', LOYALTY_CARD: 'Treuekarte',
-    STATIC: 'fest', AUTO_UPDATE: 'wächst von selbst', PERCENT: 'Prozent', AMOUNT: 'Betrag', APPLY_TO_ORDER: 'die ganze Bestellung', APPLY_TO_ITEMS: 'jedes von bestimmten Produkten', APPLY_TO_ITEMS_PROPORTIONALLY: 'bestimmte Produkte, einmal je Bestellung', APPLY_TO_ITEMS_BY_QUANTITY: 'jedes Stück bestimmter Produkte', unlimited: 'unbegrenzt',
+    STATIC: 'eine feste Zahl von Codes', AUTO_UPDATE: 'wächst von selbst', PERCENT: 'Prozent', AMOUNT: 'Betrag', APPLY_TO_ORDER: 'die ganze Bestellung', APPLY_TO_ITEMS: 'jedes von bestimmten Produkten', APPLY_TO_ITEMS_PROPORTIONALLY: 'bestimmte Produkte, einmal je Bestellung', APPLY_TO_ITEMS_BY_QUANTITY: 'jedes Stück bestimmter Produkte', unlimited: 'unbegrenzt',
     'evaluation.1': 'alle Zeilen einer Bestellung zählen', 'evaluation.2': 'nur Waren zählen', product: 'ein Produkt', products_collection: 'eine Sammlung', sku: 'eine Variante', FIXED: 'ein fester Preis', UNIT: 'Gratisartikel',
     order: 'der Bestellung', redemption: 'einer Einlösung', event: 'Ereignis', LAST: 'zuletzt', SKIP: 'wird ausgelassen',
     GOODWILL: 'Kulanz', SALE: 'Verkauf', SALE_CANCELED: 'stornierter Verkauf', REPLACEMENT: 'Ersatz', STANDALONE: 'ein Code',

@@ -36,7 +36,8 @@ export function useTightPlaces(campaigns: Campaign[]) {
       const l = b.limits.toSorted((x, y) => freeOf(x) / mostOf(x) - freeOf(y) / mostOf(y))[0]
       if (!l) return []
       const free = freeOf(l)
-      const gone = free === 0 || turnedAway(b.branch_id, l)
+      const tooLittle = l.discount_amount !== undefined && free < (c.voucher?.discount?.amount_off ?? 0) // a till asks first, and redeems nothing that would be listed
+      const gone = free === 0 || tooLittle || turnedAway(b.branch_id, l)
       if (!gone && free * littlePart >= mostOf(l)) return []
       const write = l.redemptions === undefined ? (n: number) => f.money(n, l.gift_amount ? c.voucher?.gift?.currency : undefined) : f.count
       const left = free === 0 ? t.br.noneLeft : (gone ? t.br.didNotFit : t.br.littleLeft)(write(free))

@@ -60,17 +60,30 @@ export function useMending() {
   }
 }
 
+const neededAt = (p: Progress) => (p.attention === 'ends_soon' ? p.campaign.expiration_date : tightest(p)?.empty_at)
+
+/** The end of a request, where that comes before the end at which its campaign needs it. */
+function useLapses() {
+  const { t } = useText()
+  const near = useNear()
+  return (r: requests.Request, end: string | undefined) => {
+    const at = Date.parse(r.expires_at ?? '')
+    return end && at < Date.parse(end) ? { at, words: t.going.by(near.moment(at)) } : undefined
+  }
+}
+
 /** By when some requests have to be decided, where a campaign needs them. */
 export function useDeadlines(waiting: requests.Request[]) {
   const trouble = useTrouble()
   const mending = useMending()
+  const lapses = useLapses()
   const ids = [...new Set(waiting.flatMap((r) => (r.about.type === 'campaign' && r.kind !== 'file' && r.about.id) || []))]
   const all = useQueries({ queries: ids.map((id) => progressOf({ search: id, state: 'running' })) }).flatMap((found) => found.data?.data ?? [])
   return (r: requests.Request) => {
     const p = all.find((one) => mending(one).waits?.id === r.id)
     if (!p?.attention) return undefined
-    const end = p.attention === 'ends_soon' ? p.campaign.expiration_date : tightest(p)?.empty_at
-    return { at: end ? Date.parse(end) : 0, words: trouble(p, p.attention).when }
+    const end = neededAt(p)
+    return lapses(r, end) ?? { at: end ? Date.parse(end) : 0, words: trouble(p, p.attention).when }
   }
 }
 
@@ -115,6 +128,7 @@ export function useCampaignNeed() {
   const remedy = useRemedy()
   const mending = useMending()
   const ofRequest = useRequestNeed()
+  const lapses = useLapses()
   const g = t.going
   return (p: Progress): Need[] => {
     if (!p.attention) return []
@@ -122,7 +136,7 @@ export function useCampaignNeed() {
     const { waits, declined } = mending(p)
     if (waits) {
       const asked = ofRequest(waits)
-      return [{ ...asked, ...when, why: `${head} ${asked.why}` }]
+      return [{ ...asked, ...when, when: lapses(waits, neededAt(p))?.words ?? when.when, why: `${head} ${asked.why}` }]
     }
     const { label, tab } = may('offers', 'change') || p.attention === 'refused' ? remedy(p) : { label: g.see, tab: 'overview' }
     const why = [p.attention !== 'refused' && head, more, declined && g.declined(nameOf(declined.decided_by))].filter(Boolean).join(' ')

@@ -43,7 +43,7 @@ function Verdicts({ found, shared, gone }: { found: Found; shared: boolean; gone
   const f = useFormat()
   const { cost, codes } = found
   const money = (n: number) => f.money(n, cost.currency)
-  const many = new Intl.NumberFormat(locale, { notation: 'compact', compactDisplay: 'long', maximumSignificantDigits: 3 })
+  const many = new Intl.NumberFormat(locale, { notation: 'compact', compactDisplay: 'long', maximumSignificantDigits: 3, useGrouping: 'always' })
   const { uses_count: uses, each_amount: each } = cost
   const without = uses && each && Number.isSafeInteger(uses * each) ? t.o.withoutBudget(f.count(uses), money(each), money(uses * each)) : ''
   const why = cost.most_amount === undefined ? (each ? t.o.noBoundUses(money(each)) : t.o.noBoundEach) : cost.bound === 'budget' ? `${t.o.boundBudget} ${without}` : t.o.boundUses(f.count(uses), money(each ?? 0))

@@ -16,7 +16,7 @@ const isWord = (field: string) => !field.startsWith('metadata.') && /(type|effec
 
 /** What the wizard notes at a draft, and what the server notes for itself. */
 const isNote = ({ field }: Change, event: string) =>
-  /^metadata\.draft\.|\.(logic|evaluation|related_object_parent\.(id|object))$|^assigned_at$/.test(field) || (field === 'key' && !/^(staff_member|branch|till|product|sku)\./.test(event))
+  /^metadata\.draft\.|\.(logic|evaluation|related_object_parent\.(id|object))$|^assigned_at$|applicable_to\.(\d+\.)?object$/.test(field) || (field === 'key' && !/^(staff_member|branch|till|product|sku)\./.test(event))
 
 /** A step of the wizard that has changed nothing but its notes. */
 export const saysNothing = (a: AuditEntry) => a.event === 'campaign.updated' && a.changes.every((c) => isNote(c, a.event))
@@ -61,6 +61,7 @@ function useLabel({ event, changes, resource_id: id }: AuditEntry) {
     if (first === 'metadata' && scope) return t.auditNote(words.slice(1).join(' '))
     if (first === 'display_names' && scope) return `${known('display_name')} (${scope})`
     if (first === 'definition' && last === 'name') return known('condition')
+    if (words.includes('applicable_to') && last === 'id') return t.trace.amongProducts
     if (first === 'releases') return known(field)
     if (first !== 'limits' || !scope) return known(last)
     const branch = more.find((word) => word.startsWith('brn_'))
