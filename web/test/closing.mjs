@@ -61,12 +61,12 @@ await test(async () => {
   expect('the first click saves no file of the typed day', (await saved('File by card')).name.endsWith('-2021-10-10.csv'))
 
   // Below days that are no period stand no figures, and no files.
-  for (const [typed, why] of [['01012020', 'The last day is before the first.'], ['3', 'That is no day of the calendar.']]) {
+  for (const [typed, why, none] of [['01012020', 'The last day is before the first.', 'while the first day is after the last'], ['3', 'That is no day of the calendar.', 'until both days are right']]) {
     await until.fill('')
     await until.pressSequentially(typed)
     await until.blur()
     await fritz.getByText(why).waitFor()
-    await fritz.getByText('There are no figures until both days are right.').waitFor()
+    await fritz.getByText(`There are no figures ${none}.`).waitFor()
     expect(`${typed} leaves figures or files`, (await fritz.getByRole('rowheader').or(fritz.getByRole('button', { name: 'File by card' })).count()) === 0)
   }
   await fritz.getByRole('button', { name: 'This month' }).click()
@@ -86,6 +86,7 @@ await test(async () => {
   expect(`the statement is ${lines}`, lines[1].includes('Made, with nothing on it') && /by olga.*,11\.11,11\.11$/i.test(lines[2]) && /,Deleted,.*by olga.*,-11\.11,0\.00$/i.test(lines[3]) && lines.includes(`Id of the card,${blank.id}`))
 
   // A card is lost. Its money is on a new one, and each leads to the other.
+  await olga.getByRole('button', { name: 'More', exact: true }).click()
   await olga.getByRole('button', { name: 'Card is lost' }).click()
   const lost = await opened(olga)
   await lost.getByRole('textbox', { name: 'Reason' }).fill('Left on the train')

@@ -92,6 +92,7 @@ await test(async () => {
   await olga.getByText(/12\.5.*1 May 2031/).waitFor()
   await asks(olga, 'POST', '/v1/vouchers/PAPER-1', { type: 'GIFT_VOUCHER', gift: { amount: 1240 } })
   await olga.goto(`${address}/console/codes/PAPER-1`)
+  await olga.getByRole('button', { name: 'More', exact: true }).click()
   await olga.getByRole('button', { name: 'Take money off' }).click()
   await olga.getByRole('dialog').getByLabel('Amount').fill('10')
   await olga.getByRole('dialog').getByLabel('Reason').fill('Paid at the old till')

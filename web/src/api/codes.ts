@@ -59,8 +59,15 @@ export const edit = (code: string) => change((body: Schemas['VoucherUpdate']) =>
 export const drawPIN = (code: string) => change(() => ask(api.PUT('/v1/vouchers/{code}', { ...at(code), body: { draw_pin: true } })), 'codes')
 export const removePIN = (code: string) => change(() => ask(api.PUT('/v1/vouchers/{code}', { ...at(code), body: { pin: null } })), 'codes')
 export const endPINWait = (code: string) => change(() => ask(api.DELETE('/v1/vouchers/{code}/pin-wait', at(code))), 'codes')
+type Goodwill = { key: string; amount: number; reason: string }
+const putOn = (code: string, { key, ...body }: Goodwill) => ask(api.POST('/v1/vouchers/{code}/balance', { ...at(code), headers: { 'Idempotency-Key': key }, body: { ...body, goodwill: true } }))
 /** Puts money on a gift card. The key is that of all attempts: the money is given once. */
-export const give = (code: string) => change(({ key, ...body }: { key: string; amount: number; reason: string }) => ask(api.POST('/v1/vouchers/{code}/balance', { ...at(code), headers: { 'Idempotency-Key': key }, body: { ...body, goodwill: true } })), 'codes', 'gift-cards', 'session')
+export const give = (code: string) => change((goodwill: Goodwill) => putOn(code, goodwill), 'codes', 'gift-cards', 'session')
+/** The same on a card that is made for a customer. All attempts make one. */
+export const giveOnNewCard = (holder: string) => change(async (goodwill: Goodwill) => {
+  const body = { type: 'GIFT_VOUCHER' as const, gift: { amount: 0 }, holder_id: holder, redemption: { quantity: null } }
+  return putOn((await ask(api.POST('/v1/vouchers', { headers: { 'Idempotency-Key': `card-${goodwill.key}` }, body }))).id, goodwill)
+}, 'codes', 'gift-cards', 'session', 'customers')
 /** Takes money off it, once for a key. */
 export const deduct = (code: string) => change(({ key, amount, reason }: { key: string; amount: number; reason: string }) => ask(api.POST('/v1/vouchers/{code}/balance', { ...at(code), headers: { 'Idempotency-Key': key }, body: { amount: -amount, reason } })), 'codes', 'gift-cards')
 /** Blocks a lost card, and answers with the one that has its money. Asked again it makes no other. */
@@ -86,6 +93,3 @@ export const add = (campaignId: string) => change(async (more: More) => {
   return 'codes' in more ? ask(api.POST('/v1/campaigns/{campaignId}/import', { params: { path, header }, body: rows(more.codes) }))
     : ask(api.POST('/v1/campaigns/{campaignId}/vouchers', { params: { path, query: { vouchers_count: more.count }, header }, body: more.pins ? { draw_pin: true } : {} }))
 }, 'codes', 'campaigns', 'jobs')
-
-/** A gift card of a customer, with nothing on it. */
-export const makeEmptyCard = change((holder: string) => ask(api.POST('/v1/vouchers', { body: { type: 'GIFT_VOUCHER', gift: { amount: 0 }, holder_id: holder, redemption: { quantity: null } } })), 'codes', 'customers')

@@ -1,7 +1,7 @@
 import { Button, Modal } from '@mantine/core'
 import { useDisclosure, useMediaQuery } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
-import { Link, useParams, useRouterState } from '@tanstack/react-router'
+import { Link, useParams } from '@tanstack/react-router'
 import * as campaigns from '../api/campaigns'
 import { Refused, root, type Campaign, type Voucher } from '../api/client'
 import * as codes from '../api/codes'
@@ -26,7 +26,7 @@ import { Notes } from './service/notes'
 import { useNames } from './service/orders'
 import { CustomerLink } from './service/parts'
 import { PIN } from './service/pin'
-import { CodeState } from './service/replaced'
+import { CodeState, useReplacement } from './service/replaced'
 import { Statement } from './service/statement'
 
 export function Code() {
@@ -47,10 +47,10 @@ function One({ v }: { v: Voucher }) {
   const canceled = state === 'noMoney' && newest?.details.cause === 'SALE_CANCELED'
   const oneColumn = useMediaQuery('(max-width: 1100px)', false, { getInitialValueInEffect: false }) // as .cols
   const [further, more] = useDisclosure(false)
-  const asksGoodwill = useRouterState({ select: (s) => s.location.state.goodwill })
+  const replaced = useReplacement(v)
   const isCard = Boolean(v.gift ?? v.loyalty_card)
   const takesGoodwill = v.gift && v.active !== false && may('goodwill', 'change')
-  const folds = takesGoodwill && (sees_codes || may('codes', 'change')) // on a phone, or its buttons push the balance down
+  const folds = takesGoodwill && (sees_codes || may('codes', 'change'))
   const title = v.gift ? t.story.card(cardEnd(v.id, v.code)) : v.code !== '…' ? v.code : v.campaign ? t.story.codeOf(v.campaign) : t.story.shortCode
   return (
     <>
@@ -60,12 +60,12 @@ function One({ v }: { v: Voucher }) {
         <div className={folds && !further ? 'further folded' : 'further'}>
           {sees_codes && <Whole v={v} />}
           {may('codes', 'change') && <ActButton label={v.active === false ? t.switchOn : t.switchOff} change={codes.turn(v.id, v.active === false)} />}
-          {!may('codes', 'change') && <WhoSwitches off={v.active === false} />}
+          {!may('codes', 'change') && !replaced && <WhoSwitches off={v.active === false} />}
           {may('codes', 'change') && <ChangeCode v={v} />}
           {Boolean(v.gift?.balance) && may('balances', 'change') && may('goodwill', 'change') && <Deduct v={v} />}
           {v.gift && may('goodwill', 'change') && <LostCard card={v} />}
         </div>
-        {takesGoodwill && <Goodwill card={v.id} currency={v.gift?.currency} loud atOnce={asksGoodwill && v.gift?.balance === 0} />}
+        {takesGoodwill && <Goodwill card={v.id} currency={v.gift?.currency} loud />}
       </PageHead>
       {isCard && oneColumn && <Balance v={v} />}
       <div className="cols">
@@ -139,9 +139,10 @@ function Limits({ v }: { v: Voucher }) {
   const f = useFormat()
   const may = useMay()
   const when = useWhen()
-  const { quantity, redeemed_quantity: used } = v.redemption ?? {}
+  const { quantity, redeemed_quantity: used, per_customer: each } = v.redemption ?? {}
   const facts = [
     [t.used, quantity != null ? `${f.count(used)} / ${f.count(quantity)}` : !v.gift && !v.loyalty_card && `${f.count(used)} / ${t.unlimited}`],
+    [t.trace.eachCustomer, each != null && each > 0 && t.tried.timesAtMost(each)],
     [t.starts, f.time(v.start_date)],
     [t.ends, v.expiration_date && when(endOf(v.expiration_date, f.zone))],
     [t.pin.name, v.has_pin && t.pin.has],

@@ -125,7 +125,7 @@ function Invitation({ made }: { made: (link: Way) => void }) {
   }
   return (
     <form className="form" onSubmit={submit}>
-      <TextInput type="email" label={t.email} value={email} onChange={(e) => setEmail(e.currentTarget.value)} autoComplete="off" required data-autofocus />
+      <TextInput type="email" pattern=".+@.+\..+" title={t.trace.wholeAddress} label={t.email} value={email} onChange={(e) => setEmail(e.currentTarget.value)} autoComplete="off" required data-autofocus />
       <TextInput label={t.name} value={name} onChange={(e) => setName(e.currentTarget.value)} autoComplete="off" />
       <RolePick role={role} onPick={setRole} />
       {invite.error && <Failed error={invite.error} />}

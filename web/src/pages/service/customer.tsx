@@ -12,10 +12,10 @@ import { useGives } from '../../gives'
 import { Failed, PageHead, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { Goodwill } from './goodwill'
 import { HandOut } from './hand-out'
 import { MayGet, useUsedOn } from './may-get'
 import { OrderRows, RedemptionRows, RefusalRows } from './rows'
-import { NewCard } from './new-card'
 import { Notes } from './notes'
 import { CodeName } from './parts'
 import { CodeState } from './replaced'
@@ -38,7 +38,7 @@ export function Customer() {
       <PageHead crumb={<Link to="/customers" search={{ q: '', cursor: '' }}>{t.customers}</Link>} title={c.name || t.desk.nameless}
         lead={[c.email, c.phone, t.desk.customerSince(f.day(c.created_at))].filter(Boolean).join(' · ')}>
         {may('hand_out', 'change') && <HandOut customer={c} />}
-        {may('codes', 'change') && may('goodwill', 'change') && <NewCard holder={c.id} />}
+        {may('codes', 'change') && may('goodwill', 'change') && <Goodwill card={{ holder: c.id }} />}
         {may('customers', 'change') && <ActButton danger label={t.desk.erase} question={t.desk.eraseSure} change={customers.erase(c.id)} />}
       </PageHead>
       <dl className="figs">

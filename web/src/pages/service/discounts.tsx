@@ -22,7 +22,7 @@ export function Discounts() {
   const { t, locale } = useText()
   const f = useFormat()
   const navigate = useNavigate({ from: '/discounts' })
-  const { period, fields } = usePeriod(useSearch({ from: '/in/discounts' }), (search, replace) => void navigate({ search, replace }))
+  const { period, fields, none } = usePeriod(useSearch({ from: '/in/discounts' }), (search, replace) => void navigate({ search, replace }))
   const read = redemptions.costs(period?.from ?? '', period?.until ?? '')
   const costs = useQuery({ ...read, enabled: period !== undefined })
   const data = period && costs.data
@@ -40,7 +40,7 @@ export function Discounts() {
     <>
       <PageHead title={t.discountCosts} lead={t.costs.lead}>{period && !costs.error && <FileButton label={t.costs.file} save={save} />}</PageHead>
       {fields}
-      <p className="in-short" role="status">{period ? data && t.costs.inShort(period.name, f.money(data.total.cost_amount, data.currency)) : t.closing.noPeriod}</p>
+      <p className="in-short" role="status">{period ? data && t.costs.inShort(period.name, f.money(data.total.cost_amount, data.currency)) : none}</p>
       {costs.error && (isTooLong ? <Failed error={costs.error} kept="" /> : <Failed error={costs.error} again={() => void costs.refetch()} />)}
       {period && data && data.data.length > 0 && (
         <Section title={t.costs.byCampaign} aside={t.asOf(f.time(data.as_of))}>

@@ -20,7 +20,7 @@ export function GiftCards() {
   const navigate = useNavigate({ from: '/gift-cards' })
   const { campaign } = asked
   const set = (change: Partial<typeof asked>, replace = false) => void navigate({ search: { ...asked, ...change }, replace })
-  const { period, fields } = usePeriod(asked, set, may('offers') && <CampaignPick value={campaign} onPick={(id) => set({ campaign: id })} label={t.campaign} type="GIFT_VOUCHERS" />)
+  const { period, fields, none } = usePeriod(asked, set, may('offers') && <CampaignPick value={campaign} onPick={(id) => set({ campaign: id })} label={t.campaign} type="GIFT_VOUCHERS" />)
   const named = useQuery({ ...one(campaign), enabled: campaign !== '' && may('offers') })
   const name = named.data?.name ?? campaign
   const owed = useQuery({ ...owedIn(period, campaign), enabled: period !== undefined })
@@ -32,7 +32,7 @@ export function GiftCards() {
       <PageHead title={t.giftCards} lead={t.desk.owedLead}>{period && <FilesForPeople period={period} campaign={campaign} name={name} />}</PageHead>
       {fields}
       <p className="in-short" role="status">
-        {!period ? t.closing.noPeriod : of && (final ? t.closing.wasOwed : t.closing.isOwed)(name ? `${name}, ${period.name}` : period.name, sums.map((r) => f.money(r.closing, r.currency)).join(', ') || f.money(0))}
+        {!period ? none : of && (final ? t.closing.wasOwed : t.closing.isOwed)(name ? `${name}, ${period.name}` : period.name, sums.map((r) => f.money(r.closing, r.currency)).join(', ') || f.money(0))}
       </p>
       {owed.error && <Failed error={owed.error} again={() => void owed.refetch()} />}
       {of && sums.length === 0 && <Blank title={t.desk.nothingOwed}><p>{t.desk.nothingOwedWhy}</p></Blank>}

@@ -13,25 +13,27 @@ import { useProject, useSession } from '../../session'
 import { useText } from '../../text'
 
 /** Makes up for a mistake with money on a gift card. The server knows how much somebody may give today. */
-export function Goodwill({ card, currency, loud, named, atOnce }: { card: string; /** The dialog is open from the start. */ atOnce?: boolean | undefined; currency?: string | undefined; /** It is the main thing of its page. */ loud?: boolean; /** What the card is called, on a page that is not its own. */ named?: string }) {
+export function Goodwill({ card, currency, loud, named }: { /** Its id, or who gets a new one. */ card: string | { holder: string }; currency?: string | undefined; /** It is the main thing of its page. */ loud?: boolean; /** What the card is called, on a page that is not its own. */ named?: string }) {
   const { t } = useText()
   const f = useFormat()
   const session = useSession()
   const project = useProject()
   const allowed = session.goodwill_left === undefined || Boolean(project?.goodwill_a_day) // who has no limit needs none
   const left = chosenProject() ? undefined : session.goodwill_left // that of the first project; in others the server says when it is too much
-  const [open, box] = useDisclosure(atOnce)
+  const [open, box] = useDisclosure(false)
   const [sum, setSum] = useState('')
   const [reason, setReason] = useState('')
-  const key = useRef(atOnce ? crypto.randomUUID() : '') // of all attempts: the money is given once
+  const key = useRef('') // of all attempts: the money is given once
   const sumField = useRef<HTMLInputElement>(null)
   const amount = f.amount(sum, currency)
   const inCurrency = currency ?? f.currency
   const wrong = sum !== '' && !amount ? f.notMoney(sum, t.desk.sumUnclear, t.otherMoney, currency)
     : isBelowCoin(amount ?? 0, inCurrency, project?.evaluation) ? t.desk.sumBelowCoin(f.money(coins[inCurrency], inCurrency))
     : left !== undefined && (amount ?? 0) > left ? t.desk.goodwillTooMuch : undefined
+  const isNew = typeof card !== 'string'
+  const label = isNew ? t.tried.makeCard : t.desk.goodwill
   const give = useMutation({
-    ...saying(codes.give(card), (answer) => t.desk.goodwillGiven(f.money(answer.amount, currency), f.money(answer.balance, currency))),
+    ...saying(isNew ? codes.giveOnNewCard(card.holder) : codes.give(card), (answer) => t.desk.goodwillGiven(f.money(answer.amount, currency), f.money(answer.balance, currency))),
     onSuccess: (answer) => {
       if (!answer.replayed) box.close()
     },
@@ -51,12 +53,13 @@ export function Goodwill({ card, currency, loud, named, atOnce }: { card: string
   if (!project) return null // it says whether there is a limit
   if (!allowed) return <span className="dim">{t.desk.goodwillNotYet}</span>
   if (left === 0) return <span className="dim">{t.desk.goodwillNone}</span>
-  const title = named ? `${t.desk.goodwill}: ${named}` : t.desk.goodwill
+  const title = named ? `${label}: ${named}` : label
   return (
     <>
-      <Button variant={loud ? 'filled' : 'default'} aria-label={named && title} onClick={begin}>{t.desk.goodwill}</Button>
+      <Button variant={loud ? 'filled' : 'default'} aria-label={named && title} onClick={begin}>{label}</Button>
       <Modal opened={open} onClose={box.close} title={title} closeButtonProps={{ 'aria-label': t.close }}>
         <form className="form" onSubmit={submit}>
+          {isNew && <p>{t.tried.newCardWhere}</p>}
           <MoneyInput ref={sumField} label={t.amount} description={left === undefined ? undefined : t.desk.goodwillLeft(f.money(left))} value={sum} onText={setSum} error={wrong} required data-autofocus />
           <TextInput label={t.desk.reason} description={t.desk.goodwillReasonHelp} value={reason} onChange={(e) => setReason(e.currentTarget.value)} required autoComplete="off" />
           {give.error && <Failed error={give.error} />}

@@ -6,9 +6,9 @@ import * as publications from '../../api/publications'
 import * as redemptions from '../../api/redemptions'
 import * as rules from '../../api/rules'
 import { useFormat } from '../../format'
-import { useGives } from '../../gives'
 import { Failed, Section, stateOf } from '../../parts'
 import { useText } from '../../text'
+import { useOffer } from '../offers/terms'
 import { useWhere } from './names'
 
 export type Known = { id: string; summary?: { orders?: { total_count?: number } } }
@@ -70,7 +70,7 @@ const shownMost = 6
 export function MayGet({ customer }: { customer: Known }) {
   const { t } = useText()
   const f = useFormat()
-  const gives = useGives()
+  const offer = useOffer()
   const { offers, error, loads } = useOffers(customer)
   const open = loads ? [] : offers.filter((o) => o.state === 'open')
   return (
@@ -79,7 +79,7 @@ export function MayGet({ customer }: { customer: Known }) {
       {!loads && !error && open.length === 0 && <p className="dim pad">{t.rq.mayGetNone}</p>}
       <table className="stack"><tbody aria-busy={loads}>
         {open.slice(0, shownMost).map(({ campaign: c, notes }) => (
-          <tr key={c.id}><td className="a1">{c.name}{notes.length > 0 && <span className="sub">{notes.join(' ')}</span>}</td><td className="a2 num">{gives(c.voucher)}</td></tr>
+          <tr key={c.id}><td className="a1">{c.name}{notes.length > 0 && <span className="sub">{notes.join(' ')}</span>}</td><td className="a5">{offer(c)}</td></tr>
         ))}
       </tbody></table>
     </Section>

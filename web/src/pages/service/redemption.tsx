@@ -7,7 +7,7 @@ import * as orders from '../../api/orders'
 import * as redemptions from '../../api/redemptions'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
-import { Failed, PageHead, Section } from '../../parts'
+import { Failed, Note, PageHead, Section } from '../../parts'
 import { cameBack, currencyOf, tookOff, useWhat } from '../../redemption'
 import { useMay } from '../../session'
 import { useText } from '../../text'
@@ -101,22 +101,26 @@ function GoesBack({ id }: { id: string }) {
   const named = useQuery(redemptions.one(id))
   const whole = named.data as Shown | undefined
   const isOfSeveral = whole?.related_object_type === 'redemption'
-  const order = useQuery({ ...orders.one(whole?.order?.id ?? ''), enabled: isOfSeveral && Boolean(whole.order?.id) })
+  const order = useQuery({ ...orders.one(whole?.order?.id ?? ''), enabled: Boolean(whole?.order?.id) })
   const parts = useQueries({ queries: (order.data?.redemptions?.[id]?.stacked ?? []).map(redemptions.one) })
   const failed = [named, order, ...parts].find((q) => q.error)
   if (failed) return <Failed error={failed.error} again={() => void failed.refetch()} />
   const standing = (isOfSeveral ? parts.map((p) => p.data as Shown | undefined) : [whole]).flatMap((r) => (r?.status === 'SUCCEEDED' ? [r] : []))
+  const others = !isOfSeveral && Object.values(order.data?.redemptions ?? {}).flatMap((r) => r.stacked ?? [r.related_object_id]).some((one) => one !== id)
   return (
-    <dl className="sums">
-      {standing.map((r) => {
-        const left = tookOff(r) - cameBack(r)
-        return (
-          <div key={r.id}>
-            <dt>{r.voucher ? <><CodeName id={r.voucher.id} code={r.voucher.code} /> {r.voucher.campaign}</> : (r.promotion_tier?.name ?? t.desk.noCode)}</dt>
-            <dd>{r.voucher?.type === 'LOYALTY_CARD' ? t.desk.points(left) : left > 0 && f.money(left, currencyOf(r, r.voucher))}</dd>
-          </div>
-        )
-      })}
-    </dl>
+    <>
+      <dl className="sums">
+        {standing.map((r) => {
+          const left = tookOff(r) - cameBack(r)
+          return (
+            <div key={r.id}>
+              <dt>{r.voucher ? <><CodeName id={r.voucher.id} code={r.voucher.code} /> {r.voucher.campaign}</> : (r.promotion_tier?.name ?? t.desk.noCode)}</dt>
+              <dd>{r.voucher?.type === 'LOYALTY_CARD' ? t.desk.points(left) : left > 0 && f.money(left, currencyOf(r, r.voucher))}</dd>
+            </div>
+          )
+        })}
+      </dl>
+      {others && <Note tone="warn">{t.trace.onlyThis}</Note>}
+    </>
   )
 }

@@ -15,7 +15,6 @@ import { Goodwill } from '../service/goodwill'
 import { HandOut } from '../service/hand-out'
 import { useOffers } from '../service/may-get'
 import { cardEnd } from '../service/names'
-import { NewCard } from '../service/new-card'
 
 type Props = { caller: Caller | undefined; sentence: string | undefined; /** For a code that is mistyped or replaced nothing is given. */ makesUp: boolean; /** The campaign that was tried. */ beside: string | undefined }
 
@@ -72,7 +71,7 @@ function OnCards({ caller }: { caller: Caller }) {
   const cards = held.data?.vouchers.filter((v) => v.gift && (v.gift.currency ?? f.currency) === f.currency && stateOf(v) === 'running')
   if (!cards) return null
   const [v] = cards.toSorted((a, b) => (b.gift?.balance ?? 0) - (a.gift?.balance ?? 0))
-  if (!v) return may('codes', 'change') ? <Way title={t.tried.goodwill} text={t.tried.noCardMake}><NewCard holder={caller.id} /></Way> : <Way title={t.tried.goodwill} text={t.tried.noCard} />
+  if (!v) return may('codes', 'change') ? <Way title={t.tried.goodwill} text={t.tried.noCardMake}><Goodwill card={{ holder: caller.id }} /></Way> : <Way title={t.tried.goodwill} text={t.tried.noCard} />
   const end = cardEnd(v.id, v.code)
   return (
     <Way title={t.tried.goodwillOn(end)} text={[t.tried.cardHas(f.money(v.gift?.balance)), left && t.tried.goodwillLeft(f.money(left)), cards.length > 1 && t.tried.otherCards].filter(Boolean).join(' ')}>

@@ -18,7 +18,7 @@ const refuses = (one: Explained) => one.checks?.some((c) => c.passed === false) 
 const failed = (one: Explained, check: string) => one.checks?.find((c) => c.name === check && c.passed === false)
 
 /** The code that stands in the way, if one does, and what is said of it: to the viewer, and in tell to the customer. */
-function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines }, currency }: Props) {
+function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines, named }, currency }: Props) {
   const { t } = useText()
   const f = useFormat()
   const inWords = useSaid()
@@ -53,8 +53,8 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
   if (several && stops.key === 'no_effect') return said('warn', t.tried.takesNothing(stops.code), [])
   if (several && !refuses(stops)) return said('warn', t.tried.notTogether(stops.code), [t.tried.notTogetherWhy])
   if (stops.key === 'not_found') return said('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [about, t.tried.readAgain], t.tried.tellUnknown)
-  const { why, tell } = replaced && stops === codes[0] ? { why: t.lost.wasLost, tell: t.lost.tell } : whyOf(stops)
-  return said('bad', `${t.refusedAnswer}: ${why}`, [about], (decisive(stops)?.key ?? stops.key) === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : t.tried.tellRefused(tell))
+  const { why, tell } = replaced && stops === codes[0] ? { why: t.lost.wasLost, tell: t.lost.tell } : whyOf(stops, named)
+  return said('bad', `${t.refusedAnswer}: ${why}`, [about], (decisive(stops, named)?.key ?? stops.key) === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : t.tried.tellRefused(tell))
 }
 
 /** One sentence is the verdict. */

@@ -9,9 +9,13 @@ type Check = NonNullable<Explained['checks']>[number]
 const ofCart = ['order_rules_violated', 'no_effect', 'missing_order', 'missing_amount', 'missing_customer']
 
 /** The check that says most of a refusal: one that no cart can mend, and of its kind the one that names a condition or a limit. */
-export function decisive({ key, checks = [] }: Explained): Check | undefined {
-  const failed = checks.filter((c) => c.passed === false)
-  const meant = ofCart.includes(key ?? '') ? (failed.find((c) => !ofCart.includes(c.key))?.key ?? key) : key
+export function decisive({ key, checks = [] }: Explained, named: boolean): Check | undefined {
+  const all = checks.filter((c) => c.passed === false)
+  // Without a customer nobody is its holder, which says nothing of the caller.
+  const asGuest = !named && all.some((c) => c.name === 'not_the_holder')
+  const failed = asGuest ? all.map((c) => (c.key === 'customer_rules_violated' ? { ...c, key: 'missing_customer', name: 'missing_customer' } : c)) : all
+  const first = asGuest && key === 'customer_rules_violated' ? 'missing_customer' : key
+  const meant = ofCart.includes(first ?? '') ? (failed.find((c) => !ofCart.includes(c.key))?.key ?? first) : first
   const alike = failed.filter((c) => c.key === meant)
   return alike.find((c) => c.name === 'not_the_holder') ?? alike.find((c) => c.need) ?? alike[0]
 }
@@ -34,8 +38,8 @@ export function useWhy() {
     if (key === 'voucher_not_active') return t.cart.beginsAt(isMidnight ? f.day(at) : f.time(at))
     return isMidnight ? t.cart.endedAt(f.lastDay(at)) : t.tried.endedOn(f.time(at))
   }
-  return (one: Explained): { why: string; tell: string } => {
-    const c = decisive(one)
+  return (one: Explained, named: boolean): { why: string; tell: string } => {
+    const c = decisive(one, named)
     const key = c?.key ?? one.key ?? ''
     const both = (why: string) => ({ why, tell: why })
     if (c?.unit === 'time' && c.wanted_number !== undefined) return both(when(key, c.wanted_number))
