@@ -1,1 +1,0 @@
-import{cr as e}from"./index-CADZHTBY.js";var t=t=>e.ensureQueryData(t);export{t};
