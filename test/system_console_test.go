@@ -63,6 +63,7 @@ const consoleMax = 15 * time.Minute
 
 // usePages runs a file of web/test with a server of its own.
 func usePages(t *testing.T, name string) {
+	t.Parallel() // a browser waits much of its time
 	s := start(t, t.TempDir(), "--demo", "--webhook-networks", "127.0.0.0/8", "--languages", "../web/test/languages")
 	if s.welcome == "" {
 		t.Fatal("the server gave no link for its first owner")

@@ -95,7 +95,7 @@ await test(async () => {
   await examine(olga, 'a card is replaced')
   await lost.getByRole('link', { name: 'To the new card' }).click()
   await olga.getByRole('link', { name: 'The lost card' }).click()
-  await olga.getByRole('heading', { name: /7KQM.*Switched off/ }).waitFor()
+  await olga.getByRole('heading', { name: /7KQM.*Lost and replaced/ }).waitFor()
   await olga.getByRole('row', { name: /^Lost: moved to a new card.*Left on the train.*65\.00.*0\.00/ }).waitFor()
   await olga.getByText(/US\$0\.00 on the card$/).waitFor()
 

@@ -3,6 +3,8 @@ import { createServer } from 'node:http'
 import { address, asks, examine, expect, owner, person, provoked, test } from './browser.mjs'
 
 const phone = { viewport: { width: 360, height: 760 }, isMobile: true, hasTouch: true, timezoneId: 'Asia/Tokyo' } // the shop is on UTC
+/** Her noon, so many days from her today. */
+const noonIn = (days) => `${new Date(Date.now() + (9 + 24 * days) * 3_600_000).toISOString().slice(0, 10)}T12:00:00+09:00`
 
 await test(async () => {
   const olga = await owner()
@@ -14,11 +16,11 @@ await test(async () => {
   await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'ANNS-CARD' }], order: { amount: 1200 }, customer: { source_id: 'ann' } })
   for (const [code, amount] of [['ANNS-LITTLE', 614], ['ANNS-EMPTY', 300]]) await asks(olga, 'POST', `/v1/vouchers/${code}`, { type: 'GIFT_VOUCHER', gift: { amount }, holder_id: 'ann' })
   await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'ANNS-EMPTY' }], order: { source_id: '10590', amount: 300 }, customer: { source_id: 'ann' } })
-  await asks(olga, 'PUT', '/v1/vouchers/ANNS-LITTLE', { expiration_date: new Date(Date.now() + 20 * 86_400_000).toISOString() })
+  await asks(olga, 'PUT', '/v1/vouchers/ANNS-LITTLE', { expiration_date: noonIn(20) })
   const harbour = await asks(olga, 'POST', '/v1/branches', { name: 'Harbour' })
   const rule = await asks(olga, 'POST', '/v1/validation-rules', { name: 'Sixty', rules: { 1: { name: 'order.amount', conditions: { $more_than_or_equal: [6000] } }, logic: '1' } })
   await asks(olga, 'POST', '/v1/campaigns', { name: 'Q1 win-back B', display_name: 'Welcome back', branch_ids: [harbour.id], display_names: { de: 'Wieder da' }, type: 'AUTO_UPDATE', validation_rules: [rule.id],
-    expiration_date: new Date(Date.now() + 48 * 3_600_000).toISOString(), voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 20, amount_limit: 1500 } } })
+    expiration_date: noonIn(2), voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 20, amount_limit: 1500 } } })
   await asks(olga, 'POST', '/v1/publications', { campaign: { name: 'Q1 win-back B' }, customer: { source_id: 'ann' } })
   const club = await asks(olga, 'POST', '/v1/loyalties', { name: 'Club', type: 'AUTO_UPDATE', voucher: { type: 'LOYALTY_CARD', loyalty_card: { points: 273 } } })
   for (const [name, points] of [['A mug', 900], ['A coffee', 100], ['A cake', 500]]) {
@@ -38,7 +40,7 @@ await test(async () => {
   expect('a name is taken for HTML', (await ann.getByText('ann <b>example</b>').count()) === 1)
   expect("she sees another's card", !(await ann.locator('body').innerText()).includes('70'))
   const wallet = (await ann.locator('main').innerText()).replace(/\s+/g, ' ')
-  expect(`money is first, then what ends soon: ${wallet}`, /Money on your cards \S*44\.14 \S*6\.14 Your card of .* · …TTLE .*, in 20 days \S*38\.00 .* …CARD No end Ends soon 20% Welcome back At most \S*15\.00 · Only at Harbour · From \S*60\.00 Until \w+day( at \d\d:\d\d)?, in 2 days To claim .* Valid for 7 days from when you claim it Claim Loyalty card 273 points Enough for: A coffee At 500 you get: A cake Were you given a card\? Empty, used and ended 2$/.test(wallet))
+  expect(`money is first, then what ends soon: ${wallet}`, /Money on your cards \S*44\.14 \S*6\.14 Your card of .* · …TTLE .*, in 20 days \S*38\.00 .* …CARD No end Ends soon 20% Welcome back At most \S*15\.00 · Only at Harbour · From \S*60\.00 Until \w+day at 12:00, in 2 days To claim .* Valid for 7 days from when you claim it Claim Loyalty card 273 points Enough for: A coffee At 500 you get: A cake Were you given a card\? Empty, used and ended 2$/.test(wallet))
   await ann.getByText('Empty, used and ended').tap()
   await ann.getByText('Ended on 24 Dec 2025 at 09:00').waitFor()
   await ann.getByText(/Last used on .*, order 10590/).waitFor()
