@@ -67,6 +67,14 @@ await test(async () => {
   expect(`the last day ends at ${draft.expiration_date}`, new Date(draft.expiration_date).toLocaleString('en-GB', { timeZone: zone }) === '11/10/2031, 00:00:00')
   const tried = await asks(olga, 'POST', `/v1/campaigns/${id}/preflight`, { orders: [{ amount: 989 }, { amount: 990 }] })
   expect(`the least order does not hold: ${JSON.stringify(tried.carts)}`, tried.carts[0].discount_amount === 0 && tried.carts[1].discount_amount > 0)
+  // An answer that was left without Next is checked and started, too.
+  const checked = olga.url()
+  for (const [times, most] of [['10', '35.00'], ['1000', '3,500.00']]) {
+    await olga.goto(checked.replace('step=6', 'step=4'))
+    await olga.getByRole('textbox', { name: 'A number of times' }).fill(times)
+    await olga.goto(checked)
+    await olga.locator('.verdicts b').getByText(`$${most}`).waitFor()
+  }
   await olga.getByRole('button', { name: 'Let only this one apply' }).click()
   await olga.locator('[aria-live]').getByText('is ticked now').waitFor()
   await olga.getByText('Only one of them can be used').first().waitFor()

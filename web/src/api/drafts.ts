@@ -63,10 +63,17 @@ async function note(id: string, extra: Extra | null): Promise<void> {
 
 type Asked = { form: Form; saved: Saved | undefined; zone: string; amount: Amount }
 
+const rulesIn = (form: Form) => (form.who === 'some' ? form.rules : [])
+const extraIn = ({ kind, count, text }: Form): Extra => ({ kind, count, text })
+
+/** Whether the draft has all that the form says. A step that was left without Next has not got there. */
+export const isSaved = ({ form, saved, zone, amount }: Asked) =>
+  JSON.stringify([createOf(form, zone, amount), rulesIn(form), extraIn(form)]) === JSON.stringify([saved?.body, saved?.rules, saved?.extra])
+
 /** Saves the form as a draft: only what was changed. Another kind of campaign is another draft. */
 async function saveDraft({ form, saved, zone, amount }: Asked): Promise<Saved> {
   const body = createOf(form, zone, amount)
-  const rules = form.who === 'some' ? form.rules : []
+  const rules = rulesIn(form)
   let now = saved
   if (saved && kindOf(saved.body) !== kindOf(body)) {
     await ask(api.DELETE('/v1/campaigns/{campaignId}', path(saved.id)))
@@ -77,7 +84,7 @@ async function saveDraft({ form, saved, zone, amount }: Asked): Promise<Saved> {
     now = savedOf(made, body, rules.slice(0, 1))
   }
   const newRules = JSON.stringify(rules) === JSON.stringify(now.rules) ? undefined : rules
-  const extra: Extra = { kind: form.kind, count: form.count, text: form.text }
+  const extra = extraIn(form)
   const changes = changesOf(now.body, body, newRules)
   if (JSON.stringify(extra) !== JSON.stringify(now.extra)) await note(now.id, extra)
   if (Object.keys(changes).length > 0) await ask(api.PUT('/v1/campaigns/{campaignId}', { ...path(now.id), body: changes }))

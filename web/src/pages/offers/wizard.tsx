@@ -7,7 +7,7 @@ import { useEffect, useState } from 'react'
 import { one } from '../../api/campaigns'
 import { saying } from '../../api/change'
 import { Refused, type Campaign } from '../../api/client'
-import { extraOf, save, savedOf, start, underWay, unsaved, type Saved } from '../../api/drafts'
+import { extraOf, isSaved, save, savedOf, start, underWay, unsaved, type Saved } from '../../api/drafts'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead, stateOf, StateWord } from '../../parts'
 import { useText } from '../../text'
@@ -124,8 +124,13 @@ function Wizard({ first, stored, offered }: Props) {
     keep.mutate({ form: { ...form, exclusive: true }, saved, zone: f.zone, amount: f.amount })
     body.current?.focus({ preventScroll: true }) // its button goes
   }
+  // The last step checks and starts what is saved, also for who comes to it by an address.
+  const behind = at === last && !isSaved({ form, saved, zone: f.zone, amount: f.amount })
+  useEffect(() => {
+    if (behind && saved && !keep.isPending && !keep.isError) keep.mutate({ form, saved, zone: f.zone, amount: f.amount })
+  })
   const Fields = forms[at - 1]
-  const preflight = usePreflight(at === last ? saved?.id : undefined, { codes: codesOf(form) })
+  const preflight = usePreflight(at === last && !behind ? saved?.id : undefined, { codes: codesOf(form) })
   const time = new Intl.DateTimeFormat(locale, { timeZone: f.zone, hour: '2-digit', minute: '2-digit' })
   const begins = form.begins === 'at' && when(form.start)
   return (
@@ -164,7 +169,7 @@ function Wizard({ first, stored, offered }: Props) {
             <span className="gap" />
             {at < last && <Button type="submit" loading={keep.isPending || common.pending}>{t.o.nextStep}</Button>}
             {at === last && <Button variant="default" renderRoot={(props) => <Link to="/campaigns/$id" params={{ id: saved?.id ?? '' }} {...props} />}>{t.o.keepDraft}</Button>}
-            {at === last && <Button loading={begin.isPending} disabled={!saved || keep.isPending || keep.isError} onClick={() => saved && begin.mutate({ form, id: saved.id })}>{asking?.start ?? (begins ? t.o.startAt(begins) : t.o.startNow)}</Button>}
+            {at === last && <Button loading={begin.isPending} disabled={!saved || behind || keep.isPending || keep.isError} onClick={() => saved && begin.mutate({ form, id: saved.id })}>{asking?.start ?? (begins ? t.o.startAt(begins) : t.o.startNow)}</Button>}
           </footer>
         </form>
       </div>
