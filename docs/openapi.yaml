@@ -11456,6 +11456,7 @@ components:
       required: [rewards]
       properties:
         rewards: {type: array, items: {$ref: '#/components/schemas/WalletReward'}, description: 'The cheapest first.'}
+        pays_amount: {type: integer, description: 'What her points take off an order, where they can pay.'}
     WalletReward:
       description: 'WalletReward is a reward at the price for one member. missing is 0 where she has enough.'
       type: object
@@ -11464,6 +11465,8 @@ components:
         name: {type: string}
         points: {type: integer, format: int64}
         missing: {type: integer, format: int64}
+        campaign_id: {type: string, description: 'That of the code that it gives.'}
+        terms: {$ref: '#/components/schemas/Terms'}
     PortalCardAdd:
       description: 'PortalCardAdd is the body of POST /portal/v1/cards.'
       type: object

@@ -103,6 +103,8 @@ type WalletCode struct {
 // WalletProgram is what the points of a member buy.
 type WalletProgram struct {
 	Rewards []WalletReward `json:"rewards"` // the cheapest first
+	// Pays is what her points take off an order, where they can pay. It is in minor units of the project's currency.
+	Pays Opt[int64] `json:"pays_amount,omitzero"`
 }
 
 // WalletReward is a reward at the price for one member. Missing is 0 where she has enough.
@@ -110,6 +112,9 @@ type WalletReward struct {
 	Name    string `json:"name"`
 	Points  int64  `json:"points"`
 	Missing int64  `json:"missing"`
+	// CampaignID is that of the code that it gives, and Terms say what that code asks of an order.
+	CampaignID string `json:"campaign_id,omitempty"`
+	Terms      *Terms `json:"terms,omitempty"`
 }
 
 // PortalClaim is the body of POST /portal/v1/claims.

@@ -96,6 +96,19 @@ await test(async () => {
   await later.getByRole('link', { name: 'Back' }).click()
   await later.getByText('273 points').click()
   await later.getByRole('listitem').filter({ hasText: /A coffee.*You have enough/ }).waitFor()
+  // A reward says its conditions, one that is paused is not promised, and points that can pay say how much.
+  for (const [name, more] of [['Five off', { validation_rules: [rule.id] }], ['Paused', {}]]) {
+    const gives = await asks(olga, 'POST', '/v1/campaigns', { name, type: 'AUTO_UPDATE', voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 } }, ...more })
+    const reward = await asks(olga, 'POST', '/v1/rewards', { name, parameters: { campaign: { id: gives.id } } })
+    await asks(olga, 'POST', `/v1/loyalties/${club.id}/rewards`, [{ reward: reward.id, parameters: { loyalty: { points: 50 } } }])
+  }
+  await asks(olga, 'POST', '/v1/campaigns/Paused/disable', {})
+  const coin = await asks(olga, 'POST', '/v1/rewards', { name: 'Pay', parameters: { coin: { exchange_ratio: 2, points_ratio: 100 } } })
+  await asks(olga, 'POST', `/v1/loyalties/${club.id}/rewards`, [{ reward: coin.id }])
+  await later.reload()
+  await later.getByRole('listitem').filter({ hasText: /Five off50 points · From \S*60\.00/ }).waitFor()
+  await later.getByText(/Your points can pay \S*5\.46/).waitFor()
+  expect('a reward that cannot be had is promised', (await later.getByText('Paused').count()) === 0)
   await later.getByText('show this card at the till').waitFor()
   await examine(later, 'points')
   await later.goto(`${address}/my/you`)

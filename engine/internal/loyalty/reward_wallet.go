@@ -6,12 +6,14 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// WalletProgram lists the rewards that have a price, as the member with a card sees them on her page.
+// WalletProgram lists the rewards that have a price and can be had now, as the member with a card sees them on her page.
 func (e *Loyalty) WalletProgram(ctx context.Context, c *core.Call, card *shard.CodeView) (*wire.WalletProgram, error) {
 	has, err := e.offers.PointsTogether(ctx, c, card)
 	if err != nil {
@@ -21,16 +23,27 @@ func (e *Loyalty) WalletProgram(ctx context.Context, c *core.Call, card *shard.C
 	if err != nil {
 		return nil, err
 	}
-	v, all := e.core.Catalog.View(), []wire.WalletReward{}
+	v, out := e.core.Catalog.View(), &wire.WalletProgram{Rewards: []wire.WalletReward{}}
 	for _, d := range v.DocumentsOfCampaign(card.Campaign) {
 		if d.Kind != catalog.DocumentAssignment {
 			continue
 		}
-		if price, ok := e.offers.Rewards.Of(d); ok && price.Points > 0 {
-			costs := tier.Costs(v, d, price.Points)
-			all = append(all, wire.WalletReward{Name: e.offers.RenderReward(v, v.Document(d.Parent)).Name, Points: costs, Missing: max(costs-has, 0)})
+		price, ok := e.offers.Rewards.Of(d)
+		reward, known := e.offers.Rewards.Of(v.Document(d.Parent))
+		if !ok || !known {
+			continue
 		}
+		if home, err := coupon.ParseCurrency(v.Project(card.Project).Currency); err == nil && reward.Coin != nil {
+			out.Pays = wire.Some(max(out.Pays.Value, offers.WorthOfPoints(reward.Coin, home, has)))
+		}
+		given, exists := v.CampaignByRef(card.Project, reward.Campaign)
+		if price.Points == 0 || reward.Campaign != "" && (!exists || !offers.GivesRewards(given, e.core.Clock.UnixMilli())) {
+			continue
+		}
+		costs := tier.Costs(v, d, price.Points)
+		out.Rewards = append(out.Rewards, wire.WalletReward{Name: e.offers.RenderReward(v, v.Document(d.Parent)).Name, Points: costs,
+			Missing: max(costs-has, 0), CampaignID: reward.Campaign})
 	}
-	slices.SortStableFunc(all, func(a, b wire.WalletReward) int { return cmp.Compare(a.Points, b.Points) })
-	return &wire.WalletProgram{Rewards: all}, nil
+	slices.SortStableFunc(out.Rewards, func(a, b wire.WalletReward) int { return cmp.Compare(a.Points, b.Points) })
+	return out, nil
 }

@@ -78,8 +78,7 @@ func (e *Offers) appendOffers(offers []Offer, v catalog.View, p *catalog.Project
 		if c.Voucher.Type != wire.VoucherDiscount && (c.Voucher.Type != wire.VoucherGift || !c.Claimable) { // who gets a card has paid for it
 			return offers
 		}
-		return append(offers, Offer{asked: [1]wire.Redeemable{{Object: wire.ObjectCampaign, ID: c.ID}}, Ref: codeRef{imagined: c, Group: e.core.Shards[0]},
-			Campaign: c.Ordinal, created: c.Created})
+		return append(offers, e.offerOf(c))
 	}
 	for _, d := range e.tiersOf(v, c.Ordinal) {
 		if t, ok := e.tiers.of(d); ok && !t.Off && !over(t.End) {
@@ -91,6 +90,25 @@ func (e *Offers) appendOffers(offers []Offer, v catalog.View, p *catalog.Project
 		offers = append(offers, Offer{asked: [1]wire.Redeemable{{Object: wire.ObjectPromotionStack, ID: d.ID}}, Campaign: c.Ordinal, stack: d, created: d.Created})
 	}
 	return offers
+}
+
+// offerOf is a code that a campaign could give.
+func (e *Offers) offerOf(c *catalog.Campaign) Offer {
+	return Offer{asked: [1]wire.Redeemable{{Object: wire.ObjectCampaign, ID: c.ID}}, Ref: codeRef{imagined: c, Group: e.core.Shards[0]},
+		Campaign: c.Ordinal, created: c.Created}
+}
+
+// TermsOfCampaign is TermsForShopper for a discount code that a campaign could give. It tries that code in place of the last offer.
+func (r *Redemption) TermsOfCampaign(ctx context.Context, id string) (*wire.Terms, error) {
+	c, ok := r.View.CampaignByRef(r.project.Ordinal, id)
+	if !ok || c.Voucher.Type != wire.VoucherDiscount {
+		return nil, nil
+	}
+	one := r.E.offerOf(c)
+	if _, err := r.Try(ctx, &one); err != nil {
+		return nil, err
+	}
+	return r.TermsForShopper(), nil
 }
 
 // BeginOffers does what is the same for all offers. Afterwards all that is read is as new as the

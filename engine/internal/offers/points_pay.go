@@ -27,11 +27,7 @@ func (r *Redemption) payWithPoints(p *part) coupon.Outcome {
 	case r.cart.isForeign():
 		return coupon.CurrencyMismatch
 	}
-	// So many minor units for so many points; the ratio is in hundredths of a whole unit.
-	money, points := int64(coin.ExchangeRatio.Value), coin.PointsRatio.Value*100
-	for range r.cart.home.Exponent() {
-		money *= 10
-	}
+	money, points := rateOf(coin, r.cart.home)
 	offered := p.points()
 	if offered == 0 {
 		offered = max(v.Balance-v.ReservedBalance, 1) // a card without any is refused for that
@@ -53,6 +49,22 @@ func (r *Redemption) payWithPoints(p *part) coupon.Outcome {
 	p.use.Gift = min(needed, offered)
 	p.use.GiftMax = p.use.Gift
 	return coupon.OK
+}
+
+// rateOf is so many minor units for so many points. The ratio of a coin is in hundredths of a whole unit.
+func rateOf(coin *wire.RewardCoin, currency coupon.Currency) (money, points int64) {
+	money, points = int64(coin.ExchangeRatio.Value), coin.PointsRatio.Value*100
+	for range currency.Exponent() {
+		money *= 10
+	}
+	return money, points
+}
+
+// WorthOfPoints is what some points take off an order at most.
+func WorthOfPoints(coin *wire.RewardCoin, currency coupon.Currency, has int64) int64 {
+	money, points := rateOf(coin, currency)
+	worth, _ := mulDiv(has, money, points)
+	return worth
 }
 
 // errPaidWithPoints refuses to give back a part of an order on which points have paid.

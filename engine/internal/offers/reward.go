@@ -46,7 +46,7 @@ func (r *Redemption) findReward(p *part) *pricedReward {
 	}
 	if reward.Campaign != "" {
 		given, ok := r.View.CampaignByRef(r.project.Ordinal, reward.Campaign)
-		if !ok || !given.Active || given.End != 0 && r.Now >= given.End || p.Look.View.Holder == (coupon.ID{}) {
+		if !ok || !GivesRewards(given, r.Now) || p.Look.View.Holder == (coupon.ID{}) {
 			return nil
 		}
 		out.campaign = given.Ordinal
@@ -134,4 +134,9 @@ func (e *Offers) Rewarded(project uint32, campaign, redemption string) []shard.C
 		}
 	}
 	return nil
+}
+
+// GivesRewards reports a campaign whose codes can be had for points at an instant.
+func GivesRewards(m *catalog.Campaign, now int64) bool {
+	return m.Active && (m.End == 0 || now < m.End)
 }

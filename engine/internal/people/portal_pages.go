@@ -60,9 +60,22 @@ func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 		if err != nil {
 			return nil, err
 		}
+		if err := tellTermsOfRewards(ctx, r, code.Program); err != nil {
+			return nil, err
+		}
 		out.Codes = append(out.Codes, code)
 	}
 	return out, nil
+}
+
+// tellTermsOfRewards lets her read the conditions of a code before she spends points on it.
+func tellTermsOfRewards(ctx context.Context, r *offers.Redemption, program *wire.WalletProgram) (err error) {
+	for i := 0; program != nil && i < len(program.Rewards) && err == nil; i++ {
+		if reward := &program.Rewards[i]; reward.CampaignID != "" {
+			reward.Terms, err = r.TermsOfCampaign(ctx, reward.CampaignID)
+		}
+	}
+	return err
 }
 
 func walletOffer(q *offers.Qualification, o *offers.Offer, refusal *wire.Error) wire.WalletOffer {

@@ -70,13 +70,15 @@ export const takeFocus = (element: HTMLElement | null) => element?.focus()
 
 function Rewards({ code: { program }, format }: Seen) {
   const { t } = useText()
-  if (!program?.rewards.length) return null
+  const words = useWords(format)
+  if (!program) return null
   return (
     <section>
       <h2>{t.rewards}</h2>
       <ul className="rewards">
-        {program.rewards.map((r, i) => <li key={i}><span><b>{r.name}</b><small>{t.points(r.points)}</small></span><span className={r.missing ? 'dim' : 'enough'}>{r.missing ? t.pointsMissing(format.count(r.missing)) : t.enough}</span></li>)}
+        {program.rewards.map((r, i) => <li key={i}><span><b>{r.name}</b><small>{[t.points(r.points), ...words.conditions(r.terms)].join(' · ')}</small></span><span className={r.missing ? 'dim' : 'enough'}>{r.missing ? t.pointsMissing(format.count(r.missing)) : t.enough}</span></li>)}
       </ul>
+      {program.pays_amount !== undefined ? <p><b>{t.pointsPay(format.money(program.pays_amount))}</b></p> : program.rewards.length === 0 && <p className="dim">{t.noRewards}</p>}
       {program.rewards.some((r) => !r.missing) && <p>{t.askAtTheTill}</p>}
     </section>
   )

@@ -137,6 +137,7 @@ function Points({ code, format }: { code: Code; format: Format }) {
         <b>{words.worth(v).words}</b>
         <Chevron />
         {enough.length > 0 && <small className="enough">{t.enoughFor(words.names(enough.toReversed()))}</small>}
+        {Boolean(program?.pays_amount) && <small className="enough">{t.pointsPay(format.money(program?.pays_amount))}</small>}
         {next && <small>{t.atPoints(format.count(next.points), next.name)}</small>}
         {next && <progress aria-hidden="true" max={next.points} value={next.points - next.missing} />}
         {words.pointsEnd(code) && <small>{words.pointsEnd(code)}</small>}
