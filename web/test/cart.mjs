@@ -130,6 +130,8 @@ async function till(olga) {
   await tim.getByLabel('Sum of the sale').fill('129')
   await tim.getByRole('heading', { name: 'For Autumn shoes only' }).waitFor()
   const part = tim.getByLabel(/^How much of .*129\.00 is Autumn shoes/)
+  await scan(tim, '4001234567890', 0.35) // is whole though it stalls, and does not come on top of the sum
+  await tim.getByText(/^Trail boots, dark green, \S*89\.90: not added/).waitFor()
   await part.fill('130')
   await part.blur()
   await tim.getByText('That is more than').waitFor()

@@ -101,6 +101,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
       <RestsAfterTaps className="verdict">
         {sale.reopened && <p className="aside" aria-live="assertive">{t.stillOpen(sale.basket.codes.map((c) => tail(c.code)).join(', '))} <button type="button" onClick={sale.next}>{t.newSale}</button></p>}
         {sale.aside.length > 0 && <p className="aside" role="status">{t.setAside(sale.aside.map(tail).join(', '))}</p>}
+        {sale.unadded && <p className="aside" role="status">{t.notAdded([sale.unadded.name, sale.unadded.price !== undefined && format.money(sale.unadded.price)].filter(Boolean).join(', '))}</p>}
         {sale.unsold && <p className="aside" role="status">{t.stillBlank(tail(sale.unsold))}</p>}
         <Screen sale={sale} format={format} toField={toField} />
         {sale.left.map((a) => <p key={a.key} className="small" role="status">{t.takingBack(tail(a.code))}</p>)}

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import { Refused } from '../api/client'
 import { change, exactly, named, type Article } from '../cart/lines'
 import { askAgainAfter, attempt, forget, givingBack, keep, newKey, openActs, tookOff, undoing, type Act, type Place } from './acts'
-import { costOf, empty, isBegun, isLeftOver, linesOf, orderFor, reopened, without, withSum, type Basket, type Part } from './basket'
+import { costOf, empty, isBegun, isLeftOver, linesOf, orderFor, reopened, toAsk, without, withSum, type Basket, type Part } from './basket'
 import type { Catalog } from './catalog'
 import { readCustomer, type Customer } from './customer'
 import { keepBasket, keptBasket } from './kept'
@@ -52,6 +52,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const [unsold, setUnsold] = useState<string>() // a blank card whose place the next scan has taken
   const selling = useRef<string>(undefined) // the blank card that is activated, or may be
   const [added, setAdded] = useState<string>() // the article that came last
+  const [unadded, setUnadded] = useState<Article>() // scanned while a part of the sum was asked for
   const [pricing, setPricing] = useState<Article>()
   const [choices, setChoices] = useState<Article[]>([])
   const turn = useRef(0) // an answer to an earlier question is not shown
@@ -193,6 +194,12 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     if (customer) return (await meantBy(text)) ? hold(text, scanned) : name(customer) // a code may look like an address
     const found = await catalog.find(text)
     const article = exactly(found, text)
+    const now = stepNow.current
+    if (article && now.at === 'answer' && now.answer.is === 'lacks' && toAsk(basketNow.current, now.answer.needs)) { // it may be in the sum, or come on top
+      play('wait')
+      setUnadded(article)
+      return show(basketNow.current, true)
+    }
     if (article) {
       play('valid')
       return add(article)
@@ -243,12 +250,14 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     setPricing(undefined)
     setChoices([])
     setAside([])
+    setUnadded(undefined)
     setUnsold(undefined)
     void show(empty)
   }
   /** Whether it was sold for the project that this till sells for now. */
   const isHere = (one: Last) => one.place?.project === place.project
   return {
+    unadded: step.at === 'answer' && step.answer.is === 'lacks' && toAsk(basket, step.answer.needs) ? unadded : undefined,
     step, basket, added, last, left, free, pricing, choices, next, scan, add, setChoices, isHere,
     /** The sale is from before the page was opened, and nobody has touched it since. */
     reopened: basket === kept && kept.codes.length > 0 && step.at === 'answer',
@@ -267,7 +276,10 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     },
     again, name: (customer: Customer | undefined) => void name(customer),
     changeSum: (sum: Sum) => void show(withSum(basket, sum), true),
-    setParts: (parts: Part[]) => void show({ ...basket, parts, earlier: undefined }),
+    setParts: (parts: Part[]) => {
+      setUnadded(undefined)
+      void show({ ...basket, parts, earlier: undefined })
+    },
     redeem: () => {
       if (step.at !== 'answer' || !step.fresh || scans.current.waiting > 0) return
       const { answer } = step

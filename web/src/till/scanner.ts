@@ -12,6 +12,8 @@ const quickPerPause = 4
 const charsMin = 4
 /** The longest pause inside a code of a slow scanner. A hand needs longer to get from a sum to the scanner. */
 const slowPauseMax = 1000
+/** So many quick keys before a stall are the start of a scan. Two may be a hand's. */
+const startMin = 3
 /** The shortest barcode has so many figures. */
 const barcodeMin = 8
 /** Some scanners end with two keys. */
@@ -29,6 +31,7 @@ export function listenToScanner(onScan: (text: string, scanned: boolean) => void
   let [fast, slow] = [noKeys(), noKeys()]
   let quick = 0
   let pauses = 0
+  let late = 0 // keys of slow that came late
   let last = 0
   let ended = -Infinity
   const onKey = (e: KeyboardEvent) => {
@@ -36,14 +39,17 @@ export function listenToScanner(onScan: (text: string, scanned: boolean) => void
     const since = e.timeStamp - last
     if (since > pauseMax) fast = noKeys()
     if (since > slowPauseMax || e.key === 'Backspace') slow = noKeys()
+    late = slow.text === '' ? 0 : late + Number(since > quickMax)
     if (fast.text === '') quick = pauses = 0
     else if (since <= quickMax) quick++
     else pauses++
     if (e.key === 'Enter' || e.key === 'Tab') {
       const isQuick = fast.text.length >= charsMin && quick >= pauses * quickPerPause
       const isSlow = slow.text.length >= charsMin && [...slow.before.keys()].some((f) => f.inputMode === 'decimal') && isNoSum(slow.text)
-      const keys = isQuick && !(isSlow && isEndOf(slow.text, fast.text)) ? fast : isSlow ? slow : undefined
-      const scanned = keys === fast
+      // It has stalled once, and what came before was as quick as no hand is.
+      const stalled = slow.text.length - fast.text.length >= startMin && late === pauses + 1 && slow.text.length >= charsMin && quick >= pauses * quickPerPause
+      const keys = stalled ? slow : isQuick && !(isSlow && isEndOf(slow.text, fast.text)) ? fast : isSlow ? slow : undefined
+      const scanned = stalled || keys === fast
       forget()
       if (keys) {
         e.preventDefault()
