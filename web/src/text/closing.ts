@@ -26,6 +26,7 @@ export const en = {
     amongProducts: 'one of its products',
     onlyThis: 'Only this one is rolled back. The other codes and cards of the order stay as they are. If goods came back, change the order instead: that gives each its part.',
     wholeAddress: 'An address with its ending, like ann@shop.example',
+    forEverybody: 'Its one code is for everybody, and is not handed out: then nobody else could use it. The customer can use it as it is.',
     eachCustomer: 'Each customer',
     backAtChange: 'Given back in full at that change',
     allBack: 'Rolled back since',
@@ -75,7 +76,7 @@ export const en = {
   closing: {
     period: (first: string, last: string) => `${first} to ${last}`,
     noDay: 'Name a day.',
-    backwards: 'There are no figures while the first day is after the last. Set an earlier one under From.',
+    backwards: 'There are no figures while the first day is after the last. Check both days.',
     noPeriod: 'There are no figures until both days are right.',
     wasOwed: (period: string, sum: string) => `${period}: ${sum} were owed at the end.`,
     isOwed: (period: string, sum: string) => `${period}: ${sum} are owed now.`,
@@ -154,6 +155,7 @@ export const de: typeof en = {
     amongProducts: 'eines der Produkte',
     onlyThis: 'Nur dies wird zurückgenommen. Die anderen Codes und Karten der Bestellung bleiben, wie sie sind. Kam Ware zurück, ändern Sie stattdessen die Bestellung: Dann bekommt jedes seinen Teil.',
     wholeAddress: 'Eine Adresse mit ihrer Endung, wie ann@shop.example',
+    forEverybody: 'Ihr einer Code ist für alle und wird nicht ausgegeben: Sonst könnte ihn niemand anderes nutzen. Der Kunde kann ihn so einlösen.',
     eachCustomer: 'Je Kunde',
     backAtChange: 'Bei dieser Änderung ganz zurückgegeben',
     allBack: 'Seitdem zurückgenommen',
@@ -203,7 +205,7 @@ export const de: typeof en = {
   closing: {
     period: (first, last) => `${first} bis ${last}`,
     noDay: 'Nennen Sie einen Tag.',
-    backwards: 'Es gibt keine Zahlen, solange der erste Tag nach dem letzten liegt. Tragen Sie unter Von einen früheren ein.',
+    backwards: 'Es gibt keine Zahlen, solange der erste Tag nach dem letzten liegt. Prüfen Sie beide Tage.',
     noPeriod: 'Zahlen gibt es erst, wenn beide Tage stimmen.',
     wasOwed: (period, sum) => `${period}: Am Ende waren ${sum} geschuldet.`,
     isOwed: (period, sum) => `${period}: Jetzt sind ${sum} geschuldet.`,

@@ -4,9 +4,9 @@ import { useMutation } from '@tanstack/react-query'
 import { useId, useState, type FormEvent } from 'react'
 import * as publications from '../../api/publications'
 import { Select } from '../../dropdowns'
-import { useGives } from '../../gives'
 import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
+import { useOffer } from '../offers/terms'
 import { useOffers, type Known, type Offer } from './may-get'
 import { useWhere } from './names'
 
@@ -24,7 +24,7 @@ export function HandOut({ customer, offer, quiet }: { customer: Known; /** It is
 
 function Give({ customer, offer, close }: { customer: Known; offer: Offer | undefined; close: () => void }) {
   const { t } = useText()
-  const gives = useGives()
+  const offerOf = useOffer()
   const [picked, setPicked] = useState(offer)
   const [key] = useState(() => crypto.randomUUID())
   const where = useWhere()
@@ -56,7 +56,7 @@ function Give({ customer, offer, close }: { customer: Known; offer: Offer | unde
       <p>{t.desk.handOutLead}</p>
       <Select label={t.desk.pickCampaign} searchable required data-autofocus value={chosen?.campaign.id ?? null} onChange={(id) => setPicked(shown.find((o) => o.campaign.id === id))} onSearchChange={setTyped}
         filter={({ options: all }) => all} data={[...options(false), { group: t.rq.notOffered, items: options(true) }]} nothingFoundMessage={loads ? '…' : t.rq.mayGetNone} />
-      {chosen && <Note tone={chosen.notes.length > 0 ? 'warn' : 'plain'}><b>{gives(chosen.campaign.voucher)}</b>{chosen.notes.map((note) => <p key={note}>{note}</p>)}</Note>}
+      {chosen && <Note tone={chosen.notes.length > 0 ? 'warn' : 'plain'}><b>{offerOf(chosen.campaign)}</b>{chosen.notes.map((note) => <p key={note}>{note}</p>)}</Note>}
       {(give.error ?? error) && <Failed error={give.error ?? error} />}
       <div className="acts end">
         <Button variant="default" onClick={close}>{t.cancel}</Button>

@@ -18,7 +18,7 @@ export type Offer = {
   campaign: Campaign
   /** What support has to know of it. */
   notes: string[]
-  /** spent: she gets no other code of it than the one that is of no use any more. again: she gets the one that she has. */
+  /** spent: none is handed out, such as the one that is of no use to her any more. again: she gets the one that she has. */
   state: 'open' | 'again' | 'refused' | 'spent'
 }
 
@@ -31,6 +31,10 @@ export function useUsedOn(customer: string, held: Voucher[]): (v: Voucher) => st
   const all = lists.flatMap((l) => l.data?.redemptions ?? [])
   return (v) => all.find((r) => r.voucher?.id === v.id && 'status' in r && r.status === 'SUCCEEDED')?.date
 }
+
+/** Its one code works many times, and would be hers alone once it is handed out. */
+const isForEverybody = ({ type, vouchers_count: codes, voucher: v }: Campaign) =>
+  type === 'STATIC' && codes === 1 && v?.type === 'DISCOUNT_VOUCHER' && v.redemption?.quantity !== 1 && !v.holder_only
 
 /** Whether conditions hold for first orders only. */
 function isForFirstOrders(conditions: object | undefined) {
@@ -55,6 +59,7 @@ export function useOffers(customer: Known, search = '') {
     const hers = held.data?.vouchers.find((v) => v.campaign_id === campaign.id)
     if (hers && campaign.join_once && isUsedUp(hers)) return [{ campaign, state: 'spent', notes: [usedOn(hers) ? t.rq.hadUsed(f.day(usedOn(hers))) : t.rq.hadOver] }]
     if (hers && campaign.join_once && ['ended', 'paused'].includes(stateOf(hers))) return [{ campaign, state: 'spent', notes: [t.rq.hadOver] }]
+    if (isForEverybody(campaign)) return [{ campaign, state: 'spent', notes: [t.trace.forEverybody] }]
     const again = hers && campaign.join_once
     if (!again && stock[counted.indexOf(campaign)]?.data?.free_count === 0) return []
     const refused = conditions.some((r) => r.data && rulesOf(campaign).includes(r.data.id) && isForFirstOrders(r.data.rules))
