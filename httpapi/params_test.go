@@ -146,7 +146,7 @@ func TestQueriesReachTheEngine(t *testing.T) {
 	const jan, feb = "2026-01-01T00:00:00.000Z", "2026-01-31T23:00:00.000Z" // the fake's days begin early
 	f("/v1/redemptions?limit=100&page=10000&result=SUCCESS&status=ROLLED_BACK&campaign=c&customer=u&voucher=v&order_id=o&order=-created_at&unknown=1"+
 		"&created_at[after]=2026-01-01T02:00:00+02:00&created_at%5Bbefore%5D=2026-02-01",
-		"Redemptions {Page:{Limit:100 Number:10000 Cursor: StartingAfter: Order:-created_at Filters:} Result:SUCCESS Status:ROLLED_BACK Campaign:c Customer:u Voucher:v Order:o After:"+jan+" Before:"+feb+"}")
+		"Redemptions {Page:{Limit:100 Number:10000 Cursor: StartingAfter: Order:-created_at Filters:} Result:SUCCESS Status:ROLLED_BACK Campaign:c Customer:u Voucher:v Order:o WithRollbacks:false After:"+jan+" Before:"+feb+"}")
 	f("/v1/vouchers?cursor=abc&campaign_id=c&holder_id=h&category=k&code=A%2FB",
 		"Vouchers {Page:{Limit:10 Number:0 Cursor:abc StartingAfter: Order: Filters:} Campaign:c Customer:h Category:k Code:A/B After: Before: ReadOut:}")
 	f("/v1/orders?customer_id=u&status=PAID",
