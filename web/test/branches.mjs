@@ -80,8 +80,8 @@ await test(async () => {
   await olga.getByRole('heading', { name: 'Web shop: the budget for Weekly is used up' }).waitFor()
 
   // A branch that is nearly empty is named beside it. The link opens at the budgets.
-  await asks(olga, 'PUT', '/v1/campaigns/Weekly', { limits: [{ scope: 'per_branch', discount_amount: 520 }, { scope: 'per_branch', branch_id: 'brn_none', discount_amount: 400 }] })
-  for (const place of [{}, { 'X-Scrip-Branch': 'M' }]) await olga.request.post(`${address}/v1/redemptions`, { headers: { 'X-Scrip-Console': '1', ...place }, data: { ...sale, redeemables: [{ object: 'voucher', id: 'WEEKLY' }] } })
+  await asks(olga, 'PUT', '/v1/campaigns/Weekly', { limits: [{ scope: 'per_branch', discount_amount: 5550 }, { scope: 'per_branch', branch_id: 'brn_none', discount_amount: 400 }] })
+  for (const place of [{}, ...Array.from({ length: 10 }, () => ({ 'X-Scrip-Branch': 'M' }))]) await olga.request.post(`${address}/v1/redemptions`, { headers: { 'X-Scrip-Console': '1', ...place }, data: { ...sale, redeemables: [{ object: 'voucher', id: 'WEEKLY' }] } })
   await olga.reload()
   await olga.getByRole('heading', { name: 'Market: the budget for Weekly is almost used up' }).waitFor()
   await olga.getByRole('listitem').filter({ hasText: 'Web shop: the budget for Weekly is used up' }).getByRole('link').click()
@@ -89,7 +89,7 @@ await test(async () => {
   await olga.getByText('US$4.00 left: a redemption did not fit').waitFor()
   await olga.getByRole('button', { name: 'Change Branches' }).click()
   await olga.getByLabel('Budget of each branch').fill('5')
-  await olga.getByText('Market has spent US$5.00 already').waitFor()
+  await olga.getByText('Market has spent US$50.00 already').waitFor()
 
   const kim = await person({ locale: 'de-DE' })
   await kim.goto(`${address}/console/welcome#${token}`)
@@ -113,7 +113,7 @@ await test(async () => {
 
   await olga.getByRole('link', { name: 'Branches' }).click()
   await olga.getByRole('row', { name: /^Harbour, Door.*15\.50.*Back on cards US\$3\.00/ }).waitFor()
-  await olga.getByRole('row', { name: /^Market.*5\.00/ }).waitFor()
+  await olga.getByRole('row', { name: /^Market.*55\.00/ }).waitFor()
   await examine(olga, 'the sums of a day')
   const saved = olga.waitForEvent('download')
   await olga.getByRole('button', { name: 'File of the day' }).press('Enter')

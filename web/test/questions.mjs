@@ -16,9 +16,9 @@ await test(async () => {
   await examine(olga, 'questions about columns')
 
   // The sums follow the answer, and an answer can be changed.
-  await sold.getByRole('button', { name: /^Only “no” 1 code Customers can spend .*50\.00$/ }).click()
+  await sold.getByRole('button', { name: /^Only “no” 1 code All gift cards: .*50\.00 to spend$/ }).click()
   await olga.getByText(/32\.50 of it switched off/).waitFor()
-  await sold.getByRole('button', { name: /^Only “yes” 2 codes Customers can spend .*32\.50$/ }).press('Enter')
+  await sold.getByRole('button', { name: /^Only “yes” 2 codes All gift cards: .*32\.50 to spend$/ }).press('Enter')
   await olga.getByText(/50\.00 of it switched off/).waitFor()
   expect('an answer has lost the focus', await sold.getByRole('button', { pressed: true }).evaluate((one) => one === document.activeElement))
   await olga.getByLabel('Occasion (Wedding, Birthday)').check()
@@ -46,8 +46,8 @@ await test(async () => {
 
   // While the unit of money is open no sum is stated, and each answer says what would follow.
   await choose('Kartennummer;Betrag\n20994410381;25\n20994410388;50')
-  await olga.getByRole('group', { name: 'What is 25 in “Betrag”?' }).getByRole('button', { name: /0\.25 on a gift card Customers can spend .*0\.75$/ }).waitFor()
-  const major = olga.getByRole('button', { name: /25\.00 on a gift card Customers can spend .*75\.00$/ })
+  await olga.getByRole('group', { name: 'What is 25 in “Betrag”?' }).getByRole('button', { name: /0\.25 on a gift card All gift cards: .*0\.75 to spend$/ }).waitFor()
+  const major = olga.getByRole('button', { name: /25\.00 on a gift card All gift cards: .*75\.00 to spend$/ })
   expect('a sum is stated in a unit that nobody has chosen', (await olga.locator('dl.figs, dl.sums').count()) === 0)
   await major.click()
   await olga.getByText(/You will owe .*75\.00 on cards/).waitFor()

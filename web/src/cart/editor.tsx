@@ -88,7 +88,9 @@ function Add({ currency, onAdd, ref }: { currency: string; onAdd: (article: Pric
   const sets = useQuery(collections.all)
   const sums = [...(sets.data?.data ?? []).map((c) => ({ ...ofCollection(c), name: t.tried.something(c.name) })), other(t.tried.somethingElse)]
   const all = named([...articlesOf(found.data?.products ?? [], sets.data?.data ?? [], currency), ...sums.map((a) => ({ ...a, marks: [] }))], text)
-  const offered = new Map([...all, ...(chosen ? [chosen] : [])].map((a) => [keyOf(a), a]))
+  // A code may name a product that only the shop knows.
+  const unknown = text && text === asked && found.data && all.length === 0 ? [{ name: t.tried.byNumber(text), item: { product_id: text } }] : []
+  const offered = new Map<string, Article>([...all, ...unknown, ...(chosen ? [chosen] : [])].map((a) => [keyOf(a), a]))
   const price = f.amount(typed, currency)
   const priced = () => {
     setPressed(true)

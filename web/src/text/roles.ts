@@ -11,7 +11,7 @@ export const en = {
     till: 'Redeems codes and cards at the till, and takes back a mistake of the last two minutes.',
     auditor: 'Reads campaigns, redemptions, balances, the team, keys, and who has changed what. Sees no customers, and changes nothing.',
   },
-  disableSure: (who: string) => `Disable ${who}? This signs them out everywhere at once, and the sign-in page tells them why. You can enable them again.`,
+  disableSure: (who: string) => `Disable ${who}? This signs them out everywhere at once, and they read why when they try to sign in. You can enable them again.`,
   signedOut: 'You were signed out: your time was over, or somebody has changed your access.',
 }
 
@@ -26,6 +26,6 @@ export const de: typeof en = {
     till: 'Löst an der Kasse Codes und Karten ein und nimmt ein Versehen der letzten zwei Minuten zurück.',
     auditor: 'Liest Kampagnen, Einlösungen, Guthaben, Team, Schlüssel und wer was geändert hat. Sieht keine Kunden und ändert nichts.',
   },
-  disableSure: (who) => `${who} sperren? Das meldet die Person sofort überall ab, und die Anmeldeseite sagt ihr, warum. Sie können die Sperre wieder aufheben.`,
+  disableSure: (who) => `${who} sperren? Das meldet die Person sofort überall ab, und beim nächsten Versuch, sich anzumelden, liest sie, warum. Sie können die Sperre wieder aufheben.`,
   signedOut: 'Sie wurden abgemeldet: Ihre Zeit war um, oder jemand hat Ihren Zugang geändert.',
 }

@@ -37,10 +37,11 @@ export function useTightPlaces(campaigns: Campaign[]) {
       if (!l) return []
       const free = freeOf(l)
       const tooLittle = l.discount_amount !== undefined && free < (c.voucher?.discount?.amount_off ?? 0) // a till asks first, and redeems nothing that would be listed
-      const gone = free === 0 || tooLittle || turnedAway(b.branch_id, l)
+      const hasRefused = turnedAway(b.branch_id, l)
+      const gone = free === 0 || tooLittle || hasRefused
       if (!gone && free * littlePart >= mostOf(l)) return []
       const write = l.redemptions === undefined ? (n: number) => f.money(n, l.gift_amount ? c.voucher?.gift?.currency : undefined) : f.count
-      const left = free === 0 ? t.br.noneLeft : (gone ? t.br.didNotFit : t.br.littleLeft)(write(free))
+      const left = free === 0 ? t.br.noneLeft : (hasRefused ? t.br.didNotFit : tooLittle ? t.br.tooLittle : t.br.littleLeft)(write(free))
       return [{ id: b.branch_id, name: b.branch ?? t.br.webShop, limit: l, gone, taken: t.going.takenOf(write(l.used + l.locked), write(mostOf(l))), left }]
     })
     return { campaign: c, places }

@@ -55,7 +55,13 @@ export function Campaign() {
     ['overview', t.o.overview, true], ['codes', t.codes, may('codes') && c.campaign_type !== 'PROMOTION'], ['redemptions', t.redemptions, may('redemptions')],
     ['refused', t.refused, may('redemptions')], ['given', t.o.handedOut, may('codes') && c.campaign_type !== 'PROMOTION'], ['history', t.o.history, may('audit', 'own')], ['settings', t.o.settings, true],
   ].filter(([, , shown]) => shown) as [string, string, boolean][]
-  const open = (next: string) => void navigate({ search: { range, as, tab: next, cursor: '' } })
+  const show = (next: string) => navigate({ search: { range, as, tab: next, cursor: '' } })
+  const open = (next: string) => void show(next)
+  /** Who does not see the page hears that the form is there. */
+  const edit = async () => {
+    await show('settings')
+    document.querySelector<HTMLElement>('[role="tab"][id$="-settings"]')?.focus()
+  }
   const at = tabs.some(([name]) => name === tab) ? tab : 'overview'
   return (
     <>
@@ -67,7 +73,7 @@ export function Campaign() {
             {draft && isPlain(c) ? <Button renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 6, draft: campaignId, from: '' }} {...props} />}>{t.o.goOn}</Button>
               : stateOf(c) === 'ended' && !draft ? null
               : c.active === false ? <ActButton label={draft ? (asking?.start ?? t.o.startNow) : (asking?.goOn ?? t.resume)} question={before.on} change={turn(c, true)} /> : <ActButton label={t.pause} question={`${t.pauseSure} ${before.off}`} change={turn(c, false)} />}
-            {!draft && <Button variant="default" onClick={() => open('settings')}>{t.o.edit}</Button>}
+            {!draft && <Button variant="default" onClick={() => void edit()}>{t.o.edit}</Button>}
           </>
         )}
       </PageHead>

@@ -40,10 +40,11 @@ export function When({ day, clock, value, error, onChange }: { day: string; cloc
     setTyped(text)
     onChange({ ...value, time: readClock(text) })
   }
+  const ofClock = value.date !== '' && !/^(([01]\d|2[0-3]):[0-5]\d|24:00)$/.test(value.time)
   return (
     <div className="when">
-      <DayInput label={day} value={value.date} error={error} onDay={(date) => onChange({ ...value, date })} />
-      <TextInput label={t.o.clock} aria-label={clock} value={typed ?? value.time} inputMode="numeric" maxLength={5} autoComplete="off" onChange={(e) => write(e.currentTarget.value)} onBlur={() => setTyped(undefined)} />
+      <DayInput label={day} value={value.date} error={ofClock ? undefined : error} onDay={(date) => onChange({ ...value, date })} />
+      <TextInput label={t.o.clock} aria-label={clock} error={ofClock && error} value={typed ?? value.time} inputMode="numeric" maxLength={5} autoComplete="off" onChange={(e) => write(e.currentTarget.value)} onBlur={() => setTyped(undefined)} />
       <p className="sub">{t.o.clockHelp(cityOf(zone))}</p>
     </div>
   )

@@ -31,7 +31,8 @@ function Box({ pages, close }: { pages: Page[]; close: () => void }) {
   const { t } = useText()
   const { sees_codes } = useSession()
   const [typed, setTyped] = useState('')
-  const [text] = useDebouncedValue(typed.trim(), 150)
+  const meant = typed.trim().replace(/(?<=\w)[.,;!?]+$/, '') // it may be copied from a sentence
+  const [text] = useDebouncedValue(meant, 150)
   const [at, setAt] = useState(0)
   const id = useId()
   const { results, deeds, settled, failed } = useChoices(text, pages)
@@ -46,7 +47,7 @@ function Box({ pages, close }: { pages: Page[]; close: () => void }) {
   const keys = (e: KeyboardEvent) => {
     const by = { ArrowDown: 1, ArrowUp: -1 }[e.key]
     if (by && all.length > 0) setAt((current + by + all.length) % all.length)
-    else if (e.key === 'Enter' && text === typed.trim() && all[current] && (settled || results.length > 0 || !text)) take(all[current])
+    else if (e.key === 'Enter' && text === meant && all[current] && (settled || results.length > 0 || !text)) take(all[current])
     else return
     e.preventDefault()
   }

@@ -38,7 +38,7 @@ export function Checks({ codes, currency }: { codes: Explained[]; currency: stri
 /** The checks that say something: a discount has no balance, and a condition that fails is counted once, not again for its rule and its kind. */
 function tellingOf({ checks = [], terms }: Explained) {
   const failed = checks.filter((c) => c.need && c.passed === false)
-  const isBounded = checks.some((c) => c.unit === 'uses' && c.wanted_number !== undefined)
+  const isBounded = checks.some((c) => (c.unit === 'uses' && c.wanted_number !== undefined) || (c.key === 'missing_customer' && c.passed === false))
   return checks.filter((c) => {
     if (c.unit === 'uses' && c.wanted_number === undefined) return !isBounded // "unlimited" is untrue beside a limit
     if (c.key === 'missing_customer' && c.passed) return !checks.some((one) => one.key === c.key && one.passed === false)
