@@ -1,1 +1,0 @@
-import{cr as e}from"./index-eh9d4r9s.js";var t=t=>e.ensureQueryData(t);export{t};
