@@ -90,6 +90,7 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Change Branches' }).click()
   await olga.getByLabel('Budget of each branch').fill('5')
   await olga.getByText('Market has spent US$50.00 already').waitFor()
+  await olga.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click()
 
   const kim = await person({ locale: 'de-DE' })
   await kim.goto(`${address}/console/welcome#${token}`)

@@ -85,7 +85,7 @@ await test(async () => {
 
   // The list of a till: kinds of its own, a column that the rule takes for something else, and a row that nothing lists.
   await choose(['Code,Type,Value,Max x', 'TILL-1,GV,$30.50,', 'TILL-2,FS,,2020-01-31', 'TILL-3,GV,$9.50,'].join('\n'))
-  for (const [word, answer] of [['GV', 'Gift cards'], ['FS', 'Free shipping']]) {
+  for (const [word, answer] of [['GV', /^Gift cards/], ['FS', /^Free shipping/]]) {
     const kind = olga.getByRole('group', { name: `“Type” says “${word}”: what are these codes?` })
     await kind.getByRole('button', { name: answer }).click()
     await kind.getByRole('button', { name: answer, pressed: true }).waitFor()

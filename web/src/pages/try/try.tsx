@@ -2,7 +2,7 @@ import { ActionIcon, Button, NativeSelect, TextInput } from '@mantine/core'
 import { IconPlus, IconX } from '@tabler/icons-react'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useRouterState } from '@tanstack/react-router'
-import { useRef, useState, type FormEvent } from 'react'
+import { useEffect, useRef, useState, type FormEvent } from 'react'
 import * as branches from '../../api/branches'
 import { CartEditor, type Editor } from '../../cart/editor'
 import { orderOf, type Line } from '../../cart/lines'
@@ -44,9 +44,12 @@ function Form({ code: first }: { code: string }) {
   const result = useRef<HTMLDivElement>(null)
   const button = useRef<HTMLButtonElement>(null)
   const open = useQuery(branches.all).data?.filter((b) => b.active) ?? []
-  // On a phone the answer is below the form.
-  const tried = useMutation({ ...tryCodes, onSettled: (said) => void requestAnimationFrame(() => said?.is !== 'several customers' && matchMedia('(max-width: 900px)').matches && result.current?.scrollIntoView()) })
+  const tried = useMutation(tryCodes)
   const answer = tried.data?.is === 'answer' ? tried.data : undefined
+  // On a phone the answer is below the form.
+  useEffect(() => {
+    if ((answer ?? tried.error) && matchMedia('(max-width: 900px)').matches) result.current?.scrollIntoView()
+  }, [answer, tried.error])
   const { others, lines } = form
   const currency = /^[A-Z]{3}$/.test(form.currency) ? form.currency : f.currency
   const amount = form.sum === '' ? undefined : f.amount(form.sum, currency)
