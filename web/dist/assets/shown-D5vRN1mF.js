@@ -1,1 +1,0 @@
-import{cr as e}from"./index-CAu1ou7i.js";var t=t=>e.ensureQueryData(t);export{t};
