@@ -42,7 +42,8 @@ export function Select(props: SelectProps) {
 
 function Searched(props: SelectProps) {
   const { said, ...keys } = useSearched(props)
-  return <One {...props} {...keys} inputContainer={(field) => <>{field}<span className="hidden" aria-live="polite">{said}</span></>} />
+  // The list scrolls itself: a box around it would be a part that no key reaches.
+  return <One {...props} {...keys} withScrollArea={false} styles={{ options: { maxHeight: 220, overflowY: 'auto' } }} inputContainer={(field) => <>{field}<span className="hidden" aria-live="polite">{said}</span></>} />
 }
 
 /** Typed letters choose what begins with them. */

@@ -3,6 +3,7 @@ import { plural } from './plural'
 export const en = {
   discountCosts: 'Cost of discounts',
   costs: {
+    tooLong: (days: string) => `Choose ${days} days at most. For several years, take one at a time.`,
     lead: 'What codes and promotions have taken off orders, by campaign.',
     inShort: (period: string, sum: string) => `${period}: discounts have cost ${sum}.`,
     byCampaign: 'By campaign, the dearest first',
@@ -132,6 +133,7 @@ export const en = {
 export const de: typeof en = {
   discountCosts: 'Kosten der Rabatte',
   costs: {
+    tooLong: (days) => `Wählen Sie höchstens ${days} Tage. Mehrere Jahre gehen nacheinander.`,
     lead: 'Was Codes und Aktionen von Bestellungen abgezogen haben, nach Kampagne.',
     inShort: (period, sum) => `${period}: Rabatte haben ${sum} gekostet.`,
     byCampaign: 'Nach Kampagne, die teuerste zuerst',

@@ -1,6 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
-import { Refused } from '../../api/client'
 import * as redemptions from '../../api/redemptions'
 import type { components } from '../../api/schema'
 import { shown } from '../../api/shown'
@@ -15,6 +14,10 @@ import { usePeriod } from './period'
 
 type Schemas = components['schemas']
 
+/** ReportDaysMax of the server. A day that is being typed is often beyond it, and is not asked about. */
+const daysMax = 400
+const dayMillis = 86_400_000
+
 const amountsOf = (r: Schemas['DiscountSums']) => [r.discount_amount, 0 - r.discount_returned_amount, r.cost_amount]
 
 /** What discounts have cost in a period, by campaign. */
@@ -22,15 +25,15 @@ export function Discounts() {
   const { t, locale } = useText()
   const f = useFormat()
   const navigate = useNavigate({ from: '/discounts' })
-  const { period, fields, none } = usePeriod(useSearch({ from: '/in/discounts' }), (search, replace) => void navigate({ search, replace }))
+  const { period: asked, fields, none } = usePeriod(useSearch({ from: '/in/discounts' }), (search, replace) => void navigate({ search, replace }))
+  const period = asked && Date.parse(asked.until) - Date.parse(asked.from) < daysMax * dayMillis ? asked : undefined
   const read = redemptions.costs(period?.from ?? '', period?.until ?? '')
   const costs = useQuery({ ...read, enabled: period !== undefined })
   const data = period && costs.data
-  const isTooLong = costs.error instanceof Refused && costs.error.answer?.key === 'query_too_large'
   const heads = [t.costs.given, t.costs.back, t.costs.cost]
   const save = async () => {
-    const { data: rows, total, currency, time_zone, as_of, ...asked } = await shown(read)
-    const { from, until: to } = daysSoFar({ from: asked.from, until: asked.to }, Date.parse(as_of), time_zone)
+    const { data: rows, total, currency, time_zone, as_of, ...days } = await shown(read)
+    const { from, until: to } = daysSoFar({ from: days.from, until: days.to }, Date.parse(as_of), time_zone)
     const line = (name: string, r: Schemas['DiscountSums']) => [name, ...amountsOf(r).map((minor) => ({ minor, currency })), currency]
     saveSheet(`${t.costs.fileName}-${from}-${to}.csv`, [[t.campaign, ...heads, t.currency], ...rows.map((r) => line(r.campaign ?? t.costs.others, r)),
       [], line(t.desk.sum, total), [t.desk.from, from], [t.desk.until, to], [t.closing.zone, time_zone], [t.closing.asOf, f.time(as_of)]], locale)
@@ -40,8 +43,8 @@ export function Discounts() {
     <>
       <PageHead title={t.discountCosts} lead={t.costs.lead}>{period && !costs.error && <FileButton label={t.costs.file} save={save} />}</PageHead>
       {fields}
-      <p className="in-short" role="status">{period ? data && t.costs.inShort(period.name, f.money(data.total.cost_amount, data.currency)) : none}</p>
-      {costs.error && (isTooLong ? <Failed error={costs.error} kept="" /> : <Failed error={costs.error} again={() => void costs.refetch()} />)}
+      <p className="in-short" role="status">{period ? data && t.costs.inShort(period.name, f.money(data.total.cost_amount, data.currency)) : asked ? t.costs.tooLong(f.count(daysMax)) : none}</p>
+      {costs.error && <Failed error={costs.error} again={() => void costs.refetch()} />}
       {period && data && data.data.length > 0 && (
         <Section title={t.costs.byCampaign} aside={t.asOf(f.time(data.as_of))}>
           <div className="scroll">
