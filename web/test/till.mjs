@@ -218,7 +218,7 @@ await test(async () => {
   await tim.keyboard.type('CARD-35')
   await tim.keyboard.press('Enter')
   await tim.getByLabel('Sum of the sale').and(tim.locator(':focus')).waitFor()
-  await tim.keyboard.type('42,50')
+  await tim.keyboard.type('42,50', { delay: 100 }) // as a hand does: quicker keys are a scanner's
   await tim.getByText('7.50').waitFor()
   await tim.getByRole('heading', { name: 'Partly' }).waitFor()
   await examine(tim, 'partly')
@@ -233,7 +233,7 @@ await test(async () => {
   const sum = tim.getByLabel('Sum of the sale')
   await scan(tim, 'CARD-10')
   await sum.and(tim.locator(':focus')).waitFor()
-  await tim.keyboard.type('1.25')
+  await tim.keyboard.type('1.25', { delay: 100 })
   await tim.getByRole('button', { name: /^Redeem .*1\.25$/ }).waitFor()
   await tim.keyboard.type('0')
   await sum.blur()
