@@ -73,7 +73,7 @@ await test(async () => {
 
   // Every form offers to ask.
   await ivo.goto(`${address}/console/campaigns/new?draft=${draft}&step=9`)
-  await ivo.getByRole('button', { name: 'Ask for release…' }).press('Enter')
+  await ivo.getByRole('button', { name: 'Ask for release…', disabled: false }).press('Enter')
   await ivo.getByRole('textbox', { name: 'Why is it needed?' }).and(ivo.locator(':focus')).waitFor()
   await ivo.keyboard.type('The flyer is out')
   await shot(ivo, 'wizard')
