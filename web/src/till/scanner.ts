@@ -75,22 +75,26 @@ export function listenToScanner(onScan: (text: string, scanned: boolean) => void
     }
     last = e.timeStamp
   }
-  // What was typed before a tap is no part of the next scan, however soon that comes.
   const forget = () => {
     fast = noKeys()
     slow = noKeys()
   }
-  // An Enter behind new text is not the second end of the last scan.
+  // An Enter behind new text or a tap is not the second end of the last scan.
   const onInput = (e: Event) => {
     if (e.isTrusted) ended = -Infinity
   }
+  // What was typed before a tap is no part of the next scan, however soon that comes.
+  const onTap = (e: Event) => {
+    forget()
+    onInput(e)
+  }
   document.addEventListener('input', onInput, true)
   document.addEventListener('keydown', onKey, true)
-  document.addEventListener('pointerdown', forget, true)
+  document.addEventListener('pointerdown', onTap, true)
   return () => {
     document.removeEventListener('input', onInput, true)
     document.removeEventListener('keydown', onKey, true)
-    document.removeEventListener('pointerdown', forget, true)
+    document.removeEventListener('pointerdown', onTap, true)
   }
 }
 
