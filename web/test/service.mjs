@@ -26,6 +26,10 @@ await test(async () => {
   // Support finds the customer by what she says, and hands out a code without seeing those of others.
   const voucher = { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 300 }, code_config: { pattern: 'SORRY-####-####' } }
   await asks(olga, 'POST', '/v1/campaigns', { name: 'sorry', type: 'AUTO_UPDATE', voucher })
+  for (const [name, uses] of [['radio', [500]], ['fair', [500, 1]]]) {
+    await asks(olga, 'POST', '/v1/campaigns', { name, voucher: { ...voucher, redemption: { quantity: 1 } } })
+    for (const quantity of uses) await asks(olga, 'POST', `/v1/campaigns/${name}/vouchers`, { redemption: { quantity } })
+  }
   const sam = await colleague(olga, 'Sam', 'support')
   await find(sam, 'elif.saddle@example.com', /Customer/)
   await sam.getByRole('heading', { name: 'Elif Saddle' }).waitFor()
@@ -34,10 +38,12 @@ await test(async () => {
   await examine(sam, 'customer')
   await sam.getByRole('button', { name: 'Hand out a code' }).click()
   const box = sam.getByRole('dialog')
-  await box.getByRole('combobox', { name: 'Campaign' }).fill('safe')
-  await sam.getByRole('option', { name: 'safe-start' }).click()
-  await box.getByText('Its one code is for everybody').waitFor()
-  expect('a code of everybody can become hers alone', await box.getByRole('button', { name: 'Hand out a code' }).isDisabled())
+  for (const [name, says, barred] of [['safe-start', 'Its one code is for everybody', true], ['radio', 'All its free codes work many times', true], ['fair', 'One of its free codes works many times', false]]) {
+    await box.getByRole('combobox', { name: 'Campaign' }).fill(name.slice(0, 3))
+    await sam.getByRole('option', { name }).click()
+    await box.getByText(says).waitFor()
+    expect(`${name}: handing out is ${barred ? 'open' : 'barred'}`, (await box.getByRole('button', { name: 'Hand out a code' }).isDisabled()) === barred)
+  }
   await box.getByRole('combobox', { name: 'Campaign' }).fill('sor')
   await sam.getByRole('option', { name: 'sorry' }).click()
   await box.getByRole('button', { name: 'Hand out a code' }).dblclick()

@@ -32,9 +32,11 @@ export function useUsedOn(customer: string, held: Voucher[]): (v: Voucher) => st
   return (v) => all.find((r) => r.voucher?.id === v.id && 'status' in r && r.status === 'SUCCEEDED')?.date
 }
 
-/** Its one code works many times, and would be hers alone once it is handed out. */
-const isForEverybody = ({ type, vouchers_count: codes, voucher: v }: Campaign) =>
-  type === 'STATIC' && codes === 1 && v?.type === 'DISCOUNT_VOUCHER' && v.redemption?.quantity !== 1 && !v.holder_only
+/** Its codes are open to all who know them, until one is handed out: that is hers alone. */
+const becomesHers = ({ type, voucher: v }: Campaign) => type === 'STATIC' && v?.type === 'DISCOUNT_VOUCHER' && !v.holder_only
+
+/** Its one code works many times. */
+const isForEverybody = (c: Campaign) => becomesHers(c) && c.vouchers_count === 1 && c.voucher?.redemption?.quantity !== 1
 
 /** Whether conditions hold for first orders only. */
 function isForFirstOrders(conditions: object | undefined) {
@@ -61,9 +63,13 @@ export function useOffers(customer: Known, search = '') {
     if (hers && campaign.join_once && ['ended', 'paused'].includes(stateOf(hers))) return [{ campaign, state: 'spent', notes: [t.rq.hadOver] }]
     if (isForEverybody(campaign)) return [{ campaign, state: 'spent', notes: [t.trace.forEverybody] }]
     const again = hers && campaign.join_once
-    if (!again && stock[counted.indexOf(campaign)]?.data?.free_count === 0) return []
+    const free = again ? undefined : stock[counted.indexOf(campaign)]?.data
+    if (free?.free_count === 0) return []
+    const often = free && becomesHers(campaign) ? free.free_of_many_uses_count : 0
+    // Among codes of one use, such a code was made for many people.
+    if (free?.single_use && often === free.free_count) return [{ campaign, state: 'spent', notes: [t.trace.onlyOften] }]
     const refused = conditions.some((r) => r.data && rulesOf(campaign).includes(r.data.id) && isForFirstOrders(r.data.rules))
-    const notes = [hers && (again ? t.rq.has : t.rq.hasOne), refused && t.rq.firstOnly, where(campaign)?.concat('.'), stateOf(campaign) === 'scheduled' && t.rq.begins(f.time(campaign.start_date))]
+    const notes = [hers && (again ? t.rq.has : t.rq.hasOne), refused && t.rq.firstOnly, often > 0 && t.trace.someOften(often), where(campaign)?.concat('.'), stateOf(campaign) === 'scheduled' && t.rq.begins(f.time(campaign.start_date))]
     return [{ campaign, state: refused ? 'refused' : again ? 'again' : 'open', notes: notes.flatMap((n) => n || []) }]
   })
   const asked = [found, held, ...stock, ...conditions]
