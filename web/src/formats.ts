@@ -1,5 +1,5 @@
 import { unusualDigits } from './currency-digits'
-import { wallAt } from './zone'
+import { endsDay, wallAt } from './zone'
 
 /** How many digits a currency has behind its point: amounts are in its smallest unit. */
 const digitsOf = (currency: string) => unusualDigits[currency] ?? 2
@@ -33,6 +33,7 @@ export function formats(locale: string, project: { currency?: string | null; tim
   const percent = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 2 })
   const thousands = count.formatToParts(1_000_000).find((p) => p.type === 'group')?.value
   const point = tenths.formatToParts(0).find((p) => p.type === 'decimal')?.value === ',' ? ',' : '.'
+  const lastDay = (end: string) => day.format(Date.parse(end) - 1)
   const field = (minor: number, in_: string = currency) => decimal(minor, in_).replace('.', point)
   return {
     zone,
@@ -59,7 +60,9 @@ export function formats(locale: string, project: { currency?: string | null; tim
     tenths: (n: number) => tenths.format(n),
     day: (at: string | undefined | null) => (at ? day.format(new Date(at)) : ''),
     /** The last day on which something holds that ends then: an end at midnight is the day before. */
-    lastDay: (end: string) => day.format(Date.parse(end) - 1),
+    lastDay,
+    /** Until when something holds: its last day, with the time if that day does not count whole. */
+    end: (end: string) => (endsDay(Date.parse(end), zone) ? lastDay(end) : time.format(new Date(end))),
     /** An amount as the viewer types it into a field that shows the currency, and into one that does not. */
     field,
     typed: (minor: number, in_: string = currency) => `${field(minor, in_)} ${in_}`,

@@ -42,5 +42,17 @@ export function endOf(at: string, zone: string): Wall {
   return wall.time === '00:00' ? { date: wallAt(Date.parse(at) - 1000, zone).date, time: '24:00' } : wall
 }
 
+/** An end at midnight, or in the minute before it, leaves the whole day. */
+export const endsDay = (at: number, zone: string) => ['00:00', '23:59'].includes(wallAt(at, zone).time)
+
+const nightEnds = 6
+
+/** The end that customers are told: one in the small hours is of no use on its day, and counts as the midnight before it while that is to come. */
+export function usefulEnd(end: number, zone: string, now: number) {
+  const [hour = 0, minute = 0] = wallAt(end, zone).time.split(':').map(Number)
+  const midnight = end - (hour * 60 + minute) * 60_000 - (end % 60_000)
+  return hour < nightEnds && midnight > now ? midnight : end
+}
+
 /** The day that is so many days before or behind another one. */
 export const dayAfter = (date: string, days: number) => new Date(Date.parse(`${date}T12:00:00Z`) + days * 86_400_000).toISOString().slice(0, 10)

@@ -4,7 +4,7 @@ import { address, asks, examine, expect, opened, owner, person, test } from './b
 
 await test(async () => {
   const olga = await owner()
-  const card = await asks(olga, 'POST', '/v1/vouchers/CLOSING-CARD-7KQM', { type: 'GIFT_VOUCHER', gift: { amount: 10000 } })
+  const card = await asks(olga, 'POST', '/v1/vouchers/CLOSING-CARD-7KQM', { type: 'GIFT_VOUCHER', gift: { amount: 10000 }, expiration_date: '2099-12-30T01:00:00Z' })
   const pay = (credits) => ({ redeemables: [{ object: 'voucher', id: card.code, gift: { credits } }], order: { source_id: `order-${credits}`, amount: credits } })
   const { redemptions } = await asks(olga, 'POST', '/v1/redemptions', pay(6490))
   await asks(olga, 'POST', `/v1/redemptions/${redemptions[0].id}/rollback`, { amount: 2490, reason: 'One pair of socks came back' })
@@ -15,6 +15,9 @@ await test(async () => {
   await olga.getByRole('row', { name: /The parcel was late.*by Olga.*\+US\$5\.00.*65\.00/ }).waitFor()
   await olga.getByRole('listitem').filter({ hasText: /Money put on the card.*The parcel was late.*by Olga.*\+US\$5\.00/ }).waitFor()
   await olga.getByRole('listitem').filter({ hasText: /Redeemed.*−US\$64\.90/ }).waitFor()
+  await olga.getByRole('row', { name: /^Redeemed.*−US\$64\.90/ }).waitFor() // the statement has the words of the steps
+  await olga.getByRole('row', { name: /^Made.*\+US\$100\.00/ }).waitFor()
+  await olga.getByText('Valid until 30 Dec 2099, 01:00. Customers are told 29 Dec 2099.').waitFor()
   await olga.getByText('Refused 2 times').waitFor()
   await olga.getByRole('listitem').filter({ hasText: /Given back.*One pair of socks came back.*Order order-6490.*\+US\$24\.90/ }).waitFor()
   expect('a card speaks in names of events', !/voucher\.|redemption\./.test(await olga.getByRole('main').innerText()))

@@ -13,6 +13,7 @@ import { useGives } from '../gives'
 import { Failed, PageHead, Section } from '../parts'
 import { useMay, useSession } from '../session'
 import { useText } from '../text'
+import { usefulEnd } from '../zone'
 import { endOf } from '../zone'
 import { useWhen } from './offers/sentence'
 import { WhoSwitches } from './requests/who-switches'
@@ -74,7 +75,7 @@ function One({ v }: { v: Voucher }) {
           {isCard && (!oneColumn || may('balances')) && (
             <Section title={may('balances') ? t.desk.statement : t.balance} aside={v.gift?.currency}>
               {!oneColumn && <Balance v={v} />}
-              {may('balances') && <Statement id={v.id} code={v.code} currency={v.gift?.currency} points={!v.gift} />}
+              {may('balances') && <Statement id={v.id} code={v.code} currency={v.gift?.currency} points={!v.gift} made={v.created_at} />}
             </Section>
           )}
           <Limits v={v} />
@@ -108,12 +109,14 @@ function Lead({ v, campaign }: { v: Voucher; campaign: Campaign | undefined }) {
   const terms = useQuery({ ...codes.terms(v.id), enabled: may('try') && !v.gift && !v.loyalty_card })
   const conditions = [...cartWords(t.cart, f).conditions({ for: terms.data?.for, not_for: terms.data?.not_for, needs: terms.data?.needs }), where(campaign)]
   const [end] = [v.expiration_date, campaign?.expiration_date].filter(Boolean).sort()
+  const told = end ? usefulEnd(Date.parse(end), f.zone, Date.now()) : 0
   const said = (...all: (string | false | undefined)[]) => all.filter(Boolean).map((one) => `${one}. `).join('')
   return (
     <>
       {said(!v.gift && gives(v), ...conditions)}
       {v.holder_id && <>{t.closing.belongsTo} <CustomerLink customer={holder(v.holder_id)} />. </>}
-      {end ? (Date.parse(end) > Date.now() ? t.story.until : t.story.wasUntil)(f.lastDay(end)) : (campaign || !v.campaign_id) && t.story.noEnd}
+      {end ? (Date.parse(end) > Date.now() ? t.story.until : t.story.wasUntil)(f.end(end)) : (campaign || !v.campaign_id) && t.story.noEnd}
+      {end && told !== Date.parse(end) && ` ${t.story.toldUntil(f.lastDay(new Date(told).toISOString()))}`}
     </>
   )
 }

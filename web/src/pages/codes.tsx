@@ -70,8 +70,8 @@ export function Codes() {
                   <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row"><CodeName id={v.id} code={v.code} /></Link><span className="sub">{gives(v)}</span></td>
                   <td className="a2"><CodeState v={v} state={state(v)} /></td>
                   <td className="hide-m">{v.campaign}</td>
-                  <td className="nowrap a3">{v.expiration_date ? f.lastDay(v.expiration_date) : <span className="dim">{t.noEnd}</span>}</td>
-                  <td className="num a4">{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
+                  <td className="nowrap a3">{v.expiration_date ? f.end(v.expiration_date) : <span className="dim">{t.noEnd}</span>}</td>
+                  <td className="num a4" data-l={t.used}>{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
                 </tr>
               ))}
             </tbody>

@@ -1,7 +1,6 @@
-import { wallAt } from '../zone'
+import { endsDay, usefulEnd, wallAt } from '../zone'
 
 const day = 86_400_000
-const nightEnds = 6
 
 /** Days as a customer says them, by the clocks of a zone. */
 export function days(locale: string, timeZone: string, now: number) {
@@ -17,14 +16,8 @@ export function days(locale: string, timeZone: string, now: number) {
     until: (at: number) => Math.round((dateOf(at).getTime() - dateOf(now).getTime()) / day),
     /** This year is not named. A date does not break at the end of a line. */
     date: (at: number) => (dateOf(at).getUTCFullYear() === dateOf(now).getUTCFullYear() ? short : long).format(at).replaceAll(' ', '\u00a0'),
-    /** An end at midnight, or in the minute before it, leaves the whole day. */
-    endsDay: (at: number) => ['00:00', '23:59'].includes(wallAt(at, timeZone).time),
-    /** An end in the small hours is of no use on its day, and counts as the midnight before it while that is to come. */
-    useful: (end: number) => {
-      const [hour = 0, minute = 0] = wallAt(end, timeZone).time.split(':').map(Number)
-      const midnight = end - (hour * 60 + minute) * 60_000 - (end % 60_000)
-      return hour < nightEnds && midnight > now ? midnight : end
-    },
+    endsDay: (at: number) => endsDay(at, timeZone),
+    useful: (end: number) => usefulEnd(end, timeZone, now),
     beginsDay: (at: number) => wallAt(at, timeZone).time === '00:00',
     weekday: (at: number) => written({ weekday: 'long' }).format(at),
   }

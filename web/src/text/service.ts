@@ -53,15 +53,15 @@ export const en = {
     opening: 'Opening',
     closing: 'Closing',
     moves: {
-      sold: 'Sold, by orders and at tills', canceled: 'Sales cancelled or returned', goodwill: 'Goodwill', issued: 'Other new cards', added: 'Other top-ups', redeemed: 'Spent', refunded: 'Given back to cards',
+      sold: 'Sold, by orders and at tills', canceled: 'Sales cancelled or returned', goodwill: 'Goodwill', issued: 'Other new cards', added: 'Other top-ups', redeemed: 'Redeemed', refunded: 'Given back to cards',
       removed: 'Other deductions', lost: 'Taken off lost cards', replaced: 'Put on their new cards', deleted: 'Left on deleted cards',
     },
     cards: 'Cards by campaign',
     statement: 'Statement',
     entry: 'Entry',
     entries: {
-      CREDITS_ADDITION: 'Added', CREDITS_REMOVAL: 'Taken off', CREDITS_REDEMPTION: 'Spent', CREDITS_REFUND: 'Given back',
-      POINTS_ADDITION: 'Added', POINTS_REMOVAL: 'Taken off', POINTS_REDEMPTION: 'Spent', POINTS_REFUND: 'Given back', POINTS_ACCRUAL: 'Earned', POINTS_CANCELLATION: 'Taken back', POINTS_EXPIRATION: 'Ended',
+      CREDITS_ADDITION: 'Added', CREDITS_REMOVAL: 'Taken off', CREDITS_REDEMPTION: 'Redeemed', CREDITS_REFUND: 'Given back',
+      POINTS_ADDITION: 'Added', POINTS_REMOVAL: 'Taken off', POINTS_REDEMPTION: 'Redeemed', POINTS_REFUND: 'Given back', POINTS_ACCRUAL: 'Earned', POINTS_CANCELLATION: 'Taken back', POINTS_EXPIRATION: 'Ended',
     } as Record<string, string>,
     details: 'Details',
     someCustomer: (end: string) => `Customer #${end}`,

@@ -8,6 +8,13 @@ import { otherDigits } from './other-digits.mjs'
 otherDigits()
 const { module } = await runnerImport('./src/formats.ts', { logLevel: 'error' })
 
+test('an end has its time unless its last day counts whole', () => {
+  const f = (end, want) => assert.equal(module.formats('en-GB', { time_zone: 'Europe/Berlin' }).end(end), want)
+  f('2029-12-29T23:00:00Z', '29 Dec 2029')
+  f('2029-12-29T22:59:59Z', '29 Dec 2029')
+  f('2029-12-30T00:00:00Z', '30 Dec 2029, 01:00')
+})
+
 test('money has the digits of the server', () => {
   // What the server writes (coupon/money_test.go): "HUF 500000 5000.00".
   for (const line of readFileSync('../coupon/testdata/money.txt', 'utf8').trim().split('\n')) {

@@ -1,6 +1,6 @@
 import { useFormat } from '../../format'
 import { useText } from '../../text'
-import { dayAfter, endOf, wallAt } from '../../zone'
+import { dayAfter, endsDay, wallAt } from '../../zone'
 
 const minute = 60_000
 export const hour = 60 * minute
@@ -19,7 +19,7 @@ export function useNear() {
   const weekday = (at: number) => write(at, { weekday: 'long', hour: '2-digit', minute: '2-digit' })
   const named = (at: number) => [g.yesterday, g.today, g.tomorrow].find((_, i) => dayAfter(dayOf(Date.now()), i - 1) === dayOf(at))
   const moment = (at: number) => named(at)?.(clock(at)) ?? (Math.abs(at - Date.now()) < 6 * day ? weekday(at) : date(at))
-  const isMidnight = (end: string) => ['24:00', '23:59'].includes(endOf(end, zone).time)
+  const isMidnight = (end: string) => endsDay(Date.parse(end), zone)
   const isToday = (at: number) => dayOf(at) === dayOf(Date.now())
   return {
     date,

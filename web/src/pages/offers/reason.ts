@@ -42,7 +42,7 @@ export function useReason() {
       customer_rules_violated: [byRules, cause && ids.length === 0 && b.noRules, !cause && c.voucher?.holder_only && b.holder],
       redemption_rules_violated: [byRules, !cause && Boolean(c.branch_ids?.length) && b.branches],
       quantity_exceeded: [cause === 'per_code' && times && b.times(times), person && b.timesEach(person)],
-      voucher_expired: [c.expiration_date && Date.parse(c.expiration_date) <= Date.now() && b.ended(f.lastDay(c.expiration_date))],
+      voucher_expired: [c.expiration_date && Date.parse(c.expiration_date) <= Date.now() && b.ended(f.end(c.expiration_date))],
       voucher_not_active: [c.start_date && b.begins(f.day(c.start_date))],
     }
     return { title: key === 'quantity_exceeded' && cause === 'per_code' && (times ?? 0) > 1 ? b.allTimes : causeOf({ key, cause }), because: own[key]?.filter(Boolean).join(' ') || (!cause && b.keys[key]) || '' }

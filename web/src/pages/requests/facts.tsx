@@ -181,7 +181,7 @@ function Left({ request: r, campaign }: { request: Request; campaign: string }) 
   const lasts = (of: unknown) => {
     const at = found.dataUpdatedAt + ((Date.parse(empty ?? '') - found.dataUpdatedAt) * free(of)) / free(before)
     const end = going?.campaign.expiration_date
-    return end && at >= Date.parse(end) ? t.rq.itsEnd(f.lastDay(end)) : at - found.dataUpdatedAt < foreseen ? near.about(at) : t.rq.overAYear
+    return end && at >= Date.parse(end) ? t.rq.itsEnd(f.end(end)) : at - found.dataUpdatedAt < foreseen ? near.about(at) : t.rq.overAYear
   }
   return (
     <>

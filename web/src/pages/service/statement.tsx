@@ -22,11 +22,13 @@ export function useCause() {
 }
 
 /** What an entry of a statement is called. A card that is made to be sold later begins with nothing. */
-function useEntryName() {
+function useEntryName(made: string | undefined) {
   const { t } = useText()
   const cause = useCause()
-  return ({ type, details: d }: components['schemas']['Transaction']) =>
-    cause(d.cause, d.balance.amount) ?? (type.endsWith('_ADDITION') && d.balance.amount === 0 && d.balance.balance === 0 ? t.closing.madeEmpty : (t.desk.entries[type] ?? type))
+  return ({ type, created_at, details: d }: components['schemas']['Transaction']) => {
+    const opens = type.endsWith('_ADDITION') && d.balance.amount === d.balance.balance
+    return cause(d.cause, d.balance.amount) ?? (opens && d.balance.amount === 0 ? t.closing.madeEmpty : opens && created_at === made ? t.closing.made : (t.desk.entries[type] ?? type))
+  }
 }
 
 /** The way to an order, where the viewer may go. */
@@ -41,14 +43,14 @@ export function useOrderLink() {
 }
 
 /** deleted is of a card that is gone: when, if that is known, and what else there is to say of it. */
-type Card = { id: string; code: string; currency?: string | undefined; points: boolean; deleted?: { at: string; who: string | undefined; why: string | undefined } }
+type Card = { id: string; code: string; currency?: string | undefined; points: boolean; made?: string; deleted?: { at: string; who: string | undefined; why: string | undefined } }
 type Schemas = components['schemas']
 
 /** The lines of a statement as the page and the file say them, the oldest first, as entries are. uses know the orders. */
-function useLines({ deleted }: Card) {
+function useLines({ made, deleted }: Card) {
   const { t } = useText()
   const did = useDoneBy()
-  const nameOf = useEntryName()
+  const nameOf = useEntryName(made)
   const reason = useReason()
   return (entries: Schemas['Transaction'][], uses: Schemas['RedemptionList']['redemptions'], upToNow: boolean) => {
     const orders = new Map(uses.map((u) => [u.id, u.order]))

@@ -29,7 +29,7 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
   const replaced = useReplacement(useQuery({ ...codeOf(voucher), enabled: voucher !== '' }).data)
   const several = codes.length > 1
   const gives = gift ? t.giftCard(f.money(gift.balance, currency)) : w.gives(terms?.discount)
-  const until = terms?.expiration_date && t.tried.until(f.lastDay(terms.expiration_date))
+  const until = terms?.expiration_date && t.tried.until(f.end(terms.expiration_date))
   const needs = stops?.lacks?.not_yet ? stops.lacks.needs : undefined
   const said = (tone: 'ok' | 'warn' | 'bad', title: string, more: (string | false | undefined)[], tell?: string) => ({ stops, terms, needs, replaced, tone, title, sentence: more.filter(Boolean).join(' '), tell })
   if (!stops) {
