@@ -46,7 +46,7 @@ export const en = {
   showGives: 'Show what it gives',
   changePart: 'Change',
   andAlso: (what: string) => `and ${what}`,
-  thenGives: (what: string) => `Then: ${what}.`,
+  thenGives: (what: string) => `Then it gives ${what}.`,
   inCart: (goods: string) => `${goods} in the cart`,
   scanMore: 'Scan one more article',
   toPayNow: 'To pay now',

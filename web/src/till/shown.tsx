@@ -32,7 +32,8 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
   const goesOn = isBegun(without(basket, code))
   const leaveWords = !goesOn ? t.notNow : voucher?.gift ? t.leaveCard : t.leaveCode
   const leave = <button type="button" className="big plain quiet" onClick={() => sale.drop(code)}>{leaveWords}</button>
-  const field = basket.lines.length === 0 && <><Sum sale={sale} fresh={fresh} format={format} focus={costOf(basket) === undefined} />{voucher?.gift && <RestOfLast sale={sale} format={format} />}</>
+  const ask = answer.is === 'lacks' ? toAsk(basket, answer.needs) : undefined
+  const field = basket.lines.length === 0 && <><Sum sale={sale} fresh={fresh} given={ask !== undefined} format={format} focus={costOf(basket) === undefined} />{voucher?.gift && <RestOfLast sale={sale} format={format} />}</>
   const all = answer.is === 'failed' ? [] : (answer.held ?? [])
   const held = all.length > 1 && <Rows rows={all.map((u) => ({ what: w.nameOf(u.voucher), much: w.worth(u.voucher) ?? '', drop: () => sale.drop(u.code) }))} />
   /** The field for the sum keeps its place, and so its focus, whatever the answer is. */
@@ -74,7 +75,6 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
       return screen(result, <>{held}<div className="thumb"><button type="button" className="big" onClick={() => document.querySelector<HTMLElement>('form.sum input')?.focus()}>{t.typeSum}</button>{leave}</div></>)
     }
     case 'lacks': {
-      const ask = toAsk(basket, answer.needs)
       if (!ask) return screen(<Lacking answer={answer} format={format} />, <><Parts sale={sale} format={format} />{held}<Bill rows={w.inCart(answer)} toPay={costOf(basket)} label={all.length > 1 ? t.toPayWithoutAll : t.toPayNow} format={format} /><div className="thumb"><button type="button" className="big" onClick={toField}>{t.scanMore}</button>{leave}</div></>)
       const title = ask.need.of && ask.need.kind !== 'no_item' ? t.cart.onlyFor(w.names(ask.goods, 'conjunction')) : t.cart.notFor(w.names(ask.goods, 'conjunction'))
       return screen(<Result tone="plain" sign="ask" title={title} code={code}>{[answer.voucher.campaign, w.worth(answer.voucher)].filter(Boolean).join(': ')}</Result>,
@@ -178,7 +178,8 @@ function Press({ label, onPress }: { label: string; onPress: () => void }) {
   return <button ref={useFocusSoon<HTMLButtonElement>()} type="button" className="big" aria-describedby="to-pay" onClick={onPress}>{label}</button>
 }
 
-function Sum({ sale, fresh, format, focus }: Seen & { fresh: boolean; focus: boolean }) {
+/** given: a part of the sum is asked for, so that the sum itself steps back. */
+function Sum({ sale, fresh, given, format, focus }: Seen & { fresh: boolean; given: boolean; focus: boolean }) {
   const { t } = useText()
   const field = useRef<HTMLInputElement>(null)
   const { sum } = sale.basket
@@ -192,8 +193,12 @@ function Sum({ sale, fresh, format, focus }: Seen & { fresh: boolean; focus: boo
     else if (!fresh && canAsk(sum)) field.current?.blur() // what comes takes the focus
   }
   return (
-    <form className="sum" onSubmit={submit}>
-      <label data-change={t.changePart}>{t.sum}<MoneyInput currency={format.currency} ref={field} value={text} onChange={(e) => sale.changeSum(readSum(e.currentTarget.value, format.amount))} autoFocus={focus} {...ends} aria-invalid={bad} aria-describedby={bad ? 'sum-bad' : undefined} /></label>
+    <form className={given ? 'sum given' : 'sum'} onSubmit={submit}>
+      <label>
+        {t.sum}
+        {given && sum?.is === 'clear' && <span className="said" aria-hidden="true"><b>{format.money(sum.amount)}</b> <u>{t.changePart}</u></span>}
+        <MoneyInput currency={format.currency} ref={field} value={text} onChange={(e) => sale.changeSum(readSum(e.currentTarget.value, format.amount))} autoFocus={focus} {...ends} aria-invalid={bad} aria-describedby={bad ? 'sum-bad' : undefined} />
+      </label>
       {bad && <p id="sum-bad" className="wrong" role="alert">{whyNoSum(t, format, text)}</p>}
     </form>
   )
@@ -218,7 +223,7 @@ function Rows({ rows }: { rows: Row[] }) {
     <dl className="rows">
       {rows.map(({ what, much, drop }, i) => (
         <div key={i}>
-          <dt>{what}{drop && <button type="button" className="out" aria-label={t.takeOut(what)} title={t.takeOut(what)} onClick={drop}><Sign name="no" size={14} /></button>}</dt>
+          <dt>{what}{drop && <button type="button" className="out" aria-label={t.takeOut(what)} title={t.takeOut(what)} onClick={drop}><Sign name="no" size={18} /></button>}</dt>
           <dd>{much}</dd>
         </div>
       ))}
@@ -249,7 +254,7 @@ function useWords(format: Format) {
     /** Why a code is refused, with the day where there is one. */
     refusal: ({ error, usedAt, voucher: v }: Of<'refused'>) => {
       if (usedAt) return t.usedAt(format.time(usedAt))
-      if (error?.key === 'voucher_expired' && v?.expiration_date && Date.parse(v.expiration_date) <= Date.now()) return t.cart.endedAt(format.lastDay(v.expiration_date))
+      if (error?.key === 'voucher_expired' && v?.expiration_date && Date.parse(v.expiration_date) <= Date.now()) return t.cart.endedAt(format.end(v.expiration_date))
       if (error?.key === 'voucher_not_active' && v?.start_date && Date.parse(v.start_date) > Date.now()) return t.cart.beginsAt(format.time(v.start_date))
       return whyOf(t, error)
     },
