@@ -17,7 +17,7 @@ await test(async () => {
   await free.and(olga.getByText('1', { exact: true })).waitFor()
   await olga.getByRole('term').filter({ hasText: /^Since \d/ }).waitFor() // the nine came before anybody looked
   await examine(olga, 'live')
-  await redeem()
+  const { redemptions } = await redeem()
   await free.and(olga.getByText('0', { exact: true })).waitFor() // without a reload
 
   await redeem().then(() => expect('more is redeemed than there is', false), () => undefined)
@@ -37,5 +37,11 @@ await test(async () => {
   await olga.getByText(/^No answer for/).waitFor()
   await olga.context().setOffline(false)
   await olga.getByText(/^Live/).and(olga.locator('.state')).waitFor()
-  expect('the campaign goes on', (await asks(olga, 'GET', '/v1/campaigns/Sledge%20hour')).active === false)
+  const sale = await asks(olga, 'GET', '/v1/campaigns/Sledge%20hour')
+  expect('the campaign goes on', sale.active === false)
+
+  // The page of a campaign names the uses that the wall and the list count.
+  await asks(olga, 'POST', `/v1/redemptions/${redemptions[0].id}/rollback`, {})
+  await olga.goto(`${address}/console/campaigns/${sale.id}`)
+  await olga.getByText('9 uses, 1 rolled back').waitFor()
 })

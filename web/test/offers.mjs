@@ -59,6 +59,11 @@ await test(async () => {
   await olga.getByRole('heading', { name: 'The most that it can cost' }).waitFor()
   await olga.getByText('3,500.00').first().waitFor()
   await examine(olga, 'wizard, check')
+  const desk = olga.viewportSize()
+  await olga.setViewportSize({ width: 360, height: 760 })
+  await olga.locator('.tried tbody tr').first().waitFor()
+  await olga.waitForFunction(() => [...document.querySelectorAll('.tried tbody tr')].every((row) => row.firstChild.offsetTop === row.lastChild.offsetTop)) // what is paid stands beside its cart
+  await olga.setViewportSize(desk)
   const id = new URL(olga.url()).searchParams.get('draft')
   const draft = await asks(olga, 'GET', `/v1/campaigns/${id}`)
   expect(`the draft is ${JSON.stringify(draft)}`, draft.name === 'Poster <b>sale</b>' && draft.creation_status === 'DRAFT' && draft.voucher.discount.amount_limit === 350)

@@ -22,7 +22,7 @@ import { useNear } from './near'
 /** Something that needs somebody. Where it is urgent, customers feel it now or soon. */
 export type Need = { key: string; when: string; urgent?: boolean; /** Customers are refused now. */ refuses?: boolean; what: string; why: string; who: string; label: string; to: string; search?: Record<string, string> }
 
-/** What is wrong with a campaign: one sentence, and what else there is to know. */
+/** What is wrong with a campaign: one sentence, and what else there is to know. Where somebody has asked for more, no second sum is proposed. */
 export function useTrouble() {
   const { t } = useText()
   const f = useFormat()
@@ -30,11 +30,11 @@ export function useTrouble() {
   const near = useNear()
   const reason = useReason()
   const g = t.going
-  return (p: Progress, attention: NonNullable<Progress['attention']>): { when: string; urgent?: boolean; refuses?: boolean; head: string; more: string } => {
+  return (p: Progress, attention: NonNullable<Progress['attention']>, asked = false): { when: string; urgent?: boolean; refuses?: boolean; head: string; more: string } => {
     const a = tightest(p)
     const write = a?.money ? f.money : f.count
     const free = a ? g.free(write(freeOf(a)), write(a.limit)) : ''
-    const lasts = a?.missing ? (a.money ? g.lastsWith : g.lastsWithUses)(write(raiseOf(a.missing))) : ''
+    const lasts = a?.missing && !asked ? (a.money ? g.lastsWith : g.lastsWithUses)(write(raiseOf(a.missing))) : ''
     const head = `${going(p)}.`
     switch (attention) {
       case 'used_up': return { when: g.now, urgent: true, refuses: true, head, more: `${g.nowRefused} ${lasts}` }
@@ -99,7 +99,7 @@ export function useRequestNeed() {
   return (r: requests.Request): Need => {
     const { before, after } = changeOf(r, 'budget') ?? {}
     const more = r.kind === 'budget' && typeof before === 'number' && typeof after === 'number' && after > before ? f.money(after - before, r.currency) : ''
-    const asker = nameOf(r.asked_by)
+    const asker = r.asked_by.type === 'key' ? g.theKey(nameOf(r.asked_by)) : nameOf(r.asked_by)
     const asks = r.mine ? (more ? g.youAskMore(more) : g.youAsk) : more ? g.asksMore(asker, more) : r.kind === 'file' ? g.asksCodes(r.codes_count ?? 0, asker) : g.asks(asker)
     const others = people.oneOf(deciders.filter((one) => one.id !== r.asked_by.id))
     return {

@@ -16,6 +16,7 @@ import { Failed, Note, PageHead, Section, stateOf, StateWord } from '../../parts
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { InBranches } from '../branches/campaign'
+import { usesOf } from '../live/budget'
 import { useRemedy } from '../live/going'
 import { useMending, useRequestNeed, useTrouble } from '../live/needs'
 import { useNear } from '../live/near'
@@ -158,9 +159,9 @@ function Attention({ campaign, open }: { campaign: string; open: (tab: string) =
   const { found, progress: p } = useProgress(campaign)
   if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
   if (!p?.attention) return null
-  const { head, more } = trouble(p, p.attention)
-  const { label, tab } = remedy(p)
   const { waits } = mending(p)
+  const { head, more } = trouble(p, p.attention, waits !== undefined)
+  const { label, tab } = remedy(p)
   const action = waits ? <Button component={Link} to="/requests" variant={waits.may_decide ? 'filled' : 'default'}>{asked(waits).label}</Button>
     : (tab === 'refused' ? may('redemptions') : may('offers', 'change')) && <Button onClick={() => open(tab)}>{label}</Button>
   return <Note tone="warn" action={action}><b>{head}</b> {more} {waits && asked(waits).why}</Note>
@@ -214,7 +215,7 @@ function Figures({ c, summary: s }: { c: Shown; summary: Summary | undefined }) 
     <section aria-labelledby="figures">
       <h2 id="figures" className="since">{t.o.sinceItBegan}</h2>
       <dl className="figs">
-        <div><dt>{t.o.sums.redeemed_count}</dt><dd>{r ? f.count(r.total_succeeded) : '…'}{back > 0 && <small>{t.o.nRolledBack(f.count(back))}</small>}</dd></div>
+        <div><dt>{t.o.sums.redeemed_count}</dt><dd>{r ? f.count(r.total_succeeded) : '…'}{back > 0 && <small>{t.o.usesAndBack(s ? usesOf(s) : 0, f.count(back))}</small>}</dd></div>
         <div><dt>{cards ? t.takenOffCards : t.discountGiven}</dt><dd>{r ? f.money(cards ? r.total_gift_amount : r.total_discount_amount, cards?.currency) : '…'}{(r?.other_gift_amounts ?? []).map((o) => ` + ${f.money(o.redeemed_amount, o.currency)}`)}{returned}</dd></div>
         <div><dt>{t.ordersWith}</dt><dd>{r ? f.money(r.total_order_amount) : '…'}{returned}{others > 0 && <small>{t.otherMoneyOrders(others)}</small>}</dd></div>
         {reads && <div><dt>{t.refused}</dt><dd>{refused === undefined ? '…' : f.count(refused)}{r && refused ? <small>{t.o.ofTries(f.percent(Math.round((100 * refused) / (refused + r.total_succeeded))))}</small> : null}</dd></div>}

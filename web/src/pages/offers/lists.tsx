@@ -95,7 +95,7 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
         <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row mono">{whole(v.code)}</Link></td>
         <td className="a2">{state(v) === 'running' ? where(v) : <><StateWord state={state(v)} />{fileOf(v) && <span className="sub">{t.rq.inAFile}</span>}</>}</td>
         <td className="a3 whom">{!v.holder_id ? <span className="dim">{fileOf(v)?.purpose}</span> : may('customers') ? <Link to="/customers/$id" params={{ id: v.holder_id }}>{t.o.withCustomer}</Link> : t.o.withCustomer}</td>
-        <td className="num a4">{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
+        <td className="num a4" data-l={t.used}>{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
       </tr>
     ))} />
     </>

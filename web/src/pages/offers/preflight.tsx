@@ -150,10 +150,10 @@ function Tried({ carts, known }: { carts: Found['carts']; known?: boolean }) {
               <td className="wide">{named.join(' · ') || t.o.onlySum}</td>
               <td className="num wide" data-l={t.o.worth}>{f.money(c.amount)}</td>
               <td className={c.key ? 'wide dim why' : 'num wide'} data-l={t.o.thisOne}>{c.lacks?.not_yet ? t.tried.notYet(w.lacks(c.lacks.needs)) : c.key ? refusal(c.key) : `−${f.money(c.discount_amount)}`}</td>
-              <td className="wide" data-l={t.o.alsoApplies}>
+              <td className="wide" data-l={t.o.alsoShort}>
                 {best ? <span>{best.name}<span className="sub">{best.together_amount === undefined ? t.o.onlyOne : t.o.both(f.money(best.together_amount))}</span></span> : <span className="dim">{t.o.nothingElse}</span>}
               </td>
-              <td className="num strong wide" data-l={t.o.pays}><span>{f.money(pays)}{pays === 0 && <span className="sub free">{t.o.forFree}</span>}</span></td>
+              <td className="num strong wide" data-l={t.o.paysShort}><span>{f.money(pays)}{pays === 0 && <span className="sub free">{t.o.forFree}</span>}</span></td>
             </tr>
           )
         })}
