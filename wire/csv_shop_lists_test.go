@@ -84,16 +84,16 @@ func TestKindsOfDiscountsInWords(t *testing.T) {
 		t.Helper()
 		shopList(t, "Code,Type,Amount\nA,"+words+",12.50\n", want)
 	}
-	for _, words := range []string{"% off", "percent discount", "Percentage off", "Percentage discount", "Percent off entire order", "percent_off", "by_percent", "Prozentual", "Prozentrabatt", "%"} {
+	for _, words := range []string{"% off", "percent discount", "Percentage off", "Percentage discount", "Percent off entire order", "percent_off", "by_percent", "Prozentual", "Prozentrabatt", "Prozentualer Warenkorbrabatt", "%"} {
 		kind(words, "A-12%")
 	}
-	for _, words := range []string{"€ off", "Fixed discount", "Fixed cart discount", "fixed_cart", "cart_fixed", "Flat", "Flat discount", "Amount off order", "Festbetrag", "Fester Betrag", "Money off", "fixed amount off", "Montant fixe"} {
+	for _, words := range []string{"€ off", "Fixed discount", "Fixed cart discount", "fixed_cart", "cart_fixed", "Flat", "Flat discount", "Amount off order", "Festbetrag", "Fester Betrag", "Fester Warenkorbrabatt", "Fester Rabatt auf den Warenkorb", "Money off", "fixed amount off", "Montant fixe"} {
 		kind(words, "A-1250")
 	}
 	kind("Gift card", "A=1250/1250")
 	kind("Store credit", "A=1250/1250")
 	kind("Geschenkkarte", "A=1250/1250")
-	for _, words := range []string{"Fixed product discount", "Amount off products", "by_fixed", "Free shipping", "Buy X get Y", "Percentage off shipping", "buy_x_get_y"} {
+	for _, words := range []string{"Fixed product discount", "Fester Produktrabatt", "Amount off products", "by_fixed", "Free shipping", "Buy X get Y", "Percentage off shipping", "buy_x_get_y"} {
 		kind(words, fmt.Sprintf("(Type has the unknown value %q; known are DISCOUNT_VOUCHER…", words))
 	}
 	shopList(t, "Code,Type,Amount\nA,fixed,5.50\n", "(Type is \"fixed\": write AMOUNT…")

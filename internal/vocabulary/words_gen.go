@@ -316,10 +316,10 @@ const MoneyKinds = " money flat dollar dollars euro euros pound pounds geldbetra
 const FixedKinds = " fixed fester festes fix fixe fijo fisso vast stały "
 
 // BesideFixedWords: See FixedKinds.
-const BesideFixedWords = " discount off cart order basket rabatt nachlass " + AmountNames
+const BesideFixedWords = " discount off cart order basket rabatt nachlass warenkorbrabatt bestellrabatt " + AmountNames
 
 // BesideKindWords: They may stand beside all these and change nothing. Any other word does: of a product, for shipping.
-const BesideKindWords = " discount discounts off of the from in on by value cart order orders basket entire whole total code coupon rabatt nachlass remise réduction descuento sconto korting rabat zniżka desconto indirim sleva kedvezmény árengedmény "
+const BesideKindWords = " discount discounts off of the from in on by value cart order orders basket entire whole total code coupon rabatt nachlass warenkorbrabatt bestellrabatt auf den die warenkorb bestellung remise réduction descuento sconto korting rabat zniżka desconto indirim sleva kedvezmény árengedmény "
 
 // PercentUnits: The sign % in words.
 const PercentUnits = " percent pct prozent pourcent porciento percento procent porcento yüzde procento százalék "
