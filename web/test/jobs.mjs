@@ -70,7 +70,7 @@ await test(async () => {
 
   await olga.getByRole('button', { name: 'Create 3 codes' }).focus()
   await olga.keyboard.press('Enter')
-  await olga.getByText('Partly done').waitFor()
+  await olga.getByRole('heading', { name: /^Import codes\s*Done$/ }).waitFor() // a row that stands twice is no failure
   await olga.getByRole('columnheader', { name: 'Line', exact: true }).waitFor()
   await olga.getByRole('cell', { name: /stands further up in the file/ }).waitFor()
   await examine(olga, 'job')
@@ -115,6 +115,9 @@ await test(async () => {
   await olga.getByLabel('Datei hier ablegen oder auswählen').first().setInputFiles({ name: 'liste.csv', mimeType: 'text/csv', buffer: Buffer.from(list.replaceAll('03/04/2031', '2031-04-03')) })
   await olga.getByText('Den Code gibt es schon').waitFor()
   await olga.getByText(/^Ein Tag ohne Uhrzeit zählt ganz/).first().waitFor()
+  await olga.getByLabel('Eine beliebige Zeile: ihr Code').fill('Zeile 3')
+  await olga.locator('form.correct button[type=submit]').click()
+  await olga.getByText(/^Geschenkkarten, die weder .* mit 1\.000,00\s\$ zum Ausgeben/).waitFor()
   await olga.evaluate(() => localStorage.setItem('scrip-language', 'en'))
 
   await olga.goto(`${address}/console/jobs`)
@@ -183,7 +186,7 @@ await test(async () => {
   await more.getByText('The code is there already').waitFor()
   await examine(olga, 'more codes, checked')
   await more.getByRole('button', { name: 'Create 2 codes' }).press('Enter')
-  await olga.getByText('Partly done').waitFor()
+  await olga.getByRole('heading', { name: /^Import codes\s*Done$/ }).waitFor()
   expect('the codes of the list are not in the campaign', (await inPosters()) === 1502 && (await asks(olga, 'GET', '/v1/vouchers/WALL-2')).campaign_id === poster.id)
 
   // A filter has a name, and is found again from any page of the list.

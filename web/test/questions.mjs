@@ -10,20 +10,21 @@ await test(async () => {
     await olga.getByLabel('Drop a file here, or choose one').first().setInputFiles({ name: 'cards.csv', mimeType: 'text/csv', buffer: Buffer.from(content) })
   }
   await choose(stock('JAN'))
-  const sold = olga.getByRole('group', { name: '“Sold <b>”: which of these can be redeemed?' })
+  const sold = olga.getByRole('group', { name: '“Sold <b>”: which cards may pay?' })
   await sold.waitFor()
   expect('cards can be created before the answers', (await olga.getByRole('button', { name: /^Create/ }).count()) === 0)
   await examine(olga, 'questions about columns')
 
   // The sums follow the answer, and an answer can be changed.
-  await sold.getByRole('button', { name: /^Only “no” 1 code All gift cards: .*50\.00 to spend$/ }).click()
+  await sold.getByRole('button', { name: /^Only the one with “no” .*50\.00 can be spent in all$/ }).click()
   await olga.getByText(/32\.50 of it switched off/).waitFor()
-  await sold.getByRole('button', { name: /^Only “yes” 2 codes All gift cards: .*32\.50 to spend$/ }).press('Enter')
+  await sold.getByRole('button', { name: /^Only the 2 with “yes” .*32\.50 can be spent in all$/ }).press('Enter')
   await olga.getByText(/50\.00 of it switched off/).waitFor()
   expect('an answer has lost the focus', await sold.getByRole('button', { pressed: true }).evaluate((one) => one === document.activeElement))
+  await olga.getByRole('row', { name: /^Sold <b>.*Whether it works/ }).waitFor()
   await olga.getByLabel('Occasion (Wedding, Birthday)').check()
   await olga.getByRole('button', { name: 'Take the ticked ones' }).click()
-  await olga.getByRole('group', { name: /^“Occasion”/ }).getByRole('button', { name: 'All; it is only a note' }).click()
+  await olga.getByRole('group', { name: /^“Occasion”/ }).getByRole('button', { name: 'All: the column is only a note' }).click()
   await olga.getByRole('button', { name: 'Create 3 codes' }).click()
   await olga.getByText('All of it is done.').waitFor()
   expect('an unsold card pays', !(await asks(olga, 'GET', '/v1/vouchers/JAN-2')).active && (await asks(olga, 'GET', '/v1/vouchers/JAN-1')).active)
@@ -46,15 +47,22 @@ await test(async () => {
 
   // While the unit of money is open no sum is stated, and each answer says what would follow.
   await choose('Kartennummer;Betrag\n20994410381;25\n20994410388;50')
-  await olga.getByRole('group', { name: 'What is 25 in “Betrag”?' }).getByRole('button', { name: /0\.25 on a gift card All gift cards: .*0\.75 to spend$/ }).waitFor()
-  const major = olga.getByRole('button', { name: /25\.00 on a gift card All gift cards: .*75\.00 to spend$/ })
+  const worth = olga.getByRole('group', { name: 'What is 25 in “Betrag”?' })
+  const [minor, major] = [/0\.25 on a gift card .*0\.75 can be spent in all$/, /25\.00 on a gift card .*75\.00 can be spent in all$/].map((name) => worth.getByRole('button', { name }))
+  await minor.waitFor()
   expect('a sum is stated in a unit that nobody has chosen', (await olga.locator('dl.figs, dl.sums').count()) === 0)
+  await minor.click()
+  await olga.getByText(/^Money in the smallest unit: 1250 would be \D+12\.50$/).waitFor()
   await major.click()
   await olga.getByText(/You will owe .*75\.00 on cards/).waitFor()
+  await olga.getByText('Money in USD, as it is written').waitFor()
+  expect('an answered question has become two, or hides its answer', (await olga.locator('li.asks').count()) === 1 && (await worth.getByRole('button', { pressed: true }).innerText()) === (await major.innerText()))
 
   // A list that somebody keeps by hand: empty cells, a code in two rows, and remarks that matter.
   await choose(['Code,Value,Balance,Remarks', 'HAND-1,$25.00,,', 'HAND-2,$20.00,$16.00,', 'HAND-2,$20.00,$9.00,came again', 'FIVER,$5 off,,min spend 20', 'COFFEE,free coffee,,'].join('\n'))
   const answers = [/^They are only notes/, /^What they had at first/, /^Without a limit/, /^The last row/]
+  await olga.getByRole('button', { name: /^The last row/ }).waitFor()
+  expect('the first row is said to count while that is asked', (await olga.getByText(/the first row counts/).count()) === 0)
   for (const answer of answers) await olga.getByRole('button', { name: answer }).click() // quicker than the server: none is lost
   for (const answer of answers) await olga.getByRole('button', { name: answer, pressed: true }).waitFor()
   await olga.getByRole('button', { name: 'Correct FIVER' }).click()
@@ -80,6 +88,7 @@ await test(async () => {
   await olga.getByText(/^Only: Sunday, Saturday/).waitFor()
   await olga.getByRole('button', { name: 'Create 3 codes' }).click()
   await olga.getByRole('cell', { name: /Value is "free coffee", which is no number/ }).waitFor()
+  await olga.getByText('Partly done').waitFor()
   const left = async (code) => (await asks(olga, 'GET', `/v1/vouchers/${code}`)).gift.balance
   expect('a card has something else than its list says', (await left('HAND-1')) === 2500 && (await left('HAND-2')) === 900)
 

@@ -8,7 +8,7 @@ import { moneyFormat } from '../../formats'
 import { Failed, Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
-import { questionOf, usersColumn, waysOf, type Choice } from './questions'
+import { onlyColumn, questionOf, usersColumn, waysOf, type Choice } from './questions'
 
 type Question = components['schemas']['ImportQuestion']
 
@@ -21,6 +21,20 @@ export function useWritten() {
   }
 }
 
+/** What the server says of how it has read a file, with its amounts as the viewer reads money. Those that nobody can pay stay as they are. */
+export function useHint() {
+  const { t, locale } = useText()
+  const { currency: own } = useFormat()
+  const said = useSaid()
+  const written = useWritten()
+  const amount = (all: string, decimals: string, currency: string) => (moneyFormat(locale, currency).resolvedOptions().maximumFractionDigits === decimals.length ? written(all) : all)
+  return (text: string) => {
+    const [, is, currency = ''] = /^money: 1250 is ([\d.]+) ([A-Z]{3})$/.exec(text) ?? []
+    const told = !is ? said(text.replace(/(?<=follows a validation rule: .*\b(?:from|up to) \d+\.\d+)\b(?! [A-Z]{3})/g, ` ${own}`)) : Number(is) === 1250 ? t.j.l.asWritten(currency) : t.j.l.inSmallest(`${is} ${currency}`)
+    return told.replace(/\b\d+\.(\d+) ([A-Z]{3})\b/g, amount)
+  }
+}
+
 /** Why a row is left out, in the viewer's language and without the words of the command line. */
 export function useReason() {
   const { t } = useText()
@@ -30,12 +44,6 @@ export function useReason() {
     const q = questionOf(text ?? '')
     return q.about === 'drop' && q.column === usersColumn ? `${t.j.l.users}.` : said(q.details)
   }
-}
-
-/** The column of a question about worth that has only one to choose from. */
-function onlyColumn(q: Question) {
-  const [first, ...others] = q.kind === 'worth' ? q.answers.filter((a) => a.column) : []
-  return others.every((a) => a.column === first?.column) ? first : undefined
 }
 
 /** A day in words, where its numbers are what is asked about. */
@@ -55,9 +63,11 @@ function useWorded() {
     const column = q.column ?? ''
     const which = q.answers[0]?.means ?? ''
     const only = onlyColumn(q)
-    const ofRows = (q.kind !== 'state' || q.answers.some((a) => ['spent', 'collections', 'voucher_type'].includes(a.means)) ? w.says : w.redeemed)(column)
+    const cell = q.values?.[0]?.value ?? '…'
+    const works = q.answers.some((a) => a.spendable ?? a.money) ? w.mayPay : w.redeemed
+    const ofRows = (q.kind !== 'state' || q.answers.some((a) => ['spent', 'collections', 'voucher_type'].includes(a.means)) ? w.says : works)(column)
     return {
-      column: which === 'code' ? w.code : `${field(which)}?`, worth: only?.samples?.[0] ? w.whatIs(only.samples[0], only.column ?? '') : w.worth, limited: t.j.l.limited(column), common: w.common, amounts: t.j.howMoney, dates: t.j.howDates, secret: w.secret(column),
+      column: which === 'code' ? w.code : `${field(which)}?`, worth: only?.samples?.[0] ? w.whatIs(only.samples[0], only.column ?? '') : w.worth, limited: t.j.l.limited(column), common: w.common, amounts: w.howMuch(cell, column), dates: w.whichDay(cell, column), secret: w.secret(column),
       state: ofRows, filled: ofRows, person: w.redeemed(column), day: w.what(column), number: w.what(column), limit: q.rows ? t.j.l.limit : w.limit(column),
       type: w.what(column), remarks: w.remarks(column), balance: t.j.l.balance(column), twice: t.j.l.twice, zero: t.j.l.zero(column), minus: t.j.q.minus(column), gives: t.j.l.gives(column), kind: t.j.l.kind(column, q.answers[0]?.value ?? ''),
     }[q.kind]
@@ -84,16 +94,17 @@ function useWorded() {
     if (a.column && !q.column) return `${a.column}${a.samples ? ` (${a.samples.join(', ')})` : ''}${q.kind === 'worth' ? `: ${field(a.means)}` : ''}`
     if (!['values', 'filled', 'empty'].includes(a.means)) return field(a.means)
     if (!a.rows) return field('none')
-    return a.means !== 'values' ? field(a.means) : !a.value ? field('empty') : w.onlyWith(a.value)
+    return a.means !== 'values' ? field(a.means) : !a.value ? field('empty') : w.onlyWith(a.rows, a.value)
   }
   const concerns = (q: Question, a: Choice) => {
     if (q.kind === 'secret') return w.pins[a.means]?.[1]
     if (q.rows) return q.kind === 'kind' ? undefined : t.j.l.gaps[a.means]?.[1]
+    if (q.kind === 'state' && a.means === 'values' && a.value) return a.spendable ? undefined : written(a.money)
     return a.rows && `${w.cards(a.rows)}${a.money && !a.spendable ? `, ${written(a.money)}` : ''}${q.kind === 'state' ? '' : `. ${w.others}`}`
   }
   const money = (q: Question, { means, spendable: [one, other] = [] }: Choice) => {
     const none = q.kind === 'worth' && means !== 'gift_balance' ? w.oweNothing : w.payNothing
-    return one && (other ? w.payEither(written(one), written(other)) : /[1-9]/.test(one) ? w.pay(written(one)) : none)
+    return one && (other ? w.payEither(written(one), written(other)) : /[1-9]/.test(one) ? (q.kind === 'worth' || q.kind === 'state' ? w.inAll : w.pay)(written(one)) : none)
   }
   const follows = (q: Question, a: Choice) => [concerns(q, a), money(q, a)].flatMap((text) => text || [])
   const seen = (q: Question) => q.kind === 'amounts' || q.kind === 'dates'
@@ -103,33 +114,33 @@ function useWorded() {
 }
 
 /** How many cells show what a question is about. A state shows all of its values. */
-const cellsMax = 4
+export const cellsMax = 4
 
-/** One question. Nothing is chosen beforehand; an answer that was given can be changed. */
-export function Asks({ q, answer }: { q: Question; answer: (letters: string, unit?: string) => void }) {
+/** One question, with that about the unit of money if it is a part of it. Nothing is chosen beforehand; an answer that was given can be changed. */
+export function Asks({ q, units, answer }: { q: Question; units: Question | undefined; answer: (letters: string, unit?: string) => void }) {
   const { t } = useText()
-  const written = useWritten()
   const { title, label, follows, field } = useWorded()
   const given = q.answer?.slice(q.id.length) ?? ''
   const several = q.answers.filter((a) => a.several)
   const ticks = several.length > 2 || q.kind === 'common' ? several : []
   const only = onlyColumn(q)
-  const values = q.values?.slice(0, q.kind === 'state' ? undefined : cellsMax) ?? only?.samples?.map((value) => ({ value, rows: 1 })) ?? []
+  const values = (q.kind === 'state' ? q.values?.toSorted((a, b) => b.rows - a.rows) : q.values?.slice(0, cellsMax)) ?? only?.samples?.map((value) => ({ value, rows: 1 })) ?? []
   const column = q.column ?? only?.column
   const nothing = only && q.answers.find((a) => a.means === 'nothing' && !given.includes(a.id))
   return (
-    <li className={column || values.length > 0 ? 'asks' : 'asks whole'} data-open={!q.answer}>
+    <li className={column || values.length > 0 ? 'asks' : 'asks whole'} data-open={!(units ?? q).answer}>
       {(column || values.length > 0) && <Cells q={q} column={column} values={values} />}
       <div role="group" aria-label={title(q)}>
         <b>{title(q)}</b>
         {q.rows && <span className="sub">{t.j.l.concerns(q.rows)}</span>}
-        {(q.kind === 'state' || q.supposes) && <span className="sub">{q.kind === 'state' && t.j.q.others} {q.supposes && t.j.q.supposes(written(q.supposes))}</span>}
+        {only && <span className="sub">{units && !units.answer ? t.j.q.andUnit : t.j.q.worthHelp}</span>}
+        {q.kind === 'state' && <span className="sub">{t.j.q.others}</span>}
         {q.kind === 'secret' && <span className="sub">{t.j.q.secretHelp}</span>}
         {q.remembered && <span className="sub">{t.j.q.before}</span>}
         {ticks.length > 0 && <Ticks key={given} label={title(q)} given={given} answer={answer} ticks={ticks.map((a) => ({ value: a.id, label: [label(q, a), follows(q, a).join('. ')].filter(Boolean).join(': ') }))} />}
         <div className="ways">
-          {waysOf(q, only !== undefined).filter((a) => !ticks.includes(a) && a !== nothing).map((a) => (
-            <button key={a.unit?.answer.endsWith('b') ? `${a.id} in cents` : a.id} type="button" className="way" aria-pressed={given.includes(a.id)} onClick={() => answer(a.id, a.unit?.answer)}>{label(q, a)} {follows(q, a).map((text) => <span key={text} className="sub">{text} </span>)}</button>
+          {waysOf(q, units).filter((a) => !ticks.includes(a) && a !== nothing).map((a) => (
+            <button key={a.unit?.answer.endsWith('b') ? `${a.id} in cents` : a.id} type="button" className="way" aria-pressed={given.includes(a.id) && (!units || a.unit?.answer === units.answer)} onClick={() => answer(a.id, a.unit?.answer)}>{label(q, a)} {follows(q, a).map((text) => <span key={text} className="sub">{text} </span>)}</button>
           ))}
         </div>
         {nothing && <Button className="else" variant="subtle" size="compact-sm" onClick={() => answer(nothing.id)}>{t.j.q.more}</Button>}

@@ -13,7 +13,7 @@ import { CampaignPick } from '../service/parts'
 import { Remembered, useWritten } from './asked'
 import { Differing } from './differing'
 import { Questions } from './open'
-import { commandOf, isUnread, openCount } from './questions'
+import { commandOf, differingOf, isUnread, openCount } from './questions'
 import { Figures, Understood } from './understood'
 import './jobs.css'
 
@@ -54,6 +54,7 @@ export function MoveIn() {
   const open = report ? openCount(report, hints.skip) : 0
   const ready = report && !tried.isFetching && report.refused.length === 0 && open === 0 && count > 0
   const asked = report && (open > 0 || report.answered !== undefined)
+  const differing = report && !isUnread(report) ? differingOf(report) : undefined
   const owed = ready ? report.money.flatMap((m) => (m.sum ? [written(m.sum)] : [])).join(', ') : ''
   // An answer that takes its question away takes the focus with it. The main button leads on.
   useEffect(() => {
@@ -73,15 +74,15 @@ export function MoveIn() {
       <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={open > 0 ? t.j.l.open(open) : dropped ? t.j.checkTitle : t.j.moveIn}
         lead={dropped ? `${dropped.file.name}, ${report ? t.j.rows(report.rows_count) : size}. ${t.j.nothingYet}${asked && owed ? ` ${t.j.l.willOwe(owed)}` : ''}` : list === 'codes' ? t.j.moveInLead : t.j.l.leads[list]}>
         {dropped && <Button variant="default" onClick={() => setDropped(undefined)}>{t.j.otherFile}</Button>}
-        {whole && report && <CopyButton value={commandOf(whole)}>{({ copied, copy }) => <Button variant="default" onClick={copy}>{copied ? t.j.l.copied : t.j.l.command}</Button>}</CopyButton>}
+        {whole && report && <CopyButton value={commandOf(whole)}>{({ copied, copy }) => <Button variant="default" visibleFrom="sm" onClick={copy}>{copied ? t.j.l.copied : t.j.l.command}</Button>}</CopyButton>}
         {open > 0 && <Button onClick={() => firstOpen()?.focus()}>{t.j.l.answer(open)}</Button>}
-        {whole && ready && <Button ref={main} loading={begin.isPending} onClick={() => begin.mutate(whole)}>{list === 'codes' ? t.j.create(count) : t.j.l.bring(count)}</Button>}
+        {whole && ready && <Button ref={main} className="begin" loading={begin.isPending} onClick={() => begin.mutate(whole)}>{list === 'codes' ? t.j.create(count) : t.j.l.bring(count)}</Button>}
       </PageHead>
       {begin.error && <Failed error={begin.error} />}
-      {report?.differing && !isUnread(report) && <Differing rows={report.differing} />}
+      {differing && <Differing rows={differing} />}
       {!dropped && <SegmentedControl className="kinds" aria-label={t.j.l.what} value={list} onChange={setList} data={imports.lists.map((value) => ({ value, label: t.j.l.lists[value] }))} />}
       {!dropped && <Drop onFile={choose} help={list === 'codes' ? t.j.dropHelp : t.j.l.dropHelp} />}
-      <p className="hidden" role="status">{report && !tried.isFetching && (ready ? (report.differing ? t.j.later.differ(report.differing.rows_count) : t.j.l.ready(count)) : open > 0 && t.j.l.stillOpen(open))}</p>
+      <p className="hidden" role="status">{report && !tried.isFetching && (ready ? (differing ? t.j.later.differ(differing.rows_count) : t.j.l.ready(count)) : open > 0 && t.j.l.stillOpen(open))}</p>
       {told && <div className="tried" aria-busy={tried.isFetching}>{!asked && <Figures list={list} report={told.report} open={false} />}<Questions {...told} busy={tried.isFetching} />{asked && <Figures list={list} report={told.report} open={open > 0} />}</div>}
       {report && <InUTC report={report} />}
       {report && <AddUp report={report} />}

@@ -14,13 +14,16 @@ import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
 import { Unanswered, useReason } from './asked'
 import { Differing } from './differing'
-import { lineOf } from './questions'
+import { isSkipped, lineOf } from './questions'
 import './jobs.css'
 
 type Job = components['schemas']['AsyncAction']
 
 /** Of more rows the file with their reasons is too long to be read for a page. */
 const reasonsMax = 10_000
+
+/** Reports an import that has left out no row that needs correcting, of the first ones that a job keeps. */
+const onlySkips = (j: Job) => j.type.includes('IMPORT') && j.result !== undefined && j.result.failed.length > 0 && j.result.failed.every(isSkipped)
 
 export function JobState({ job: j }: { job: Job }) {
   const { t } = useText()
@@ -34,7 +37,8 @@ export function JobState({ job: j }: { job: Job }) {
     case 'FAILED':
       return <span className="state bad">{t.j.failed}</span>
     case 'DONE':
-      return j.result?.failed_count ? <span className="state warn">{t.j.partly}</span> : <span className="state running">{t.j.done}</span>
+      if (onlySkips(j) && j.result?.failed_truncated) return <span className="state">{t.j.doneBut(j.result.failed_count)}</span>
+      return j.result?.failed_count && !onlySkips(j) ? <span className="state warn">{t.j.partly}</span> : <span className="state running">{t.j.done}</span>
     default:
       return unhandled(j.status, null)
   }
@@ -99,6 +103,7 @@ export function OneJob() {
         <div><dt>{t.j.leftOut}</dt><dd>{f.count(r?.failed_count)}</dd></div>
       </dl>
       {j.status === 'DONE' && r?.failed_count === 0 && <p className="dim">{t.j.allDone}</p>}
+      {j.status === 'DONE' && onlySkips(j) && !r?.failed_truncated && <p className="dim">{t.j.later.skipped}</p>}
       {j.questions && <Unanswered questions={j.questions} />}
       {j.pins_until && may('exports') && (
         <>

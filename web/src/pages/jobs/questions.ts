@@ -2,6 +2,7 @@ import type { Import } from '../../api/imports'
 import type { components } from '../../api/schema'
 
 type Report = components['schemas']['ImportReport']
+type Asking = components['schemas']['ImportQuestion']
 
 export type Question =
   | { about: 'amounts'; answers: { value: 'major' | 'minor'; means: string }[]; details: string }
@@ -50,6 +51,18 @@ export function isUnread(report: Report) {
   return report.questions?.some((q) => ['column', 'worth', 'amounts', 'dates'].includes(q.kind)) || [...report.refused, ...report.notes].some(isAsked)
 }
 
+/** The rows that differ from their codes. Of a code that stands twice a question tells, whose answer decides which row counts. */
+export function differingOf({ differing, questions = [], answered = [] }: Report) {
+  const asked = [...questions, ...answered].some((q) => q.kind === 'twice')
+  return asked && differing?.first.every((d) => !d.voucher_id) ? undefined : differing
+}
+
+/** A row that nobody has to correct: its code is there, it is no code, or an answer has left it out. */
+export const isSkipped = ({ reason }: { reason: string }) => reason === 'duplicate_found' || reason === 'left_out'
+
+/** What a code would lose, without the column and the code with which the server begins. */
+export const lossOf = (text: string) => text.replace(/^.+? cannot be carried over \(.+?\): /, '')
+
 /** What the server calls the customers who have used a code. No file needs to have such a column. */
 export const usersColumn = 'Redeemed By'
 
@@ -60,7 +73,7 @@ export function lineOf(reason: string | undefined) {
 }
 
 /** The answers of a report, and one more. Other questions follow from the code and its worth, and go when those are changed. */
-export function answersWith(report: Report, q: components['schemas']['ImportQuestion'], letters: string) {
+export function answersWith(report: Report, q: Asking, letters: string) {
   const given = (report.answered ?? []).filter((other) => !other.remembered)
   const none = q.answers.some((a) => a.id === letters && a.means === 'nothing')
   const first = (q.answer !== undefined || none) && (q.kind === 'column' || q.kind === 'worth')
@@ -71,14 +84,30 @@ export function answersWith(report: Report, q: components['schemas']['ImportQues
 /** An answer, which may settle the unit of money, too. */
 export type Choice = components['schemas']['ImportChoice'] & { unit?: components['schemas']['ImportUnit'] }
 
+/** The column of a question about worth that has only one to choose from. */
+export function onlyColumn(q: Asking) {
+  const [first, ...others] = q.kind === 'worth' ? q.answers.filter((a) => a.column) : []
+  return others.every((a) => a.column === first?.column) ? first : undefined
+}
+
+/** The question about the unit of money, where it is a part of this one: its only column was said to be money on cards. */
+export function unitOf(q: Asking, all: Asking[]) {
+  const card = onlyColumn(q) && q.answers.find((a) => a.means === 'gift_balance' && q.answer === q.id + a.id)
+  return card && all.find((other) => other.kind === 'amounts' && other.column === card.column)
+}
+
 /**
  * The answers of a question as they are shown. That a column is only a note costs money if it is wrong, and comes last. Where one column says what
- * codes are worth, money on a card stands once for each unit.
+ * codes are worth, money on a card stands once for each unit, before and after the answer.
  */
-export function waysOf(q: components['schemas']['ImportQuestion'], oneColumn: boolean): Choice[] {
+export function waysOf(q: Asking, units: Asking | undefined): Choice[] {
   const rank = (a: Choice) => (a.means === 'note' ? 2 : a.means === 'pin' || a.means === 'values' ? 0 : 1)
   const sorted = q.kind === 'state' || q.kind === 'secret' ? q.answers.toSorted((a, b) => rank(a) - rank(b) || (b.rows ?? 0) - (a.rows ?? 0)) : q.answers
-  return sorted.flatMap((a) => (oneColumn && !q.answer && a.means === 'gift_balance' && a.units ? a.units.map((unit, i) => ({ ...a, unit, spendable: a.spendable?.slice(i, i + 1) ?? [] })) : a))
+  return sorted.flatMap((a) => {
+    if (a.means !== 'gift_balance' || !onlyColumn(q)) return a
+    if (units) return units.answers.map((one) => ({ ...a, unit: { answer: units.id + one.id, value: one.value ?? '' }, spendable: one.spendable ?? [] }))
+    return a.units?.map((unit, i) => ({ ...a, unit, spendable: a.spendable?.slice(i, i + 1) ?? [] })) ?? a
+  })
 }
 
 /** What a correction is about, as the server has it: of two about the same the later one holds. */
@@ -106,8 +135,11 @@ export function commandOf({ file, list, campaign, hints }: Import) {
   ].join(' ')
 }
 
-/** Questions stay where they are when they get an answer: by the columns of the file, and those about single rows behind them. */
-export function inOrder(all: components['schemas']['ImportQuestion'][], { columns }: Report) {
-  const place = (q: (typeof all)[number]) => (q.rows || q.kind === 'common' ? columns.length : q.kind === 'worth' ? -1 : columns.findIndex((c) => c.name === q.column))
+/**
+ * Questions stay where they are when they get an answer: by the columns of the file, and those about single rows behind them. Days come first,
+ * since no answer has a sum until they can be read.
+ */
+export function inOrder(all: Asking[], { columns }: Report) {
+  const place = (q: Asking) => (q.rows || q.kind === 'common' ? columns.length : q.kind === 'dates' ? -2 : q.kind === 'worth' ? -1 : columns.findIndex((c) => c.name === q.column))
   return all.toSorted((a, b) => place(a) - place(b) || a.kind.localeCompare(b.kind) || a.id.localeCompare(b.id))
 }

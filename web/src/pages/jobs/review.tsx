@@ -38,6 +38,9 @@ export function Review({ report, fixes, say }: { report: Report; fixes: string[]
   const back = (fix: string, text: string) => (
     <Button key={fix} size="compact-sm" variant="light" rightSection={<IconX size={14} aria-hidden="true" />} aria-label={w.takeBack(text)} onClick={() => say(fixes.filter((other) => other !== fix))}>{text}</Button>
   )
+  // The server knows a line by its English word alone.
+  const line = Number(/\d+$/.exec(another.trim())?.[0])
+  const named = another.trim().toLowerCase() === w.line(line).toLowerCase() ? `line ${line}` : another.trim()
   const take = (what: string, rows: string[]) => {
     setAnother('')
     document.getElementById(`correct-${open}`)?.focus() // the form goes away
@@ -57,13 +60,13 @@ export function Review({ report, fixes, say }: { report: Report; fixes: string[]
               {fixes.filter((fix) => fix.startsWith(ofLine(row))).map((fix) => back(fix, worded(fix)))}
             </div>
             <Button id={`correct-${row.line}`} variant="subtle" aria-label={w.correctOf(row.code || w.line(row.line))} aria-expanded={open === row.line} onClick={() => setOpen(open === row.line ? undefined : row.line)}>{w.correct}</Button>
-            {open === row.line && <Correct focused first={/one free of/.test(row.rejected ?? '') ? 'one_free_of' : /product/.test(row.doubt ?? row.rejected ?? '') ? 'applicable_to' : 'off'} wrong={report.columns.find((c) => reasonOf(row)?.startsWith(`${c.name} is `))?.name} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
+            {open === row.line && <Correct focused first={/one free of/.test(row.rejected ?? '') ? 'one_free_of' : /product/.test(row.doubt ?? row.rejected ?? '') ? 'applicable_to' : /customers/.test(row.doubt ?? '') ? 'holder' : 'off'} wrong={report.columns.find((c) => reasonOf(row)?.startsWith(`${c.name} is `))?.name} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
           </li>
         ))}
       </ul>
       <div className="another">
         <TextInput label={w.another} placeholder={w.anotherHelp} value={another} onChange={(e) => setAnother(e.currentTarget.value)} />
-        {another.trim() && <Correct focused={false} first="off" report={report} others={0} take={(what) => take(what, [`${another.trim()}:`])} />}
+        {another.trim() && <Correct focused={false} first="off" report={report} others={0} take={(what) => take(what, [`${named}:`])} />}
         <div>{fixes.filter((fix) => !report.review?.some((row) => fix.startsWith(ofLine(row)))).map((fix) => back(fix, `${fix.slice(0, fix.indexOf(':'))}: ${worded(fix)}`))}</div>
       </div>
     </Section>

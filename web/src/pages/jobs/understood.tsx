@@ -5,10 +5,10 @@ import { useGives } from '../../gives'
 import { Note, Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
-import { useReason, useWritten } from './asked'
+import { useHint, useReason, useWritten } from './asked'
 import { isDifference } from './differing'
 import type { Shown } from './open'
-import { isAsked, isUnread } from './questions'
+import { isAsked, isSkipped, isUnread } from './questions'
 import { Review } from './review'
 
 type Report = components['schemas']['ImportReport']
@@ -38,10 +38,11 @@ export function Figures({ list, report: r, open }: { list: List; report: Report;
 /** How a dry run has read a file. While its figures cannot be trusted, only the columns are told. */
 export function Understood({ list, report: r, hints, say }: Shown & { list: List }) {
   const { t } = useText()
-  const said = useSaid()
+  const hint = useHint()
   const f = useFormat()
   const written = useWritten()
-  const notes = r.notes.filter((note) => !isAsked(note) && !isDifference(note))
+  const notes = r.notes.filter((note) => !isAsked(note) && !isDifference(note) && !note.startsWith('money is read as it is written')) // as anybody expects
+  const help = r.rejects.every(isSkipped) ? t.j.later.skipped : list === 'codes' ? t.j.rejectHelp : t.j.l.rejectHelp
   const columns = <Columns report={r} kept={list === 'codes' ? t.j.keptAs : t.j.l.keptAs} />
   if (isUnread(r)) return columns
   return (
@@ -53,7 +54,7 @@ export function Understood({ list, report: r, hints, say }: Shown & { list: List
           {r.first.length > 0 && <First report={r} />}
         </div>
         <div>
-          {r.rejects.length > 0 && !r.questions && <Rejects report={r} help={list === 'codes' ? (r.rejects.every((one) => one.details.endsWith('is there already')) ? t.j.later.allThere : t.j.rejectHelp) : t.j.l.rejectHelp} />}
+          {r.rejects.length > 0 && !r.questions && <Rejects report={r} help={r.rejects.every((one) => one.details.endsWith('is there already')) ? t.j.later.allThere : help} />}
           {r.money.length > 0 && (
             <Section title={t.j.money}>
               {r.money.map((m) => (
@@ -71,7 +72,7 @@ export function Understood({ list, report: r, hints, say }: Shown & { list: List
               <dl className="sums wrap">{r.campaigns.map((c) => <div key={c.name}><dt>{c.name} {!c.id && <span className="dim">({t.j.isNew})</span>}</dt><dd>{f.count(c.codes_count)}</dd></div>)}</dl>
             </Section>
           )}
-          {notes.length > 0 && <Section title={t.j.notes}><ul className="plain-list">{notes.map((note) => <li key={note}>{said(note)}</li>)}</ul></Section>}
+          {notes.length > 0 && <Section title={t.j.notes}><ul className="plain-list">{notes.map((note) => <li key={note}>{hint(note)}</li>)}</ul></Section>}
         </div>
       </div>
     </>
@@ -82,8 +83,10 @@ export function Understood({ list, report: r, hints, say }: Shown & { list: List
 function Columns({ report, kept }: { report: Report; kept: string }) {
   const { t } = useText()
   const said = useSaid()
+  const hint = useHint()
   const open = (report.questions ?? []).flatMap((q) => (q.rows ? [] : [q.column, ...q.answers.map((a) => a.column)]))
   const columns = report.columns.filter((c) => !open.includes(c.name))
+  const switches = (report.answered ?? []).filter((q) => q.answers.some((a) => q.answer?.includes(a.id) && ['values', 'filled', 'empty'].includes(a.means))).map((q) => q.column)
   const examples = columns.some((c) => c.example)
   const unread = isUnread(report)
   if (columns.length === 0) return null
@@ -97,8 +100,8 @@ function Columns({ report, kept }: { report: Report; kept: string }) {
               <td className="wide">{c.name}</td>
               {examples && <td className="mono dim wide">{c.example}</td>}
               <td className="wide">
-                {!c.field ? <span className="dim">{t.j.nothing}</span> : c.field.startsWith('metadata.') ? kept : (t.j.fields[c.field] ?? t.j.l.fields[c.field] ?? said(c.field))}
-                {c.form && !(unread && c.form.startsWith('money')) && <span className="sub">{said(c.form)}</span>}
+                {!c.field ? <span className="dim">{t.j.nothing}</span> : c.field.startsWith('metadata.') ? (switches.includes(c.name) ? t.j.fields['active'] : kept) : (t.j.fields[c.field] ?? t.j.l.fields[c.field] ?? t.j.q.means[c.field] ?? said(c.field))}
+                {c.form && !(unread && c.form.startsWith('money')) && <span className="sub sentence">{hint(c.form)}</span>}
               </td>
             </tr>
           ))}

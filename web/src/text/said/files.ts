@@ -104,6 +104,7 @@ export const files: Record<string, string> = {
   '. Such a table is in {}, too: save each as a file of its own, and import it': '. Eine solche Tabelle ist auch in {1}: Speichern Sie jede als eigene Datei, und legen Sie sie ab',
   '{} above the header left out': '{1} über der Kopfzeile ausgelassen',
   'left out, since whoever sees a code would read its PIN: {}': 'ausgelassen, da sonst jeder die PIN liest, der den Code sieht: {1}',
+  'left out, since whoever sees a code would read whom it names: {}. To keep a column as metadata, put metadata. before its name: metadata.{}': 'Ausgelassen, da sonst jeder die Namen liest, der den Code sieht: {1}. Soll eine Spalte als Notiz bleiben, nennen Sie sie etwa metadata.{2}',
   'the sheet has more than {} merged cells: part them, and fill each row': 'Das Blatt hat mehr als {1} verbundene Zellen: Verbindung aufheben und jede Zeile füllen',
   'has merged cells that make it too long': 'hat verbundene Zellen, durch die sie zu lang wird',
   'has the merged cell {}, which cannot be read': 'hat die verbundene Zelle {1}, die sich nicht lesen lässt',
