@@ -103,7 +103,7 @@ export function OneJob() {
         <div><dt>{t.j.leftOut}</dt><dd>{f.count(r?.failed_count)}</dd></div>
       </dl>
       {j.status === 'DONE' && r?.failed_count === 0 && <p className="dim">{t.j.allDone}</p>}
-      {j.status === 'DONE' && onlySkips(j) && !r?.failed_truncated && <p className="dim">{t.j.later.skipped}</p>}
+      {j.status === 'DONE' && onlySkips(j) && !r?.failed_truncated && !j.file?.differing && <p className="dim">{t.j.later.skipped}</p>}
       {j.questions && <Unanswered questions={j.questions} />}
       {j.pins_until && may('exports') && (
         <>

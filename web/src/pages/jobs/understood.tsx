@@ -8,7 +8,7 @@ import { useText } from '../../text'
 import { useHint, useReason, useWritten } from './asked'
 import { isDifference } from './differing'
 import type { Shown } from './open'
-import { isAsked, isSkipped, isUnread } from './questions'
+import { differingOf, isAsked, isSkipped, isUnread } from './questions'
 import { Review } from './review'
 
 type Report = components['schemas']['ImportReport']
@@ -42,7 +42,7 @@ export function Understood({ list, report: r, hints, say }: Shown & { list: List
   const f = useFormat()
   const written = useWritten()
   const notes = r.notes.filter((note) => !isAsked(note) && !isDifference(note) && !note.startsWith('money is read as it is written')) // as anybody expects
-  const help = r.rejects.every(isSkipped) ? t.j.later.skipped : list === 'codes' ? t.j.rejectHelp : t.j.l.rejectHelp
+  const help = r.rejects.every(isSkipped) && !differingOf(r) ? t.j.later.skipped : list === 'codes' ? t.j.rejectHelp : t.j.l.rejectHelp
   const columns = <Columns report={r} kept={list === 'codes' ? t.j.keptAs : t.j.l.keptAs} />
   if (isUnread(r)) return columns
   return (
