@@ -3,6 +3,7 @@ package offers
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"time"
 
@@ -94,7 +95,7 @@ func (e *Offers) daysOf(c *core.Call, q *ReportQuery, zone *time.Location) ([]in
 			break
 		}
 		if len(edges) > wire.ReportDaysMax {
-			return nil, core.Field(c, wire.KeyQueryTooLarge, "from", "A report has at most 400 days: ask for a shorter time")
+			return nil, core.Field(c, wire.KeyQueryTooLarge, "from", fmt.Sprintf("A report has at most %d days: ask for a shorter time", wire.ReportDaysMax))
 		}
 	}
 	q.From, q.To = dateOf(first.From, zone), dateOf(last.From, zone)

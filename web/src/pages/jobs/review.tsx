@@ -1,6 +1,7 @@
 import { Button, Checkbox, NativeSelect, TextInput } from '@mantine/core'
 import { IconX } from '@tabler/icons-react'
 import { useEffect, useRef, useState } from 'react'
+import { exclusiveCampaign } from '../../api/constants'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { shippingUnit, useGives } from '../../gives'
@@ -17,8 +18,6 @@ type Row = components['schemas']['ImportRow']
 const isWhole = (what: string) => ['off', 'on', 'skip', 'free_shipping'].includes(what) || what.includes('=')
 /** Corrections whose cell is written as that of another. */
 const formOf: Record<string, string> = { start_date: 'day', expiration_date: 'day', except: 'applicable_to', except_collections: 'collections', one_free_in_every: 'one_free_of', minimum_items: 'redeemed_quantity' }
-/** The campaign into which the server puts codes that go with no other discount. */
-const exclusiveCampaign = 'Not with other discounts'
 const ofLine = (row: Row) => `line ${row.line}:`
 const reasonOf = (row: Row) => lineOf(row.rejected).rest
 

@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import * as campaigns from '../../api/campaigns'
 import type { Campaign } from '../../api/client'
+import { reportDaysMax } from '../../api/constants'
 import type { components } from '../../api/schema'
 import { saveTable, tableOf } from '../../csv'
 import { useFormat } from '../../format'
@@ -17,7 +18,7 @@ type Sums = components['schemas']['ReportSums']
 /** The first day of each range, by the clocks of the shop. A chart of less than a week would be a block. */
 function firstDays(c: Campaign, zone: string) {
   const today = wallAt(Date.now(), zone).date
-  const [week, month, oldest] = [dayAfter(today, -6), dayAfter(today, -29), dayAfter(today, -399)]
+  const [week, month, oldest] = [dayAfter(today, -6), dayAfter(today, -29), dayAfter(today, 1 - reportDaysMax)]
   const made = wallAt(Date.parse(c.start_date && c.start_date > c.created_at ? c.start_date : c.created_at), zone).date
   const all = made > week ? week : made < oldest ? oldest : made
   return new Map([['7d', week], ...(all < month ? [['30d', month] as const] : []), ['all', all]])

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
+import { reportDaysMax } from '../../api/constants'
 import * as redemptions from '../../api/redemptions'
 import type { components } from '../../api/schema'
 import { shown } from '../../api/shown'
@@ -14,8 +15,6 @@ import { usePeriod } from './period'
 
 type Schemas = components['schemas']
 
-/** ReportDaysMax of the server. A day that is being typed is often beyond it, and is not asked about. */
-const daysMax = 400
 const dayMillis = 86_400_000
 
 const amountsOf = (r: Schemas['DiscountSums']) => [r.discount_amount, 0 - r.discount_returned_amount, r.cost_amount]
@@ -26,7 +25,7 @@ export function Discounts() {
   const f = useFormat()
   const navigate = useNavigate({ from: '/discounts' })
   const { period: asked, fields, none } = usePeriod(useSearch({ from: '/in/discounts' }), (search, replace) => void navigate({ search, replace }))
-  const period = asked && Date.parse(asked.until) - Date.parse(asked.from) < daysMax * dayMillis ? asked : undefined
+  const period = asked && Date.parse(asked.until) - Date.parse(asked.from) < reportDaysMax * dayMillis ? asked : undefined
   const read = redemptions.costs(period?.from ?? '', period?.until ?? '')
   const costs = useQuery({ ...read, enabled: period !== undefined })
   const data = period && costs.data
@@ -43,7 +42,7 @@ export function Discounts() {
     <>
       <PageHead title={t.discountCosts} lead={t.costs.lead}>{period && !costs.error && <FileButton label={t.costs.file} save={save} />}</PageHead>
       {fields}
-      <p className="in-short" role="status">{period ? data && t.costs.inShort(period.name, f.money(data.total.cost_amount, data.currency)) : asked ? t.costs.tooLong(f.count(daysMax)) : none}</p>
+      <p className="in-short" role="status">{period ? data && t.costs.inShort(period.name, f.money(data.total.cost_amount, data.currency)) : asked ? t.costs.tooLong(f.count(reportDaysMax)) : none}</p>
       {costs.error && <Failed error={costs.error} again={() => void costs.refetch()} />}
       {period && data && data.data.length > 0 && (
         <Section title={t.costs.byCampaign} aside={t.asOf(f.time(data.as_of))}>

@@ -145,7 +145,7 @@ export const forms: Record<string, string> = {
   'must be a day, as 2027-01-31': 'muss ein Tag wie 2027-01-31 sein',
   'must not be after to': 'darf nicht nach dem Ende liegen',
   'must not be before from': 'darf nicht vor dem Anfang liegen',
-  'A report has at most 400 days: ask for a shorter time': 'Ein Bericht hat höchstens 400 Tage: Wählen Sie weniger',
+  'A report has at most {} days: ask for a shorter time': 'Ein Bericht hat höchstens {1} Tage: Wählen Sie weniger',
 
   // Jobs and files.
   'Only jobs that make codes can be undone': 'Nur Aufgaben, die Codes machen, lassen sich zurücknehmen',
