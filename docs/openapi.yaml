@@ -6721,6 +6721,22 @@ paths:
       responses:
         '204': {description: Changed.}
         default: {$ref: '#/components/responses/Error'}
+  /staff/v1/language:
+    put:
+      operationId: setStaffLanguage
+      tags: [people]
+      summary: Say in which language you get mails
+      description: 'An addition to the Voucherify API. The console says the one in which you use it.'
+      security:
+        - {session: []}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/StaffLanguage'}
+      responses:
+        '204': {description: Done.}
+        default: {$ref: '#/components/responses/Error'}
   /staff/v1/second-factor:
     post:
       operationId: beginSecondFactor
@@ -11332,6 +11348,7 @@ components:
         role: {type: string, enum: [owner, admin, marketer, support, finance, analyst, till, auditor]}
         state: {type: string, enum: [invited, active, disabled]}
         second_factor: {type: boolean, description: 'Each sign-in asks for a code of an authenticator app.'}
+        language: {type: string, description: 'The one in which she has used the console last, and so that of her mails.'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: staff_member}
@@ -11572,6 +11589,12 @@ components:
       properties:
         current: {type: string}
         password: {type: string}
+    StaffLanguage:
+      description: 'StaffLanguage is the body of PUT /staff/v1/language.'
+      type: object
+      required: [language]
+      properties:
+        language: {type: string, maxLength: 35, description: 'A tag such as de or pt-BR.'}
     StaffFactorBegin:
       description: 'StaffFactorBegin is the body of POST /staff/v1/second-factor.'
       type: object

@@ -244,7 +244,7 @@ func TestEventsOfTheDayHaveTheirFields(t *testing.T) {
 // Without it nobody hears that a budget runs out, or hears it with each redemption and rollback.
 func TestBudgetsAreToldAtTheirSteps(t *testing.T) {
 	w, in := treatShop(t, 1)
-	w.member("olga@shop.example", staff.Owner)
+	olga := w.member("olga@shop.example", staff.Owner)
 	w.member("mia@shop.example", staff.Marketer)
 	w.shop().TenPercent("Sale", `,"limits":[{"scope":"per_campaign","period":"day","discount_amount":1000}]`, `,"redemption":{"quantity":null}`)
 	w.shop().Add("Sale", "SALE", `{}`)
@@ -263,6 +263,7 @@ func TestBudgetsAreToldAtTheirSteps(t *testing.T) {
 	take(299, "")
 	take(200, "olga")
 	w.after(24, in, "")
+	w.ok(w.SetStaffLanguage(t.Context(), olga, &wire.StaffLanguage{Language: "de"}))
 	w.rollBack(take(900, "olga"))
 	take(600, "")
 	var steps []int64
@@ -272,6 +273,9 @@ func TestBudgetsAreToldAtTheirSteps(t *testing.T) {
 	same(t, "steps", fmt.Sprint(steps), "[50 80 100 80]")
 	if m := in.to("")[1]; !strings.Contains(m.Subject, "Sale has used 80 %") || !strings.Contains(m.Text, "8.00 USD of 10.00 USD") {
 		t.Errorf("%+v", m)
+	}
+	if m := in.to("")[3]; !strings.Contains(m.Text, "9,00 USD von 10,00 USD") {
+		t.Errorf("not in the language of her console: %+v", m)
 	}
 }
 

@@ -62,6 +62,11 @@ func (e *Engine) BeginSecondFactor(ctx context.Context, c Call, req *wire.StaffF
 // directory, a backup or cluster.secret. Whoever has a key asks for a new token.
 func (e *Engine) ChangeSigningKey(ctx context.Context) error { return e.people.ChangeSigningKey(ctx) }
 
+// SetStaffLanguage keeps in which language who asks uses the console: her mails are in it.
+func (e *Engine) SetStaffLanguage(ctx context.Context, c Call, req *wire.StaffLanguage) error {
+	return e.people.SetStaffLanguage(ctx, c, req)
+}
+
 // ChangeStaffPassword sets another password, and ends the member's other sessions.
 func (e *Engine) ChangeStaffPassword(ctx context.Context, c Call, req *wire.StaffPassword) error {
 	return e.people.ChangeStaffPassword(ctx, c, req)

@@ -85,6 +85,10 @@ func (f *fake) DeleteStaff(_ context.Context, c engine.Call, id string) error {
 	return f.saw(c, "DeleteStaff", id)
 }
 
+func (f *fake) SetStaffLanguage(_ context.Context, c engine.Call, req *wire.StaffLanguage) error {
+	return f.saw(c, "SetStaffLanguage", req.Language)
+}
+
 func (f *fake) ChangeStaffPassword(_ context.Context, c engine.Call, _ *wire.StaffPassword) error {
 	return f.saw(c, "ChangeStaffPassword")
 }

@@ -403,7 +403,7 @@ var elsewhereTested = map[string]string{
 	"staff.provider": "TestSignInByProvider", "staff.provider_session": "TestSignInByProvider",
 	"staff.reset":   "TestStaffRoutes",
 	"staff.filters": "TestStaffRoutes", "staff.save_filter": "TestStaffRoutes", "staff.forget_filter": "TestStaffRoutes",
-	"staff.sessions": "TestStaffRoutes", "staff.end_session": "TestStaffRoutes", "staff.password": "TestStaffRoutes",
+	"staff.sessions": "TestStaffRoutes", "staff.end_session": "TestStaffRoutes", "staff.password": "TestStaffRoutes", "staff.language": "TestStaffRoutes",
 	"staff.begin_second_factor": "TestStaffRoutes", "staff.confirm_second_factor": "TestStaffRoutes",
 }
 

@@ -36,6 +36,7 @@ type staffKeeper interface {
 	UpdateStaff(ctx context.Context, c engine.Call, id string, req *wire.StaffMemberUpdate) (*wire.StaffMember, error)
 	DeleteStaff(ctx context.Context, c engine.Call, id string) error
 	ChangeStaffPassword(ctx context.Context, c engine.Call, req *wire.StaffPassword) error
+	SetStaffLanguage(ctx context.Context, c engine.Call, req *wire.StaffLanguage) error
 	BeginSecondFactor(ctx context.Context, c engine.Call, req *wire.StaffFactorBegin) (*wire.StaffFactor, error)
 	ConfirmSecondFactor(ctx context.Context, c engine.Call, req *wire.StaffFactorConfirm) (*wire.StaffBackupCodes, error)
 	mailKeeper
@@ -69,6 +70,7 @@ func staffRoutes() []route {
 		{method: put, path: "/staff/v1/filters", name: "staff.save_filter", access: accessStaff, body: bodyJSON, handle: putSavedFilter},
 		{method: del, path: "/staff/v1/filters/{filterId}", name: "staff.forget_filter", access: accessStaff, body: bodyNone, handle: deleteSavedFilter},
 		{method: put, path: "/staff/v1/password", name: "staff.password", access: accessStaff, body: bodyJSON, handle: changeStaffPassword},
+		{method: put, path: "/staff/v1/language", name: "staff.language", access: accessStaff, body: bodyJSON, handle: setStaffLanguage},
 		{method: post, path: "/staff/v1/second-factor", name: "staff.begin_second_factor", access: accessStaff, body: bodyJSON, handle: beginSecondFactor},
 		{method: put, path: "/staff/v1/second-factor", name: "staff.confirm_second_factor", access: accessStaff, body: bodyJSON, handle: confirmSecondFactor},
 		{method: get, path: "/staff/v1/members", name: "team.list", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listStaffMembers},
@@ -226,6 +228,15 @@ func changeStaffPassword(x *exchange) error {
 		return err
 	}
 	return x.done(x.server.engine.ChangeStaffPassword(x.ctx, x.call, req))
+}
+
+// setStaffLanguage is PUT /staff/v1/language.
+func setStaffLanguage(x *exchange) error {
+	req, err := decode[wire.StaffLanguage](x)
+	if err != nil {
+		return err
+	}
+	return x.done(x.server.engine.SetStaffLanguage(x.ctx, x.call, req))
 }
 
 // beginSecondFactor is POST /staff/v1/second-factor.

@@ -116,6 +116,7 @@ func TestStaffRoutes(t *testing.T) {
 	f("GET", "/staff/v1/filters?project=proj_1", "", "SavedFilters proj_1", 200)
 	f("PUT", "/staff/v1/filters", `{"name":"Off","list":"codes"}`, "PutSavedFilter Off", 200)
 	f("DELETE", "/staff/v1/filters/flt_1", "", "DeleteSavedFilter flt_1", 204)
+	f("PUT", "/staff/v1/language", `{"language":"de"}`, "SetStaffLanguage de", 204)
 	f("PUT", "/staff/v1/password", `{}`, "ChangeStaffPassword", 204)
 	f("POST", "/staff/v1/second-factor", `{}`, "BeginSecondFactor", 200)
 	f("POST", "/staff/v1/second-factor", `{"remove":true}`, "BeginSecondFactor remove", 204)

@@ -73,6 +73,8 @@ func tellPeople(s *surface) {
 	mia.ask(403, "GET", "/v1/customers", nil, nil)
 	mia.ask(403, "GET", "/staff/v1/members", nil, nil)
 
+	mia.ask(204, "PUT", "/staff/v1/language", wire.StaffLanguage{Language: "de"}, nil)
+
 	var factor wire.StaffFactor
 	mia.ask(200, "POST", "/staff/v1/second-factor", wire.StaffFactorBegin{Password: password}, &factor)
 	var backup wire.StaffBackupCodes

@@ -9,9 +9,11 @@ type StaffMember struct {
 	// State is invited, active or disabled.
 	State        string `json:"state"`
 	SecondFactor bool   `json:"second_factor"` // an authenticator app
-	CreatedAt    Time   `json:"created_at"`
-	UpdatedAt    Time   `json:"updated_at,omitzero"`
-	Object       string `json:"object"` // staff_member
+	// Language is the one in which she has used the console last, and so that of her mails.
+	Language  string `json:"language,omitempty"`
+	CreatedAt Time   `json:"created_at"`
+	UpdatedAt Time   `json:"updated_at,omitzero"`
+	Object    string `json:"object"` // staff_member
 }
 
 // States of a staff member.
@@ -105,6 +107,11 @@ type StaffSession struct {
 type StaffPassword struct {
 	Current  string `json:"current"`
 	Password string `json:"password"`
+}
+
+// StaffLanguage is the body of PUT /staff/v1/language.
+type StaffLanguage struct {
+	Language string `json:"language" max:"35"`
 }
 
 // StaffFactorBegin is the body of POST /staff/v1/second-factor.

@@ -1,10 +1,11 @@
-import { useQuery } from '@tanstack/react-query'
-import { createContext, useContext, type ReactNode } from 'react'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { createContext, useContext, useEffect, useRef, type ReactNode } from 'react'
 import { Refused, type Session } from './api/client'
 import * as projects from './api/projects'
 import * as session from './api/session'
 import { Failed } from './parts'
 import { SignIn } from './pages/sign-in'
+import { useText } from './text'
 
 const Who = createContext<Session | undefined>(undefined)
 
@@ -35,5 +36,17 @@ export function SignedIn({ children }: { children: ReactNode }) {
   if (error instanceof Refused && error.status === 401) return <SignIn wasIn={data !== undefined} />
   if (error) return <main className="door"><Failed error={error} again={() => void refetch()} /></main>
   if (!data) return null
-  return <Who value={data}>{children}</Who>
+  return <Who value={data}><TellsLanguage key={data.member.id} />{children}</Who>
+}
+
+/** Tells the server in which language she uses the console. What another browser of hers tells later stands, until this one opens anew. */
+function TellsLanguage() {
+  const { language } = useText()
+  const told = useRef(useSession().member.language)
+  const { mutate } = useMutation({ ...session.speaks, scope: { id: 'language' }, retry: 2 }) // one after the other: the last choice stands
+  useEffect(() => {
+    if (told.current !== language) mutate(language)
+    told.current = language
+  }, [language, mutate])
+  return null
 }

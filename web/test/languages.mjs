@@ -4,7 +4,9 @@ import { address, asks, expect, owner, person, test } from './browser.mjs'
 await test(async () => {
   const olga = await owner()
   await olga.getByRole('button', { name: /Olga/ }).click()
+  const told = olga.waitForResponse(async (r) => r.url().endsWith('/staff/v1/language') && (await asks(olga, 'GET', '/staff/v1/session')).member.language === 'fr')
   await olga.getByRole('menuitem', { name: 'Français' }).click()
+  await told // her mails follow her choice
   await olga.getByRole('link', { name: 'Campagnes' }).waitFor()
   await olga.getByText('Heures de UTC').waitFor()
   await olga.getByRole('link', { name: 'Settings' }).waitFor() // what the file lacks is English

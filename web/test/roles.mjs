@@ -12,7 +12,7 @@ function watch(page, role) {
   void page.route((url) => /\/(v1|staff)\//.test(url.pathname), async (route) => {
     const r = route.request()
     const { pathname } = new URL(r.url())
-    if (r.method() === 'GET' || /\/(find|explain|validations|preflight|qualifications)$/.test(pathname)) return route.continue()
+    if (r.method() === 'GET' || /\/(find|explain|validations|preflight|qualifications|language)$/.test(pathname)) return route.continue()
     const answer = await page.request.fetch(r.method() === 'DELETE' ? r.url().replace(/[^/]+$/, 'nothing') : r.url(), {
       method: r.method(), headers: { 'X-Scrip-Console': '1', 'Content-Type': 'application/json', 'Idempotency-Key': 'x'.repeat(999) }, ...(r.method() !== 'DELETE' && { data: '{' }),
     })

@@ -76,27 +76,26 @@ func (p *project) worth(language string, code *shard.CodeView) string {
 	return ""
 }
 
-// lettersOfBudget are the mails to owners and admins.
+// lettersOfBudget are the mails to owners and admins, each in the language of her console, or else in the project's.
 func (p *project) lettersOfBudget(d *done) (letters []*core.Letter, err error) {
-	_, language, _, err := p.Post.Wording(p.ordinal, wire.AutomationBudget, p.switchedOn(p.ordinal).Language)
-	if err != nil {
-		return nil, err
-	}
 	in, err := coupon.ParseCurrency(p.settings().Currency)
 	if err != nil {
 		return nil, err
 	}
-	number := func(n int64) string {
+	number := func(language string, n int64) string {
 		if d.Text == wire.MeasureRedemptions {
 			return strconv.FormatInt(n, 10)
 		}
 		return p.core.Languages.Forms(language).Money(in, n)
 	}
-	m := p.core.Catalog.View().Campaign(d.Campaign)
-	values := map[string]string{"campaign": m.Name, "percent": strconv.FormatInt(offers.BudgetStep(d.Amount, d.Most), 10),
-		"used": number(d.Amount), "limit": number(d.Most), "link": p.Post.Address("/console/campaigns/" + m.ID)}
-	admins := p.Post.Admins()
+	m, admins := p.core.Catalog.View().Campaign(d.Campaign), p.Post.Admins()
 	for _, admin := range admins[:min(len(admins), adminsMax)] {
+		_, language, _, err := p.Post.Wording(p.ordinal, wire.AutomationBudget, admin.Language+","+p.switchedOn(p.ordinal).Language)
+		if err != nil {
+			return nil, err
+		}
+		values := map[string]string{"campaign": m.Name, "percent": strconv.FormatInt(offers.BudgetStep(d.Amount, d.Most), 10),
+			"used": number(language, d.Amount), "limit": number(language, d.Most), "link": p.Post.Address("/console/campaigns/" + m.ID)}
 		letters = append(letters, &core.Letter{To: admin.Email, Template: wire.AutomationBudget, Language: language, Values: values})
 	}
 	return letters, nil

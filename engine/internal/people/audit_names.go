@@ -137,11 +137,11 @@ func isShown(r *catalog.Record, field string) bool {
 	return !ok || slices.Contains(only, field)
 }
 
-// onlyCounts reports a record that only keeps count: of how far an export is, or of what a member has given today, which the card's
-// record says.
+// onlyCounts reports a record that only keeps count: of how far an export is, of the language of a member's console, or of what
+// she has given today, which the card's record says.
 func onlyCounts(r *catalog.Record) bool {
 	return r.Kind == "export.updated" || r.Kind == "staff_member.updated" && len(r.Changes) > 0 &&
-		!slices.ContainsFunc(r.Changes, func(c catalog.Change) bool { return !strings.HasPrefix(c.Field, "goodwill") })
+		!slices.ContainsFunc(r.Changes, func(c catalog.Change) bool { return c.Field != "language" && !strings.HasPrefix(c.Field, "goodwill") })
 }
 
 // release is a request that was carried out between two instants.

@@ -43,6 +43,7 @@
 //	staff_secrets.go     passwords and the second factor
 //	staff_attempts.go    wrong passwords: how many there may be, and who is locked out
 //	staff_mails.go       links by mail, also for a forgotten password
+//	staff_language.go    in which language a member gets her mails
 //	staff_goodwill.go    how much goodwill somebody of support gives in a day
 //	saved_filters.go     filters of lists that members have named
 //	requests.go          what one person asks for: made, and read

@@ -16,7 +16,7 @@ func (e *People) TellAdmins(ctx context.Context, template, page string, values m
 	}
 	values["link"] = e.PublicAddress(page)
 	for _, m := range e.Admins() {
-		if err := e.SendMail(ctx, &c, &Mail{To: m.Email, Template: template, Values: values}); err != nil {
+		if err := e.mailMember(ctx, &c, &m, Mail{Template: template, Values: values}); err != nil {
 			e.core.WarnSeldom("mails-tell", "an admin gets no mail", "member", m.ID, "error", err)
 		}
 	}

@@ -250,7 +250,8 @@ func (e *People) mailAbout(ctx context.Context, c *core.Call, to *catalog.Docume
 		page = "/console/p/" + offers.ProjectOf(c, e.core.Catalog.View()).ID + "/requests"
 	}
 	values := map[string]string{"who": who, "about": r.About.Name, "link": e.PublicAddress(page)}
-	if err := e.SendMail(ctx, &own, &Mail{To: to.Key, Template: template, Values: values}); err != nil {
+	member := e.renderMember(to)
+	if err := e.mailMember(ctx, &own, &member, Mail{Template: template, Values: values}); err != nil {
 		e.core.WarnSeldom("mails-request", "somebody gets no mail of a request", "member", to.ID, "error", err)
 	}
 }

@@ -30,6 +30,9 @@ type staffBody struct {
 	Provided bool        `json:"provided,omitempty"` // she has signed in with an identity provider
 	Link     staffSecret `json:"link,omitzero"`
 
+	// Language is that of her console.
+	Language string `json:"language,omitempty"`
+
 	// Account is what the identity provider calls her.
 	Account providedAccount `json:"account,omitzero"`
 
@@ -184,7 +187,7 @@ func (e *People) renderMember(d *catalog.Document) wire.StaffMember {
 	if !ok {
 		return out
 	}
-	out.Name, out.Role, out.SecondFactor = body.Name, body.Role, body.Factor != ""
+	out.Name, out.Role, out.SecondFactor, out.Language = body.Name, body.Role, body.Factor != "", body.Language
 	switch {
 	case body.Disabled:
 		out.State = wire.StaffDisabled

@@ -110,12 +110,12 @@ func (e *People) mailLink(ctx context.Context, c *core.Call, link *wire.StaffLin
 	if !e.SendsMail() || link.Member.Email == "" {
 		return false
 	}
-	m := &Mail{To: link.Member.Email, Template: mails.Reset, Languages: c.Languages, Until: int64(link.ExpiresAt),
+	m := Mail{Template: mails.Reset, Languages: e.languagesOfCaller(c), Until: int64(link.ExpiresAt),
 		Values: map[string]string{"link": e.PublicAddress(welcomePath + link.Token)}}
 	if link.Member.State != wire.StaffActive {
 		m.Template, m.Values["name"], m.Values["inviter"] = mails.Invitation, link.Member.Name, e.inviter(c)
 	}
-	if err := e.SendMail(ctx, c, m); err != nil {
+	if err := e.mailMember(ctx, c, &link.Member, m); err != nil {
 		e.core.WarnSeldom("mails-link", "a link for a member does not go by mail", "member", link.Member.ID, "error", err)
 		return false
 	}

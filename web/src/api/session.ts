@@ -39,6 +39,9 @@ export const forgotten = question((email: string) => ask(api.POST('/staff/v1/res
 export const leave = () => ask(api.DELETE('/staff/v1/session'))
 export const end = (sessionId: string) => change(() => ask(api.DELETE('/staff/v1/sessions/{sessionId}', { params: { path: { sessionId } } })), 'sessions')
 
+/** The server keeps it for her mails. */
+export const speaks = question((language: string) => ask(api.PUT('/staff/v1/language', { body: { language } })))
+
 export const changePassword = change((body: { current: string; password: string }) => ask(api.PUT('/staff/v1/password', { body })))
 export const beginSecondFactor = change((body: { password: string; remove: boolean }) => ask(api.POST('/staff/v1/second-factor', { body })), 'session')
 /** Answers with the codes for who loses the device. */

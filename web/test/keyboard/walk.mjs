@@ -132,7 +132,7 @@ async function visit(who, link) {
 /** Goes past the menu, through the menu, and to each of its pages. Says how many pages there were. */
 export async function walk(page, role, settled) {
   const who = { page, role, settled, stopped: 0, pages: new Set(), menu: [] }
-  const changes = (url) => /\/(v1|staff)\//.test(url.pathname) && !/\/(find|explain|validations|preflight|qualifications|preview)$/.test(url.pathname)
+  const changes = (url) => /\/(v1|staff)\//.test(url.pathname) && !/\/(find|explain|validations|preflight|qualifications|preview|language)$/.test(url.pathname)
   await page.route(changes, (route) => {
     if (route.request().method() === 'GET') return route.continue()
     who.stopped++
