@@ -1,5 +1,5 @@
 // What a marketer sets up beside campaigns: rules, the order of promotions, products, segments; and who has changed what.
-import { address, asks, examine, expect, owner, test } from './browser.mjs'
+import { address, asks, examine, expect, owner, provoked, test } from './browser.mjs'
 
 const discount = { type: 'PERCENT', percent_off: 5 }
 const tier = (name) => ({ name, action: { discount } })
@@ -50,6 +50,27 @@ await test(async () => {
   const id = new URL(olga.url()).pathname.split('/').pop()
   const rule = await asks(olga, 'GET', `/v1/validation-rules/${id}`)
   expect(`the rule is ${JSON.stringify(rule.rules)}`, rule.rules[1].conditions.$more_than_or_equal[0] === 4990 && rule.rules[2].conditions.$is[0] === 'Regulars <b>')
+
+  // Somebody else changes it while she types: she keeps her words, and chooses.
+  const name = olga.getByRole('textbox', { name: 'Name' })
+  const meets = async (theirs, least, mine) => {
+    await name.fill(mine)
+    await asks(olga, 'PUT', `/v1/validation-rules/${id}`, { name: theirs, rules: { 1: { name: 'order.amount', conditions: { $more_than_or_equal: [least] } }, logic: '1' } })
+    await olga.getByRole('button', { name: 'Save', exact: true }).click()
+    await olga.getByRole('definition').getByText(theirs).waitFor()
+    await olga.getByRole('status').getByText('what you have typed is still here').waitFor()
+    expect(`${mine} is lost`, (await name.inputValue()) === mine)
+    provoked(409)
+  }
+  await meets('By Ravi', 6000, 'By Olga')
+  await examine(olga, 'two versions of a rule')
+  await olga.getByRole('button', { name: 'Save my version' }).click()
+  await olga.getByRole('heading', { name: 'By Olga' }).waitFor()
+  await olga.locator('.note.ok').waitFor()
+  await meets('By Ravi again', 7000, 'By Olga again')
+  await olga.getByRole('button', { name: 'Leave it as it is now' }).click()
+  await olga.getByRole('button', { name: 'Save my version' }).waitFor({ state: 'detached' })
+  expect('the form has not the other version', (await name.inputValue()) === 'By Ravi again')
 
   // The order of promotions changes by keyboard, and the server has it.
   const { id: campaign } = await asks(olga, 'POST', '/v1/campaigns', { name: 'Steps', campaign_type: 'PROMOTION', promotion: { tiers: [tier('Small'), tier('Large')] } })

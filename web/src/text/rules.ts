@@ -38,8 +38,8 @@ export const en = {
     tried: (passed: string, all: string) => `${passed} of the last ${all} redemptions would pass.`,
     triedNone: 'Nothing was redeemed yet.',
     removeSure: (name: string) => `Delete the rule “${name}”? This cannot be undone.`,
-    changedMeanwhile: 'Somebody else has changed this rule meanwhile. Load the page again to see it.',
-    load: 'Load it again',
+    changedMeanwhile: 'Somebody else has changed this rule meanwhile',
+    typedKept: 'Nothing was saved, and what you have typed is still here. Choose which version holds.',
     and: ', and ',
     or: ' or ',
     subjects: {
@@ -87,8 +87,8 @@ export const de: typeof en = {
     tried: (passed, all) => `${passed} der letzten ${all} Einlösungen würden sie erfüllen.`,
     triedNone: 'Noch wurde nichts eingelöst.',
     removeSure: (name) => `Die Regel „${name}“ löschen? Das lässt sich nicht zurücknehmen.`,
-    changedMeanwhile: 'Jemand anderes hat diese Regel inzwischen geändert. Laden Sie die Seite neu, um es zu sehen.',
-    load: 'Neu laden',
+    changedMeanwhile: 'Jemand anderes hat diese Regel inzwischen geändert',
+    typedKept: 'Nichts wurde gespeichert, und Ihre Eingaben sind noch da. Wählen Sie, welche Fassung gilt.',
     and: ', und ',
     or: ' oder ',
     subjects: {

@@ -4,6 +4,7 @@ import { useState } from 'react'
 import * as campaigns from '../../api/campaigns'
 import { quiet } from '../../api/change'
 import { isOlderCopy, type Campaign } from '../../api/client'
+import { Conflict } from '../../conflict'
 import { useFormat } from '../../format'
 import { Failed, Note, Section } from '../../parts'
 import { useMay } from '../../session'
@@ -99,7 +100,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
         {gone && <Note tone="warn"><b>{gone}</b></Note>}
         <Section title={t.o.understood}><p className="pad">{sentence(form)}</p></Section>
         {checked && Object.keys(checked).length === 0 && <Note>{t.o.noChange}</Note>}
-        {theirs && <Conflict mine={form} theirs={theirs} onTheirs={() => { setWas(theirs); setForm(formOf(theirs, f)); setTheirs(undefined); setChecked(undefined); put.reset() }} onMine={() => saveMine(theirs)} />}
+        {theirs && <Conflict title={t.o.changedMeanwhile} at={theirs.updated_at} mine={sentence(form)} theirs={sentence(formOf(theirs, f))} onTheirs={() => { setWas(theirs); setForm(formOf(theirs, f)); setTheirs(undefined); setChecked(undefined); put.reset() }} onMine={() => saveMine(theirs)} />}
         {put.error && !theirs && <Failed error={put.error} readAnew={readAnew} />}
         {put.isSuccess && <Note tone="ok">{t.o.changed}</Note>}
         {checked && Object.keys(checked).length > 0 && !theirs && (
@@ -137,21 +138,5 @@ function OnlyNames({ campaign }: { campaign: Campaign }) {
       {put.isSuccess && <Note tone="ok">{t.o.changed}</Note>}
       <div className="acts"><Button type="submit" loading={put.isPending}>{t.save}</Button></div>
     </form>
-  )
-}
-
-/** Two people have changed one campaign: the second decides with both versions before her. */
-function Conflict({ mine, theirs, onTheirs, onMine }: { mine: Form; theirs: Campaign; onTheirs: () => void; onMine: () => void }) {
-  const { t } = useText()
-  const f = useFormat()
-  const sentence = useSentence()
-  return (
-    <Section title={t.o.changedMeanwhile} aside={f.time(theirs.updated_at)}>
-      <dl className="versions">
-        <div><dt>{t.o.versionTheirs}</dt><dd>{sentence(formOf(theirs, f))}</dd></div>
-        <div><dt>{t.o.versionMine}</dt><dd>{sentence(mine)}</dd></div>
-      </dl>
-      <div className="acts"><Button variant="default" onClick={onTheirs}>{t.o.takeTheirs}</Button><Button variant="default" onClick={onMine}>{t.o.saveMine}</Button></div>
-    </Section>
   )
 }

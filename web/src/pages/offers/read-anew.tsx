@@ -4,8 +4,8 @@ import { Note } from '../../parts'
 import { useText } from '../../text'
 import { useLimitWords } from './limit-words'
 
-/** Says of which copy a change was made. By it the server knows whether somebody else has changed the campaign meanwhile. */
-export const copyOf = (c: Campaign) => ({ created_at: c.created_at, ...(c.updated_at && { updated_at: c.updated_at }) })
+/** Says of which copy a change was made. By it the server knows whether somebody else has changed the campaign or the rule meanwhile. */
+export const copyOf = (c: Pick<Campaign, 'created_at' | 'updated_at'>) => ({ created_at: c.created_at, ...(c.updated_at && { updated_at: c.updated_at }) })
 
 /** What a dialog for limits says when it has read its campaign anew. */
 export function ReadAnew({ campaign: c }: { campaign: Campaign }) {

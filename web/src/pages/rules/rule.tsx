@@ -1,66 +1,66 @@
 import { Button, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useParams } from '@tanstack/react-router'
-import { useState, type FormEvent } from 'react'
+import { useState } from 'react'
 import * as campaigns from '../../api/campaigns'
-import { Refused } from '../../api/client'
+import { quiet } from '../../api/change'
+import { isOlderCopy } from '../../api/client'
 import * as promotions from '../../api/promotions'
 import * as rules from '../../api/rules'
-import type { components } from '../../api/schema'
 import { ActButton } from '../../confirm'
+import { Conflict } from '../../conflict'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { copyOf } from '../offers/read-anew'
 import { Outdates } from '../requests/outdates'
-import { linesOf, messageOf, rawOf, rulesOf, type Line, type Message } from './conditions'
+import { messageOf, rawOf, rulesOf, type Line, type Message } from './conditions'
+import { emptyLine, useDraft, type Draft, type Stored } from './draft'
 import { LineFields } from './line'
 import { useLineSentence } from './sentence'
 import './rules.css'
-
-type Stored = components['schemas']['ValidationRule']
-
-const empty: Line = { subject: 'order.amount', operator: '$more_than_or_equal', values: [] }
 
 /** One rule, or the place for a new one. */
 export function Rule() {
   const { id } = useParams({ from: '/in/rules/$id' })
   const rule = useQuery({ ...rules.one(id), enabled: id !== 'new' })
-  if (rule.error) return <Failed error={rule.error} again={() => void rule.refetch()} />
-  if (id === 'new') return <Edit key="new" rule={undefined} again={() => undefined} />
-  return rule.data ? <Edit key={`${id} ${rule.data.updated_at ?? ''}`} rule={rule.data} again={() => void rule.refetch()} /> : null
+  return (
+    <>
+      {rule.error && <Failed error={rule.error} again={() => void rule.refetch()} />}
+      {(id === 'new' || rule.data) && <Edit key={id} rule={rule.data} readAnew={rule.refetch} />}
+    </>
+  )
 }
 
-function Edit({ rule, again }: { rule: Stored | undefined; again: () => void }) {
+function Edit({ rule, readAnew }: { rule: Stored | undefined; readAnew: () => Promise<unknown> }) {
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
   const navigate = useNavigate()
   const sentence = useLineSentence()
-  const stored = rule && linesOf(rule.rules, f.typed)
-  const [name, setName] = useState(rule?.name ?? '')
-  const [lines, setLines] = useState<Line[]>(stored ?? (rule ? [] : [empty]))
-  const [said, setSaid] = useState<Message>(rule ? messageOf(rule) : {})
+  const { draft, draftOf, was, theirs, ...edit } = useDraft(rule)
+  const { name, lines = [], said } = draft
   const [wrong, setWrong] = useState<number>()
   const make = useMutation({ ...rules.make, onSuccess: (now) => navigate({ to: '/rules/$id', params: { id: now.id } }) })
-  const put = useMutation(rules.save(rule?.id ?? ''))
+  const put = useMutation({ ...quiet(rules.save(rule?.id ?? '')), onError: (e) => isOlderCopy(e) && readAnew() }) // a note says it
   const save = rule ? put : make
-  const fixed = (rule && !stored) || !may('offers', 'change')
-  const submit = (e: FormEvent) => {
-    e.preventDefault()
+  const fixed = !draft.lines || !may('offers', 'change')
+  const saveOver = (copy: Stored | undefined) => {
     const read = rulesOf(lines, f.amount)
     setWrong('wrong' in read ? read.wrong : undefined)
-    if (!('rules' in read) || lines.length === 0) return
+    if (!('rules' in read) || lines.length === 0 || !name.trim()) return
     const error = said.message || Object.keys(said.messages ?? {}).length > 0 ? said : undefined
-    if (rule) put.mutate({ name: name.trim(), rules: read.rules, error: error ?? null, created_at: rule.created_at, ...(rule.updated_at && { updated_at: rule.updated_at }) })
+    if (copy) put.mutate({ name: name.trim(), rules: read.rules, error: error ?? null, ...copyOf(copy) }, { onSuccess: (now) => edit.saved(draft, now) })
     else make.mutate({ name: name.trim(), rules: read.rules, ...(error && { error }) })
   }
-  const change = (next: Line[]) => {
-    setLines(next)
+  const set = (changes: Partial<Draft>) => {
+    edit.set(changes)
     setWrong(undefined)
-    save.reset()
+    if (!save.isPending) save.reset()
   }
-  const outdated = save.error instanceof Refused && save.error.answer?.key === 'outdated_copy'
+  const change = (next: Line[]) => set({ lines: next })
+  const conflict = !put.isPending && theirs // her own change is read before its answer comes
   return (
     <>
       <PageHead crumb={<Link to="/rules" search={{ q: '', page: 1 }}>{t.rules}</Link>} title={rule ? rule.name || rule.id : t.r.add} lead={rule && rule.assignments_count > 0 && t.r.touches(rule.assignments_count)}>
@@ -70,25 +70,29 @@ function Edit({ rule, again }: { rule: Stored | undefined; again: () => void }) 
         )}
       </PageHead>
       <div className="cols">
-        {fixed ? <Fixed rule={rule} lines={stored} /> : (
-          <form noValidate onSubmit={submit} className="rule-form">
-            <TextInput label={t.r.name} description={t.r.nameHelp} value={name} maxLength={255} onChange={(e) => { setName(e.currentTarget.value); save.reset() }} />
+        {fixed ? <Fixed rule={rule} lines={draft.lines} /> : (
+          <form noValidate onSubmit={(e) => { e.preventDefault(); saveOver(was) }} className="rule-form">
+            <TextInput label={t.r.name} description={t.r.nameHelp} value={name} maxLength={255} onChange={(e) => set({ name: e.currentTarget.value })} />
             <fieldset>
               <legend>{t.r.allOf}</legend>
               <ul>{lines.map((line, i) => <LineFields key={i} line={line} at={i} wrong={wrong === i} change={(next) => change(lines.with(i, next))} remove={() => change(lines.toSpliced(i, 1))} />)}</ul>
               {lines.length === 0 && <p className="dim pad">{t.r.noLines}</p>}
-              <Button variant="default" onClick={() => change([...lines, empty])}>{t.r.addLine}</Button>
+              <Button variant="default" onClick={() => change([...lines, emptyLine])}>{t.r.addLine}</Button>
             </fieldset>
-            <Words said={said} change={(next) => { setSaid(next); save.reset() }} />
+            <Words said={said} change={(next) => set({ said: next })} />
             {rule && <OutdatesOfRule id={rule.id} error={save.error} />}
-            {save.error && !outdated && <Failed error={save.error} />}
-            {outdated && <Note tone="warn" action={<Button variant="default" onClick={again}>{t.r.load}</Button>}>{t.r.changedMeanwhile}</Note>}
+            {save.error && !(conflict && isOlderCopy(save.error)) && <Failed error={save.error} />}
+            {conflict && <Note tone="warn"><b>{t.r.changedMeanwhile}.</b> {t.r.typedKept}</Note>}
             {save.isSuccess && <Note tone="ok">{t.r.saved}</Note>}
             <div><Button type="submit" loading={save.isPending} disabled={lines.length === 0 || !name.trim()}>{t.save}</Button></div>
           </form>
         )}
         <div>
-          <Section title={t.r.understood}><p className="pad">{fixed ? <Raw rule={rule} lines={stored} /> : lines.length > 0 ? `${sentence(lines)}.` : t.r.everybody}</p></Section>
+          {conflict && (
+            <Conflict title={t.r.changedMeanwhile} at={conflict.updated_at} theirs={<Version rule={conflict} draft={draftOf(conflict)} />} mine={<Version draft={draft} />}
+              onTheirs={() => { edit.drop(); setWrong(undefined); put.reset() }} onMine={() => saveOver(conflict)} />
+          )}
+          <Section title={t.r.understood}><p className="pad">{fixed ? <Raw rule={rule} lines={draft.lines} /> : lines.length > 0 ? `${sentence(lines)}.` : t.r.everybody}</p></Section>
           {rule && rule.applicable_to.included.length + rule.applicable_to.excluded.length > 0 && <Note>{t.r.forItems}</Note>}
           {rule && may('try') && may('redemptions') && <TryIt id={rule.id} lines={fixed ? undefined : lines} />}
           {rule && <Followers id={rule.id} />}
@@ -115,6 +119,12 @@ function Words({ said, change }: { said: Message; change: (next: Message) => voi
       {others.map((tag) => <TextInput key={tag} label={t.r.messageFor(language.of(tag) ?? tag)} value={said.messages?.[tag] ?? ''} onChange={(e) => set(tag, e.currentTarget.value)} />)}
     </>
   )
+}
+
+/** All that the form can change of a rule. */
+function Version({ rule, draft: { name, lines, said } }: { rule?: Stored; draft: Draft }) {
+  const told = [said.message, ...Object.values(said.messages ?? {})].filter(Boolean)
+  return <><b>{name}</b>: <Raw rule={rule} lines={lines} />{told.map((text, i) => <span key={i} className="sub">{text}</span>)}</>
 }
 
 function Fixed({ rule, lines }: { rule: Stored | undefined; lines: Line[] | undefined }) {
@@ -146,13 +156,13 @@ function TryIt({ id, lines }: { id: string; lines: Line[] | undefined }) {
   )
 }
 
-/** The campaigns, codes and promotion tiers that follow a rule. */
 /** A campaign changes with its rules. */
 function OutdatesOfRule({ id, error }: { id: string; error: unknown }) {
   const followers = useQuery(rules.followers(id)).data?.data ?? []
   return <Outdates campaigns={followers.filter((a) => a.related_object_type === 'campaign').map((a) => a.related_object_id)} error={error} />
 }
 
+/** The campaigns, codes and promotion tiers that follow a rule. */
 function Followers({ id }: { id: string }) {
   const { t } = useText()
   const list = useQuery(rules.followers(id))
