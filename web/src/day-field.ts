@@ -4,21 +4,26 @@ import { isDay } from './days'
 /** The keys that write in a field for a day. Others may open the browser's calendar, whose choice counts at once. */
 const writes = (e: KeyboardEvent) => !e.altKey && /^(\d|ArrowUp|ArrowDown|Backspace|Delete)$/.test(e.key)
 
+const yearIsFirst = () => new Intl.DateTimeFormat(navigator.language).formatToParts()[0]?.type === 'year'
+/** Whether a key leaves nothing to type: an arrow goes to the next day, and the fourth digit of the year is the last of the field. */
+const finishes = (key: string, was: string, now: string) => isDay(now) && (key.startsWith('Arrow') || (was.startsWith('0') && !yearIsFirst()))
+
 /**
  * What an <input type="date"> needs, and whether somebody has left half a date in it. While 2026 is
  * typed, a browser gives the years 2, 20 and 202, and a value that comes back in between begins the year
  * anew. So the day is taken with Tab or Enter, or when the field is left, and half a date is none.
  *
- * With atOnce it is taken at each key, too: figures below the field are always of the day that it shows.
- * again says that a day was taken since the typing began, which nobody has meant.
+ * A field above figures has onMidway, which tells while a day is being typed: the 1st is on the way to the 15th, and
+ * has no figures. Its day is taken with the key that finishes it, and not with Tab, which may lead to its next part.
+ * again says that another day was taken since the field was entered.
  */
-export function useDayField(value: string, take: (day: string, again: boolean) => void, atOnce = false) {
+export function useDayField(value: string, take: (day: string, again: boolean) => void, onMidway?: (midway: boolean) => void) {
   const [text, setText] = useState(value)
   const [half, setHalf] = useState(false)
   const [before, setBefore] = useState(value)
   const [inside, setInside] = useState(false)
   const [midway, setMidway] = useState(false)
-  const writing = useRef(false)
+  const writing = useRef('') // the key
   const again = useRef(false)
   const whole = (text: string) => (isDay(text) ? text : '')
   if (value !== before) { // the page has another day; not if it is what was typed here
@@ -28,39 +33,41 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
       setHalf(false)
     }
   }
+  const tell = (now: boolean) => {
+    setMidway(now)
+    onMidway?.(now)
+  }
   const give = (field: HTMLInputElement) => {
     const day = whole(field.value)
     setHalf(!day && (field.value !== '' || field.validity.badInput))
-    setMidway(false)
-    if (day !== value) take(day, again.current)
-    again.current = false
-  }
-  const giveMidway = (day: string) => {
-    setMidway(true)
-    if (day || value || again.current) take(day, again.current)
+    tell(false)
+    if (day === value) return
+    take(day, again.current)
     again.current ||= day !== ''
   }
   const field = {
     type: 'date',
     value: text,
     onChange: (e: { currentTarget: HTMLInputElement }) => {
-      setText(e.currentTarget.value)
-      if (isDay(e.currentTarget.value)) setHalf(false)
-      if (!writing.current) give(e.currentTarget)
-      else if (atOnce) giveMidway(whole(e.currentTarget.value))
+      const now = e.currentTarget.value
+      setText(now)
+      if (isDay(now)) setHalf(false)
+      if (!writing.current || (onMidway && finishes(writing.current, text, now))) give(e.currentTarget)
+      else if (onMidway) tell(true)
     },
     onKeyDown: (e: KeyboardEvent<HTMLInputElement>) => {
-      writing.current = writes(e)
-      if (e.key === 'Enter' || (e.key === 'Tab' && isDay(e.currentTarget.value))) give(e.currentTarget) // Tab may lead to the calendar of the same field
+      writing.current = writes(e) ? e.key : ''
+      if (e.key === 'Enter' || (e.key === 'Tab' && !onMidway && isDay(e.currentTarget.value))) give(e.currentTarget) // Tab may lead to the calendar of the same field
     },
     onFocus: () => setInside(true),
     onPointerDown: () => {
-      writing.current = false
+      writing.current = ''
     },
     onBlur: (e: { currentTarget: HTMLInputElement }) => {
-      writing.current = false
+      writing.current = ''
       setInside(false)
       give(e.currentTarget)
+      again.current = false
     },
   } as const
   return { field, half, midway, /** Another day stands in it, which the page has not got yet. */ rewritten: isDay(text) && text !== value }

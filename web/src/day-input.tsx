@@ -5,22 +5,32 @@ import { isDay } from './days'
 import { useText } from './text'
 
 type Take = (day: string, again: boolean) => void
-type Props = Omit<TextInputProps, 'type' | 'value' | 'onChange'> & { value: string; onDay: Take; /** As in useDayField. */ atOnce?: boolean }
+type Props = Omit<TextInputProps, 'type' | 'value' | 'onChange'> & { value: string; onDay: Take; /** As in useDayField. */ onMidway?: (midway: boolean) => void }
 
 /** A field for a day, such as 2026-11-30, or '' for none. */
-export function DayInput({ value, onDay, atOnce, error, ...rest }: Props) {
+export function DayInput({ value, onDay, onMidway, error, ...rest }: Props) {
   const { t } = useText()
-  const { field, half, midway, rewritten } = useDayField(value, onDay, atOnce)
-  return <TextInput {...rest} {...field} error={!midway && (half ? t.halfDay : !rewritten && error)} />
+  const { field, half, midway, rewritten } = useDayField(value, onDay, onMidway)
+  return <TextInput {...rest} {...field} error={!midway && (half ? t.halfDay : !rewritten && error)} inputContainer={(input) => <>{input}{midway && <span className="day-midway">{t.dayMidway}</span>}</>} />
 }
 
-/** The day that figures are of, and what its DayInput needs. It is '' while the field has none: those of another day must not stand below it. */
-export function useShownDay(asked: string, go: Take) {
-  const [unclear, setUnclear] = useState(false)
-  const day = unclear || !isDay(asked) ? '' : asked
-  const onDay: Take = (typed, again) => {
-    setUnclear(!typed)
-    if (typed) go(typed, again)
+/**
+ * The day that figures are of, and what its DayInput needs. It is '' while the field has none, or one is being typed: those of another day
+ * must not stand below it. The address follows a moment after the field, so a chosen day stands in for it until then. A filter may be
+ * left open, and then goes to ''.
+ */
+export function useShownDay(asked: string, go: Take, mayBeOpen = false) {
+  const [chosen, choose] = useState<string>()
+  const [midway, onMidway] = useState(false)
+  const [before, setBefore] = useState(asked)
+  if (asked !== before) {
+    setBefore(asked)
+    if (chosen || mayBeOpen) choose(undefined)
   }
-  return { day, field: { value: day, onDay, atOnce: true }, /** Drops what was typed, before the page goes to a day by itself. */ reset: () => setUnclear(false) }
+  const value = chosen ?? (isDay(asked) ? asked : '')
+  const onDay: Take = (typed, again) => {
+    choose(typed)
+    if (typed || mayBeOpen) go(typed, again)
+  }
+  return { day: midway ? '' : value, midway, field: { value, onDay, onMidway }, /** Puts a day in place of what was typed, before the page goes there by itself. */ choose }
 }

@@ -132,3 +132,27 @@ export async function scan(page, text, pause = 0, meanwhile) {
   }
   await keys.detach()
 }
+
+/** Listens as a screen reader does, and gives a function that returns what the live regions have come to say since. */
+export async function listen(page) {
+  const heard = await page.evaluateHandle(() => {
+    const now = () => [...document.querySelectorAll('[role=status], [role=alert], [aria-live=polite]')].map((one) => one.textContent.trim())
+    const all = []
+    let before = now()
+    new MutationObserver(() => {
+      all.push(...now().filter((text) => text && !before.includes(text)))
+      before = now()
+    }).observe(document.body, { subtree: true, childList: true, characterData: true })
+    return all
+  })
+  return () => heard.evaluate((all) => all.splice(0))
+}
+
+/** Types into an empty field without a pause, however busy the machine is: the page shows each key, and no timer comes between two. */
+export const typeThrough = (field, text) => field.evaluate(async (input, keys) => {
+  input.focus()
+  for (const key of keys) {
+    document.execCommand('insertText', false, key)
+    await Promise.resolve() // the page shows it
+  }
+}, text)

@@ -1,6 +1,6 @@
 // An accountant closes a day: the file by card has the sum of the page, and a card says in words what happened to it.
 import { readFile } from 'node:fs/promises'
-import { address, asks, examine, expect, opened, owner, person, test } from './browser.mjs'
+import { address, asks, examine, expect, listen, opened, owner, person, test } from './browser.mjs'
 
 await test(async () => {
   const olga = await owner()
@@ -51,11 +51,17 @@ await test(async () => {
   const shown = await fritz.locator('.figs.owed dd').innerText()
   expect(`the page says ${shown}, and the file of ${rows.length} cards ${sum}`, rows.length > 1 && Number(shown.replace(/\D/g, '')) === sum)
 
-  // A typed day counts at once. A file is not named after a day that has not come.
+  // A typed day counts with its last digit, and none on the way to it. A file is not named after a day that has not come.
   const until = fritz.getByLabel('To and including')
   const today = (await saved('File by card')).name
-  await until.pressSequentially('10102031')
+  const heard = await listen(fritz)
+  await until.pressSequentially('1010')
+  await fritz.getByText('Enter shows this day.').waitFor()
+  expect('half a day has figures', (await fritz.getByRole('rowheader').count()) === 0)
+  await fritz.keyboard.type('2031')
   await fritz.getByRole('status').getByText(/to 10 Oct 2031: /).waitFor()
+  const said = await heard()
+  expect(`a typed day is announced as ${said}`, said.length === 1)
   expect('a file claims a day to come', (await saved('File by card')).name === today)
   await fritz.getByText('Today, whatever the period').waitFor()
   await fritz.getByLabel('From', { exact: true }).pressSequentially('01012021')
@@ -72,8 +78,10 @@ await test(async () => {
     await fritz.getByText(`There are no figures ${none}.`).waitFor()
     expect(`${typed} leaves figures or files`, (await fritz.getByRole('rowheader').or(fritz.getByRole('button', { name: 'File by card' })).count()) === 0)
   }
+  await heard()
   await fritz.getByRole('button', { name: 'This month' }).click()
   await fritz.getByRole('rowheader', { name: 'Closing' }).waitFor()
+  expect('the days from before are announced for this month', !/first|2021/.test(String(await heard())))
 
   // The files of a campaign say so. A deleted card is found as they write it, and has its statement.
   await fritz.goto(`${address}/console/gift-cards?campaign=${campaign.id}`)

@@ -1,5 +1,5 @@
 // A marketer plans a campaign, checks it, starts it, changes it, and reads what came of it.
-import { address, asks, examine, expect, opened, owner, person, provoked, test } from './browser.mjs'
+import { address, asks, examine, expect, listen, opened, owner, person, provoked, test, typeThrough } from './browser.mjs'
 
 await test(async () => {
   const olga = await owner()
@@ -201,8 +201,10 @@ await test(async () => {
   await mia.getByRole('radio', { name: 'A number of times' }).check()
   await mia.getByRole('textbox', { name: 'A number of times' }).fill('2')
   await mia.getByRole('radio', { name: 'Yes, it stops' }).check()
-  await mia.getByRole('textbox', { name: 'Yes, it stops' }).fill('2500')
+  const heard = await listen(mia)
+  await typeThrough(mia.getByRole('textbox', { name: 'Yes, it stops' }), '2500')
   await mia.getByText(/enough for 166 uses/).waitFor()
+  expect('half a budget is announced', (await heard()).filter((text) => text.includes('enough for')).length === 1)
   await press('Next')
   await mia.getByLabel('The code', { exact: true }).fill('Pedal 10')
   await press('Next')

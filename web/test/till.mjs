@@ -3,7 +3,7 @@ import { writeFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { encode } from 'uqr'
-import { address, asks, examine, expect, owner, person, scan, test } from './browser.mjs'
+import { address, asks, examine, expect, listen, owner, person, scan, test, typeThrough } from './browser.mjs'
 
 /** A film of a QR code, for the browser's camera. */
 function film(file, text) {
@@ -233,8 +233,11 @@ await test(async () => {
   const sum = tim.getByLabel('Sum of the sale')
   await scan(tim, 'CARD-10')
   await sum.and(tim.locator(':focus')).waitFor()
-  await tim.keyboard.type('1.25', { delay: 100 })
+  const [heard, questions] = [await listen(tim), []]
+  tim.on('request', (r) => r.url().endsWith('/v1/validations') && questions.push(r))
+  await typeThrough(sum, '1.25')
   await tim.getByRole('button', { name: /^Redeem .*1\.25$/ }).waitFor()
+  expect(`half a sum is asked about or announced: ${questions.length} questions`, questions.length === 1 && !/1\.[02]0/.test(String(await heard())))
   await tim.keyboard.type('0')
   await sum.blur()
   await sum.focus()

@@ -93,6 +93,7 @@ export const de: Text = {
   failed: 'Das ging nicht',
   noAnswer: 'Der Server hat nicht geantwortet. Sehen Sie die Seite noch einmal an, bevor Sie eine Änderung wiederholen.',
   pageBroke: 'Diese Seite hat einen Fehler und kommt nicht weiter. Laden Sie sie neu. Was gespeichert war, ist noch da.',
+  dayMidway: 'Enter zeigt diesen Tag.',
   halfDay: 'Das ist kein Tag des Kalenders. Füllen Sie jeden Teil in der Reihenfolge des Feldes aus, das Jahr mit vier Ziffern.',
   request: 'Anfrage',
   again: 'Noch einmal',

@@ -92,6 +92,7 @@ export const en = {
   failed: 'That did not work',
   noAnswer: 'The server did not answer. Look at the page again before you repeat a change.',
   pageBroke: 'This page has a mistake and cannot go on. Load it again. What you had saved is there.',
+  dayMidway: 'Enter shows this day.',
   halfDay: 'That is no day of the calendar. Fill in each of its parts in the order that the field shows, and the year with four digits.',
   request: 'Request',
   again: 'Try again',

@@ -40,7 +40,7 @@ export function Cart({ sale, collections, format, onPriced }: { sale: Selling; c
           </li>
         ))}
       </ul>
-      {cost === undefined ? <p className="hint">{t.cartEmpty}</p> : <p className="total" role="status">{t.cart.cart} <b>{format.money(cost)}</b>{basket.lines.length > 0 && <span className="unseen">, {t.cart.articles(unitsOf(lines))}. {sale.added && t.added(sale.added)}</span>}</p>}
+      {cost === undefined ? <p className="hint">{t.cartEmpty}</p> : <p className="total" role={basket.lines.length > 0 ? 'status' : undefined /* a sum alone changes with each key */}>{t.cart.cart} <b>{format.money(cost)}</b>{basket.lines.length > 0 && <span className="unseen">, {t.cart.articles(unitsOf(lines))}. {sale.added && t.added(sale.added)}</span>}</p>}
       {pricing ? <Price key={keyOf(pricing)} article={pricing} format={format} done={(priced) => {
         if (priced) sale.add(priced)
         else sale.stopPricing()

@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { Refused } from '../api/client'
 import { change, exactly, named, type Article } from '../cart/lines'
+import { useTyping } from '../midway'
 import { askAgainAfter, attempt, forget, givingBack, keep, newKey, openActs, tookOff, undoing, type Act, type Place } from './acts'
 import { costOf, empty, isBegun, isLeftOver, linesOf, orderFor, reopened, toAsk, without, withSum, type Basket, type Part } from './basket'
 import type { Catalog } from './catalog'
@@ -55,6 +56,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const [unadded, setUnadded] = useState<Article>() // scanned while a part of the sum was asked for
   const [pricing, setPricing] = useState<Article>()
   const [choices, setChoices] = useState<Article[]>([])
+  const keys = useTyping() // of the sum
   const turn = useRef(0) // an answer to an earlier question is not shown
   const undoneBeside = useRef(false)
   const scans = useRef({ waiting: 0, done: Promise.resolve() }) // each is read after the one before: none is lost
@@ -66,14 +68,15 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     play('refused')
   }
 
-  /** Takes the basket as it is now, and asks what its codes do for it. */
-  const show = async (b: Basket, quietly = false) => {
+  /** Takes the basket as it is now, and asks what its codes do for it. A sum that is being typed is asked about once it is whole. */
+  const show = async (b: Basket, quietly = false, typed = false) => {
     const mine = ++turn.current
     const [now, code] = [stepNow.current, b.codes.at(-1)?.code]
     setBasket(b)
     if (code === undefined) return setStep({ at: 'ready' })
     setStep(now.at === 'answer' && (quietly || !canAsk(b.sum)) ? { ...now, fresh: false } : { at: 'looking', code })
-    if (!canAsk(b.sum)) return
+    if (typed) await keys.over()
+    if (mine !== turn.current || !canAsk(b.sum)) return
     try {
       const answer = await look(b.codes, orderFor(b, t.cart.other), b.customer)
       if (mine !== turn.current) return
@@ -276,6 +279,9 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     },
     again, name: (customer: Customer | undefined) => void name(customer),
     changeSum: (sum: Sum) => void show(withSum(basket, sum), true),
+    typeSum: (sum: Sum) => void show(withSum(basket, sum), true, true),
+    endSum: keys.end,
+    typesSum: keys.typing,
     setParts: (parts: Part[]) => {
       setUnadded(undefined)
       void show({ ...basket, parts, earlier: undefined })

@@ -38,12 +38,13 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
   const held = all.length > 1 && <Rows rows={all.map((u) => ({ what: w.nameOf(u.voucher), much: w.worth(u.voucher) ?? '', drop: () => sale.drop(u.code) }))} />
   /** The field for the sum keeps its place, and so its focus, whatever the answer is. */
   const screen = (result: ReactNode, below: ReactNode, sum: ReactNode = field) => <>{result}{sum}{below}</>
+  const asks = !sale.typesSum && canAsk(basket.sum)
   if (!fresh && answer.is === 'refused') { // nothing good is said of it while the next text is read
-    return screen(<Result tone="plain" title={canAsk(basket.sum) ? t.looking : t.sum}>{!canAsk(basket.sum) && t.sumNeeded}</Result>, <div className="thumb">{leave}</div>, basket.sum ? field : null)
+    return screen(<Result tone="plain" title={asks ? t.looking : t.sum}>{!asks && t.sumNeeded}</Result>, <div className="thumb">{leave}</div>, basket.sum ? field : null)
   }
   if (!fresh) {
     const title = answer.is === 'pin' ? t.pinNeeded : voucher ? (w.worth(voucher) ?? t.code) : t.sum
-    return screen(<Result tone="plain" title={title} code={code}>{t.notYet} {canAsk(basket.sum) ? t.looking : t.sumNeeded}</Result>, <div className="thumb">{leave}</div>)
+    return screen(<Result tone="plain" title={title} code={code}>{t.notYet} {asks ? t.looking : t.sumNeeded}</Result>, <div className="thumb">{leave}</div>)
   }
   switch (answer.is) {
     case 'failed': {
@@ -188,16 +189,17 @@ function Sum({ sale, fresh, given, format, focus }: Seen & { fresh: boolean; giv
   const bad = !midway && sum?.is === 'unclear'
   const submit = (e: FormEvent) => {
     e.preventDefault()
+    sale.endSum()
     const next = document.querySelector<HTMLElement>('form.part input, .thumb .big:not(.plain)')
     if (next) next.focus()
     else if (!fresh && canAsk(sum)) field.current?.blur() // what comes takes the focus
   }
   return (
-    <form className={given ? 'sum given' : 'sum'} onSubmit={submit}>
+    <form className={given ? 'sum given' : 'sum'} onSubmit={submit} onBlur={sale.endSum}>
       <label>
         {t.sum}
         {given && sum?.is === 'clear' && <span className="said" aria-hidden="true"><b>{format.money(sum.amount)}</b> <u>{t.changePart}</u></span>}
-        <MoneyInput currency={format.currency} ref={field} value={text} onChange={(e) => sale.changeSum(readSum(e.currentTarget.value, format.amount))} autoFocus={focus} {...ends} aria-invalid={bad} aria-describedby={bad ? 'sum-bad' : undefined} />
+        <MoneyInput currency={format.currency} ref={field} value={text} onChange={(e) => sale.typeSum(readSum(e.currentTarget.value, format.amount))} autoFocus={focus} {...ends} aria-invalid={bad} aria-describedby={bad ? 'sum-bad' : undefined} />
       </label>
       {bad && <p id="sum-bad" className="wrong" role="alert">{whyNoSum(t, format, text)}</p>}
     </form>

@@ -29,9 +29,9 @@ export function Branches() {
   const navigate = useNavigate({ from: '/branches' })
   const today = dayOf(Date.now(), f.zone)
   const go = (other: string, replace: boolean) => void navigate({ search: { day: other }, replace })
-  const { day, field, reset } = useShownDay(isDay(asked.day) ? asked.day : today, go)
+  const { day, field, choose } = useShownDay(isDay(asked.day) ? asked.day : today, go)
   const show = (other: string) => {
-    reset()
+    choose(other)
     go(other, false)
   }
   const sums = useQuery({ ...branches.day(day), enabled: day !== '' })

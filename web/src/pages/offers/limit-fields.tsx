@@ -1,6 +1,7 @@
 import { TextInput } from '@mantine/core'
 import { use, useState } from 'react'
 import { useFormat } from '../../format'
+import { useAtRest } from '../../midway'
 import { useText } from '../../text'
 import { mostOf, readBudget } from './form'
 import { useLimitWords } from './limit-words'
@@ -22,7 +23,9 @@ export function Covers({ form }: Pick<StepProps, 'form'>) {
   const [budget, most] = [readBudget(form, f.amount), mostOf(form, f.amount)]
   const spent = use(Spent)
   const covers = spent > 0 ? t.plan.leftCovers : t.o.covers
-  return <p className="sub" aria-live="polite">{!budget ? '' : budget <= spent ? t.plan.nothingLeft : most ? covers(Math.floor((budget - spent) / most), f.money(most)) : ''}</p>
+  const said = !budget ? '' : budget <= spent ? t.plan.nothingLeft : most ? covers(Math.floor((budget - spent) / most), f.money(most)) : ''
+  const whole = useAtRest(`${form.budget} ${most}`)
+  return <p className="sub" aria-live="polite">{said && (whole ? said : '\u00a0')}</p> // the line keeps its room
 }
 
 /** The limits that the form keeps and does not ask about. */

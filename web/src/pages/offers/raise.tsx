@@ -6,6 +6,7 @@ import { saying } from '../../api/change'
 import { isOlderCopy } from '../../api/client'
 import type { Progress } from '../../api/overview'
 import { useFormat } from '../../format'
+import { useAtRest } from '../../midway'
 import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
@@ -24,6 +25,7 @@ export function Raise({ of, read, close }: { of: Progress; read: () => Promise<P
   const enough = a?.missing ? a.limit + raiseOf(a.missing) : undefined
   const [typed, setTyped] = useState(!enough ? '' : a?.money ? f.field(enough) : String(enough))
   const [wrong, setWrong] = useState('')
+  const whole = useAtRest(typed)
   const c = p.campaign
   const g = t.going
   const write = a?.money ? f.money : f.count
@@ -53,11 +55,11 @@ export function Raise({ of, read, close }: { of: Progress; read: () => Promise<P
     <Modal opened onClose={close} centered title={a.money ? g.raiseBudget : g.raiseLimit} closeButtonProps={{ 'aria-label': t.close }}>
       <form className="form wide" noValidate onSubmit={submit}>
         {anew && !put.error && <ReadAnew campaign={c} />}
-        {more > 0 && a.limit + more <= a.used && <Note tone="warn"><b>{a.money ? t.plan.budgetSpent(f.money(a.used)) : t.plan.usesSpent(a.used)}</b></Note>}
+        {whole && more > 0 && a.limit + more <= a.used && <Note tone="warn"><b>{a.money ? t.plan.budgetSpent(f.money(a.used)) : t.plan.usesSpent(a.used)}</b></Note>}
         <p>{g.takenOf(write(a.used), write(a.limit))} {enough && g.enough(write(enough))} {a.too_early && g.tooEarly} {a.former_discount && g.formerPace}</p>
         <UnitInput label={a.money ? g.newBudget : g.newUses} value={typed} error={wrong} inputMode="decimal" autoComplete="off" data-autofocus unit={a.money ? f.currency : undefined}
           onChange={(e) => { setTyped(e.currentTarget.value); setWrong(''); put.reset() }} />
-        <p className="dim" role="status">{more > 0 && `${g.thatIsMore(write(next), write(more))} ${more < (a.missing ?? 0) ? g.stillEarly : ''}`}</p>
+        <p className="dim" role="status">{more > 0 && (whole ? `${g.thatIsMore(write(next), write(more))} ${more < (a.missing ?? 0) ? g.stillEarly : ''}` : '\u00a0')}</p>
         <Outdates key={c.updated_at} campaigns={[c.id]} error={put.error} />
         {put.error && <Failed error={put.error} readAnew={readAnew} />}
         <div className="acts end">

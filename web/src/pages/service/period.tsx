@@ -13,7 +13,7 @@ export type Period = Days & { begin: string; end: string; name: string }
  * The days that a page of figures is about, and the fields for them. They are this month unless the address says others. While the fields
  * say something that is no period there is none: the figures of another one must not stand below them.
  */
-export function usePeriod(asked: Days, go: (days: Days, replace: boolean) => void, more?: ReactNode): { period: Period | undefined; fields: ReactNode; /** Why there is no period. */ none: string } {
+export function usePeriod(asked: Days, go: (days: Days, replace: boolean) => void, more?: ReactNode): { period: Period | undefined; fields: ReactNode; /** Why there is no period; nothing while a day is being typed. */ none: string } {
   const { t } = useText()
   const f = useFormat()
   const today = dayOf(Date.now(), f.zone)
@@ -24,13 +24,13 @@ export function usePeriod(asked: Days, go: (days: Days, replace: boolean) => voi
   const last = useShownDay(days.until, (day, again) => go({ ...days, until: day }, again))
   const [from, until] = [first.day, last.day]
   const month = (day: string) => () => {
-    first.reset()
-    last.reset()
+    first.choose(firstOf(day))
+    last.choose(day)
     go({ from: firstOf(day), until: day }, false)
   }
   const [begin, end] = [beginOf(from, f.zone), beginOf(until, f.zone, 1)]
   return {
-    none: from && until && from > until ? t.closing.backwards : t.closing.noPeriod,
+    none: first.midway || last.midway ? '' : from && until && from > until ? t.closing.backwards : t.closing.noPeriod,
     period: begin && end && from <= until ? { from, until, begin, end, name: from === until ? f.day(begin) : t.closing.period(f.day(begin), f.lastDay(end)) } : undefined,
     fields: (
       <div className="filters period">

@@ -5,7 +5,7 @@ import * as branches from '../../api/branches'
 import * as redemptions from '../../api/redemptions'
 import * as refusals from '../../api/refusals'
 import { beginOf } from '../../days'
-import { DayInput } from '../../day-input'
+import { DayInput, useShownDay } from '../../day-input'
 import { Select } from '../../dropdowns'
 import { useFormat } from '../../format'
 import { Blank, Failed, PageHead, Waiting } from '../../parts'
@@ -24,13 +24,16 @@ const nothing: Asked = { result: '', campaign: '', customer: '', from: '', until
 export function Redemptions() {
   const { t } = useText()
   const may = useMay()
-  const asked = useSearch({ from: '/in/redemptions' })
+  const inAddress = useSearch({ from: '/in/redemptions' })
   const navigate = useNavigate({ from: '/redemptions' })
-  const set = (change: Partial<Asked>, replace = false) => void navigate({ search: { ...asked, cursor: '', ...change }, replace })
+  const set = (change: Partial<Asked>, replace = false) => void navigate({ search: { ...inAddress, cursor: '', ...change }, replace })
+  const first = useShownDay(inAddress.from, (from, again) => set({ from }, again), true)
+  const last = useShownDay(inAddress.until, (until, again) => set({ until }, again), true)
+  const asked = { ...inAddress, from: first.day, until: last.day }
   const places = useQuery(branches.all).data ?? []
   const backwards = asked.until !== '' && asked.from > asked.until
   const days = `${asked.from} ${asked.until} ${asked.branch}` // the rows of other days do not stay while these are read
-  const filtered = Object.values({ ...asked, cursor: '' }).some(Boolean)
+  const filtered = Object.values({ ...inAddress, cursor: '' }).some(Boolean)
   return (
     <>
       <PageHead title={t.redemptions}><SavedFilters list="redemptions" /></PageHead>
@@ -38,8 +41,8 @@ export function Redemptions() {
         <Select label={t.result} value={asked.result} allowDeselect={false} onChange={(result) => set({ result: result ?? '', request: '' })}
           data={[{ value: '', label: t.desk.anyResult }, ...Object.entries(t.desk.results).map(([value, label]) => ({ value, label }))]} />
         {may('offers') && <CampaignPick value={asked.campaign} onPick={(campaign) => set({ campaign })} label={t.campaign} />}
-        <DayInput label={t.desk.from} value={asked.from} max="9999-12-31" atOnce onDay={(day, again) => set({ from: day }, again)} />
-        <DayInput label={t.desk.until} value={asked.until} max="9999-12-31" atOnce onDay={(day, again) => set({ until: day }, again)} error={backwards && t.desk.wrongDays} />
+        <DayInput label={t.desk.from} {...first.field} max="9999-12-31" />
+        <DayInput label={t.desk.until} {...last.field} max="9999-12-31" error={backwards && t.desk.wrongDays} />
         {places.length > 0 && (
           <Select label={t.trace.branch} value={asked.branch ?? ''} allowDeselect={false} onChange={(branch) => set({ branch: branch || undefined })} disabled={asked.result === 'refused'}
             data={[{ value: '', label: t.desk.anyResult }, ...places.map((b) => ({ value: b.id, label: b.name })), { value: webShop, label: t.br.webShop }]} />
@@ -47,7 +50,7 @@ export function Redemptions() {
         {may('customers') && <Search value={asked.customer} label={t.desk.customerNumber} onSearch={(customer) => set({ customer })} />}
         {filtered && <Button variant="subtle" onClick={() => void navigate({ search: nothing })}>{t.desk.clear}</Button>}
       </div>
-      {backwards ? null : asked.result === 'refused' ? <Refused key={days} asked={asked} go={(cursor) => set({ cursor })} /> : <Redeemed key={days} asked={asked} filtered={filtered} go={(cursor) => set({ cursor })} />}
+      {backwards || first.midway || last.midway ? null : asked.result === 'refused' ? <Refused key={days} asked={asked} go={(cursor) => set({ cursor })} /> : <Redeemed key={days} asked={asked} filtered={filtered} go={(cursor) => set({ cursor })} />}
     </>
   )
 }
