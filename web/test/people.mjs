@@ -1,5 +1,5 @@
 // Mails, lost passwords and the audit log.
-import { address, examine, expect, owner, person, test } from './browser.mjs'
+import { address, asks, examine, expect, owner, person, provoked, test } from './browser.mjs'
 
 await test(async () => {
   const olga = await owner()
@@ -23,9 +23,14 @@ await test(async () => {
   await mia.getByRole('navigation', { name: 'Pages' }).first().waitFor()
   await olga.getByRole('button', { name: 'Change' }).first().click()
   const words = olga.getByRole('dialog')
-  await words.getByLabel('Text').fill('Welcome: {link}')
+  await words.getByLabel('Text').fill('Welcome to {Store}: {link}')
+  await words.getByRole('button', { name: 'Save' }).click()
+  await words.getByText('Not saved: the text has {store}, which this mail has not').waitFor()
+  provoked(400)
+  await words.getByLabel('Text').fill('Welcome: { Link }')
   await words.getByRole('button', { name: 'Save' }).click()
   await olga.getByText('Your own words').waitFor()
+  expect('a field with a capital is not filled in', (await asks(olga, 'GET', '/staff/v1/mail-texts')).data.some((m) => m.body === 'Welcome: {link}'))
 
   // Who has forgotten her password asks for a link.
   const lost = await person()

@@ -18,6 +18,7 @@ test('each sentence comes out as it is written down', () => {
 test('sentences inside sentences, and behind the name of a field', () => {
   assert.equal(say('Nothing is left to pay. It is not used up'), 'Es ist nichts mehr zu zahlen. Er ist nicht aufgebraucht')
   assert.equal(say('The order is in USD, and a budget of the voucher is in EUR'), 'Die Bestellung ist in USD, und ein Budget des Codes ist in EUR')
+  assert.equal(say('has {laden}, which this mail has not: there are {shop}, {name}, {link}'), 'enthält {laden}, das es in dieser Mail nicht gibt: Es gibt {shop}, {name}, {link}')
   assert.equal(say('hour must be from 0 to 23'), 'hour muss von 0 bis 23 sein')
   assert.equal(say('from would be more than 8 ids of one customer'), 'from wären mehr als 8 Nummern für einen Kunden')
 })

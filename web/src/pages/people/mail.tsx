@@ -1,7 +1,7 @@
 import { Button, Modal, Textarea, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
-import type { Mail as OneMail, MailText } from '../../api/client'
+import { Refused, type Mail as OneMail, type MailText } from '../../api/client'
 import * as mails from '../../api/mails'
 import { ActButton } from '../../confirm'
 import { useFormat } from '../../format'
@@ -96,24 +96,38 @@ function Texts() {
   )
 }
 
+/** The server takes only small letters in braces for a field: {Name} would go out as it stands. */
+const withSmallFields = (text: string) => text.replace(/\{ *([a-z_]+) *\}/gi, (_, name: string) => `{${name.toLowerCase()}}`)
+
+/** The tag of a language, however its capitals are typed. */
+function tagOf(text: string) {
+  const [, language, script, region] = /^([a-z]{2,3})(?:[-_]([a-z]{4}))?(?:[-_]([a-z]{2}|\d{3}))?$/i.exec(text.trim()) ?? []
+  return language && new Intl.Locale(language, { ...(script && { script }), ...(region && { region }) }).toString()
+}
+
 /** Changes a text; one without a language is a copy for another. */
 function Words({ text, close }: { text: MailText; close: () => void }) {
   const { t } = useText()
+  const said = useSaid()
+  const [noTag, setNoTag] = useState(false)
   const [tag, setTag] = useState(text.language)
   const [subject, setSubject] = useState(text.subject)
   const [body, setBody] = useState(text.body)
   const save = useMutation({ ...mails.write, onSuccess: close })
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    save.mutate({ id: `${text.template}.${tag}`, subject, body })
+    const language = text.language || tagOf(tag)
+    setNoTag(!language)
+    if (language) save.mutate({ id: `${text.template}.${language}`, subject: withSmallFields(subject), body: withSmallFields(body) })
   }
+  const [, part, why] = (save.error instanceof Refused && /^(subject|body) (.*)/s.exec(save.error.message)) || []
   return (
     <Modal opened onClose={close} size="lg" title={t.mailKinds[text.template] ?? text.template} centered closeButtonProps={{ 'aria-label': t.close }}>
       <form className="form wide" onSubmit={submit}>
-        {text.id === '' && <TextInput label={t.languageTag} value={tag} onChange={(e) => setTag(e.currentTarget.value)} required data-autofocus />}
-        <TextInput label={t.subject} value={subject} onChange={(e) => setSubject(e.currentTarget.value)} maxLength={200} required />
-        <Textarea label={t.mailBody} description={t.mailFields(text.fields.map((name) => `{${name}}`).join(', '))} value={body} onChange={(e) => setBody(e.currentTarget.value)} autosize minRows={10} maxRows={20} required />
-        {save.error && <Failed error={save.error} />}
+        {text.id === '' && <TextInput label={t.languageTag} value={tag} onChange={(e) => setTag(e.currentTarget.value)} error={noTag && t.noLanguageTag} required data-autofocus />}
+        <TextInput label={t.subject} value={subject} onChange={(e) => setSubject(e.currentTarget.value)} error={part === 'subject' && t.wrongSubject(said(why ?? ''))} maxLength={200} required />
+        <Textarea label={t.mailBody} description={t.mailFields(text.fields.map((name) => `{${name}}`).join(', '))} value={body} onChange={(e) => setBody(e.currentTarget.value)} error={part === 'body' && t.wrongBody(said(why ?? ''))} autosize minRows={10} maxRows={20} required />
+        {save.error && !part && <Failed error={save.error} />}
         <Button type="submit" loading={save.isPending}>{t.save}</Button>
       </form>
     </Modal>
