@@ -23,6 +23,7 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
   const [before, setBefore] = useState(value)
   const [inside, setInside] = useState(false)
   const [midway, setMidway] = useState(false)
+  const [rewritten, setRewritten] = useState(false)
   const writing = useRef('') // the key
   const again = useRef(false)
   const whole = (text: string) => (isDay(text) ? text : '')
@@ -41,6 +42,7 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
     const day = whole(field.value)
     setHalf(!day && (field.value !== '' || field.validity.badInput))
     tell(false)
+    setRewritten(false)
     if (day === value) return
     take(day, again.current)
     again.current ||= day !== ''
@@ -51,6 +53,7 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
     onChange: (e: { currentTarget: HTMLInputElement }) => {
       const now = e.currentTarget.value
       setText(now)
+      setRewritten(true)
       if (isDay(now)) setHalf(false)
       if (!writing.current || (onMidway && finishes(writing.current, text, now))) give(e.currentTarget)
       else if (onMidway) tell(true)
@@ -70,5 +73,5 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
       again.current = false
     },
   } as const
-  return { field, half, midway, /** Another day stands in it, which the page has not got yet. */ rewritten: isDay(text) && text !== value }
+  return { field, half, midway, /** Something was typed into it, which the page has not got yet. */ rewritten: rewritten || (isDay(text) && text !== value) }
 }

@@ -74,6 +74,7 @@ function Listed(props: SelectProps) {
 function useSpoken({ value = [], description }: { value?: string[]; description?: ReactNode }, nameOf: (value: string) => string, found?: ReactNode) {
   const { t, locale } = useText()
   const [gone, setGone] = useState<{ value: string; name: string }>()
+  if (found && gone) setGone(undefined) // or it is said again when the search is over
   const chosen = value.length > 0 && t.chosen(new Intl.ListFormat(locale).format(value.map(nameOf)))
   return {
     description: (description || chosen) && <>{description} <span className="hidden">{chosen}</span></>,

@@ -27,6 +27,7 @@ await test(async () => {
   await olga.getByRole('radio', { name: 'Everybody who meets' }).check()
   await olga.getByRole('textbox', { name: 'Orders from' }).fill('9,90')
   await olga.getByRole('button', { name: 'First orders only' }).click()
+  await olga.locator('[aria-live]').getByText('Chosen: First orders only.').waitFor()
   await olga.getByText(/for orders from \S*9\.90, for first orders/).first().waitFor()
 
   // By keyboard alone: the last day counts whole, by the clocks of the shop.
@@ -82,6 +83,7 @@ await test(async () => {
   }
   await olga.getByRole('button', { name: 'Let only this one apply' }).click()
   await olga.locator('[aria-live]').getByText('is ticked now').waitFor()
+  expect('the warning that is mended is said again', (await olga.getByText('It adds up with').count()) === 0)
   await olga.getByText('Only one of them can be used').first().waitFor()
   await olga.getByText('Try a cart of your own').click()
   await olga.getByRole('radio', { name: 'Somebody who has ordered before' }).check()
@@ -114,6 +116,10 @@ await test(async () => {
   await olga.getByText(/^Chosen: First orders only and Orders from \S*8\.00\.$/).waitFor()
   await olga.getByRole('combobox', { name: 'Conditions' }).press('Backspace')
   await olga.locator('[aria-live]').getByText(/^Removed: Orders from/).waitFor()
+  await olga.keyboard.type('zzz')
+  await olga.locator('[aria-live]').getByText('Nothing matches').waitFor()
+  await olga.getByRole('combobox', { name: 'Conditions' }).fill('')
+  expect('a removal is said again after a search', (await olga.getByText(/^Removed: /).count()) === 0)
   await olga.keyboard.press('Escape')
   await olga.getByRole('button', { name: 'Pause' }).click()
   await (await opened(olga)).getByRole('button', { name: 'Pause' }).click()

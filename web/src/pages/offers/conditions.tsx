@@ -1,5 +1,6 @@
 import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
 import { usePlainRules } from './plain-rules'
 import { useConditions } from './terms'
 import { quiet } from '../../api/change'
@@ -62,13 +63,20 @@ export function Conditions({ form, wrong, set }: StepProps) {
     const added = ids.find((id) => leastOfRule(id) && !form.rules.includes(id))
     set(added ? { rules: [...others, added], least: '' } : { rules: ids })
   }
+  const [pressed, setPressed] = useState<string>() // the rule that the button has added
+  const takeFirst = (ids: string[] | undefined) => {
+    if (!ids) return
+    setPressed(ids.find((id) => !form.rules.includes(id)) ?? pressed)
+    set({ rules: ids })
+  }
   const names = new Map([...form.rules.map((id) => [id, known.isPending ? '…' : t.going.furtherRules(1)] as const), ...plain.map((r) => [r.id, r.shown] as const)])
   const error = common.error ?? known.error
   return (
     <>
       <MultiSelect label={t.o.conditions} value={form.rules} error={wrong.rules} onChange={choose} data={[...names].map(([value, label]) => ({ value, label }))} searchable nothingFoundMessage={t.nothingFound} />
       <LeastOrder value={least} error={wrong.least} description={elsewhere > (f.amount(least) ?? Infinity) ? t.plan.leastElsewhere(f.money(elsewhere)) : ''} onChange={(typed) => set({ least: typed, rules: others })} />
-      <Button variant="default" onClick={() => void common.firstOrder(form).then((ids) => ids && set({ rules: ids }))}>{t.o.firstOrder}</Button>
+      <Button variant="default" onClick={() => void common.firstOrder(form).then(takeFirst)}>{t.o.firstOrder}</Button>
+      <span className="hidden" aria-live="polite">{pressed && form.rules.includes(pressed) && t.chosen(t.o.firstOrder)}</span>
       {error && <Failed error={error} />}
     </>
   )

@@ -26,14 +26,14 @@ export function usePreflight(campaignId: string | undefined, asked: Asked) {
 /** What would come of a campaign. shared: its one code is no secret. onAlone lets it go with no other discount. gone: its limits leave nothing. */
 export function Preflight({ found, shared, begun = false, gone = false, onAlone }: { found: ReturnType<typeof usePreflight>; shared: boolean; begun?: boolean; gone?: boolean; onAlone: () => void }) {
   const { t } = useText()
-  const [alone, setAlone] = useState(false)
+  const [alone, setAlone] = useState<Found>() // what was found when that was asked for: its warning is outdated
   if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
   return (
     <>
       {found.data ? <Verdicts found={found.data} shared={shared} gone={gone} /> : <div className="verdicts waiting" aria-busy="true" />}
       {found.data && <Zones begun={begun} start={found.data.start_date} end={found.data.expiration_date} />}
       <p className={alone ? 'pad' : 'hidden'} aria-live="polite">{alone && t.plan.aloneNow}</p>
-      {found.data && <Carts found={found.data} asked={found.asked} onAlone={() => { setAlone(true); onAlone() }} />}
+      {found.data && <Carts found={found.data} asked={found.asked} onAlone={found.data === alone ? undefined : () => { setAlone(found.data); onAlone() }} />}
     </>
   )
 }
@@ -91,7 +91,7 @@ export function Zones({ start, end, begun }: { begun: boolean; start: string | u
   )
 }
 
-function Carts({ found, asked, onAlone }: { found: Found; asked: Asked; onAlone: () => void }) {
+function Carts({ found, asked, onAlone }: { found: Found; asked: Asked; onAlone: (() => void) | undefined }) {
   const { t } = useText()
   const f = useFormat()
   const [lines, setLines] = useState<Line[]>([])
@@ -100,7 +100,7 @@ function Carts({ found, asked, onAlone }: { found: Found; asked: Asked; onAlone:
   if (found.carts.length === 0) return null
   return (
     <Section title={t.o.meets} aside={t.tried.samples}>
-      <AddsUp carts={found.carts} onAlone={onAlone} />
+      {onAlone && <AddsUp carts={found.carts} onAlone={onAlone} />}
       <Tried carts={found.carts} />
       <p className="sub">{t.o.anyCustomer}</p>
       <details className="own-cart">

@@ -11,6 +11,7 @@ import { extraOf, isSaved, save, savedOf, start, underWay, unsaved, type Saved }
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead, stateOf, StateWord } from '../../parts'
 import { useText } from '../../text'
+import { instantOf } from '../../zone'
 import { apiCall } from './api-call'
 import { useCommonRules } from './conditions'
 import { useFocusWrong } from './fields'
@@ -132,7 +133,7 @@ function Wizard({ first, stored, offered }: Props) {
   const Fields = forms[at - 1]
   const preflight = usePreflight(at === last && !behind ? saved?.id : undefined, { codes: codesOf(form) })
   const time = new Intl.DateTimeFormat(locale, { timeZone: f.zone, hour: '2-digit', minute: '2-digit' })
-  const begins = form.begins === 'at' && when(form.start)
+  const begins = form.begins === 'at' && stateOf({ start_date: instantOf(form.start, f.zone) ?? '' }) === 'scheduled' && when(form.start)
   return (
     <>
       <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={form.name.trim() || t.o.newCampaign} state={saved && <StateWord state="draft" />} lead={sentence(form)}>
