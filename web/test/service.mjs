@@ -106,6 +106,8 @@ await test(async () => {
   await made.getByRole('textbox', { name: 'Reason' }).fill('the chain was rusty')
   await made.getByRole('button', { name: 'Add goodwill' }).click()
   await olga.getByRole('cell', { name: /7\.00/ }).waitFor()
+  const { origins } = await asks(olga, 'GET', '/v1/liability')
+  expect('a card for goodwill is owed as one for sale', origins.some((r) => r.origin === 'GOODWILL' && r.added_goodwill === 700 && r.closing === 700))
 
   await find(sam, 'b 20101', /Order B-20101/)
   await sam.getByRole('heading', { name: 'B-20101' }).waitFor()

@@ -65,7 +65,7 @@ const putOn = (code: string, { key, ...body }: Goodwill) => ask(api.POST('/v1/vo
 export const give = (code: string) => change((goodwill: Goodwill) => putOn(code, goodwill), 'codes', 'gift-cards', 'session')
 /** The same on a card that is made for a customer. All attempts make one. */
 export const giveOnNewCard = (holder: string) => change(async (goodwill: Goodwill) => {
-  const body = { type: 'GIFT_VOUCHER' as const, gift: { amount: 0 }, holder_id: holder, redemption: { quantity: null } }
+  const body = { type: 'GIFT_VOUCHER' as const, gift: { amount: 0, origin: 'GOODWILL' as const }, holder_id: holder, redemption: { quantity: null } }
   return putOn((await ask(api.POST('/v1/vouchers', { headers: { 'Idempotency-Key': `card-${goodwill.key}` }, body }))).id, goodwill)
 }, 'codes', 'gift-cards', 'session', 'customers')
 /** Takes money off it, once for a key. */
