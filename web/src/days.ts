@@ -8,6 +8,9 @@ function ahead(at: number, zone: string): number {
 /** Whether a text is a day, such as 2026-11-01. While somebody types the year, a browser gives 0002 and 0020. */
 export const isDay = (text: string) => /^[1-9]\d{3}-\d\d-\d\d$/.test(text) && !Number.isNaN(Date.parse(text))
 
+/** A day with the name of its month; '' for what is no day. */
+export const dayInWords = (day: string, locale: string) => (isDay(day) ? new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeZone: 'UTC' }).format(Date.parse(day)) : '')
+
 /** The instant at which a day begins in a zone, or that many days later. "2026-11-01" is a day. */
 export function beginOf(day: string, zone: string, later = 0): string | undefined {
   const [y = 0, m = 0, d = 0] = day.split('-').map(Number)

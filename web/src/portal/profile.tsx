@@ -1,6 +1,7 @@
 import { useEffect, useState, type FormEvent } from 'react'
 import { api, ask } from '../api/client'
 import { useDayField } from '../day-field'
+import { dayInWords } from '../days'
 import { picture, takeFocus } from './code'
 import { remember, type Known } from './entry'
 import { OtherLanguages } from '../text/speech'
@@ -12,7 +13,7 @@ type Profile = { name: string; email: string; phone: string; birthdate: string; 
 type Consent = { id: string; name: string; given: boolean }
 
 export function You({ known, format, onChange }: { known: Known; format: Format; onChange: () => Promise<void> }) {
-  const { t, language, speak } = useText()
+  const { t, language, locale, speak } = useText()
   const [profile, setProfile] = useState<Profile>()
   const [consents, setConsents] = useState<Consent[]>([])
   const [said, setSaid] = useState('')
@@ -82,7 +83,7 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
           <h2>{t.profile}</h2>
           <form className="fields" onSubmit={save}>
             <label>{t.name}<input value={profile.name} onChange={set('name')} autoComplete="name" /></label>
-            <label>{t.birthdate}<input {...birthdate.field} autoComplete="bday" aria-invalid={birthdate.half} />{birthdate.half && <span className="wrong">{t.halfDay}</span>}</label>
+            <label>{t.birthdate}<input {...birthdate.field} autoComplete="bday" aria-invalid={birthdate.half} /><span className="dim" aria-hidden="true">{dayInWords(birthdate.field.value, locale)}</span>{birthdate.half && <span className="wrong">{t.halfDay}</span>}</label>
             <label>{t.street}<input value={profile.line_1} onChange={set('line_1')} autoComplete="address-line1" /></label>
             <label>{t.postalCode}<input value={profile.postal_code} onChange={set('postal_code')} autoComplete="postal-code" /></label>
             <label>{t.city}<input value={profile.city} onChange={set('city')} autoComplete="address-level2" /></label>
