@@ -28,6 +28,9 @@ const number = (value: unknown) => Math.max(1, Math.floor(Number(value)) || 1)
 /** Reads texts out of the address. What is not there is empty. */
 const texts = <K extends string>(...names: K[]) => (s: Record<string, unknown>) => Object.fromEntries(names.map((name) => [name, text(s[name])])) as Record<K, string>
 
+/** The same for the pages of lists. A first page leaves nothing in the address. */
+const pages = <K extends string>(...names: K[]) => (s: Record<string, unknown>) => Object.fromEntries(names.map((name) => [name, text(s[name]) || undefined])) as { [name in K]?: string | undefined }
+
 // What a page shows is in the address: a link or the back button brings it back.
 const top = createRootRoute({ component: Outlet, notFoundComponent: NoPage, errorComponent: Broken })
 const inside = createRoute({ getParentRoute: () => top, id: 'in', component: () => <SignedIn><Shell /></SignedIn> })
@@ -45,7 +48,7 @@ const routes = top.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/campaigns/calendar', component: lazyRouteComponent(() => import('./pages/offers/calendar'), 'Calendar'), validateSearch: texts('month') }),
     createRoute({ getParentRoute: () => inside, path: '/campaigns/$id', component: lazyRouteComponent(() => import('./pages/offers/campaign'), 'Campaign'), validateSearch: (s) => ({ tab: text(s['tab']) || 'overview', range: text(s['range']) || '30d', as: text(s['as']) || 'chart', cursor: text(s['cursor']) }) }),
     createRoute({ getParentRoute: () => inside, path: '/codes', component: lazyRouteComponent(() => import('./pages/codes'), 'Codes'), validateSearch: (s) => ({ q: text(s['q']), campaign: text(s['campaign']), state: text(s['state']), cursor: text(s['cursor']) }) }),
-    createRoute({ getParentRoute: () => inside, path: '/codes/$id', component: lazyRouteComponent(() => import('./pages/code'), 'Code') }),
+    createRoute({ getParentRoute: () => inside, path: '/codes/$id', component: lazyRouteComponent(() => import('./pages/code'), 'Code'), validateSearch: pages('life', 'statement') }),
     createRoute({ getParentRoute: () => inside, path: '/try', component: lazyRouteComponent(() => import('./pages/try/try'), 'Try') }),
     createRoute({ getParentRoute: () => inside, path: '/promotions', component: lazyRouteComponent(() => import('./pages/promotions/promotions'), 'Promotions') }),
     createRoute({ getParentRoute: () => inside, path: '/products', component: lazyRouteComponent(() => import('./pages/products/tabs'), 'Goods'), validateSearch: texts('tab', 'q', 'cursor') }),
@@ -55,7 +58,7 @@ const routes = top.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/redemptions/$id', component: lazyRouteComponent(() => import('./pages/service/redemption'), 'Redemption') }),
     createRoute({ getParentRoute: () => inside, path: '/customers', component: lazyRouteComponent(() => import('./pages/service/customers'), 'Customers'), validateSearch: texts('q', 'cursor') }),
     createRoute({ getParentRoute: () => inside, path: '/customers/$id', component: lazyRouteComponent(() => import('./pages/service/customer'), 'Customer') }),
-    createRoute({ getParentRoute: () => inside, path: '/gift-cards', component: lazyRouteComponent(() => import('./pages/service/gift-cards'), 'GiftCards'), validateSearch: texts('from', 'until', 'campaign') }),
+    createRoute({ getParentRoute: () => inside, path: '/gift-cards', component: lazyRouteComponent(() => import('./pages/service/gift-cards'), 'GiftCards'), validateSearch: (s) => ({ ...texts('from', 'until', 'campaign')(s), ...pages('cursor')(s) }) }),
     createRoute({ getParentRoute: () => inside, path: '/branches', component: lazyRouteComponent(() => import('./pages/branches/branches'), 'Branches'), validateSearch: texts('day') }),
     createRoute({ getParentRoute: () => inside, path: '/discounts', component: lazyRouteComponent(() => import('./pages/service/discounts'), 'Discounts'), validateSearch: texts('from', 'until') }),
     createRoute({ getParentRoute: () => inside, path: '/orders', component: lazyRouteComponent(() => import('./pages/service/orders'), 'Orders'), validateSearch: texts('customer', 'status', 'cursor') }),

@@ -69,6 +69,12 @@ await test(async () => {
   await fritz.getByRole('status').getByText(/to 10 Oct 2021: /).waitFor()
   expect('the first click saves no file of the typed day', (await saved('File by card')).name.endsWith('-2021-10-10.csv'))
 
+  // A browser makes another day of one that is typed in another order than its own. The field says which.
+  await until.blur()
+  await until.pressSequentially('05122021')
+  await fritz.getByText({ '2021-05-12': '12 May 2021', '2021-12-05': '5 December 2021' }[await until.inputValue()], { exact: true }).waitFor()
+  await until.blur()
+
   // Below days that are no period stand no figures, and no files.
   for (const [typed, why, none] of [['01012020', 'The last day is before the first.', 'while the first day is after the last'], ['3', 'That is no day of the calendar.', 'until both days are right']]) {
     await until.fill('')
@@ -124,4 +130,49 @@ await test(async () => {
   await fritz.goto(`${address}/console/branches`)
   await fritz.getByText('The page Gift cards has only what was left of that').waitFor()
   await fritz.getByRole('heading', { name: 'All branches' }).waitFor()
+
+  // A card that was made as goodwill is named beside the line of goodwill, and in the file.
+  const sorry = await asks(olga, 'POST', '/v1/vouchers', { type: 'GIFT_VOUCHER', gift: { amount: 1500, origin: 'GOODWILL' } })
+  await fritz.goto(`${address}/console/gift-cards`)
+  await fritz.getByRole('rowheader', { name: /^Goodwill.*15\.00 more is under “Other new cards”/ }).first().waitFor()
+  expect('the file for the auditor lacks that goodwill', (await saved('File for the auditor')).lines.some((line) => line.includes('15.00 more is under')))
+  await asks(olga, 'DELETE', `/v1/vouchers/${sorry.id}`)
+  await fritz.goto(`${address}/console/codes/${sorry.id}`)
+  await fritz.getByRole('row', { name: /^Made.*\+US\$15\.00/ }).waitFor()
+
+  await listsKeepTheirPages(olga, campaign)
 })
+
+/** Who leaves the second page of a list comes back to it. */
+async function listsKeepTheirPages(olga, campaign) {
+  const long = await asks(olga, 'POST', '/v1/vouchers', { type: 'GIFT_VOUCHER', gift: { amount: 1 } })
+  await Promise.all(Array.from({ length: 51 }, async (_, i) => {
+    await asks(olga, 'POST', `/v1/campaigns/Blanks/vouchers/MANY-CARDS-${1000 + i}`, { gift: { amount: 100 } })
+    await asks(olga, 'POST', `/v1/vouchers/${long.id}/balance`, { amount: 1 + i })
+  }))
+  for (let i = 0; i < 51; i++) await asks(olga, 'PUT', `/v1/campaigns/${campaign.id}`, { description: `Batch ${i}` })
+  const section = (name) => olga.locator('section').filter({ has: olga.getByRole('heading', { name, exact: true }) })
+  const turn = async (lists, next = 'Next', first = 'First page') => {
+    for (const list of lists) {
+      await list.getByRole('button', { name: next, exact: true }).click()
+      await list.getByRole('button', { name: first }).waitFor()
+    }
+    await olga.getByRole('link', { name: 'Orders', exact: true }).click()
+    await olga.getByRole('heading', { name: 'Orders', exact: true }).waitFor()
+    await olga.goBack()
+    for (const list of lists) await list.getByRole('button', { name: first }).waitFor()
+  }
+  await olga.goto(`${address}/console/gift-cards`)
+  await turn([section('Cards with money')])
+  await olga.getByRole('button', { name: 'This month' }).click()
+  await olga.getByRole('button', { name: 'First page' }).waitFor({ state: 'detached' })
+  await olga.goto(`${address}/console/codes/${long.id}`)
+  await turn([section('Statement'), section('What happened')])
+  await olga.goto(`${address}/console/campaigns/${campaign.id}?tab=history`)
+  await turn([olga], 'Older', 'Newest')
+  await olga.getByRole('tab', { name: 'Codes' }).click()
+  await olga.getByRole('searchbox').fill('MANY-CARDS')
+  await olga.waitForFunction(() => history.state.codeSearch)
+  await turn([olga])
+  expect('a list of codes forgets what was searched for', (await olga.getByRole('searchbox').inputValue()) === 'MANY-CARDS')
+}

@@ -1,9 +1,9 @@
 import { Button } from '@mantine/core'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Link, useSearch } from '@tanstack/react-router'
-import { useState } from 'react'
 import * as audit from '../../api/audit'
 import { useFormat } from '../../format'
+import { useListPage } from '../../list-page'
 import { Blank, Failed, Section, Waiting } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
@@ -16,7 +16,7 @@ export function History({ campaign }: { campaign: string }) {
   const f = useFormat()
   const may = useMay()
   const who = useWho()
-  const [cursor, setCursor] = useState('')
+  const [cursor, setCursor] = useListPage('cursor')
   const list = useQuery({ ...audit.page({ resource: campaign, cursor }), placeholderData: keepPreviousData })
   const next = list.data?.next_cursor
   if (list.error) return <Failed error={list.error} again={() => void list.refetch()} />

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { Link, useNavigate, useSearch } from '@tanstack/react-router'
+import { Link, useLocation, useNavigate, useSearch } from '@tanstack/react-router'
 import { lazy, Suspense, useState, type ReactNode } from 'react'
 import type { Campaign, Voucher } from '../../api/client'
 import * as codes from '../../api/codes'
@@ -23,6 +23,13 @@ import { useOwnCode } from './own-code'
 import { byReason, useReason } from './reason'
 import { hasSharedCode, useConditions } from './terms'
 
+declare module '@tanstack/react-router' {
+  interface HistoryState {
+    /** What the codes of a campaign are searched for. Back needs it, and a code does not belong into an address. */
+    codeSearch?: string
+  }
+}
+
 /** One page of a list of a campaign. The place in it is in the address. */
 function usePage(campaign: string) {
   const { cursor } = useSearch({ from: '/in/campaigns/$id' })
@@ -36,7 +43,7 @@ function List({ found, rows, head, empty, why }: { found: Found; rows: ReactNode
   const place = useSearch({ from: '/in/campaigns/$id' })
   const { cursor } = place
   const navigate = useNavigate({ from: '/campaigns/$id' })
-  const go = (next: string) => void navigate({ search: { ...place, cursor: next } })
+  const go = (next: string) => void navigate({ search: { ...place, cursor: next }, state: true })
   const next = found.data?.next_cursor
   if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
   return (
@@ -61,13 +68,10 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   const f = useFormat()
   const [many, setMany] = useState(false)
   const { limit, cursor } = usePage(campaign)
-  const [search, setSearch] = useState('') // a code does not belong into an address
+  const search = useLocation().state.codeSearch ?? ''
   const navigate = useNavigate({ from: '/campaigns/$id' })
   const place = useSearch({ from: '/in/campaigns/$id' })
-  const look = (text: string) => {
-    setSearch(text)
-    void navigate({ search: { ...place, cursor: '' }, replace: true, resetScroll: false })
-  }
+  const look = (codeSearch: string) => void navigate({ search: { ...place, cursor: '' }, state: { codeSearch }, replace: true, resetScroll: false })
   const found = useQuery({ ...codes.list({ limit, cursor, search, campaign_id: campaign }), placeholderData: keepPreviousData })
   const state = useCodeState(found.data?.vouchers ?? [])
   const may = useMay()

@@ -27,7 +27,7 @@ export function DeletedCard({ id, otherwise }: { id: string; otherwise: ReactNod
     <>
       <PageHead title={t.story.card(cardEnd(id, card.code ?? '…'))} state={<StateWord state="ended" word={t.closing.deleted} />} lead={life.data && `${when} ${t.closing.owedNoMore}`} />
       {life.error && <Failed error={life.error} again={() => void life.refetch()} />}
-      {may('balances') && life.data && <Section title={t.desk.statement} aside={card.currency}><Statement id={id} code={card.code ?? '…'} currency={card.currency} points={false} deleted={deleted} /></Section>}
+      {may('balances') && life.data && <Section title={t.desk.statement} aside={card.currency}><Statement id={id} code={card.code ?? '…'} currency={card.currency} points={false} made={life.data.data.find((e) => e.type === 'voucher.created')?.created_at} deleted={deleted} /></Section>}
     </>
   )
 }

@@ -5,7 +5,7 @@ import { useFormat } from '../../format'
 import { Blank, Failed, PageHead, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
-import { linesOf, movementsOf, type Owed } from './movements'
+import { linesOf, madeAsGoodwill, movementsOf, type Owed } from './movements'
 import { OwedCards } from './owed-cards'
 import { FilesForPeople, FilesForPrograms, owedIn } from './owed-files'
 import { CampaignPick } from './parts'
@@ -19,7 +19,7 @@ export function GiftCards() {
   const asked = useSearch({ from: '/in/gift-cards' })
   const navigate = useNavigate({ from: '/gift-cards' })
   const { campaign } = asked
-  const set = (change: Partial<typeof asked>, replace = false) => void navigate({ search: { ...asked, ...change }, replace })
+  const set = (change: Partial<typeof asked>, replace = false) => void navigate({ search: { ...asked, cursor: undefined, ...change }, replace })
   const { period, fields, none } = usePeriod(asked, set, may('offers') && <CampaignPick value={campaign} onPick={(id) => set({ campaign: id })} label={t.campaign} type="GIFT_VOUCHERS" />)
   const named = useQuery({ ...one(campaign), enabled: campaign !== '' && may('offers') })
   const name = named.data?.name ?? campaign
@@ -27,6 +27,7 @@ export function GiftCards() {
   const of = period && owed.data && { period, owed: owed.data }
   const sums = of ? of.owed.data : []
   const final = of?.owed.final ?? false
+  const moreGoodwill = madeAsGoodwill(of?.owed.origins).map(({ amount, currency }) => t.closing.moreGoodwill(f.money(amount, currency))).join(' ')
   return (
     <>
       <PageHead title={t.giftCards} lead={t.desk.owedLead}>{period && <FilesForPeople period={period} campaign={campaign} name={name} />}</PageHead>
@@ -39,11 +40,11 @@ export function GiftCards() {
       {of && sums.length > 0 && (
         <>
           <Section title={t.desk.movements} aside={final ? t.desk.finalSince : t.asOf(f.time(of.owed.as_of))}>
-            <Movements rows={sums.map((row) => [row.currency, row])} />
+            <Movements rows={sums.map((row) => [row.currency, row])} moreGoodwill={moreGoodwill} />
             <div className="pad">{[t.closing.whatIsOther, t.closing.howCanceled, t.closing.howBooked].map((note) => <p key={note} className="sub">{note}</p>)}</div>
           </Section>
           {(of.owed.origins?.length ?? 0) > sums.length && (
-            <Section title={t.desk.byOrigin}><Movements rows={(of.owed.origins ?? []).map((row) => [`${t.desk.origins[row.origin] ?? row.origin}, ${row.currency}`, row])} /></Section>
+            <Section title={t.desk.byOrigin}><Movements rows={(of.owed.origins ?? []).map((row) => [`${t.desk.origins[row.origin] ?? row.origin}, ${row.currency}`, row])} moreGoodwill={moreGoodwill} /></Section>
           )}
           <OwedCards key={of.period.end + campaign} asked={{ to: of.owed.to, campaign }} name={name} sums={sums} final={final} />
         </>
@@ -54,17 +55,17 @@ export function GiftCards() {
   )
 }
 
-function Movements({ rows }: { rows: [string, Owed][] }) {
+function Movements({ rows, moreGoodwill }: { rows: [string, Owed][]; /** What stands beside the line of goodwill. */ moreGoodwill: string }) {
   const { t } = useText()
   const f = useFormat()
-  const line = (title: string, of: (r: Owed) => number) => <tr key={title}><th scope="row">{title}</th>{rows.map(([name, r]) => <td key={name} className="num">{f.money(of(r), r.currency)}</td>)}</tr>
+  const line = (title: string, of: (r: Owed) => number, note = '') => <tr key={title}><th scope="row">{title}{note && <span className="sub">{note}</span>}</th>{rows.map(([name, r]) => <td key={name} className="num">{f.money(of(r), r.currency)}</td>)}</tr>
   return (
     <div className="scroll">
       <table className="movements">
         <thead><tr><th><span className="hidden">{t.desk.movements}</span></th>{rows.map(([name]) => <th key={name} className="num">{name}</th>)}</tr></thead>
         <tbody>
           {line(t.desk.opening, (r) => r.opening)}
-          {linesOf(rows.map(([, r]) => r)).map((move) => line(t.desk.moves[move], (r) => movementsOf(r)[move]))}
+          {linesOf(rows.map(([, r]) => r)).map((move) => line(t.desk.moves[move], (r) => movementsOf(r)[move], move === 'goodwill' ? moreGoodwill : ''))}
         </tbody>
         <tfoot>{line(t.desk.closing, (r) => r.closing)}</tfoot>
       </table>

@@ -1,13 +1,14 @@
 import { IconArrowBackUp, IconCheck, IconMail, IconMinus, IconPencil, IconPlus, IconX, type Icon } from '@tabler/icons-react'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { useState, type ReactNode } from 'react'
+import { type ReactNode } from 'react'
 import type { Voucher } from '../../api/client'
 import * as codes from '../../api/codes'
 import * as redemptions from '../../api/redemptions'
 import * as refusals from '../../api/refusals'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
+import { useListPage } from '../../list-page'
 import { Failed, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
@@ -35,7 +36,7 @@ export function Life({ code }: { code: Voucher }) {
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
-  const [cursor, setCursor] = useState('')
+  const [cursor, setCursor] = useListPage('life')
   const life = useQuery(codes.life(code.id, cursor))
   const uses = useQuery(codes.uses(code.id))
   const refused = useQuery({ ...refusals.list({ code: code.id, limit: 50 }), enabled: may('redemptions') })

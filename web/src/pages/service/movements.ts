@@ -20,6 +20,13 @@ export function movementsOf(r: Owed) {
   }
 }
 
+/**
+ * What cards were made with as goodwill, in each currency. It stays in the line of other new cards, where closed periods have it:
+ * their figures are final.
+ */
+export const madeAsGoodwill = (origins: components['schemas']['OriginLiability'][] = []) =>
+  origins.filter((r) => r.origin === 'GOODWILL').map((r) => ({ amount: movementsOf(r).issued, currency: r.currency })).filter(({ amount }) => amount > 0)
+
 export type Movement = keyof ReturnType<typeof movementsOf>
 
 /** The lines of a table, in their order. Those of lost cards are there when there were some. */

@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { useState } from 'react'
 import * as giftCards from '../../api/gift-cards'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
+import { useListPage } from '../../list-page'
 import { Failed, Section, Waiting } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
@@ -17,7 +17,7 @@ export function OwedCards({ asked, name, sums, final }: { asked: Asked; /** Of t
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
-  const [cursor, setCursor] = useState('')
+  const [cursor, setCursor] = useListPage('cursor')
   const list = useQuery(giftCards.cards({ ...asked, cursor }))
   return (
     <Section title={t.closing.cards} aside={final ? t.closing.atEnd(f.lastDay(asked.to)) : t.closing.soFar}>
@@ -27,7 +27,7 @@ export function OwedCards({ asked, name, sums, final }: { asked: Asked; /** Of t
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {list.data?.data.length === 0 ? <p className="dim pad">{list.data.has_more ? t.closing.noneHere : t.closing.noCards}</p> : (
         <table className="stack" aria-label={t.closing.cards} aria-busy={list.isPending}>
-          <thead><tr><th>{t.closing.card}</th><th>{t.campaign}</th><th>{t.closing.made}</th><th className="num">{t.closing.owed}</th></tr></thead>
+          <thead><tr><th>{t.closing.card}</th><th>{t.closing.campaignAndOrigin}</th><th>{t.closing.made}</th><th className="num">{t.closing.owed}</th></tr></thead>
           <tbody>
             {list.isPending && <Waiting columns={4} />}
             {list.data?.data.map((c) => (

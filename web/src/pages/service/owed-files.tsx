@@ -8,7 +8,7 @@ import { decimal } from '../../formats'
 import { saveFile } from '../../save'
 import { cellsOf, saveSheet } from '../../sheet'
 import { useText } from '../../text'
-import { linesOf, movementsOf, type Owed } from './movements'
+import { linesOf, madeAsGoodwill, movementsOf, type Owed } from './movements'
 import type { Period } from './period'
 
 /** campaign is an id, and name what people call it. Both are '' for the whole project. */
@@ -39,6 +39,7 @@ export function FilesForPeople(asked: Of) {
       [t.desk.movements, ...columns.map(([title, r]) => `${title}, ${r.currency}`)],
       line(t.desk.opening, (r) => r.opening), ...linesOf(owed.data).map((move) => line(t.desk.moves[move], (r) => movementsOf(r)[move])), line(t.desk.closing, (r) => r.closing),
       [], [t.desk.from, days.from], [t.desk.until, days.until], [t.closing.zone, f.zone], [t.closing.asOf, f.time(owed.as_of)], [t.campaign, name || t.desk.anyResult],
+      ...madeAsGoodwill(owed.origins).map(({ amount, currency }) => [t.closing.moreGoodwill(f.money(amount, currency))]),
     ], locale)
   }
   const cards = async () => {

@@ -2,7 +2,7 @@ import { Button } from '@mantine/core'
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { useState } from 'react'
+import { useState, type MouseEvent } from 'react'
 import * as campaigns from '../../api/campaigns'
 import { Select } from '../../dropdowns'
 import { useMay } from '../../session'
@@ -32,10 +32,14 @@ export function OrderNumber({ of }: { of: { order_source_id?: string; has_order?
 export function More({ cursor, next, go }: { cursor: string; next: string | undefined; go: (cursor: string) => void }) {
   const { t } = useText()
   if (!cursor && !next) return null
+  const turn = (to: string) => (e: MouseEvent) => {
+    go(to)
+    e.currentTarget.closest('section')?.scrollIntoView() // the new page is read from its top
+  }
   return (
     <footer className="more">
-      {cursor && <Button variant="default" onClick={() => go('')}>{t.first}</Button>}
-      {next && <Button variant="default" onClick={() => go(next)}>{t.next}</Button>}
+      {cursor && <Button variant="default" onClick={turn('')}>{t.first}</Button>}
+      {next && <Button variant="default" onClick={turn(next)}>{t.next}</Button>}
     </footer>
   )
 }

@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { useState } from 'react'
 import * as codes from '../../api/codes'
 import type { components } from '../../api/schema'
 import { dayOf } from '../../days'
 import { FileButton } from '../../file-button'
 import { useFormat } from '../../format'
+import { useListPage } from '../../list-page'
 import { Failed } from '../../parts'
 import { useMay } from '../../session'
 import { saveSheet } from '../../sheet'
@@ -43,7 +43,7 @@ export function useOrderLink() {
 }
 
 /** deleted is of a card that is gone: when, if that is known, and what else there is to say of it. */
-type Card = { id: string; code: string; currency?: string | undefined; points: boolean; made?: string; deleted?: { at: string; who: string | undefined; why: string | undefined } }
+type Card = { id: string; code: string; currency?: string | undefined; points: boolean; made?: string | undefined; deleted?: { at: string; who: string | undefined; why: string | undefined } }
 type Schemas = components['schemas']
 
 /** The lines of a statement as the page and the file say them, the oldest first, as entries are. uses know the orders. */
@@ -74,7 +74,7 @@ export function Statement(card: Card) {
   const f = useFormat()
   const linesOf = useLines(card)
   const orderLink = useOrderLink()
-  const [cursor, setCursor] = useState('')
+  const [cursor, setCursor] = useListPage('statement')
   const list = useQuery(codes.statement(code, cursor))
   const uses = useQuery(codes.uses(code)).data?.redemption_entries ?? []
   const worth = (n: number) => (points ? t.desk.points(n) : f.money(n, currency))
