@@ -211,7 +211,7 @@ await test(async () => {
   const fritz = await colleague(olga, 'Fritz', 'finance', { locale: 'de-DE', acceptDownloads: true })
   expect('finance sees customers', (await fritz.getByRole('link', { name: 'Kunden', exact: true }).count()) === 0)
   await fritz.getByRole('link', { name: 'Geschenkkarten' }).click()
-  await fritz.getByRole('rowheader', { name: 'Endbestand' }).waitFor()
+  await fritz.getByRole('rowheader', { name: 'Endbestand' }).nth(1).waitFor() // the card for goodwill brings the table by origin
   await examine(fritz, 'gift cards')
   const saved = async (name) => {
     const [file] = await Promise.all([fritz.waitForEvent('download'), fritz.getByRole('button', { name }).click()])
@@ -226,7 +226,7 @@ await test(async () => {
   const [heads, all] = await saved('Summen für ein Programm')
   expect(`programs get ${heads} ${all}`, heads.startsWith('origin,currency,opening,issued,added,refunded,redeemed,removed,deleted,closing,') && cents(all.split(',')[9]) === closing)
   const shown = new Intl.NumberFormat('de-DE', { style: 'currency', currency: 'USD' }).format(closing / 100)
-  const row = await fritz.getByRole('row', { name: /^Endbestand/ }).innerText()
+  const row = await fritz.getByRole('row', { name: /^Endbestand/ }).first().innerText()
   expect(`the page says ${row}, and the file ${shown}`, row.replace(/\s/g, ' ').includes(shown.replace(/\s/g, ' ')))
   await fritz.getByRole('link', { name: 'Kosten der Rabatte' }).click()
   await fritz.getByRole('row', { name: /^bell-week/ }).waitFor()
