@@ -92,7 +92,8 @@ func (row *csvRow) finishGift() *FieldError {
 	row.gift.Amount, err = row.amountOr(row.gift.Amount)
 	if row.gift.Amount.Set || row.gift.Balance.Set {
 		row.out.Gift = &row.gift
-		if row.gift.Origin == "" && !row.gift.Balance.Set && row.how != nil && row.how.Answered() { // a balance says it by itself
+		// A balance says the origin by itself. With an origin a used card would come in full; without one it is refused.
+		if row.gift.Origin == "" && !row.gift.Balance.Set && row.how != nil && row.how.Answered() && !row.hasSpentUntold() {
 			row.gift.Origin = OriginBrought
 		}
 	}

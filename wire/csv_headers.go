@@ -124,7 +124,7 @@ func (v *VoucherCSV) settleHeader() {
 	if uses := slices.IndexFunc(v.columns, is("spent")); uses >= 0 && slices.ContainsFunc(v.columns, is("redemption_quantity", "redemption_per_customer", "once_per_customer", "single_use", "uses_left")) && v.how.Type != VoucherGift &&
 		!slices.ContainsFunc(v.columns, is("redeemed_quantity", "gift_balance", "gift_amount", "loyalty_balance", "loyalty_points")) {
 		c := &v.columns[uses] // beside a limit of uses
-		c.name, c.set, c.needed = "redeemed_quantity", setterOf("redeemed_quantity"), false
+		c.name, c.set, c.needed, c.spends = "redeemed_quantity", setterOf("redeemed_quantity"), false, true
 	}
 	if slices.ContainsFunc(v.columns, func(c csvColumn) bool { return !c.meant && is("value", "gift_amount")(c) }) {
 		return

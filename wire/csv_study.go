@@ -98,6 +98,8 @@ func (v *VoucherCSV) Columns() (all []ImportColumn) {
 			one.Field = "metadata." + c.key
 		case c.name == "reported", c.name == "":
 			one.Field = ""
+		case c.name == "redeemed_quantity" && c.pays != "":
+			one.Field = "spent"
 		}
 		one.Form = v.how.form(c)
 		all = append(all, one)

@@ -47,7 +47,44 @@ func csvUses(row *csvRow, cell string) *FieldError {
 	if row.usedOf(cell) {
 		return nil
 	}
+	if row.how != nil && row.column.mayHaveSpent(cell) {
+		row.usedMoney = csvAside{row.column, cell}
+		return nil
+	}
+	return countUses(row, cell)
+}
+
+func countUses(row *csvRow, cell string) *FieldError {
 	return csvCount(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.RedeemedQuantity })(row, cell)
+}
+
+// mayHaveSpent reports money in a column of uses. Some programs write one use as 1.0.
+func (c *csvColumn) mayHaveSpent(cell string) bool {
+	if _, plain := plainDigits([]byte(cell)); plain {
+		return false
+	}
+	f, wrong := parseFigure(cell)
+	return wrong == "" && !f.percent && (currenciesOf(f.currency) != "" || c.spends && f.currency == "" && (f.price || f.point.places == 2 || f.comma.places == 2))
+}
+
+// settleUsedMoney reads such a cell once the kind of its row is known: a card has spent it. The amounts are not settled yet.
+func (row *csvRow) settleUsedMoney() *FieldError {
+	said := row.usedMoney
+	if said.column == nil {
+		return nil
+	}
+	row.column = said.column
+	kind := row.kindSoFar()
+	if kind == VoucherGift || kind == "" && row.discountType == "" && row.discount == nil && (row.how.ofCards || slices.ContainsFunc(row.money, isOfCard)) {
+		return under(said.column.header, setterOf("redeemed_amount")(row, said.cell))
+	}
+	return under(said.column.header, countUses(row, said.cell))
+}
+
+// hasSpentUntold reports a card that was used and still can be, where no amount says how much of it is gone.
+func (row *csvRow) hasSpentUntold() bool {
+	r := &row.out.Redemption
+	return r.RedeemedQuantity.Or(0) > 0 && r.RedeemedAmount.Or(0) == 0 && r.Quantity != r.RedeemedQuantity
 }
 
 // csvPerCustomer reads the limit for each customer. A till writes 0 where it has none.

@@ -79,6 +79,7 @@ type csvColumn struct {
 	misspelt   bool                              // its name is nearly one that weighs
 	fixed      bool                              // it reads the cell of a correction
 	meant      bool                              // somebody has said what it is
+	spends     bool                              // it counts uses, and its name fits the money that a card has spent, too
 	callsCards bool                              // a cell of it is a word for a gift card
 	state      *ColumnMeaning                    // under which of its cells a code works, where somebody has said so
 }
@@ -98,6 +99,7 @@ type csvRow struct {
 	usedPart              string     // and one that says that something is
 	spent                 string     // what was used of it, in a list of cards
 	spentIn               *csvColumn // of spent
+	usedMoney             csvAside   // money in the column of uses
 	usedAt                string     // the day on which the code was used
 	value                 string
 	valued                *csvColumn // of value
@@ -256,7 +258,7 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	if says.gap = v.lacksMoney(row); says.gap == noGap {
 		says.gap = v.fillKind(row)
 	}
-	if bad := row.settleWithGap(says.gap); bad != nil && failed == "" { // in any case: what stands in a bad row tells the unit, too
+	if bad := cmp.Or(row.settleUsedMoney(), row.settleWithGap(says.gap)); bad != nil && failed == "" { // in any case: what stands in a bad row tells the unit, too
 		failed = bad.Error()
 	}
 	var zero *FieldError

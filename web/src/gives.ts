@@ -4,17 +4,20 @@ import { useFormat } from './format'
 import { useText } from './text'
 import { unhandled } from './unhandled'
 
-type Terms = Pick<Voucher, 'discount' | 'gift' | 'loyalty_card'>
+type Terms = Pick<Voucher, 'discount' | 'gift' | 'loyalty_card'> & { redemption?: object | undefined }
 
 /** The product that every project knows as shipping. */
 export const shippingUnit = 'prod_5h1pp1ng'
+
+/** A card in a list may say what it has spent in place of what it has left. */
+const spentOf = ({ redemption: r }: Terms) => (r && 'redeemed_amount' in r ? Number(r.redeemed_amount ?? 0) : 0)
 
 /** What a code or a campaign gives, in a few words. */
 export function useGives() {
   const { t } = useText()
   const { money, percent } = useFormat()
   return (v: Terms | null | undefined): string => {
-    if (v?.gift) return t.giftCard(money(v.gift.balance ?? v.gift.amount, v.gift.currency))
+    if (v?.gift) return t.giftCard(money(v.gift.balance ?? (v.gift.amount && v.gift.amount - spentOf(v)), v.gift.currency))
     if (v?.loyalty_card) return t.loyaltyCard
     const d = v?.discount
     if (!d) return ''

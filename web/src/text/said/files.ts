@@ -259,6 +259,8 @@ export const files: Record<string, string> = {
   'is for gift cards; points are no money': 'ist für Geschenkkarten; Punkte sind kein Geld',
   'is missing: there is a discount_type': 'fehlt: Die Zeile nennt eine Art von Rabatt, aber nicht, wie viel',
   'value is missing: there is a discount_type': 'Der Betrag ist leer: Die Zeile nennt eine Art von Rabatt, aber nicht, wie viel',
+  'gift.balance is missing: the card was used once, and nobody says what is left of it': 'Die Karte wurde einmal benutzt, und nichts sagt, was noch darauf ist: Tragen Sie ihr Guthaben ein',
+  'gift.balance is missing: the card was used {} times, and nobody says what is left of it': 'Die Karte wurde {1}-mal benutzt, und nichts sagt, was noch darauf ist: Tragen Sie ihr Guthaben ein',
   'must be above 0 and at most 100': 'muss über 0 liegen und darf höchstens 100 sein',
   'is missing; what a card has stands in gift_amount or loyalty_points': 'fehlt; was eine Karte hat, steht in gift_amount oder loyalty_points',
   'is another amount than what the card had at first: call the column gift_balance if it is what is left': 'ist ein anderer Betrag als das, was die Karte am Anfang hatte: Nennen Sie die Spalte gift_balance, wenn es das Übrige ist',
