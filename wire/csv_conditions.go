@@ -15,7 +15,7 @@ func conditionSetterOf(name string) func(*csvRow, string) *FieldError {
 	case "without_products":
 		return csvList(func(r *csvRow) *[]string { return &r.conditions().WithoutProducts })
 	case "only_emails":
-		return csvList(func(r *csvRow) *[]string { return &r.conditions().Emails })
+		return csvNames(func(r *csvRow) *[]string { return &r.conditions().Emails })
 	case "first_order":
 		return csvFirstOrder
 	case "applicable_to":

@@ -98,7 +98,7 @@ func csvAnyHolder(row *csvRow, cell string) *FieldError {
 
 // csvSegments reads the groups of customers who alone can use a code.
 func csvSegments(row *csvRow, cell string) *FieldError {
-	bad := csvList(func(r *csvRow) *[]string { return &r.conditions().Segments })(row, cell)
+	bad := csvNames(func(r *csvRow) *[]string { return &r.conditions().Segments })(row, cell)
 	for _, name := range row.conditions().Segments { // of corrections alone, which are few
 		if !slices.Contains(row.how.segments, name) {
 			row.how.segments = append(row.how.segments, name)

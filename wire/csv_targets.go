@@ -41,8 +41,11 @@ func csvNames(at func(*csvRow) *[]string) func(*csvRow, string) *FieldError {
 func (row *csvRow) targets(cell string, only, except func(*csvRow, string) *FieldError) *FieldError {
 	// By 5.00 off shoes, and by 20.00 at most, people mean the order. The column applicable_to of a program means each line.
 	row.offOnce = row.column.meant || row.column.fixed
-	if !row.column.meant || row.column.fixed {
+	if !row.column.meant {
 		return only(row, cell)
+	}
+	if row.column.fixed {
+		return only(row, withBars([]string{cell}))
 	}
 	if limitsNothing(cell) || isPlaceholder(cell) {
 		return nil

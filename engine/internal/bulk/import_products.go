@@ -43,11 +43,31 @@ func (e *Bulk) resolveProducts(c *core.Call, how *wire.ImportHints) *productsNam
 		}
 		return said
 	}
+	ids := func(said string) string {
+		all := partedProducts(said, index())
+		for i, one := range all {
+			all[i] = id(one)
+		}
+		return strings.Join(all, "|")
+	}
 	how.Fix = slices.Clone(how.Fix)
 	for i, fix := range how.Fix[:min(len(how.Fix), wire.FixesMax)] {
-		how.Fix[i] = wire.FixWithProducts(fix, id)
+		how.Fix[i] = wire.FixWithProducts(fix, ids)
 	}
 	return out
+}
+
+// partedProducts cuts a text where people part products, unless the project has one that is called so as a whole.
+func partedProducts(said string, known offers.ProductNames) (all []string) {
+	if known.Has(said) {
+		return []string{said}
+	}
+	for one := range strings.FieldsFuncSeq(said, func(c rune) bool { return c == ',' || c == ';' }) {
+		if one = strings.TrimSpace(one); one != "" {
+			all = append(all, one)
+		}
+	}
+	return all
 }
 
 // tell says it in the notes, and beside each row that has such a product.

@@ -36,4 +36,7 @@ func (n ProductNames) Find(said string) (ids []string, isID bool) {
 	return n.byName[plainName(said)], false
 }
 
+// Has reports an id or a name of one of them.
+func (n ProductNames) Has(said string) bool { return n.ids[said] || len(n.byName[plainName(said)]) > 0 }
+
 func plainName(name string) string { return strings.ToLower(strings.Join(strings.Fields(name), " ")) }

@@ -104,8 +104,8 @@ export const en = {
     validity_day_of_week: 'Days of the week', validity_hours: 'Hours', holder: 'Only one customer', segments: 'Only a group, such as members', 'holder=': 'For anybody', with_products: 'Only with a product in the order', without_products: 'Not with a product in the order', other: 'Another cell',
   } as Record<string, string>,
   forms: {
-    with_products: 'Their ids in your orders, with | between them. One is enough', without_products: 'Their ids in your orders, with | between them',
-    day: 'As 2027-02-28', money: 'As 20.00', redemption_quantity: 'A number, or unlimited', redeemed_quantity: 'A number', value: 'As 10% or 5.00 EUR', applicable_to: 'The ids that they have in your orders, with | between them', other: 'Nothing empties it',
+    with_products: 'Their ids in your orders, with commas between them. One is enough', without_products: 'Their ids in your orders, with commas between them',
+    day: 'As 2027-02-28', money: 'As 20.00', redemption_quantity: 'A number, or unlimited', redeemed_quantity: 'A number', value: 'As 10% or 5.00 EUR', applicable_to: 'The ids that they have in your orders, with commas between them', other: 'Nothing empties it',
     collections: 'Their names, with commas between them. The import makes a collection of each that Scrip does not have', free_item: 'The product, by the id that it has in your orders',
     one_free_of: 'Of how many items in one order the cheapest is free: 2 for 2x1, 6 for buy 5 get the 6th. For the second at half price: 2 50%', segments: 'Its name. The import makes a segment of it, if Scrip has none', validity_day_of_week: 'As Tuesday, Mon-Fri or weekends', validity_hours: 'As 15:00-17:30',
     holder: 'The e-mail address, the phone with +, or the id that the customer has in your orders',
@@ -226,8 +226,8 @@ export const de: typeof en = {
     validity_day_of_week: 'Wochentage', validity_hours: 'Uhrzeiten', holder: 'Nur eine Person', segments: 'Nur eine Gruppe, etwa Mitglieder', 'holder=': 'Für alle', with_products: 'Nur mit einem Produkt in der Bestellung', without_products: 'Nicht mit einem Produkt in der Bestellung', other: 'Eine andere Zelle',
   },
   forms: {
-    with_products: 'Ihre Kennungen in Ihren Bestellungen, mit | dazwischen. Eines genügt', without_products: 'Ihre Kennungen in Ihren Bestellungen, mit | dazwischen',
-    day: 'Etwa 28.02.2027', money: 'Etwa 20,00', redemption_quantity: 'Eine Zahl oder unbegrenzt', redeemed_quantity: 'Eine Zahl', value: 'Etwa 10% oder 5,00 EUR', applicable_to: 'Ihre Kennungen in Ihren Bestellungen, mit | dazwischen', other: 'Ohne Eingabe wird sie geleert',
+    with_products: 'Ihre Kennungen in Ihren Bestellungen, mit Kommas dazwischen. Eines genügt', without_products: 'Ihre Kennungen in Ihren Bestellungen, mit Kommas dazwischen',
+    day: 'Etwa 28.02.2027', money: 'Etwa 20,00', redemption_quantity: 'Eine Zahl oder unbegrenzt', redeemed_quantity: 'Eine Zahl', value: 'Etwa 10% oder 5,00 EUR', applicable_to: 'Ihre Kennungen in Ihren Bestellungen, mit Kommas dazwischen', other: 'Ohne Eingabe wird sie geleert',
     collections: 'Ihre Namen, mit Kommas dazwischen. Der Import legt für jede, die Scrip nicht hat, eine Sammlung an', free_item: 'Das Produkt, nach seiner Kennung in Ihren Bestellungen',
     one_free_of: 'Von wie vielen Artikeln einer Bestellung der günstigste gratis ist: 2 für „2 für 1“. Für den zweiten zum halben Preis: 2 50%', segments: 'Ihr Name. Der Import legt dafür ein Segment an, wenn Scrip keines hat', validity_day_of_week: 'Etwa Dienstag, Mo-Fr oder Wochenende', validity_hours: 'Etwa 15:00-17:30',
     holder: 'Die E-Mail-Adresse, das Telefon mit + oder die Kennung der Person in Ihren Bestellungen',
