@@ -159,6 +159,8 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		l.aboutNumbers(q, kind)
 	case c.few() && !l.hasCodes(c) && (len(c.values) > 1 && !c.differs() || !c.says(vocabulary.Target) && !c.says(vocabulary.Limit)):
 		l.aboutState(q, kind)
+	case c.hasSlips() && !l.hasCodes(c):
+		l.aboutNumbers(q, kind)
 	default:
 		q.kind = wire.QuestionFilled
 		q.add(wire.MeansNote)
@@ -174,18 +176,24 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		}
 	}
 	if !named {
-		if l.sense.Mixed && c.says(vocabulary.UsedWords) && q.kind != wire.QuestionDay && c.any(isNumber) && !l.sense.NamesPeople(c.at) {
-			q.add("spent")
-		}
-		if q.kind != wire.QuestionPerson && c.says(vocabulary.CustomerWords) && !c.says(vocabulary.Limit) && !c.isYesAndNo() {
-			l.addFields(q, "holder_source_id")
-		}
-		if c.most(isWeekdays) {
-			q.add("validity_day_of_week")
-		}
-		q.addMore()
+		l.addByName(q)
 	}
 	return q
+}
+
+// addByName offers what the name or the cells of a column suggest besides, and then all that it can be.
+func (l *Codes) addByName(q *question) {
+	c := q.of
+	if l.sense.Mixed && c.says(vocabulary.UsedWords) && q.kind != wire.QuestionDay && c.any(isNumber) && !l.sense.NamesPeople(c.at) {
+		q.add("spent")
+	}
+	if q.kind != wire.QuestionPerson && c.says(vocabulary.CustomerWords) && !c.says(vocabulary.Limit) && !c.isYesAndNo() {
+		l.addFields(q, "holder_source_id")
+	}
+	if c.most(isWeekdays) {
+		q.add("validity_day_of_week")
+	}
+	q.addMore()
 }
 
 // These are all that a column can be given, whatever the rule takes it for. There are more than letters: the usual ones come first, then

@@ -166,6 +166,18 @@ func (c *column) hasLimitsInWords() bool {
 	return inWords > 0 && c.most(isLimit) || inWords > 2 && 2*c.count(isLimit) >= len(c.values)
 }
 
+// hasSlips reports numbers with words among them, of which a short list has too many for most: one such value, or any under the name of an amount.
+func (c *column) hasSlips() bool {
+	var rows int64
+	for _, v := range c.values {
+		if isNumber(v) {
+			rows += v.rows
+		}
+	}
+	named := c.says(vocabulary.AmountNames) || c.says(vocabulary.DiscountNames)
+	return rows > 0 && !c.says(vocabulary.Target) && (named || c.count(isNumber) == len(c.values)-1 && 2*rows > c.filled.rows && !c.any(isYesOrNoInWords))
+}
+
 // isOffers reports per cent beside money or words, as in 10%, €5 and free coffee.
 func (c *column) isOffers() bool {
 	return c.any(isPercent) && 3*c.count(isNumber) >= len(c.values) && c.any(func(v *value) bool { return !isPercent(v) && (isFraction(v) || !isNumber(v)) })

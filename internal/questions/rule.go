@@ -188,7 +188,7 @@ func (l *Codes) askWorth(t *Talk, all []*column, kind *gives) (rest []*column, o
 		return all, false
 	}
 	among := slices.DeleteFunc(slices.Clone(all), func(c *column) bool {
-		return !c.most(isNumber) && !c.isOffers() || c.most(isDay) || c.says(vocabulary.Secret) || c.isHarmless() && !c.any(isFraction) || c.isYesAndNo()
+		return !c.most(isNumber) && !c.isOffers() && !c.hasSlips() || c.most(isDay) || c.says(vocabulary.Secret) || c.isHarmless() && !c.any(isFraction) || c.isYesAndNo()
 	})
 	if len(among) == 0 {
 		return all, false
