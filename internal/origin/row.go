@@ -118,10 +118,18 @@ func (r *row) loseAt(i int, reason string) { r.losses = append(r.losses, loss{i,
 // mendedBy are the columns of ours in which a correction says what a column of theirs does not.
 var mendedBy = map[string]string{
 	"discountclass": ofProducts + " free_item", "productskus": ofProducts, "appliesto": ofProducts, "actionsserialized": ofProducts,
-	"customerselection": "holder holder_email holder_phone holder_source_id only_emails", "minimumpurchaserequirements": "minimum_order_amount one_free_of one_free_in_every",
+	"targetrules": ofProducts, "reductionproduct": ofProducts, "productrestriction": ofProducts, "productids": ofProducts, "productcategories": ofProducts,
+	"excludeproductids": butProducts, "excludedproductids": butProducts, "excludeproductskus": butProducts, "excludeproductcategories": butProducts,
+	"excludedproductcategories": butProducts, "excludesaleitems": butProducts, "reductionexcludespecial": butProducts,
+	"customerselection": ofCustomers, "grouprestriction": ofCustomers, "individualuse": "exclusive",
+	"minimumpurchaserequirements": "minimum_order_amount minimum_items one_free_of one_free_in_every",
 }
 
-const ofProducts = "applicable_to collections"
+const (
+	ofProducts  = "applicable_to collections"
+	butProducts = "except except_collections without_products"
+	ofCustomers = "holder holder_email holder_phone holder_source_id only_emails segments"
+)
 
 // Corrected says who knows whether the row with a code has a correction in one of some columns of ours. It loses nothing that these say.
 func (o *Origin) Corrected(has func(code, columns string) bool) { o.corrected = has }
