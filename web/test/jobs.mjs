@@ -36,11 +36,42 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Create 1 code', exact: true }).waitFor()
   await olga.getByRole('listitem').filter({ has: olga.getByRole('button', { name: 'Correct BOOTS20' }) }).locator('.state.bad').waitFor() // it is the one that is left out
   await olga.getByRole('button', { name: 'Correct BOOTS20' }).click()
-  await olga.getByLabel('What it should be').fill('boot-1')
+  await olga.getByLabel('What it should be').fill('boot-1, boot-2')
   await olga.getByRole('button', { name: 'Apply' }).click()
-  await olga.getByText(/^Only: boot-1/).waitFor()
+  await olga.getByText(/^Only: boot-1, boot-2/).waitFor()
   await olga.getByRole('button', { name: 'Create 2 codes' }).waitFor()
   await olga.getByRole('button', { name: 'Another file' }).click()
+
+  // A minimum of 3 may be money or items. She says which, and the question goes.
+  await choose('least.csv', 'Name,Value,Value Type,Type,Minimum Purchase Requirements,Times Used In Total,Usage Limit Per Code\nTHREE,-15.0,percentage,Amount Off,3,0,100')
+  await olga.getByRole('button', { name: /^Say it for THREE/ }).click()
+  expect('the form opens on something else than a minimum', (await olga.getByLabel('What should hold?').inputValue()) === 'minimum_order_amount')
+  await olga.getByLabel('What should hold?').selectOption('Only from so many items on')
+  await olga.getByLabel('What it should be').fill('3')
+  await olga.getByRole('button', { name: 'Apply' }).click()
+  await olga.getByRole('button', { name: 'Create 1 code', exact: true }).waitFor()
+  await olga.getByRole('button', { name: 'Another file' }).click()
+
+  // A card among discounts has what it has not spent. The time zone is set beside the page, which reads its file again.
+  await choose('mixed.csv', 'Code,Type,Value,Limit,Used,Expires\nMIX-1,Percent,10%,9,2,2031-04-03\nMIX-2,Gift card,$50.00,,$20.00,2031-04-03')
+  await olga.getByRole('cell', { name: /^Gift card, \D+30\.00$/ }).waitFor()
+  const [settings] = await Promise.all([olga.context().waitForEvent('page'), olga.getByRole('link', { name: 'Set the time zone' }).click()])
+  await settings.getByRole('heading', { name: 'Settings', level: 1 }).waitFor()
+  await settings.close()
+  await asks(olga, 'PUT', '/v1/project', { time_zone: 'Europe/Berlin' })
+  const inBerlin = olga.getByText(/^A day without a time is whole, in Europe\/Berlin/i)
+  const comesBack = await olga.evaluate(() => setInterval(() => window.dispatchEvent(new Event('focus')), 200)) // a reading that is under way has the old zone
+  await inBerlin.waitFor()
+  await olga.evaluate((id) => clearInterval(id), comesBack)
+  await asks(olga, 'PUT', '/v1/project', { time_zone: 'UTC' })
+  await olga.reload()
+
+  // A job keeps the first hundred rows that it has left out. Of more it cannot say that none needs correcting.
+  await choose('again.csv', `Code,Discount,Limit${'\nAGAIN,10%,5'.repeat(102)}`)
+  await olga.getByRole('button', { name: 'Create 1 code', exact: true }).click()
+  await olga.getByRole('heading', { name: /^Import codes\s*Done, 101 rows left out$/ }).waitFor()
+  expect('rows that nobody has seen need no correcting', (await olga.getByText(/^Nothing needs correcting/).count()) === 0)
+  await olga.goto(`${address}/console/jobs/import`)
 
   // Programs write whole amounts in the smallest unit. She is asked, and says that the card has fifty.
   await choose('cards.csv', 'Code,Gift balance\nWHOLE-1,50\n')

@@ -12,7 +12,7 @@ export type List = (typeof lists)[number]
 /** A file for a campaign, or for none. The id stands for it and what was said of it, and has a second press make no second import. */
 export type Import = { file: File; id: string; list: List; campaign: string; hints: Hints }
 
-const keys = { trial: (i: Import | undefined): Key => ['imports', i?.id, i?.list, i?.campaign], remembered: ['imports', 'answers'] as Key }
+const keys = { trial: (i: Import | undefined, zone: string): Key => ['imports', i?.id, i?.list, i?.campaign, zone], remembered: ['imports', 'answers'] as Key }
 
 /** Sends the file. The server tells a table from a workbook and a list in JSON by itself. */
 function send({ file, list, campaign: campaignId, hints }: Import, more: { dry: true; signal: AbortSignal } | { key: string }) {
@@ -30,9 +30,9 @@ function send({ file, list, campaign: campaignId, hints }: Import, more: { dry: 
     : ask(api.POST('/v1/vouchers/importCSV', { signal, params: { query, header }, body }))
 }
 
-/** What the file would become. */
-export const trial = (i: Import | undefined) => queryOptions({
-  queryKey: keys.trial(i),
+/** What the file would become. Its days are those of the project's time zone, so another one has it read again. */
+export const trial = (i: Import | undefined, zone: string) => queryOptions({
+  queryKey: keys.trial(i, zone),
   queryFn: async ({ signal }) => {
     const report = i && (await send(i, { dry: true, signal }))
     if (!report || !('columns' in report)) throw new Error('a dry run has made a job')

@@ -9,7 +9,7 @@ import { useWritten } from './asked'
 export const isDifference = (note: string) => / in this row, and it stays |^rows that differ from /.test(note)
 
 /** Rows that say something else than their codes. The codes open beside the page, which would forget its file. */
-export function Differing({ rows }: { rows: components['schemas']['ImportDiffering'] }) {
+export function Differing({ rows, over }: { rows: components['schemas']['ImportDiffering']; /** Nothing can be corrected any more. */ over?: boolean }) {
   const { t, locale } = useText()
   const f = useFormat()
   const written = useWritten()
@@ -27,11 +27,11 @@ export function Differing({ rows }: { rows: components['schemas']['ImportDifferi
   }
   return (
     <Note tone="warn">
-      {rows.first.every((d) => !d.voucher_id) ? <><b>{w.differTwice(rows.rows_count)}</b> {w.helpTwice}</> : <><b>{w.differ(rows.rows_count)}</b> {w.help}</>} {new Set(rows.first.map((d) => d.code)).size < rows.rows_count && rows.first.every((d) => d.voucher_id) && w.firstOnly}
+      {rows.first.every((d) => !d.voucher_id) ? <><b>{w.differTwice(rows.rows_count)}</b> {!over && w.helpTwice}</> : <><b>{w.differ(rows.rows_count)}</b> {w.help}</>} {new Set(rows.first.map((d) => d.code)).size < rows.rows_count && rows.first.every((d) => d.voucher_id) && w.firstOnly}
       <ul className="differing">
         {rows.first.map((d, i) => (
           <li key={i}>
-            {!d.voucher_id ? <span className="mono">{d.code}</span> : <Link to="/codes/$id" params={{ id: d.voucher_id }} target="_blank" className="mono">{d.code}</Link>} {!d.voucher_id && d.what !== 'active' ? w.rows(worded(d.stays), worded(d.row)) : d.what === 'active' ? (d.stays === 'true' ? w.on : w.off) : w.what[d.what]?.(worded(d.stays), worded(d.row))} {!d.voucher_id && w.twice}
+            {!d.voucher_id ? <span className="mono">{d.code}</span> : <Link to="/codes/$id" params={{ id: d.voucher_id }} target="_blank" className="mono">{d.code}</Link>} {!d.voucher_id && d.what !== 'active' ? w.rows(`${w.named[d.what] ?? ''} ${worded(d.stays)}`.trim(), worded(d.row)) : d.what === 'active' ? (d.stays === 'true' ? w.on : w.off) : w.what[d.what]?.(worded(d.stays), worded(d.row))} {!d.voucher_id && w.twice}
           </li>
         ))}
       </ul>

@@ -39,7 +39,7 @@ export function MoveIn() {
   const [list, setList] = useState(imports.lists.find((one) => one === of) ?? 'codes')
   const whole = dropped && { ...dropped, list, campaign, hints }
   const [shown, setShown] = useState<components['schemas']['ImportReport']>()
-  const tried = useQuery(imports.trial(whole))
+  const tried = useQuery(imports.trial(whole, f.zone))
   const begin = useMutation({ ...imports.begin, onSuccess: (id) => navigate({ to: '/jobs/$id', params: { id } }) })
   const choose = (file: File | undefined) => {
     if (!file) return
@@ -103,14 +103,14 @@ function AddUp({ report }: { report: components['schemas']['ImportReport'] }) {
   return <Note tone="warn" action={<Button variant="default" renderRoot={(props) => <Link to="/promotions" target="_blank" {...props} />}>{t.j.later.toStacking}</Button>}>{t.j.later.addUp(column.name)}</Note>
 }
 
-/** Days would begin and end at other hours than in the shop. A new project has UTC until somebody chooses. */
+/** Days would begin and end at other hours than in the shop. A new project has UTC until somebody chooses. The settings open beside the page, which would forget its file. */
 function InUTC({ report }: { report: components['schemas']['ImportReport'] }) {
   const { t } = useText()
   const may = useMay()
   const codes = [...report.first, ...(report.review ?? []).flatMap((row) => row.as ?? [])]
   const days = report.columns.some((c) => /^(start|expiration)_date$/.test(c.field ?? '')) || codes.some((v) => v.start_date ?? v.expiration_date)
   if (useFormat().zone !== 'UTC' || !days) return null
-  return <Note action={may('project', 'change') && <Button variant="default" renderRoot={(props) => <Link to="/settings" {...props} />}>{t.j.setZone}</Button>}>{t.j.inUTC}</Note>
+  return <Note action={may('project', 'change') && <Button variant="default" renderRoot={(props) => <Link to="/settings" target="_blank" {...props} />}>{t.j.setZone}</Button>}>{t.j.inUTC}</Note>
 }
 
 /**

@@ -88,7 +88,7 @@ export function OneJob() {
         {j.can_undo && may('codes', 'change') && <ActButton key={id} label={t.j.undo} question={j.type === 'VOUCHERS.BULK_UPDATE' ? t.j.undoChange : `${t.j.undoSure(r?.done_count ?? 0)} ${t.j.undoStays}`} danger={j.type !== 'VOUCHERS.BULK_UPDATE'} change={jobs.undo(id)} then={(made) => navigate({ to: '/jobs/$id', params: { id: made.async_action_id }, search: { undoes: id } })} />}
       </PageHead>
       {j.campaign && may('offers') && may('codes') && <ToCodes campaign={j.campaign} />}
-      {j.file?.differing && <Differing rows={j.file.differing} />}
+      {j.file?.differing && <Differing rows={j.file.differing} over />}
       {j.undone_at && imported && <Note>{t.j.later.stayed}</Note>}
       {undoes && <p className="pad"><Link to="/jobs/$id" params={{ id: undoes }}>{t.j.undoes}</Link></p>}
       {!jobs.isOver(j) && (

@@ -8,7 +8,7 @@ import { Note } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
 import { Asks, cellsMax, useReason, useWritten } from './asked'
-import { answersWith, inOrder, lossOf, questionOf, questionsOf, unitOf, usersColumn, type Question } from './questions'
+import { answersWith, inOrder, lossOf, mendOf, questionOf, questionsOf, unitOf, usersColumn, type Question } from './questions'
 
 type Report = components['schemas']['ImportReport']
 export type Shown = { report: Report; hints: Hints; say: (more: Partial<Hints>) => void }
@@ -106,7 +106,7 @@ function Asked({ q, report, hints, say }: Shown & { q: Exclude<Question, { about
         <b>{title}</b>
         {q.column !== usersColumn && <span className="sub sentence">{reason(lossOf(q.details))}</span>}
         <div className="ways">
-          {row && !ships && <button type="button" className="way" onClick={correct}>{t.j.l.sayFor(row.code ?? '')} <span className="sub">{t.j.l.sayForHelp}</span></button>}
+          {row && mendOf(q.details) && <button type="button" className="way" onClick={correct}>{t.j.l.sayFor(row.code ?? '')} <span className="sub">{t.j.l.sayForHelp}</span></button>}
           {!hints.skip.includes(q.column) && <button type="button" className="way" onClick={() => say({ answers: [], skip: [...hints.skip, q.column] })}>{t.j.skipThem} <span className="sub">{t.j.l.gaps['skip']?.[1]}</span></button>}
           <button type="button" className="way" onClick={() => say({ answers: [], drop: [...hints.drop, q.column] })}>{t.j.loseIt} {taken && <span className="sub loses">{taken}</span>}</button>
         </div>

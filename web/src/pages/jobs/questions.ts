@@ -110,6 +110,16 @@ export function waysOf(q: Asking, units: Asking | undefined): Choice[] {
   })
 }
 
+const mends: [RegExp, string][] = [
+  [/one free of/, 'one_free_of'], [/an amount or a number of items/, 'minimum_order_amount'], [/nobody says what is left|correct what the card has left/, 'gift_balance'],
+  [/^exclude\w*categories |not for (reduced products|items on sale)/i, 'except_collections'], [/^exclude\w*product/i, 'except'], [/^product_categories /i, 'collections'],
+  [/^group_restriction /i, 'segments'], [/the customers it is for/, 'holder'], [/no other code goes with it/, 'exclusive=yes'],
+  [/^product_restriction |(some|the) products|no product here|several products/i, 'applicable_to'],
+]
+
+/** The correction that says what a row lacks, by the reason that the server gives; none where no correction can. */
+export const mendOf = (reason: string) => mends.find(([about]) => about.test(reason))?.[1]
+
 /** What a correction is about, as the server has it: of two about the same the later one holds. */
 function topicOf(what: string) {
   const [name = ''] = what.split('=')

@@ -9,7 +9,7 @@ import { Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
 import { useReason, useWritten } from './asked'
-import { fixesWith, lineOf } from './questions'
+import { fixesWith, lineOf, mendOf } from './questions'
 
 type Report = components['schemas']['ImportReport']
 type Row = components['schemas']['ImportRow']
@@ -20,6 +20,8 @@ const isWhole = (what: string) => ['off', 'on', 'skip', 'free_shipping'].include
 const formOf: Record<string, string> = { start_date: 'day', expiration_date: 'day', except: 'applicable_to', except_collections: 'collections', one_free_in_every: 'one_free_of', minimum_items: 'redeemed_quantity' }
 const ofLine = (row: Row) => `line ${row.line}:`
 const reasonOf = (row: Row) => lineOf(row.rejected).rest
+/** One name with a comma must not look like two. */
+const listed = (names: (string | undefined)[]) => names.map((name) => (name?.includes(',') ? `"${name}"` : name)).join(', ')
 
 /** The rows that have a remark or would be left out, each with what it will be and the way to correct it. */
 export function Review({ report, fixes, say }: { report: Report; fixes: string[]; say: (fixes: string[]) => void }) {
@@ -59,7 +61,7 @@ export function Review({ report, fixes, say }: { report: Report; fixes: string[]
               {fixes.filter((fix) => fix.startsWith(ofLine(row))).map((fix) => back(fix, worded(fix)))}
             </div>
             <Button id={`correct-${row.line}`} variant="subtle" aria-label={w.correctOf(row.code || w.line(row.line))} aria-expanded={open === row.line} onClick={() => setOpen(open === row.line ? undefined : row.line)}>{w.correct}</Button>
-            {open === row.line && <Correct focused first={/one free of/.test(row.rejected ?? '') ? 'one_free_of' : /product/.test(row.doubt ?? row.rejected ?? '') ? 'applicable_to' : /customers/.test(row.doubt ?? '') ? 'holder' : 'off'} wrong={report.columns.find((c) => reasonOf(row)?.startsWith(`${c.name} is `))?.name} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
+            {open === row.line && <Correct focused first={mendOf(reasonOf(row) ?? '') ?? mendOf(row.doubt ?? '') ?? 'off'} wrong={report.columns.find((c) => reasonOf(row)?.startsWith(`${c.name} is `))?.name} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
           </li>
         ))}
       </ul>
@@ -90,11 +92,11 @@ function Becomes({ row }: { row: Row }) {
     v.validity_hours?.daily?.map((hours) => `${hours.start_time}–${hours.expiration_time}`), v.holder && [v.holder.email ?? v.holder.phone ?? v.holder.source_id],
   ]
   const terms = [
-    v.discount?.unit_type !== shippingUnit && v.discount?.unit_type, ...only.map((some) => some && w.only(some.join(', '))),
+    v.discount?.unit_type !== shippingUnit && v.discount?.unit_type, ...only.map((some) => some && w.only(listed(some))),
     v.discount && (quantity === null ? w.noLimit : w.usesLeft(quantity - used)), each && w.each(each), row.least && w.least(written(row.least)), row.first_order && w.fixes['first_order=yes'],
-    v.discount?.aggregated_quantity_limit && (v.discount.buy?.repeat ?? 1) === 1 && w.onceAnOrder, ...(['except', 'with', 'without'] as const).map((how) => row[how] && w[how](row[how].join(', '))),
-    v.discount?.percent_off !== 100 && v.discount?.buy?.quantity && (v.discount.aggregated_quantity_limit ? w.cheapest : w.leastItems)(v.discount.buy.quantity), row.segments && w.only(row.segments.join(', ')),
-    row.only && w.nothingBut(row.only.join(', ')), 'campaign' in v && v.campaign === exclusiveCampaign && w.fixes['exclusive=yes'],
+    v.discount?.aggregated_quantity_limit && (v.discount.buy?.repeat ?? 1) === 1 && w.onceAnOrder, ...(['except', 'with', 'without'] as const).map((how) => row[how] && w[how](listed(row[how]))),
+    v.discount?.percent_off !== 100 && v.discount?.buy?.quantity && (v.discount.aggregated_quantity_limit ? w.cheapest : w.leastItems)(v.discount.buy.quantity), row.segments && w.only(listed(row.segments)),
+    row.only && w.nothingBut(listed(row.only)), 'campaign' in v && v.campaign === exclusiveCampaign && w.fixes['exclusive=yes'],
     v.start_date && w.from(f.day(v.start_date)), v.expiration_date && w.until(f.lastDay(v.expiration_date)),
   ]
   return <div>{gives(v as Parameters<typeof gives>[0])} {v.active === false && <span className="state warn">{w.off}</span>}<span className="sub">{terms.filter(Boolean).join(' · ')}</span></div>
