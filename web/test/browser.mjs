@@ -119,12 +119,13 @@ export function provoked(status) {
   else wrong.splice(at, 1)
 }
 
-/** Types as a scanner does: the keys say that they came 5 ms after each other, however busy the machine is, and one of them so many seconds later. meanwhile happens before that one. */
+/** Types as a scanner does: the keys say that they came 5 ms after each other, however busy the machine is, and the sixth so many seconds later, or those that pause names by their place. meanwhile happens before the sixth. */
 export async function scan(page, text, pause = 0, meanwhile) {
   const keys = await page.context().newCDPSession(page)
+  const pauses = typeof pause === 'number' ? { 5: pause } : pause
   let timestamp = Date.now() / 1000
   for (const [i, key] of [...text, 'Enter'].entries()) {
-    timestamp += i === 5 ? 0.005 + pause : 0.005
+    timestamp += 0.005 + (pauses[i] ?? 0)
     if (i === 5) await meanwhile?.()
     const said = key === 'Enter' ? { key, code: 'Enter', text: '\r', windowsVirtualKeyCode: 13 } : { key, text: key }
     await keys.send('Input.dispatchKeyEvent', { type: 'keyDown', timestamp, ...said })

@@ -72,13 +72,17 @@ async function till(olga) {
   await button('Empty the cart').click()
 
   // A slow scanner types an article and a code into the field for the sum.
-  for (const [text, shown] of [['4001234567890', line('Trail boots')], ['BOOTS-9HWD', tim.getByLabel(/^How much of .*50\.00 is/)]]) {
+  for (const [text, shown] of [['4001234567890', button(/^Add it on top of the .*50\.00$/)], ['BOOTS-9HWD', tim.getByLabel(/^How much of .*50\.00 is/)]]) {
     await scan(tim, 'CARD-3TVA')
     await tim.getByLabel('Sum of the sale').fill('50')
     await tim.getByRole('heading', { name: 'Partly' }).waitFor()
     await tim.getByLabel('Sum of the sale').click()
     await tim.keyboard.type(`${text}\n`, { delay: 70 })
     await shown.waitFor()
+    if (text === '4001234567890') {
+      await shown.click()
+      await tim.getByRole('status').filter({ hasText: /^To pay.*121\.50$/ }).waitFor()
+    }
     await tim.reload()
     await button('Begin a new sale').click()
   }

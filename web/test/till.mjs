@@ -28,6 +28,8 @@ await test(async () => {
   await asks(olga, 'POST', '/v1/vouchers/CARD-10', { type: 'GIFT_VOUCHER', gift: { amount: 1000 } })
   await asks(olga, 'POST', '/v1/vouchers/CARD-20', { type: 'GIFT_VOUCHER', gift: { amount: 2000 } })
   await asks(olga, 'POST', '/v1/vouchers/CARD-35', { type: 'GIFT_VOUCHER', gift: { amount: 3500 } })
+  await asks(olga, 'POST', '/v1/vouchers/6034567890123456', { type: 'GIFT_VOUCHER', gift: { amount: 5000 } })
+  await asks(olga, 'POST', '/v1/products', { source_id: '4001234567890', name: 'Boots', price: 12900 })
   await asks(olga, 'POST', '/v1/campaigns', { name: 'Presents', voucher: { type: 'GIFT_VOUCHER', gift: { amount: 0 } } })
   await asks(olga, 'POST', '/v1/campaigns/Presents/vouchers/PLASTIC-1', {})
   await asks(olga, 'POST', '/v1/products', { source_id: 'present', gift_card: { campaign: 'Presents', min_amount: 1000, max_amount: 9000 } })
@@ -150,6 +152,22 @@ await test(async () => {
   await tim.getByRole('button', { name: 'Leave the code out' }).click()
   await tim.getByRole('button', { name: 'Not now' }).click()
 
+  // A scan that stalls early leaves no figures in the sum, and takes none that a hand has typed: the shop knows which text is a code.
+  for (const [text, pauses, stays] of [['6034567890123456', { 2: 0.3 }, ''], ['6034567890123456', { 1: 1.5 }, ''], ['56034567890123456', { 1: 0.5 }, '5'], ['206034567890123456', { 1: 0.15, 2: 0.6, 4: 0.3 }, '20']]) {
+    await scan(tim, 'CARD-35')
+    await tim.getByRole('heading', { name: /35\.00 on the card/ }).waitFor()
+    await tim.getByLabel('Sum of the sale').focus()
+    await scan(tim, text, pauses)
+    await tim.locator('.result').getByText('•••• 3456').waitFor()
+    await tim.getByText(/50\.00 on the card/).first().waitFor()
+    expect(`${text} has left another sum than "${stays}"`, (await tim.getByLabel('Sum of the sale').inputValue()) === stays)
+    if (stays) await tim.getByText('The whole sale is covered already by: Gift card •••• D-35.').waitFor()
+    if (stays === '20') await examine(tim, 'not needed')
+    await tim.getByRole('button', { name: stays ? 'Go on without it' : 'Leave the card out' }).click()
+    await tim.getByRole('button', { name: 'Not now' }).click()
+    await tim.getByRole('heading', { name: 'Scan a code' }).waitFor()
+  }
+
   // Codes that come before the sum all stay, also through a reload, and one is typed as it is read out.
   await scan(tim, 'TWICE-5')
   await tim.getByRole('heading', { name: 'Valid' }).waitFor()
@@ -199,11 +217,14 @@ await test(async () => {
   await tim.getByText('For the first order.').waitFor()
   await examine(tim, 'who is she')
   await tim.getByLabel('Sum of the sale').fill('30')
+  await scan(tim, '4001234567890') // does not come on top of the sum
+  await tim.getByText(/^Boots, \S*129\.00: not added/).waitFor()
   await tim.getByLabel('Her e-mail address or phone number').fill('0151 2345678')
   await tim.getByRole('button', { name: 'Show what it gives' }).click()
   await tim.getByText('a phone number with its country').waitFor()
   await tim.getByLabel('Her e-mail address or phone number').fill('new@customer.example')
   await tim.getByRole('button', { name: 'Show what it gives' }).click()
+  await tim.getByRole('status').filter({ hasText: /^To pay\D*25\.00$/ }).waitFor()
   await tim.getByRole('button', { name: /^Redeem .*5\.00$/ }).click()
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
   await scan(tim, 'FIRST-5')

@@ -45,6 +45,8 @@ export const isLeftOver = (b: Basket, now: number) => costOf(b) === undefined &&
 
 const sumOf = ({ sum }: Basket) => (sum?.is === 'clear' ? sum.amount : undefined)
 export const costOf = (b: Basket) => (b.lines.length > 0 ? totalOf(b.lines) : sumOf(b))
+/** Reports a sale for which a sum was typed. An article may be in that, or come on top. */
+export const isSum = (b: Basket) => b.lines.length === 0 && sumOf(b) !== undefined
 /** What of the sum nobody has named. */
 export const restOf = (b: Basket) => b.parts.reduce((rest, p) => rest - p.amount, sumOf(b) ?? 0)
 

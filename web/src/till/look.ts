@@ -33,7 +33,7 @@ export type Answer = { /** The codes of the sale, where all were found. */ held?
   | { is: 'pin'; code: string; voucher: Voucher; wrong: boolean }
   | { is: 'points'; code: string; voucher: Voucher; rewards: Reward[]; chosen?: Reward }
   | { is: 'blank'; code: string; voucher: Voucher }
-  | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; usedAt?: string }
+  | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; usedAt?: string; /** The other codes, which leave nothing to pay. */ coveredBy?: Use[] }
 )
 type Known = Held & { voucher: Voucher }
 
@@ -64,7 +64,7 @@ export async function look(codes: Held[], order: Request['order'], customer: Cus
       known.splice(twice < 0 ? known.length : twice, 1, one)
     }
     const answer = await (order || known.length === 1 ? together(known, order, customer) : beforeTheSum(known, customer))
-    return { ...((await refusedBehind(answer, known, order, customer)) ?? answer), held: known.map((k) => ({ code: k.code, voucher: k.voucher })) }
+    return { ...((await refusedBehind(answer, known, order, customer)) ?? (await notNeeded(answer, known, order, customer)) ?? answer), held: known.map((k) => ({ code: k.code, voucher: k.voucher })) }
   } catch (e) {
     if (e instanceof Refused && isFinal(e)) return { is: 'refused', code, error: e.answer }
     throw e
@@ -77,6 +77,15 @@ async function refusedBehind(answer: Answer, known: Known[], order: Request['ord
   if ((answer.is !== 'needs' && answer.is !== 'lacks') || answer.code === last[0]?.code) return undefined
   const alone = await together(last, order, whoShows(known, customer))
   return alone.is === 'refused' ? alone : undefined
+}
+
+/** A good code takes nothing off if the others leave nothing to pay. Its balance is told, so its PIN comes first. */
+async function notNeeded(answer: Answer, known: Known[], order: Request['order'], customer: Customer | undefined): Promise<Answer | undefined> {
+  if (answer.is !== 'refused' || answer.error?.key !== 'no_effect' || known.length === 1) return undefined
+  const who = whoShows(known, customer)
+  const [alone, others] = await Promise.all([together(known.filter((k) => k.code === answer.code), order, who), together(known.filter((k) => k.code !== answer.code), order, who)])
+  if (alone.is === 'pin' || alone.is === 'refused') return alone
+  return others.is === 'worth' && others.worth.toPay === 0 ? { ...answer, coveredBy: others.worth.uses } : undefined
 }
 
 /** A refusal of the till's own, for which it has words. */

@@ -13,7 +13,7 @@ import { Outcome, RestsAfterTaps } from './rest'
 import { Result } from './result'
 import { Refunds, Returns } from './returns'
 import { isClosed, isOver, isUnknown, useSale, type Selling, type Step } from './sale'
-import { listenToScanner } from './scanner'
+import { listenToScanner, type Settle } from './scanner'
 import { Bill, Shown } from './shown'
 import { Sign } from './sign'
 import { tail, useCardsLeft, useSpent, type Format } from './spent'
@@ -41,12 +41,12 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
     clearTimeout(soon.current)
     if (field.current) field.current.value = ''
   }
-  const take = (text: string, scanned = true) => {
+  const take = (text: string, scanned = true, settle?: Settle) => {
     clear()
     entered.current = true
     field.current?.blur() // the next key is for what is shown
     setCamera(false)
-    scan.current(text, scanned)
+    scan.current(text, scanned, settle)
   }
   useEffect(() => listenToScanner(take, () => field.current, (text) => isNoSum(text, format)), [])
   useEffect(() => {
@@ -101,7 +101,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
       <RestsAfterTaps className="verdict">
         {sale.reopened && <p className="aside" aria-live="assertive">{t.stillOpen(sale.basket.codes.map((c) => tail(c.code)).join(', '))} <button type="button" onClick={sale.next}>{t.newSale}</button></p>}
         {sale.aside.length > 0 && <p className="aside" role="status">{t.setAside(sale.aside.map(tail).join(', '))}</p>}
-        {sale.unadded && <p className="aside" role="status">{t.notAdded([sale.unadded.name, sale.unadded.price !== undefined && format.money(sale.unadded.price)].filter(Boolean).join(', '))}</p>}
+        <Unadded sale={sale} format={format} />
         {sale.unsold && <p className="aside" role="status">{t.stillBlank(tail(sale.unsold))}</p>}
         <Screen sale={sale} format={format} toField={toField} />
         {sale.left.map((a) => <p key={a.key} className="small" role="status">{t.takingBack(tail(a.code))}</p>)}
@@ -109,6 +109,15 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
       </RestsAfterTaps>
     </div>
   )
+}
+
+/** An article that may be in the sum already. */
+function Unadded({ sale, format }: { sale: Selling; format: Format }) {
+  const { t } = useText()
+  const article = sale.unadded
+  if (!article) return null
+  const said = article.price === undefined ? article.name : `${article.name}, ${format.money(article.price)}`
+  return <p className="aside" role="status">{t.notAdded(said)} <button type="button" onClick={() => sale.addOnTop(article)}>{t.addOnTop(format.money(costOf(sale.basket)))}</button></p>
 }
 
 /** A typed text that is no code stays in the field while it is refused: one letter may mend it. */

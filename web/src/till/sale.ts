@@ -3,13 +3,14 @@ import { Refused } from '../api/client'
 import { change, exactly, named, type Article } from '../cart/lines'
 import { useTyping } from '../midway'
 import { askAgainAfter, attempt, forget, givingBack, keep, newKey, openActs, tookOff, undoing, type Act, type Place } from './acts'
-import { costOf, empty, isBegun, isLeftOver, linesOf, orderFor, reopened, toAsk, without, withSum, type Basket, type Part } from './basket'
+import { costOf, empty, isBegun, isLeftOver, isSum, linesOf, orderFor, reopened, without, withSum, type Basket, type Part } from './basket'
 import type { Catalog } from './catalog'
 import { readCustomer, type Customer } from './customer'
 import { keepBasket, keptBasket } from './kept'
 import { afterReturn, type Last, type Return } from './last'
 import { useLeft } from './left'
 import { look, meantBy, type Answer, type Reward } from './look'
+import type { Settle } from './scanner'
 import { play } from './sound'
 import { canAsk, type Sum } from './sum'
 import { useText } from './text'
@@ -53,7 +54,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const [unsold, setUnsold] = useState<string>() // a blank card whose place the next scan has taken
   const selling = useRef<string>(undefined) // the blank card that is activated, or may be
   const [added, setAdded] = useState<string>() // the article that came last
-  const [unadded, setUnadded] = useState<Article>() // scanned while a part of the sum was asked for
+  const [unadded, setUnadded] = useState<Article>() // it came when the sale was a sum
   const [pricing, setPricing] = useState<Article>()
   const [choices, setChoices] = useState<Article[]>([])
   const keys = useTyping() // of the sum
@@ -73,6 +74,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     const mine = ++turn.current
     const [now, code] = [stepNow.current, b.codes.at(-1)?.code]
     setBasket(b)
+    if (!isSum(b)) setUnadded(undefined)
     if (code === undefined) return setStep({ at: 'ready' })
     setStep(now.at === 'answer' && (quietly || !canAsk(b.sum)) ? { ...now, fresh: false } : { at: 'looking', code })
     if (typed) await keys.over()
@@ -81,7 +83,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       const answer = await look(b.codes, orderFor(b, t.cart.other), b.customer)
       if (mine !== turn.current) return
       setStep({ at: 'answer', answer, fresh: true })
-      if (!quietly) play(answer.is === 'refused' || (answer.is === 'pin' && answer.wrong) ? 'refused' : answer.is === 'lacks' ? 'wait' : 'valid')
+      if (!quietly) play(soundOf(answer))
     } catch (e) {
       if (mine === turn.current) fail(e, code)
     }
@@ -91,6 +93,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     const mine = ++turn.current
     const before = stepNow.current
     setPricing(undefined)
+    setUnadded(undefined)
     setStep({ at: 'acting', act, sent: before.at === 'acting' && before.sent, asking: true, late: before.at === 'acting' && before.late })
     const outcome = await attempt(act)
     if (mine !== turn.current) { // she went on without the code
@@ -168,15 +171,31 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     if (stepNow.current.at === 'ready') void show(basketNow.current, true)
   }, [])
 
+  /** Reports a sum that stays when an article comes: one without a code is over. */
+  const keepsSum = () => isSum(open()) && isBegun(open())
+
+  /** An article never comes on top of a sum, until somebody says so. */
   const add = (article: Article, by = 1) => {
     const { price } = article
     if (stepNow.current.at === 'acting') return
     setChoices([])
+    if (keepsSum()) {
+      setPricing(undefined)
+      setUnadded(article)
+      return void show(open(), true)
+    }
     setPricing(price === undefined ? article : undefined)
     if (price === undefined) return
     setAdded(by > 0 ? article.name : undefined)
     const b = current()
-    void show({ ...b, lines: change(linesOf(b, t.sumAlone), { ...article, price }, by), sum: undefined, parts: [], scannedAt: Date.now() }, true)
+    void show({ ...b, lines: change(b.lines, { ...article, price }, by), sum: undefined, parts: [], scannedAt: Date.now() }, true)
+  }
+
+  /** Makes lines of the sum, and adds the article to them. */
+  const addOnTop = (article: Article) => {
+    const b = open()
+    void show({ ...b, lines: linesOf(b, t.sumAlone), sum: undefined, parts: [] }, true)
+    add(article)
   }
 
   /** A code joins the sale, before the sum or after it. It takes the place of one that was refused, or of a look at points, and of no other. */
@@ -197,14 +216,8 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     if (customer) return (await meantBy(text)) ? hold(text, scanned) : name(customer) // a code may look like an address
     const found = await catalog.find(text)
     const article = exactly(found, text)
-    const now = stepNow.current
-    if (article && now.at === 'answer' && now.answer.is === 'lacks' && toAsk(basketNow.current, now.answer.needs)) { // it may be in the sum, or come on top
-      play('wait')
-      setUnadded(article)
-      return show(basketNow.current, true)
-    }
     if (article) {
-      play('valid')
+      play(keepsSum() ? 'wait' : 'valid')
       return add(article)
     }
     if (scanned && !text.includes(' ')) return hold(text, scanned)
@@ -215,7 +228,15 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     await show(open(), true)
   }
 
-  const scan = (said: string, scanned = false) => {
+  /** Reports the very text of a code, an article or a customer. An e-mail address would be one with any start. */
+  const knows = async (text: string) => {
+    const customer = readCustomer(text)
+    if (customer && !('email' in customer)) return true
+    const [code, found] = await Promise.all([meantBy(text), catalog.find(text)])
+    return code?.toUpperCase() === text.toUpperCase() || exactly(found, text) !== undefined
+  }
+
+  const scan = (said: string, scanned = false, settle?: Settle) => {
     const text = said.trim()
     const now = stepNow.current
     if (now.at === 'acting' || text === '') return
@@ -224,7 +245,10 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     if (isOver(now)) setUnsold(undefined)
     if (now.at === 'answer') setStep({ ...now, fresh: false })
     scans.current.waiting++
-    scans.current.done = scans.current.done.then(() => read(text, scanned)).catch((e: unknown) => {
+    scans.current.done = scans.current.done.then(async () => {
+      const one = (await settle?.(knows)) ?? { text, scanned }
+      await read(one.text.trim(), one.scanned)
+    }).catch((e: unknown) => {
       setBasket(open())
       fail(e, text, { scanned })
     }).finally(() => scans.current.waiting--)
@@ -253,15 +277,13 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     setPricing(undefined)
     setChoices([])
     setAside([])
-    setUnadded(undefined)
     setUnsold(undefined)
     void show(empty)
   }
   /** Whether it was sold for the project that this till sells for now. */
   const isHere = (one: Last) => one.place?.project === place.project
   return {
-    unadded: step.at === 'answer' && step.answer.is === 'lacks' && toAsk(basket, step.answer.needs) ? unadded : undefined,
-    step, basket, added, last, left, free, pricing, choices, next, scan, add, setChoices, isHere,
+    step, basket, added, unadded, last, left, free, pricing, choices, next, scan, add, addOnTop, setChoices, isHere,
     /** The sale is from before the page was opened, and nobody has touched it since. */
     reopened: basket === kept && kept.codes.length > 0 && step.at === 'answer',
     aside: aside.filter((code) => !basket.codes.some((c) => c.code === code)),
@@ -279,7 +301,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     },
     again, name: (customer: Customer | undefined) => void name(customer),
     changeSum: (sum: Sum) => void show(withSum(basket, sum), true),
-    typeSum: (sum: Sum) => void show(withSum(basket, sum), true, true),
+    typeSum: (sum: Sum) => void show(withSum(basketNow.current, sum), true, true),
     endSum: keys.end,
     typesSum: keys.typing,
     setParts: (parts: Part[]) => {
@@ -341,6 +363,11 @@ export const isClosed = (step: Step) => step.at === 'done' || step.at === 'unset
 export const isOver = (step: Step) => isClosed(step) || step.at === 'undone'
 
 export const isUnknown = (answer: Asked['answer']) => answer.is === 'refused' && answer.error?.key === 'not_found'
+
+function soundOf(answer: Answer) {
+  if (answer.is === 'lacks' || (answer.is === 'refused' && answer.coveredBy)) return 'wait'
+  return answer.is === 'refused' || (answer.is === 'pin' && answer.wrong) ? 'refused' : 'valid'
+}
 
 /** A page that was closed while it waited goes on waiting. */
 function begin(): Step {

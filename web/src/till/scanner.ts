@@ -1,83 +1,60 @@
-// A scanner is a keyboard that types a code and presses Enter. It is told from hands by its speed,
-// so that it works wherever the focus is, and never presses a button. In a field for money a slow one is
-// told by what it types.
+// A scanner is a keyboard that types a code and presses Enter. It works wherever the focus is, leaves nothing in
+// a field, and never presses a button. keys.ts says which keys are its.
+import { knownOf, pauseMax, readKeys, stallMax, type Key, type Reading, type Readings } from './keys'
 
-/** How soon a key of a scanner follows, in milliseconds: wireless ones need some 30. */
-const quickMax = 60
-/** The longest pause inside a code, when the air or the tablet is busy. */
-const pauseMax = 200
-/** Of so many quick keys one may come late. Fewer were typed by a quick hand. */
-const quickPerPause = 4
-/** What is shorter was typed by a quick hand. */
-const charsMin = 4
-/** The longest pause inside a code of a slow scanner. A hand needs longer to get from a sum to the scanner. */
-const slowPauseMax = 1000
-/** So many quick keys before a stall are the start of a scan. Two may be a hand's. */
-const startMin = 3
-/** The shortest barcode has so many figures. */
-const barcodeMin = 8
 /** Some scanners end with two keys. */
 const restMax = 300
 
-/** Keys in a row, and what the fields held that they went into. Those are several if the answer to the scan before moves the focus meanwhile. */
-type Keys = { text: string; before: Map<HTMLInputElement, string> }
-const noKeys = (): Keys => ({ text: '', before: new Map() })
+/** A key, the field that it went into, and what that held. The answer to the scan before may move the focus meanwhile. */
+type Typed = Key & { field: HTMLInputElement | undefined; before: string }
 
-/**
- * Calls onScan with what a scanner types. What hands type outside a field goes into the field for codes.
- * Hands can be as quick as a slow scanner, so its text does not count as scanned, and a card asks for its PIN.
- */
-export function listenToScanner(onScan: (text: string, scanned: boolean) => void, codeField: () => HTMLInputElement | null, isNoSum: (text: string) => boolean = () => false): () => void {
-  let [fast, slow] = [noKeys(), noKeys()]
-  let quick = 0
-  let pauses = 0
-  let late = 0 // keys of slow that came late
-  let last = 0
+/** Gives what was scanned, once knows has said which texts the shop knows, and leaves in the fields what a hand has typed before it. */
+export type Settle = (knows: (text: string) => Promise<boolean>) => Promise<Reading>
+
+/** Calls onScan with what a scanner has likely typed. What hands type outside a field goes into the field for codes. */
+export function listenToScanner(onScan: (text: string, scanned: boolean, settle: Settle) => void, codeField: () => HTMLInputElement | null, isNoSum?: (text: string) => boolean): () => void {
+  let keys: Typed[] = []
   let ended = -Infinity
+  const take = (line: Typed[], readings: Readings) => {
+    const { likely } = readings
+    const fields = [...new Set(line.flatMap((k) => k.field ?? []))].map((field) => {
+      const full = field.value
+      return { field, without: ({ from }: Reading) => line.slice(from).find((k) => k.field === field)?.before ?? full }
+    })
+    for (const { field, without } of fields) write(field, without(likely))
+    onScan(likely.text, likely.scanned, async (knows) => {
+      const known = await knownOf(readings, knows)
+      for (const { field, without } of fields.filter((f) => f.field !== codeField())) {
+        const [was, is] = [without(likely), without(known)]
+        if (field.value === was) write(field, is)
+        for (const k of keys) if (k.field === field && k.before === was) k.before = is // the next scan has begun
+      }
+      return known
+    })
+  }
+  const onEnd = (e: KeyboardEvent) => {
+    const line = keys
+    keys = []
+    const readings = readKeys(line, e.timeStamp, line.at(-1)?.field?.inputMode === 'decimal' ? isNoSum : undefined)
+    if (!readings && e.timeStamp - ended >= restMax) return
+    e.preventDefault()
+    e.stopPropagation()
+    if (!readings) return
+    ended = e.timeStamp
+    take(line, readings)
+  }
   const onKey = (e: KeyboardEvent) => {
     if ((e.ctrlKey || e.altKey || e.metaKey) && !e.getModifierState('AltGraph')) return
-    const since = e.timeStamp - last
-    if (since > pauseMax) fast = noKeys()
-    if (since > slowPauseMax || e.key === 'Backspace') slow = noKeys()
-    late = slow.text === '' ? 0 : late + Number(since > quickMax)
-    if (fast.text === '') quick = pauses = 0
-    else if (since <= quickMax) quick++
-    else pauses++
-    if (e.key === 'Enter' || e.key === 'Tab') {
-      const isQuick = fast.text.length >= charsMin && quick >= pauses * quickPerPause
-      const isSlow = slow.text.length >= charsMin && [...slow.before.keys()].some((f) => f.inputMode === 'decimal') && isNoSum(slow.text)
-      // It has stalled once, and what came before was as quick as no hand is.
-      const stalled = slow.text.length - fast.text.length >= startMin && late === pauses + 1 && slow.text.length >= charsMin && quick >= pauses * quickPerPause
-      const keys = stalled ? slow : isQuick && !(isSlow && isEndOf(slow.text, fast.text)) ? fast : isSlow ? slow : undefined
-      const scanned = stalled || keys === fast
-      forget()
-      if (keys) {
-        e.preventDefault()
-        e.stopPropagation()
-        ended = e.timeStamp
-        for (const [field, value] of keys.before) write(field, value)
-        onScan(keys.text, scanned)
-      } else if (e.timeStamp - ended < restMax) {
-        e.preventDefault()
-        e.stopPropagation()
-      }
-      return
-    }
+    const since = e.timeStamp - (keys.at(-1)?.at ?? -Infinity)
+    if (since > stallMax || e.key === 'Backspace') keys = []
+    if (e.key === 'Enter' || e.key === 'Tab') return onEnd(e)
     if (e.key.length !== 1) return
     let field = e.target instanceof HTMLInputElement ? e.target : undefined
-    if (!field && !(e.key === ' ' && fast.text === '')) { // a space alone presses a button
+    if (!field && !(e.key === ' ' && since > pauseMax)) { // a space alone presses a button
       field = codeField() ?? undefined
       field?.select()
     }
-    for (const keys of [fast, slow]) {
-      if (field && !keys.before.has(field)) keys.before.set(field, e.target === field ? field.value : '')
-      keys.text += e.key
-    }
-    last = e.timeStamp
-  }
-  const forget = () => {
-    fast = noKeys()
-    slow = noKeys()
+    keys.push({ key: e.key, at: e.timeStamp, field, before: field && e.target === field ? field.value : '' })
   }
   // An Enter behind new text or a tap is not the second end of the last scan.
   const onInput = (e: Event) => {
@@ -85,7 +62,7 @@ export function listenToScanner(onScan: (text: string, scanned: boolean) => void
   }
   // What was typed before a tap is no part of the next scan, however soon that comes.
   const onTap = (e: Event) => {
-    forget()
+    keys = []
     onInput(e)
   }
   document.addEventListener('input', onInput, true)
@@ -98,14 +75,9 @@ export function listenToScanner(onScan: (text: string, scanned: boolean) => void
   }
 }
 
-/** Reports quick keys that are only the end of a scan which has stalled, and no scan behind a sum. */
-function isEndOf(whole: string, end: string) {
-  const start = whole.slice(0, -end.length)
-  return /\p{L}/u.test(start) || (/^\d+$/.test(whole) && end.length < barcodeMin)
-}
-
 /** Puts text into a field of React's, as if it was typed. */
 function write(field: HTMLInputElement, value: string) {
+  if (field.value === value) return
   Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set?.call(field, value)
   field.dispatchEvent(new Event('input', { bubbles: true }))
 }

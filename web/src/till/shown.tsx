@@ -60,7 +60,9 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
       return screen(
         <>
           {sale.last && <Undo last={sale.last} format={format} undo={sale.undo} />}
-          <Result tone="bad" sign="no" title={t.refused} worth={why} words code={code} whole={isUnknown(answer)}>{own && <>{own}<br /></>}{t.nothingTaken}</Result>
+          {answer.coveredBy
+            ? <Result tone="plain" title={t.notNeeded} worth={voucher && w.worth(voucher)} words code={code}>{t.coveredBy(answer.coveredBy.map((u) => w.nameOf(u.voucher)).join(', '))} {t.nothingTaken}</Result>
+            : <Result tone="bad" sign="no" title={t.refused} worth={why} words code={code} whole={isUnknown(answer)}>{own && <>{own}<br /></>}{t.nothingTaken}</Result>}
         </>,
         <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code)}>{goesOn ? t.goOnWithout : t.next}</button></div>, basket.sum ? field : null)
     }

@@ -2,6 +2,7 @@ import { useState, type FormEvent, type ReactNode } from 'react'
 import { readCustomer, type Customer } from './customer'
 import { useFocusSoon } from './fields'
 import { Sign } from './sign'
+import { tail } from './spent'
 import { useText } from './text'
 
 /** Asks who the customer is. She need not be known: somebody new becomes a customer with the redemption. */
@@ -30,7 +31,7 @@ export function Who({ who, forget }: { who: Customer; forget: (() => void) | und
   const { t } = useText()
   return (
     <p className="who">
-      <span role="status">{'id' in who ? t.customerKnown : t.customerIs('email' in who ? who.email : who.phone)}</span>
+      <span role="status">{'id' in who ? t.customerIs(tail(who.id)) : t.customerIs('email' in who ? who.email : who.phone)}</span>
       {forget && <button type="button" className="out" aria-label={t.withoutCustomer} title={t.withoutCustomer} onClick={forget}><Sign name="no" size={16} /></button>}
     </p>
   )

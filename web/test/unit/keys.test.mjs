@@ -1,0 +1,83 @@
+// Without these a scan that stalls leaves its first figures in the sum, or takes a typed sum with it.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { runnerImport } from 'vite'
+
+const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
+const { knownOf, readKeys } = await load('./src/till/keys.ts')
+const { isNoSum } = await load('./src/till/sum.ts')
+const { formats } = await load('./src/formats.ts')
+
+const format = formats('en', { currency: 'EUR' })
+const inMoney = (text) => isNoSum(text, format)
+const codes = ['6034567890123456', 'GIFT-NZYN-XHMB-DXKS', '4001234567890', '96385074', 'NET-5']
+const hand = (text, pace = 150) => ({ text, pace })
+const scanner = (text, pace = 8) => ({ text, pace })
+const stalled = (code, at, stall) => [scanner(code.slice(0, at)), stall, scanner(code.slice(at))]
+
+/** What is read of texts, pauses in milliseconds and an Enter: the keys that stay, a bar and the scan, or "typed" behind that. */
+async function read(parts, known = [], field = inMoney) {
+  const keys = []
+  let [at, gap] = [0, 0]
+  for (const part of parts) {
+    if (typeof part === 'number') gap = part
+    for (const key of part.text ?? '') {
+      at += gap
+      keys.push({ key, at })
+      gap = part.pace
+    }
+  }
+  const readings = readKeys(keys, at + gap, field ?? undefined)
+  if (!readings) return 'hand'
+  const { from, text, scanned } = await knownOf(readings, async (one) => known.includes(one))
+  return `${keys.slice(0, from).map((k) => k.key).join('')}|${text}${scanned ? '' : ' typed'}`
+}
+const f = async (parts, want, known, field) => assert.equal(await read(parts, known, field), want, JSON.stringify(parts))
+const stalls = (lengths) => codes.flatMap((code) => [...code].flatMap((_, i) => lengths.map((stall) => [code, stalled(code, i + 1, stall)])))
+
+test('a scan is whole wherever it stalls', async () => {
+  for (const field of [inMoney, null]) {
+    for (const [code, parts] of stalls([90, 220, 300, 600, 1000])) await f(parts, `|${code}`, [], field)
+    for (const [code, parts] of stalls([300, 1500, 3000])) await f(parts, `|${code}`, codes, field)
+  }
+  await f([scanner('60'), 300, scanner('3456'), 400, scanner('7890123456')], '|6034567890123456')
+})
+
+test('a sum that a hand has typed before a scan stays', async () => {
+  for (const sum of ['5', '40', '129', '188,95', '129,-']) {
+    for (const pace of [40, 150, 400]) {
+      for (const reach of [300, 900, 2000, 5000]) {
+        for (const code of codes) await f([hand(sum, pace), reach, scanner(code)], `${sum}|${code}`, codes)
+        for (const [code, parts] of stalls([300])) await f([hand(sum, pace), reach, ...parts], `${sum}|${code}`, codes)
+      }
+    }
+  }
+})
+
+test('times decide about what the shop does not know', async () => {
+  await f([hand('40'), 500, scanner('NO-SUCH')], '40|NO-SUCH')
+  await f([hand('40', 400), 300, scanner('NO-SUCH')], '40|NO-SUCH')
+  await f([hand('5'), 1500, scanner('NO-SUCH')], '5|NO-SUCH')
+  await f([hand('40'), 700, ...stalled(codes[0], 2, 300)], `40|${codes[0]}`)
+  await f([hand('40'), 1500, ...stalled(codes[0], 1, 300)], `40|${codes[0]}`)
+  await f(stalled(codes[0], 8, 1500), `|${codes[0]}`)
+  await f(stalled(codes[0], 8, 3001), '60345678|90123456', codes)
+})
+
+test('of two readings that the shop knows the longer is taken: it leaves no sum that nobody typed', () => f(stalled('196385074', 1, 1500), '|196385074', ['196385074', '96385074']))
+
+test('hands are no scanner', async () => {
+  for (const text of ['5', '129', '42,50', '1.250,00']) for (const pace of [70, 150, 400]) await f([hand(text, pace)], 'hand')
+  await f([hand('129', 30)], 'hand')
+  await f([hand('12', 40), 300, hand('50', 40)], 'hand')
+  await f([hand('1250', 40), 300], 'hand')
+  await f([hand('GIFT-NZYN')], 'hand', [], null)
+  await f([], 'hand')
+})
+
+test('a slow scanner in a field for money counts as typed', async () => {
+  await f([scanner(codes[2], 70)], `|${codes[2]} typed`)
+  await f([hand('50'), 1500, scanner(codes[1], 70)], `50|${codes[1]} typed`)
+  await f([hand('50'), 500, scanner(codes[1], 70)], `50|${codes[1]} typed`, codes)
+  await f([scanner('BOOTS-', 70), 300, scanner('9HWD')], '|BOOTS-9HWD typed')
+})
