@@ -17,10 +17,13 @@ export function wallAt(at: number, zone: string): Wall {
   return { date: `${part['year']}-${part['month']}-${part['day']}`, time: `${part['hour']}:${part['minute']}` }
 }
 
-/** Reads 1800, 930, 18.30 and 9 as times: 18:00, 09:30, 18:30 and 09:00. What is none stays as it is. */
+/** Reads 1800, 930, 18.30, 9 and 9pm as times: 18:00, 09:30, 18:30, 09:00 and 21:00. What is none stays as it is. */
 export function readClock(typed: string): string {
-  const found = /^(\d{1,2})(?:[:.,]?(\d\d))?$/.exec(typed.trim())
-  return found ? `${found[1]?.padStart(2, '0')}:${found[2] ?? '00'}` : typed
+  const found = /^(\d{1,2})(?:[:.,]?(\d\d))?\s*(?:([ap])m)?$/.exec(typed.trim().toLowerCase())
+  const [, hours = '', minutes = '00', half] = found ?? []
+  if (!found || (half && (Number(hours) < 1 || Number(hours) > 12))) return typed
+  const hour = half ? (Number(hours) % 12) + (half === 'p' ? 12 : 0) : hours
+  return `${String(hour).padStart(2, '0')}:${minutes}`
 }
 
 const asUTC = (w: Wall) => Date.parse(`${w.date}T${w.time}:00Z`)

@@ -44,7 +44,7 @@ export function When({ day, clock, value, error, onChange }: { day: string; cloc
   return (
     <div className="when">
       <DayInput label={day} value={value.date} error={ofClock ? undefined : error} onDay={(date) => onChange({ ...value, date })} />
-      <TextInput label={t.o.clock} aria-label={clock} error={ofClock && error} value={typed ?? value.time} inputMode="numeric" maxLength={5} autoComplete="off" onChange={(e) => write(e.currentTarget.value)} onBlur={() => setTyped(undefined)} />
+      <TextInput label={t.o.clock} aria-label={clock} error={ofClock && error} value={typed ?? value.time} inputMode="numeric" maxLength={8} autoComplete="off" onChange={(e) => write(e.currentTarget.value)} onBlur={() => setTyped(undefined)} />
       <p className="sub">{t.o.clockHelp(cityOf(zone))}</p>
     </div>
   )
