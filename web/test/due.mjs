@@ -14,6 +14,12 @@ await test(async () => {
 
   await olga.goto(`${address}/console/products`)
   await olga.getByRole('button', { name: 'New product' }).click()
+  // An id that is taken changes no product, also if the list does not show that one yet.
+  await asks(olga, 'POST', '/v1/products', { source_id: 'wool/1', name: 'Wool gloves' })
+  await olga.getByLabel('Its id in the shop').fill('wool/1 ')
+  await olga.getByRole('button', { name: 'Save' }).click()
+  await olga.getByText('“Wool gloves” has this id already.').waitFor()
+  expect('a new product has overwritten another', (await asks(olga, 'GET', '/v1/products/wool%2F1')).name === 'Wool gloves')
   await olga.getByLabel('Its id in the shop').fill('present')
   await pick('Is it a gift card?', 'Yes, of Presents')
   await olga.getByLabel('Worth at least').fill('10')

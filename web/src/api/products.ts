@@ -1,6 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import { change, type Key } from './change'
-import { api, ask } from './client'
+import { api, ask, Refused } from './client'
 import type { components } from './schema'
 
 type Card = Pick<components['schemas']['ProductPut'], 'gift_card'>
@@ -33,6 +33,20 @@ export const inCollection = (productCollectionId: string) => queryOptions({
   queryFn: ({ signal }) => ask(api.GET('/v1/product-collections/{productCollectionId}/products', { signal, params: { path: { productCollectionId }, query: { limit: 3 } } })),
 })
 
-export const make = change((body: { source_id: string; name: string; price: number | null } & Card) => ask(api.POST('/v1/products', { body })), 'products')
+/** The id of a new product is that of the one which is called so. */
+export class Taken extends Error {
+  constructor(readonly by: string) {
+    super(by)
+  }
+}
+
+/** Makes one, unless its id is taken: the route would change the product that has it. */
+export const make = change(async (body: { source_id: string; name: string; price: number | null } & Card) => {
+  const there = await ask(api.GET('/v1/products/{productId}', at(body.source_id))).catch((e: unknown) => {
+    if (!(e instanceof Refused) || e.status !== 404) throw e
+  })
+  if (there) throw new Taken(there.name || body.source_id)
+  return ask(api.POST('/v1/products', { body }))
+}, 'products')
 export const save = (id: string) => change((body: { name: string | null; price: number | null } & Card) => ask(api.PUT('/v1/products/{productId}', { ...at(id), body })), 'products')
 export const remove = (id: string) => change(() => ask(api.DELETE('/v1/products/{productId}', at(id))), 'products')

@@ -1,7 +1,7 @@
 import { Button, Modal, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useNavigate, useSearch } from '@tanstack/react-router'
-import { useState, type FormEvent } from 'react'
+import { useRef, useState, type FormEvent } from 'react'
 import * as campaigns from '../../api/campaigns'
 import * as products from '../../api/products'
 import type { components } from '../../api/schema'
@@ -68,9 +68,11 @@ function Edit({ product: p, close }: { product: Product | undefined; close: () =
   const [typed, setTyped] = useState<{ least?: string; most?: string }>({})
   const shown = (minor: number | undefined) => (minor === undefined ? '' : f.field(minor, currency))
   const bounds = { least: typed.least ?? shown(p?.gift_card?.min_amount), most: typed.most ?? shown(p?.gift_card?.max_amount) }
-  const make = useMutation({ ...products.make, onSuccess: close })
+  const idField = useRef<HTMLInputElement>(null)
+  const make = useMutation({ ...products.make, onSuccess: close, onError: (e) => e instanceof products.Taken && idField.current?.focus() })
   const save = useMutation({ ...products.save(p?.id ?? ''), onSuccess: close })
-  const error = make.error ?? save.error
+  const taken = make.error instanceof products.Taken && t.g.idTaken(make.error.by)
+  const error = taken ? null : (make.error ?? save.error)
   const submit = (e: FormEvent) => {
     e.preventDefault()
     const amount = price.trim() ? f.amount(price) : null
@@ -85,7 +87,7 @@ function Edit({ product: p, close }: { product: Product | undefined; close: () =
   return (
     <Modal opened onClose={close} centered title={p ? t.g.changeProduct : t.g.addProduct} closeButtonProps={{ 'aria-label': t.close }}>
       <form className="form" onSubmit={submit}>
-        {!p && <TextInput label={t.g.inShop} value={id} onChange={(e) => setId(e.currentTarget.value)} maxLength={255} required data-autofocus />}
+        {!p && <TextInput ref={idField} label={t.g.inShop} value={id} error={taken} onChange={(e) => { setId(e.currentTarget.value); if (taken) make.reset() }} maxLength={255} pattern=".*\S.*" required data-autofocus />}
         <TextInput label={t.name} value={name} onChange={(e) => setName(e.currentTarget.value)} maxLength={1024} />
         <UnitInput label={t.g.price} value={price} error={wrong.price && f.notMoney(price, t.g.badPrice, t.otherMoney)} inputMode="decimal" onChange={(e) => setPrice(e.currentTarget.value)} unit={f.currency} />
         {withCards.error && <Failed error={withCards.error} again={() => void withCards.refetch()} />}
