@@ -6,7 +6,7 @@ import { useRouter } from '@tanstack/react-router'
 import { useState, type FormEvent } from 'react'
 import { chosenProject } from './api/client'
 import * as filters from './api/filters'
-import { Failed } from './parts'
+import { Failed, Note } from './parts'
 import { useText } from './text'
 
 /** The filters of a list that somebody has named, and those that colleagues share. What a list shows is in its address, and so is a filter. */
@@ -27,6 +27,8 @@ export function SavedFilters({ list }: { list: string }) {
     box.open()
   }
   const here = found.data?.data.filter((f) => f.list === list) ?? []
+  // The server keeps one of a name among hers, and one among those that are shared.
+  const replaces = (save.isIdle || save.isError) && here.some((f) => f.mine && f.shared === shared && f.name === name.trim())
   const submit = (e: FormEvent) => {
     e.preventDefault()
     const query = new URLSearchParams(location.search)
@@ -50,10 +52,11 @@ export function SavedFilters({ list }: { list: string }) {
         <form className="form" onSubmit={submit}>
           <TextInput label={t.name} value={name} maxLength={100} onChange={(e) => setName(e.currentTarget.value)} required autoComplete="off" data-autofocus />
           <Checkbox label={t.filters.share} checked={shared} onChange={(e) => setShared(e.currentTarget.checked)} />
+          {replaces && <Note tone="warn">{t.filters.taken(name.trim())}</Note>}
           {save.error && <Failed error={save.error} />}
           <div className="acts end">
             <Button variant="default" onClick={box.close}>{t.cancel}</Button>
-            <Button type="submit" loading={save.isPending} disabled={!name.trim()}>{t.save}</Button>
+            <Button type="submit" loading={save.isPending} disabled={!name.trim()}>{replaces ? t.filters.replace : t.save}</Button>
           </div>
         </form>
       </Modal>

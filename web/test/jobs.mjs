@@ -233,6 +233,12 @@ await test(async () => {
   await olga.getByRole('menuitem', { name: 'Many <b>' }).first().click()
   await olga.getByText('OLD-TEN').first().waitFor({ state: 'detached' })
   await olga.getByText('MANY-2').waitFor()
+  await olga.getByRole('button', { name: 'Saved filters' }).click()
+  await olga.getByRole('menuitem', { name: 'Save this filter' }).click()
+  await olga.getByRole('dialog').getByLabel('Name').fill('Many <b>')
+  await olga.getByText('You have a filter “Many <b>” already.').waitFor()
+  await olga.getByRole('button', { name: 'Replace it' }).click()
+  await olga.getByRole('dialog').waitFor({ state: 'detached' })
 
   // A job that runs can be stopped, and says what it has done.
   const sale = await asks(olga, 'POST', '/v1/campaigns', { name: 'Too many', voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 10 } } })

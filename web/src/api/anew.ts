@@ -2,7 +2,7 @@ import type { Key } from './change'
 import { queries } from './queries'
 
 /** What dialogs offer to choose from. The page behind a dialog may have read it long ago. */
-const choices: Key[0][] = ['branches', 'collections', 'keys', 'products', 'projects', 'rules', 'segments', 'team']
+const choices: Key[0][] = ['branches', 'collections', 'filters', 'keys', 'products', 'projects', 'rules', 'segments', 'team']
 
 /** What never gets stale is not read again: a link opens once. */
 const read = (only?: Key[0][]) => void queries.refetchQueries({

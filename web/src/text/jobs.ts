@@ -15,6 +15,8 @@ export const en = {
     share: 'Colleagues find it, too',
     shared: 'Shared',
     forget: (name: string) => `Forget “${name}”`,
+    taken: (name: string) => `You have a filter “${name}” already. This one would take its place.`,
+    replace: 'Replace it',
   },
   j: {
     moveIn: 'Move in',
@@ -136,6 +138,7 @@ export const en = {
       which: 'Which codes?',
       drawn: 'New ones',
       drawnHelp: (looks: string) => `They look like ${looks}`,
+      blanks: 'There would be codes with a blank. Customers who do not type it would be refused.',
       listed: 'A list of yours',
       listedHelp: 'One a line, or with commas between them.',
       listByAdmins: 'An owner or admin adds a list.',
@@ -192,6 +195,8 @@ export const de: typeof en = {
     share: 'Kollegen finden ihn auch',
     shared: 'Geteilt',
     forget: (name) => `„${name}“ vergessen`,
+    taken: (name) => `Sie haben schon einen Filter „${name}“. Dieser träte an seine Stelle.`,
+    replace: 'Ersetzen',
   },
   j: {
     moveIn: 'Umziehen',
@@ -313,6 +318,7 @@ export const de: typeof en = {
       which: 'Welche Codes?',
       drawn: 'Neue',
       drawnHelp: (looks) => `Sie sehen aus wie ${looks}`,
+      blanks: 'Es entstünden Codes mit einem Leerzeichen. Wer es nicht mittippt, würde abgelehnt.',
       listed: 'Eine eigene Liste',
       listedHelp: 'Einer je Zeile, oder mit Kommas dazwischen.',
       listByAdmins: 'Eine Liste fügt ein Inhaber oder Admin hinzu.',

@@ -4,11 +4,12 @@ import { Link, useNavigate } from '@tanstack/react-router'
 import { useRef, useState, type FormEvent } from 'react'
 import type { Campaign } from '../../api/client'
 import * as codes from '../../api/codes'
-import { Failed } from '../../parts'
+import { Failed, Note } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { Choice } from '../offers/fields'
 import { readCount } from '../offers/form'
+import { hasBlank } from '../offers/problems'
 import { Rejects } from './understood'
 import './jobs.css'
 
@@ -70,6 +71,7 @@ export default function More({ campaign: c, onClose }: { campaign: Campaign; onC
             { value: 'drawn', label: t.j.more.drawn, help: t.j.more.drawnHelp(looks(c)), more: <TextInput label={t.j.more.count} value={count} error={wrong} inputMode="numeric" autoComplete="off" onChange={(e) => { setCount(e.currentTarget.value); anew() }} /> },
             { value: 'listed', label: t.j.more.listed, help: lists ? t.j.more.listedHelp : t.j.more.listByAdmins, disabled: !lists, more: <Textarea label={t.j.more.list} value={list} error={wrong} rows={8} spellCheck={false} classNames={{ input: 'mono' }} onChange={(e) => { setList(e.currentTarget.value); anew() }} /> },
           ]} />
+          {(way === 'drawn' ? [looks(c)] : listed).some(hasBlank) && <Note tone="warn">{t.j.more.blanks}</Note>}
           {way === 'drawn' && mayHavePINs && <Checkbox label={t.pin.drawEach} checked={pins} onChange={(e) => { setPINs(e.currentTarget.checked); anew() }} />}
           {lists && <Link to="/jobs/import" search={{ campaign: c.id }}>{t.j.more.file}</Link>}
           {way === 'drawn' && <p className="dim">{lists ? t.j.more.made : t.j.more.thenAsk}</p>}
