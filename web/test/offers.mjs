@@ -270,6 +270,32 @@ await test(async () => {
   await mia.getByRole('tab', { name: 'History' }).click()
   await mia.getByText('10 Oct 2031, 24:00').waitFor()
 
+  // A copy keeps a start that is ahead, and its first letters take no blank.
+  const voucher = { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 5 }, code_config: { pattern: 'Größe 42-##########' } }
+  const sizes = await asks(olga, 'POST', '/v1/campaigns', { name: 'Sizes', start_date: '2031-01-04T09:00:00Z', voucher })
+  await mia.goto(`${address}/console/campaigns/new?from=${sizes.id}`)
+  await press(/Codes$/)
+  await mia.getByLabel('How many codes').fill('3')
+  await mia.getByText('Every code would have a blank.').waitFor()
+  await press('Next')
+  await mia.getByLabel('First letters').and(mia.locator(':focus')).fill('G42')
+  await press('Next')
+  await mia.getByRole('button', { name: /^Start .*4 Jan/ }).waitFor()
+
+  // Where codes have a blank already, she is told so, and a spelling that the checkout refuses is not called good.
+  await mia.goto(`${address}/console/campaigns/${sizes.id}?tab=codes`)
+  await press('Add codes')
+  await mia.getByText('There would be codes with a blank.').waitFor()
+  const { code } = await asks(olga, 'POST', `/v1/campaigns/${sizes.id}/vouchers`, {})
+  for (const [who, typed, said] of [[mia, code.replace(' ', ''), 'is written with other blanks'], [olga, code.replace('-', ' '), `is written “${code}”`], [mia, code.toLowerCase(), undefined]]) {
+    await who.goto(`${address}/console/try`)
+    await who.getByRole('textbox', { name: /^Code/ }).fill(typed)
+    await who.keyboard.press('Enter')
+    await who.getByRole('heading', { name: /^Refused: .*2031/ }).waitFor()
+    const spelling = await who.locator('.misspelt').allInnerTexts()
+    expect(`of ${typed} it says: ${spelling}`, said ? spelling.join().includes(said) : spelling.length === 0)
+  }
+
   // A long name without a blank widens no page.
   const long = await asks(olga, 'POST', '/v1/campaigns', { name: 'W'.repeat(190), voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 5 } } })
   for (const page of ['campaigns', 'live']) {

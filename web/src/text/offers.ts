@@ -129,6 +129,7 @@ export const en = {
   codeCountHelp: 'You can make more later.',
   prefix: 'First letters (may be empty)',
   prefixHelp: (code: string) => `Codes will look like ${code}. None has 0, O, 1 or I, which people mix up.`,
+  prefixHasBlank: 'Every code would have a blank. Customers who do not type it would be refused. Leave it out, or write a dash.',
   noCodesNeeded: 'Customers need no code: the shop asks for what fits a cart.',
 
   understood: 'What you have planned',
@@ -390,6 +391,7 @@ export const de: typeof en = {
   codeCountHelp: 'Sie können später mehr machen.',
   prefix: 'Erste Buchstaben (dürfen fehlen)',
   prefixHelp: (code) => `Codes sehen dann aus wie ${code}. Keiner hat 0, O, 1 oder I, die man verwechselt.`,
+  prefixHasBlank: 'Jeder Code hätte ein Leerzeichen. Wer es nicht mittippt, würde abgelehnt. Lassen Sie es weg, oder schreiben Sie einen Strich.',
   noCodesNeeded: 'Kunden brauchen keinen Code: Der Shop fragt, was zu einem Warenkorb passt.',
 
   understood: 'Was Sie geplant haben',

@@ -1,7 +1,7 @@
 import type { Formats } from '../../formats'
 import type { Text } from '../../text/en'
 import { instantOf } from '../../zone'
-import { grows, leastOf, readBudget, readCount, readOff, type Form } from './form'
+import { grows, leastOf, readBudget, readCount, readOff, readPrefix, type Form } from './form'
 
 export type Problems = Partial<Record<keyof Form, string>>
 
@@ -52,6 +52,7 @@ export function problemsOf(step: number, form: Form, t: Text, { zone, amount, no
     say(form.kind === 'shared' && !form.text.trim(), 'text', o.needsCode)
     say(form.kind === 'shared' && hasBlank(form.text), 'text', o.codeHasBlank)
     say((form.kind === 'each' || cards) && !readCount(form.count), 'count', o.badCount)
+    say((form.kind === 'each' || cards) && hasBlank(readPrefix(form.prefix)), 'prefix', o.prefixHasBlank)
   }
   return out
 }

@@ -16,7 +16,7 @@ import { Conditions } from './conditions'
 import { Choice, When } from './fields'
 import { grows, kinds, perIn, readOff, readPrefix, type Form } from './form'
 import { Covers, OtherLimits, UsesInAll } from './limit-fields'
-import type { Problems } from './problems'
+import { hasBlank, type Problems } from './problems'
 import { SharedCodeInput } from './shared-code'
 
 export type StepProps = { form: Form; wrong: Problems; set: (changes: Partial<Form>) => void }
@@ -160,7 +160,7 @@ export function CodesStep({ form, wrong, set }: StepProps) {
   return (
     <>
       <TextInput label={t.o.codeCount} description={t.o.codeCountHelp} value={form.count} error={wrong.count} inputMode="numeric" onChange={(e) => set({ count: e.currentTarget.value })} />
-      <TextInput label={t.o.prefix} description={t.o.prefixHelp(prefix ? `${prefix}7KQ2MPTF4W` : '7KQ2MPTF4WXA')} value={form.prefix} maxLength={20} autoComplete="off" spellCheck={false} onChange={(e) => set({ prefix: e.currentTarget.value.replace(/#/g, '') })} />
+      <TextInput label={t.o.prefix} description={t.o.prefixHelp(prefix ? `${prefix}7KQ2MPTF4W` : '7KQ2MPTF4WXA')} value={form.prefix} error={hasBlank(prefix) && t.o.prefixHasBlank} maxLength={20} autoComplete="off" spellCheck={false} onChange={(e) => set({ prefix: e.currentTarget.value.replace(/#/g, '') })} />
     </>
   )
 }

@@ -47,10 +47,11 @@ export function NewCampaign() {
   return <Wizard first={copyForm(c, there, t.o.copyOf(there.name))} stored={undefined} offered={false} />
 }
 
-/** The form of a copy. It begins when it is started, and an end that is over is asked about again. */
+/** The form of a copy. It keeps a start that is still ahead, and else begins when it is started. An end that is over is asked about again. */
 function copyForm(c: Campaign, there: Form, name: string): Form {
   const over = c.expiration_date && Date.parse(c.expiration_date) <= Date.now()
-  return { ...there, name, begins: 'now', start: blank.start, ...(over && { ends: '' as const, end: blank.end }), ...(c.vouchers_count === 1 && there.kind === 'each' && { kind: 'shared' as const }) }
+  const begun = c.start_date && Date.parse(c.start_date) <= Date.now()
+  return { ...there, name, ...(begun && { begins: 'now' as const, start: blank.start }), ...(over && { ends: '' as const, end: blank.end }), ...(c.vouchers_count === 1 && there.kind === 'each' && { kind: 'shared' as const }) }
 }
 
 type Props = { first: Form; stored: Saved | undefined; offered: boolean }
