@@ -9732,6 +9732,7 @@ components:
         order_amount: {type: integer, minimum: 1, description: 'What the orders cost before discounts, in minor units.'}
         used: {type: integer}
         locked: {type: integer, description: 'What sessions have reserved. What is left beside both is free.'}
+        used_up: {type: boolean, description: 'The rest is too little for one use: less than the amount off, or than a use has cost on average.'}
         until: {type: string, format: date-time, description: 'The end of the period.'}
         branch_id: {type: string, maxLength: 255, description: 'With per_branch, the one branch that has this number in place of that for all; brn_none is what is redeemed in no branch.'}
     GenerateRequest:
@@ -9858,6 +9859,7 @@ components:
         used: {type: integer}
         locked: {type: integer, description: 'What sessions have reserved.'}
         period: {type: string, enum: [day, week, month]}
+        used_up: {type: boolean, description: 'The rest is too little for one use, as in LimitUsage. There is no empty_at then.'}
         empty_at: {type: string, format: date-time, description: 'When nothing is free at the pace of the last seven days, if that is within a year. A limit with a period has none.'}
         missing: {type: integer, description: 'By how much the limit has to grow to last until the end of the campaign, at that pace. Absent if it lasts, or if the end is too far away to say.'}
         too_early: {type: boolean, description: 'It was used too seldom, or for too short a time, to know a pace: there is no empty_at and no missing.'}

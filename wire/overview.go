@@ -77,6 +77,8 @@ type Allowance struct {
 	Used   int64  `json:"used"`
 	Locked int64  `json:"locked"`
 	Period string `json:"period,omitempty"`
+	// UsedUp is as in LimitUsage. There is no EmptyAt then.
+	UsedUp bool `json:"used_up,omitempty"`
 	// EmptyAt is when nothing is free at the pace of the last seven days, if that is within a year.
 	// A limit with a period has none.
 	EmptyAt Time `json:"empty_at,omitzero"`

@@ -44,4 +44,15 @@ await test(async () => {
   await asks(olga, 'POST', `/v1/redemptions/${redemptions[0].id}/rollback`, {})
   await olga.goto(`${address}/console/campaigns/${sale.id}`)
   await olga.getByText('9 uses, 1 rolled back').waitFor()
+
+  // A rest that is less than the discount is no budget.
+  await asks(olga, 'PUT', `/v1/campaigns/${sale.id}`, { limits: [{ scope: 'per_campaign', discount_amount: 4778 }] })
+  await asks(olga, 'POST', `/v1/campaigns/${sale.id}/enable`)
+  await olga.goto(`${address}/console/live/${sale.id}`)
+  await olga.locator('.huge').getByText('Customers are refused now.').waitFor()
+  await examine(olga, 'live, used up')
+  await olga.goto(`${address}/console/home`)
+  await olga.getByRole('listitem').filter({ hasText: 'Sledge hour is used up' }).getByText(/2\.78 left: too little for one use/).waitFor()
+  await olga.goto(`${address}/console/campaigns`)
+  await olga.getByRole('row', { name: /Sledge hour.*The budget is used up/ }).waitFor()
 })

@@ -114,7 +114,7 @@ func foresee(a *wire.Allowance, taken float64, uses, from, until, end int64) {
 	if left := end - until; left > 0 && left <= reachTimes*(until-from) {
 		a.Missing = max(0, int64(math.Ceil(taken*float64(left)/float64(until-from)))-a.Free())
 	}
-	if lasts := float64(a.Free()) / taken * float64(until-from); lasts > 0 && lasts < float64(foreseenMillis) {
+	if lasts := float64(a.Free()) / taken * float64(until-from); !a.UsedUp && lasts > 0 && lasts < float64(foreseenMillis) {
 		a.EmptyAt = wire.Time(wholeMinute(until + int64(lasts)))
 	}
 }
@@ -139,6 +139,7 @@ func (s *survey) foreseeChange(ctx context.Context, stored, changed *catalog.Cam
 				}
 			}
 		}
+		a.UsedUp = s.e.isUsedUp(changed, l.Measure, a.Limit, a.Used)
 		r.limitedBy(l.Measure, a)
 	}
 	if hasFixedCodes(changed) {

@@ -96,7 +96,7 @@ func (s *survey) judge(ctx context.Context, r *progress) error {
 		return a.Free()*littlePart < a.Limit || hasPace(a) && at != 0 && at < s.now+ahead
 	}
 	switch m := r.of; {
-	case slices.ContainsFunc(limits, func(a *wire.Allowance) bool { return a.Used >= a.Limit }):
+	case slices.ContainsFunc(limits, func(a *wire.Allowance) bool { return a.UsedUp }):
 		r.Attention = wire.AttentionUsedUp
 	case hasFixedCodes(m) && r.codes == 0 && m.Voucher.Type != wire.VoucherGift: // cards are made as they are sold
 		r.Attention = wire.AttentionNoCodes
@@ -150,7 +150,7 @@ func (s *survey) count(ctx context.Context, r *progress) error {
 	for _, l := range s.e.LimitsUsed(ctx, s.c, s.p, m) {
 		for _, measure := range limitMeasures(&l.CampaignLimit) {
 			if most, ok := measure.most.Get(); ok {
-				r.limitedBy(measure.name, &wire.Allowance{Limit: most, Used: l.Used, Locked: l.Locked, Period: l.Period})
+				r.limitedBy(measure.name, &wire.Allowance{Limit: most, Used: l.Used, Locked: l.Locked, Period: l.Period, UsedUp: l.UsedUp})
 			}
 		}
 	}
@@ -180,13 +180,19 @@ func (s *survey) countCodes(r *progress, held int64) {
 	}
 	// With more uses than that some codes have a limit of their own, and the sum says nothing.
 	if all.Limit > 0 && all.Used+all.Locked <= all.Limit {
+		all.UsedUp = all.Used == all.Limit
 		r.limitedBy(wire.MeasureRedemptions, &all)
 	}
 }
 
 // limitedBy keeps the limit of uses, and the one of money, of which the smallest part is free.
 func (r *progress) limitedBy(measure string, a *wire.Allowance) {
-	free := func(a *wire.Allowance) float64 { return float64(a.Free()) / float64(a.Limit) }
+	free := func(a *wire.Allowance) float64 {
+		if a.UsedUp {
+			return 0
+		}
+		return float64(a.Free()) / float64(a.Limit)
+	}
 	switch {
 	case measure == wire.MeasureRedemptions && (r.Uses == nil || free(a) < free(r.Uses)):
 		r.Uses = a

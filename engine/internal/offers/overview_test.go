@@ -135,6 +135,35 @@ func TestACampaignNeedsSomebodyUntilItWorksToItsEnd(t *testing.T) {
 	f(2410, "winter running codes_off", 0)
 }
 
+// Without it a budget seems to have time left while each order is refused for it.
+func TestABudgetIsUsedUpWhenNoUseFits(t *testing.T) {
+	w := newWorld(t, 1)
+	w.sale("help", `,"limits":[{"scope":"per_campaign","discount_amount":1000}]`)
+	w.Advance(2 * aDay)
+	for range 6 { // 1.00 each
+		w.Redeem("help", anOrder)
+	}
+	f := func(limit, discount string, want bool) {
+		t.Helper()
+		change := basetest.Decode[wire.CampaignUpdate](t, `{"limits":[{"scope":"per_campaign",`+limit+`}],"voucher":{"type":"DISCOUNT_VOUCHER","discount":`+discount+`}}`)
+		_, err := w.Offers.UpdateCampaign(t.Context(), w.Call, "help", change)
+		w.OK(err)
+		got, rows := w.overview(offers.OverviewQuery{})
+		a := got.Data[0].Budget
+		if a.UsedUp != want || want && a.EmptyAt != 0 || strings.HasSuffix(rows, wire.AttentionUsedUp) != (want && a.Period == "") {
+			t.Errorf("%s: %+v", rows, a)
+		}
+	}
+	const percent, amount = `{"type":"PERCENT","percent_off":10}`, `{"type":"AMOUNT","amount_off":500}`
+	f(`"discount_amount":700`, percent, false)
+	f(`"discount_amount":699`, percent, true)
+	f(`"discount_amount":699`, `{"type":"PERCENT","percent_off":10,"amount_limit":99}`, false)
+	f(`"discount_amount":1100`, amount, false)
+	f(`"discount_amount":1099`, amount, true)
+	f(`"discount_amount":499,"period":"day"`, amount, true)
+	f(`"discount_amount":650`, `{"type":"AMOUNT","amount_off":50}`, false)
+}
+
 // Without it the sum that is proposed is that of the old discount, and nobody is warned before she saves.
 func TestThePaceFollowsAChangedDiscount(t *testing.T) {
 	w := newWorld(t, 1)

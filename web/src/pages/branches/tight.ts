@@ -33,10 +33,10 @@ export function useTightPlaces(campaigns: Campaign[]) {
     const turnedAway = (place: string | undefined, l: Usage) => l.redemptions === undefined &&
       Boolean(refused[i]?.data?.data.some((r) => r.cause === 'per_branch' && r.branch_id === place && Date.parse(r.created_at) > Math.max(changed, periodBegin(l))))
     const places = (budgets[i]?.data?.data ?? []).flatMap((b): Tight[] => {
-      const l = b.limits.toSorted((x, y) => freeOf(x) / mostOf(x) - freeOf(y) / mostOf(y))[0]
+      const l = b.limits.toSorted((x, y) => Number(y.used_up ?? false) - Number(x.used_up ?? false) || freeOf(x) / mostOf(x) - freeOf(y) / mostOf(y))[0]
       if (!l) return []
       const free = freeOf(l)
-      const tooLittle = l.discount_amount !== undefined && free < (c.voucher?.discount?.amount_off ?? 0) // a till asks first, and redeems nothing that would be listed
+      const tooLittle = Boolean(l.used_up) // a till asks first, and redeems nothing that would be listed
       const hasRefused = turnedAway(b.branch_id, l)
       const gone = free === 0 || tooLittle || hasRefused
       if (!gone && free * littlePart >= mostOf(l)) return []

@@ -13,7 +13,7 @@ export const freeOf = (a: Allowance) => Math.max(0, a.limit - a.used - a.locked)
 
 /** The limit that ends a campaign first: one that is gone, else by its pace, else by the part that is free. One with a period ends nothing. */
 export function tightest(p: Progress) {
-  const at = (a: Allowance) => (a.period ? Number.MAX_SAFE_INTEGER : freeOf(a) === 0 ? 0 : a.empty_at ? Date.parse(a.empty_at) : Number.MAX_SAFE_INTEGER - 1)
+  const at = (a: Allowance) => (a.period ? Number.MAX_SAFE_INTEGER : a.used_up || freeOf(a) === 0 ? 0 : a.empty_at ? Date.parse(a.empty_at) : Number.MAX_SAFE_INTEGER - 1)
   const all = [p.budget && { ...p.budget, money: true }, p.uses && { ...p.uses, money: false }].filter((a) => a !== undefined)
   return all.sort((a, b) => at(a) - at(b) || freeOf(a) / a.limit - freeOf(b) / b.limit)[0]
 }
@@ -49,7 +49,7 @@ export function useGoing() {
     const [free, end] = [freeOf(a), endOf(p)]
     const left = a.money ? f.money(free) : g.nUses(free)
     const empty = a.empty_at ? Date.parse(a.empty_at) : Infinity
-    if (a.used >= a.limit) return a.period ? g.goneUntilNext[a.period] : a.money ? g.budgetGone : g.usesGone
+    if (a.used_up) return a.period ? g.goneUntilNext[a.period] : a.money ? g.budgetGone : g.usesGone
     // Only what Home names is said to end early.
     if (p.attention === 'runs_out' && empty < end && end < Date.now() + 365 * day) return (a.money ? g.budgetEnds : g.usesEnd)(near.about(empty)) + g.early(near.span(end - empty))
     if (p.attention === 'runs_out') return empty < end ? (a.money ? g.budgetEnds : g.usesEnd)(near.about(empty)) : a.money ? g.onlyLeft(left) : g.usesLeft(free)

@@ -13,7 +13,7 @@ import { byReason, useReason } from '../offers/reason'
 import { useDates, useOffer } from '../offers/terms'
 import { useTurn } from '../offers/turn'
 import { useAsking, useBeforeTurn } from '../requests/of-campaign'
-import { budgetOf, useBudgetFigure, usesOf } from './budget'
+import { budgetOf, useBudgetFigure, usesOf, type Budget } from './budget'
 import { Meter } from './meter'
 import { Bars, LastMinute, SecondsTable } from './seconds'
 import './live.css'
@@ -63,7 +63,7 @@ export function Live() {
       </header>
       <section className="huge" style={{ '--digits': Math.max(3, (budget ? figure(budget, budget.whole) : f.count(usesOf(s))).length) } as CSSProperties}>
         {budget ? <div><b>{figure(budget, budget.free)}</b><span>{t.freeOf(figure(budget, budget.whole))}</span></div> : <div><b>{f.count(usesOf(s))}</b><span>{t.usedSoFar}</span></div>}
-        {paused ? <div className="paused"><b>{t.paused}</b><span>{t.pausedSince(f.seconds(stopped))}</span></div> : budget && <Empty free={budget.free} pace={pace} />}
+        {paused ? <div className="paused"><b>{t.paused}</b><span>{t.pausedSince(f.seconds(stopped))}</span></div> : budget && <Empty budget={budget} pace={pace} />}
       </section>
       {budget && <Meter spent={budget.used / budget.whole} reserved={budget.reserved / budget.whole} label={`${t.used} ${figure(budget, budget.used)}, ${t.reserved} ${figure(budget, budget.reserved)}, ${t.free} ${figure(budget, budget.free)}`} />}
       <div className="below">
@@ -109,8 +109,9 @@ function usePace(at: number, used = 0) {
   return first && seconds > 0 ? Math.max(0, used - first.used) / seconds : 0
 }
 
-function Empty({ free, pace }: { free: number; pace: number }) {
+function Empty({ budget: { free, usedUp }, pace }: { budget: Budget; pace: number }) {
   const { t } = useText()
+  if (usedUp) return <div className="paused"><b>{t.usedUpNow}</b><span>{t.going.nowRefused}</span></div>
   if (free === 0) return <div><b>0:00</b><span>{t.emptyNow}</span></div>
   if (pace === 0) return <div><b>–</b><span>{t.steady}</span></div>
   const seconds = Math.round(free / pace)

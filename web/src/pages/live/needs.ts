@@ -37,7 +37,7 @@ export function useTrouble() {
     const lasts = a?.missing && !asked ? (a.money ? g.lastsWith : g.lastsWithUses)(write(raiseOf(a.missing))) : ''
     const head = `${going(p)}.`
     switch (attention) {
-      case 'used_up': return { when: g.now, urgent: true, refuses: true, head, more: `${g.nowRefused} ${lasts}` }
+      case 'used_up': return { when: g.now, urgent: true, refuses: true, head, more: [g.nowRefused, a?.used_up && freeOf(a) > 0 && t.br.tooLittle(write(freeOf(a))), lasts].filter(Boolean).join(' ') }
       case 'no_codes': return { when: g.now, head, more: g.noCodesWhy }
       case 'codes_off': return { when: g.now, urgent: true, refuses: true, head, more: g.codesOffWhy }
       case 'runs_out': return { when: a?.empty_at ? g.by(near.about(Date.parse(a.empty_at))) : g.now, urgent: true, head, more: [lasts || free, a?.former_discount && g.formerPace].filter(Boolean).join(' ') }
