@@ -10656,6 +10656,9 @@ components:
         rows: {type: integer, description: 'How many objects are in the file.'}
         reason: {type: string, description: 'Why the status is ERROR.'}
         kept_id: {type: string, description: 'Names the file among those for which its campaign keeps codes.'}
+        kept: {type: boolean, description: 'The campaign still keeps the codes of this file.'}
+        campaign: {type: string, description: 'The name of the campaign that the file is of, while that is there.'}
+        purpose: {type: string, description: 'What the file was made for.'}
     Releases:
       description: 'Releases say what a second person has to release. A bound that is null asks for nobody.'
       type: object

@@ -170,7 +170,7 @@ func TestKeptCodesAreNotHandedOut(t *testing.T) {
 			}
 		})
 	}
-	id, kept := w.keptFile(wire.ExportCreate{KeepCodes: true})
+	id, kept := w.keptFile(wire.ExportCreate{KeepCodes: true, Purpose: "Agency"})
 	all.Wait()
 	w.wants(take("late"), wire.KeyNoVoucherSuitableForPublishing)
 	count := len(kept)
@@ -202,6 +202,13 @@ func TestKeptCodesAreNotHandedOut(t *testing.T) {
 	}
 	w.ok(w.FreeKeptCodes(t.Context(), w.c, "Club", id))
 	w.ok(take("after"))
+	files, err := w.Exports(t.Context(), w.c, Page{Limit: 10})
+	w.ok(err)
+	for _, x := range files.Data {
+		if first := x.KeptID == id; x.Campaign != "Club" || x.Kept != (x.KeptID != "" && !first) || (x.Purpose == "Agency") != first {
+			t.Errorf("a file cannot be told from the others: %+v", x)
+		}
+	}
 	now, err := w.KeptCodes(t.Context(), w.c, "Club")
 	if w.ok(err); now.Free != int64(len(kept)-2) || now.Kept != 1 || len(now.Files) != 1 {
 		t.Errorf("after the first file was given up: %+v", now)

@@ -293,6 +293,17 @@ func TestReleasesTakeTwo(t *testing.T) {
 	n.want(200, "olga", post, "/v1/campaigns/{DRAFT}/enable", ``)
 }
 
+// Without it a request tells of codes that are not in its file, or somebody is given an empty one.
+func TestARequestCountsTheCodesOfItsFile(t *testing.T) {
+	n := startTeam(t, "null")
+	n.keep("LIST", "ivo", post, "/v1/requests", `{"campaign_id":"Runs"}`)
+	n.keep("FILE", "ivo", post, "/v1/requests", `{"campaign_id":"Runs","keep_codes":true}`)
+	n.want(200, "olga", post, "/v1/publications", `{"customer":{"source_id":"ann"},"voucher":{"code":"RUNS-0002"}}`)
+	n.has(n.want(200, "olga", post, "/v1/requests/{FILE}/release", ""), `"codes_count":3`, `"status":"done"`)
+	n.has(n.want(400, "olga", post, "/v1/requests/{LIST}/release", ""), "No code of the campaign is free")
+	n.has(n.want(200, "olga", get, "/v1/requests/{LIST}", ""), `"status":"waiting"`)
+}
+
 // Without it a marketer has no way to her codes, or gets those of customers, or a colleague loads them.
 func TestAFileGoesFromHandToHand(t *testing.T) {
 	n := startTeam(t, "null")

@@ -64,6 +64,11 @@ type Export struct {
 	Reason string `json:"reason,omitempty"`
 	// KeptID names the file among those for which its campaign keeps codes.
 	KeptID string `json:"kept_id,omitempty"`
+	// Kept says that it still does.
+	Kept bool `json:"kept,omitempty"`
+	// Campaign is the name of the one that the file is of, while it is there. Purpose is what the file was made for.
+	Campaign string `json:"campaign,omitempty"`
+	Purpose  string `json:"purpose,omitempty"`
 }
 
 // ExportResult is where the file is.

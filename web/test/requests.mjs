@@ -96,7 +96,7 @@ await test(async () => {
   // What came of a decision takes the focus: a key that is pressed just then goes there.
   const told = (what) => olga.locator(':focus').filter({ hasText: what }).waitFor()
   await olga.getByRole('button', { name: 'Give Ivo the file' }).press('Enter')
-  await told(/^Released: File of codes/)
+  await told(/^Released: File of codes.*\(2 codes\)/)
   await olga.getByRole('button', { name: /^Release .*4,000\.00 more/ }).press('Enter')
   await told(/^Released: More budget/)
   await olga.getByRole('heading', { name: 'One request waits for you' }).waitFor()
@@ -228,15 +228,32 @@ await test(async () => {
   await ivo.getByText('One unused code is in the file “January issue, printed on Monday”.').waitFor()
   await shot(ivo, 'touches')
 
-  // Who makes a file is asked, and can undo it.
+  // Who makes a file is asked, and can undo it. A request for the same codes counts those of today.
+  await asks(olga, 'POST', `/v1/campaigns/${posters}/vouchers/POSTER-0003`, {})
+  await asks(ivo, 'POST', '/v1/requests', { campaign_id: posters, keep_codes: true })
+  await asks(olga, 'POST', '/v1/vouchers/POSTER-0003/redemption', { order: { amount: 5000 } })
+  await olga.goto(`${address}/console/requests`)
+  await olga.getByRole('listitem').filter({ hasText: /2 free codes.*3 were free when it was asked for/ }).waitFor()
+  await shot(olga, 'fewer')
   await olga.goto(`${address}/console/codes?campaign=${posters}`)
   await olga.getByRole('button', { name: 'Make a file of all' }).press('Enter')
   await olga.getByRole('radiogroup', { name: 'Keep these 2 for this file?' }).getByRole('radio', { name: /^Yes/ }).press('Space')
   await olga.getByRole('textbox', { name: 'What is it for?' }).fill('Harbour shop')
+  await olga.getByText('A request of Ivo waits for the same codes.').waitFor()
   await shot(olga, 'keep')
   await examine(olga, 'keeping codes')
   await olga.keyboard.press('Enter')
   await olga.waitForURL(/\/jobs/)
+  await olga.getByRole('listitem').filter({ hasText: /Posters · Harbour shop.*Its codes are kept/ }).waitFor()
+  await olga.getByRole('listitem').filter({ hasText: /Trail club · January issue.*Given to Ivo/ }).waitFor()
+  await shot(olga, 'jobs')
+  await olga.goto(`${address}/console/requests`)
+  await olga.getByRole('button', { name: 'Give Ivo the file', disabled: true }).waitFor()
+  await shot(olga, 'none-free')
+  await olga.goto(`${address}/console/campaigns/${posters}?tab=codes`)
+  await olga.getByRole('button', { name: 'Make a file of all' }).press('Enter')
+  await (await opened(olga)).getByText(/No code of this campaign is free for a file\. 2 are in other files\. 1 is given out/).waitFor()
+  await shot(olga, 'only-list')
 
   // Support sees what a customer had, and is offered only what can be used.
   await sam.goto(`${address}/console/customers/${bea.id}`)

@@ -182,6 +182,7 @@ func (e *Bulk) renderExport(d *catalog.Document) *wire.Export {
 	x := readExport(d)
 	out := &wire.Export{ID: d.ID, Object: "export", CreatedAt: wire.Time(d.Created), Status: x.Status, Channel: "API",
 		ExportedObject: x.Request.ExportedObject, Parameters: x.Request.Parameters, Format: x.Request.Format, Rows: x.Rows, Reason: x.Reason, KeptID: x.Kept}
+	e.tellApart(out, d.Project, &x)
 	if out.Format == "" {
 		out.Format = wire.ExportCSV
 	}

@@ -35,11 +35,28 @@ func (e *Bulk) chooseFree(ctx context.Context, c *core.Call, x *exportContent) e
 		x.Kept, x.Issued, err = e.offers.Keep(ctx, c, m, req.Purpose, req.SingleUse)
 	case req.KeptID != "":
 		x.Kept = req.KeptID
+		if req.Purpose == "" {
+			req.Purpose, _ = e.offers.PurposeOfKept(e.core.Catalog.View(), m, req.KeptID)
+		}
 		x.Issued, req.SingleUse, err = e.offers.KeptFor(c, m, req.KeptID)
 	default:
 		x.Issued = e.offers.FreeSpans(e.core.Catalog.View(), m)
 	}
 	return err
+}
+
+// tellApart adds what sets a file apart from others of its kind: its campaign, its purpose, and whether its codes are still kept.
+func (e *Bulk) tellApart(out *wire.Export, project uint32, x *exportContent) {
+	out.Purpose = x.Request.Purpose
+	v := e.core.Catalog.View()
+	m := v.Campaign(x.FreeOf)
+	if ref := x.Request.Parameters.CampaignID; m == nil && ref != "" {
+		m, _ = v.CampaignByRef(project, ref)
+	}
+	if m != nil && m.Deleted == 0 {
+		out.Campaign = m.Name
+		_, out.Kept = e.offers.PurposeOfKept(v, m, x.Kept)
+	}
 }
 
 // keptVersion is the active version from which every node leaves the other codes out of such a file.

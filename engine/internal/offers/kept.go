@@ -163,6 +163,15 @@ func (e *Offers) KeptFor(c *core.Call, m *catalog.Campaign, id string) (issued s
 	return nil, false, core.Missing(c, keptKind.Name, id)
 }
 
+// PurposeOfKept says what a file is for, and whether its codes are still kept.
+func (e *Offers) PurposeOfKept(v catalog.View, m *catalog.Campaign, id string) (purpose string, kept bool) {
+	_, files := e.keptOf(v, m)
+	if i := slices.IndexFunc(files, func(f keptFile) bool { return f.ID == id }); i >= 0 {
+		return files[i].Purpose, true
+	}
+	return "", false
+}
+
 // FreeKeptCodes lets the codes that were kept for a file be handed out again.
 func (e *Offers) FreeKeptCodes(ctx context.Context, c core.Call, campaign, id string) error {
 	m, err := e.FindCampaign(ctx, &c, campaign, core.RoleUser)

@@ -102,8 +102,10 @@ func (e *People) decide(ctx context.Context, c *core.Call, id, status, answer st
 			return nil, core.Fail(c, wire.KeyOutdatedCopy, "The request waits no more")
 		}
 		body.Status, body.Answer, body.Decider, body.DecidedAt = status, answer, actor, e.core.DayOf(e.core.Catalog.View())
-		if status == wire.RequestReleased && e.hasMoreCodes(body) {
-			body.Status, body.Answer = wire.RequestStale, "What the request is about has changed since it was made"
+		if status == wire.RequestReleased && body.Need.Kind == wire.RequestFile {
+			if err := e.countAnew(c, body); err != nil {
+				return nil, err
+			}
 		}
 		if d, err = e.putRequest(ctx, c, d, body); core.IsOvertaken(err) {
 			continue
@@ -116,12 +118,21 @@ func (e *People) decide(ctx context.Context, c *core.Call, id, status, answer st
 	return nil, core.Fail(c, wire.KeyUnavailable, "The request kept changing; try again")
 }
 
-// hasMoreCodes reports a file that would have more codes than were shown.
-func (e *People) hasMoreCodes(body *requestBody) bool {
+// countAnew has a request for a file say how many codes are free now. With more than were asked for it is outdated.
+// With none it goes on waiting: codes may become free again.
+func (e *People) countAnew(c *core.Call, body *requestBody) error {
 	v := e.core.Catalog.View()
 	m := v.Campaign(body.Need.Campaign)
 	singleUse := body.Call != nil && body.Call.File != nil && body.Call.File.SingleUse
-	return body.Need.Kind == wire.RequestFile && e.offers.CountForFile(v, m, e.offers.FreeSpans(v, m), singleUse) > body.Need.Codes
+	switch free := e.offers.CountForFile(v, m, e.offers.FreeSpans(v, m), singleUse); {
+	case free == 0:
+		return offers.NoneFree(c)
+	case free > body.Need.Codes:
+		body.Status, body.Answer = wire.RequestStale, "What the request is about has changed since it was made"
+	default:
+		body.Need.Codes = free
+	}
+	return nil
 }
 
 func (e *People) tellAsker(ctx context.Context, c *core.Call, d *catalog.Document, body *requestBody) {

@@ -14,7 +14,7 @@ export const en = {
 }
 
 export const de: typeof en = {
-  beyondLimit: 'Über das Limit verkauft',
+  beyondLimit: 'Über Limit verkauft',
   beyond: {
     lead: 'Das hat Ihr Shop gewährt, als er Scrip nicht fragen konnte, und es ließ sich danach nicht einlösen. Lassen Sie es gut sein, oder fragen Sie den Kunden.',
     states: { OPEN: 'Offen', DONE: 'Erledigt' },

@@ -12,6 +12,7 @@ import { useFormat } from '../../format'
 import { Blank, Failed, PageHead, Section, Waiting } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useRecipient } from '../requests/shown'
 import { More } from '../service/parts'
 import { JobState } from './job'
 import './jobs.css'
@@ -61,6 +62,15 @@ export function Jobs() {
 /** Where a file for a spreadsheet is, seen from this page: a server behind another name may know itself by its own. */
 const addressOf = (file: File) => `${root}v1/exports/${file.id}${new URL(file.result?.url ?? '', root).search}&for=spreadsheet`
 
+/** What sets a file apart from the others: of what it is, what for and for whom, and whether its codes are kept. */
+function Which({ file: e }: { file: File }) {
+  const { t } = useText()
+  const recipient = useRecipient()
+  const kept = e.kept ? t.rq.areKept : e.kept_id ? t.rq.keptNoMore : e.exported_object === 'voucher' && t.rq.notKept
+  const more = [recipient(e.kept_id ?? e.id), kept].filter(Boolean).join(' · ')
+  return <>{[t.j.objects[e.exported_object] ?? e.exported_object, e.campaign, e.purpose].filter(Boolean).join(' · ')}{more && <span className="sub">{more}</span>}</>
+}
+
 function Files() {
   const { t, locale } = useText()
   const f = useFormat()
@@ -83,7 +93,7 @@ function Files() {
       <ul className="life">
         {list.data?.exports.map((e) => (
           <li key={e.id}>
-            <div className="grow">{t.j.objects[e.exported_object] ?? e.exported_object}<span className="sub">{f.time(e.created_at)} · {e.status === 'DONE' ? `${t.j.rows(e.rows)}, ${size.format(Math.ceil((e.result?.bytes ?? 0) / 1000))}` : e.status === 'ERROR' ? `${t.j.failed}: ${e.reason ?? ''}` : t.j.runs}</span></div>
+            <div className="grow"><Which file={e} /><span className="sub">{f.time(e.created_at)} · {e.status === 'DONE' ? `${t.j.rows(e.rows)}, ${size.format(Math.ceil((e.result?.bytes ?? 0) / 1000))}` : e.status === 'ERROR' ? `${t.j.failed}: ${e.reason ?? ''}` : t.j.runs}</span></div>
             <div className="acts">
               {e.result && <Button component="a" variant="default" href={addressOf(e)} download>{t.j.download}</Button>}
               {may('exports', 'change') && <ActButton key={e.status} label={e.result || e.status === 'ERROR' ? t.remove : t.j.cancel} question={e.result ? t.j.removeFileSure : undefined} change={exports.remove(e.id)} />}

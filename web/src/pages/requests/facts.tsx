@@ -4,7 +4,6 @@ import type { ReactNode } from 'react'
 import * as campaigns from '../../api/campaigns'
 import type { Campaign } from '../../api/client'
 import * as cards from '../../api/codes'
-import * as exports from '../../api/exports'
 import * as overview from '../../api/overview'
 import type { Request } from '../../api/requests'
 import * as rules from '../../api/rules'
@@ -23,7 +22,9 @@ import { useOffer } from '../offers/terms'
 import { useRuleSentence } from '../rules/sentence'
 import { useNames } from '../service/orders'
 import { CustomerLink } from '../service/parts'
+import { useFileNow } from './file-now'
 import { useManyUses } from './many-uses'
+import { useNotFree, useWaitingForCodes } from './not-free'
 import { changeOf, goesOn, isOfList, nameOf, starts } from './shown'
 
 type Limit = components['schemas']['CampaignLimit']
@@ -125,18 +126,25 @@ function FileFacts({ request: r }: { request: Request }) {
   const { t } = useText()
   const f = useFormat()
   const manyUses = useManyUses()
-  const { data: free, error, refetch } = useQuery({ ...exports.kept(r.about.id ?? ''), staleTime: 0 })
+  const { found: { data: free, error, refetch }, count } = useFileNow(r)
+  const notFree = useNotFree()(free)
+  const others = useWaitingForCodes(r.about.id ?? '', r.id)
+  const asked = r.codes_count ?? 0
+  const keeps = Boolean(changeOf(r, 'keep_codes')?.after)
   const singleUse = Boolean(changeOf(r, 'single_use_only'))
   const most = singleUse && free?.single_use ? free.single_use_most_amount : free?.free_most_amount
+  if (count === 0) return <p className="outdates"><b>{t.rq.noneFree}</b> {notFree} {t.rq.askedWhen(asked)}</p>
   return (
     <>
       <dl className="sums">
-        <Line name={t.rq.inFile}><b>{t.rq.freeCodes(r.codes_count ?? 0)}</b></Line>
+        <Line name={t.rq.inFile}><b>{count === undefined ? '…' : t.rq.freeCodes(count)}</b></Line>
         <Line name={t.rq.mostOfFile}><b>{!free ? '…' : most === undefined ? t.rq.noBound : f.money(most, r.currency)}</b></Line>
-        <Line name={t.rq.kept}>{changeOf(r, 'keep_codes')?.after ? t.rq.keptYes : t.rq.keptNo}</Line>
+        <Line name={t.rq.kept}>{keeps ? t.rq.keptYes : t.rq.keptNo}</Line>
         <Line name={t.rq.canLoad(nameOf(r.asked_by))}>{t.rq.forADay}</Line>
       </dl>
       {error && <Failed error={error} again={() => void refetch()} />}
+      {count !== undefined && count !== asked && <p className="outdates">{t.rq.askedWhen(asked)} {count > asked && t.rq.moreThanAsked(nameOf(r.asked_by))}</p>}
+      {keeps && others && <p className="outdates">{others}</p>}
       {free && manyUses(free) && (singleUse ? <p className="dim">{t.rq.manyLeftOut}</p> : <p className="outdates">{manyUses(free)}</p>)}
     </>
   )

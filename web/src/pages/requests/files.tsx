@@ -14,9 +14,10 @@ import { saveFile } from '../../save'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { hasSharedCode } from '../offers/terms'
+import { countNow } from './file-now'
 import { contentOf, useManyUses } from './many-uses'
 import './requests.css'
-import { changeOf, nameOf, usePeople } from './shown'
+import { changeOf, nameOf, usePeople, useRecipient } from './shown'
 
 /** A file that the viewer was given, and can still load. */
 export const isReady = (r: Request) => r.mine && r.kind === 'file' && r.status === 'done' && Date.parse(r.expires_at ?? '') > Date.now()
@@ -75,7 +76,7 @@ function AskForFile({ campaign, kept, deciders, waiting }: { campaign: string; k
       {waiting ? (
         <div className="handover" role="status">
           <h2><IconCheck size={18} stroke={2} aria-hidden="true" />{t.rq.wereAsked(people.all(deciders), f.near(waiting.created_at))}</h2>
-          <p>{[t.rq.freeCodes(waiting.codes_count ?? 0), waiting.reason].filter(Boolean).join(': ')}</p>
+          <p>{[t.rq.freeCodes(countNow(waiting, kept)), waiting.reason].filter(Boolean).join(': ')}</p>
           <p className="dim">{t.rq.wereAskedWhy}</p>
           <ActButton label={t.rq.takeBack} change={requests.withdraw(waiting.id)} then={stay} />
         </div>
@@ -121,6 +122,7 @@ function FileList({ campaign, kept, ready }: { campaign: string; kept: exports.K
   const f = useFormat()
   const may = useMay()
   const navigate = useNavigate()
+  const recipient = useRecipient()
   // A file that the viewer was given stands once, with the way to load it.
   const files = kept.files.filter((one) => !ready.some((r) => r.kept_id === one.id))
   if (files.length + ready.length === 0) return null
@@ -140,7 +142,7 @@ function FileList({ campaign, kept, ready }: { campaign: string; kept: exports.K
             ))}
             {files.map((one) => (
               <tr key={one.id}>
-                <td className="a1">{one.purpose || t.rq.unnamed}</td>
+                <td className="a1">{one.purpose || t.rq.unnamed}<span className="sub">{recipient(one.id)}</span></td>
                 <Count file={one} />
                 <td className="wide">{one.by?.name ? t.rq.by(one.by.name, f.near(one.created_at)) : f.near(one.created_at)}</td>
                 <td className="wide">

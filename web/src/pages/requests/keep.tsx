@@ -3,12 +3,13 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import * as campaigns from '../../api/campaigns'
 import * as exports from '../../api/exports'
-import { Failed } from '../../parts'
+import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
 import { Choice } from '../offers/fields'
 import '../offers/offers.css'
 import { KeepHelp, WithManyUses } from './files'
 import { contentOf } from './many-uses'
+import { useNotFree, useWaitingForCodes } from './not-free'
 
 type Props = { list: exports.Create; onClose: () => void; onMade: () => unknown }
 
@@ -18,11 +19,14 @@ export default function Keep({ list, onClose, onMade }: Props) {
   const campaign = list.parameters?.campaign_id ?? ''
   const found = useQuery({ ...exports.kept(campaign), enabled: campaign !== '', staleTime: 0 })
   const shared = useQuery({ ...campaigns.one(campaign), enabled: campaign !== '' }).data?.type === 'STANDALONE'
-  const kept = found.data && found.data.free_count > 0 && !shared ? found.data : undefined
   const [answer, setAnswer] = useState<'yes' | 'no' | ''>('')
   const [purpose, setPurpose] = useState('')
   const [open, setOpen] = useState(false)
   const [many, setMany] = useState(false)
+  const ofOne = shared ? undefined : found.data // codes that one customer gets alone
+  const kept = ofOne && contentOf(ofOne, many).count > 0 ? ofOne : undefined
+  const notFree = useNotFree()(ofOne)
+  const waiting = useWaitingForCodes(campaign)
   const file: exports.Create = kept && answer === 'yes' ? { exported_object: 'voucher', keep_codes: true, purpose, parameters: { campaign_id: campaign } } : list
   const make = useMutation({ ...exports.make({ ...file, ...(found.data && contentOf(found.data, many).singleUse && { single_use_only: true }) }), onSuccess: onMade })
   const submit = (e: FormEvent) => {
@@ -34,23 +38,24 @@ export default function Keep({ list, onClose, onMade }: Props) {
     <Modal opened onClose={onClose} title={t.rq.makeFile} centered closeButtonProps={{ 'aria-label': t.close }}>
       <form className="form" onSubmit={submit}>
         {!campaign && <p>{t.rq.keepNeedsCampaign}</p>}
-        {found.data && !kept && <p>{t.rq.keepNoHelp}</p>}
+        {found.data && !kept && (notFree ? <Note tone="warn"><b>{t.rq.noneFree}</b> {notFree} {t.rq.listHasThem}</Note> : <p>{t.rq.keepNoHelp}</p>)}
         {kept && (
           <Choice label={t.rq.keepQuestion(contentOf(kept, many).count)} value={answer} onChange={setAnswer} error={open && !answer ? t.rq.keepChoose : undefined} options={[
             { value: 'yes', label: t.rq.keepYes, more: (
               <>
                 <p className="sub"><KeepHelp kept={kept} /> {list.parameters?.filters && t.rq.keepAll}</p>
+                {waiting && <Note tone="warn">{waiting}</Note>}
                 <TextInput mt={8} label={t.rq.purpose} value={purpose} maxLength={100} autoComplete="off" onChange={(e) => setPurpose(e.currentTarget.value)} />
               </>
             ) },
-            { value: 'no', label: t.rq.keepNo, help: t.rq.keepNoHelp },
+            { value: 'no', label: t.rq.keepNo, help: notFree ? `${t.rq.keepNoHelp} ${notFree} ${t.rq.listHasThem}` : t.rq.keepNoHelp },
           ]} />
         )}
         {found.data && !shared && <WithManyUses kept={found.data} ticked={many} onTick={setMany} />}
         {(found.error ?? make.error) && <Failed error={found.error ?? make.error} />}
         <div className="acts end">
           <Button variant="default" onClick={onClose}>{t.cancel}</Button>
-          <Button type="submit" loading={make.isPending} disabled={found.isLoading}>{t.rq.make}</Button>
+          <Button type="submit" loading={make.isPending} disabled={found.isLoading}>{notFree && !kept ? t.rq.makeList : t.rq.make}</Button>
         </div>
       </form>
     </Modal>

@@ -14,6 +14,7 @@ import { useMay } from '../../session'
 import { useText } from '../../text'
 import { useDeadlines } from '../live/needs'
 import { Facts } from './facts'
+import { useFileNow } from './file-now'
 import { isReady, LoadFile } from './files'
 import { useMet } from './met'
 import './requests.css'
@@ -54,6 +55,8 @@ export function Requests() {
   )
 }
 
+const hasFile = (r: Request) => r.kind === 'file' && r.status === 'done'
+
 /** The requests that are outdated when this one is released. */
 const rivalsOf = (r: Request, all: Request[]) => (r.kind === 'file' || changeOf(r, 'job') ? [] : outdatedBy(r.about.type === 'campaign' ? r.about.id : undefined, all).filter((other) => other !== r))
 
@@ -69,7 +72,8 @@ function ToDecide({ request: r, also, rivals, deadline, first, tell }: { request
   const people = usePeople()
   const subjects = useSubjects()
   const what = subjects(r)
-  const release = useMutation({ ...requests.release(r.id), onSuccess: () => tell({ text: t.rq.released(what) }), onError: (error) => tell({ text: t.rq.notDone(what), error }) })
+  const release = useMutation({ ...requests.release(r.id), onSuccess: (done) => tell({ text: t.rq.released(hasFile(done) ? `${what} (${t.rq.nCodes(done.codes_count ?? 0)})` : what) }), onError: (error) => tell({ text: t.rq.notDone(what), error }) })
+  const empty = useFileNow(r).count === 0
   const more = raiseOf(r)
   const [following, outdated] = [rivals.filter((other) => goTogether(r, other)), rivals.filter((other) => !goTogether(r, other))]
   const label = r.kind === 'file' ? t.rq.give(nameOf(r.asked_by)) : more ? t.rq.releaseMore(f.money(more, r.currency)) : t.rq.release
@@ -82,7 +86,7 @@ function ToDecide({ request: r, also, rivals, deadline, first, tell }: { request
       {following.length > 0 && <p className="dim">{t.rq.follows(subjects(...following))}</p>}
       {also.length > 0 && <p className="dim">{t.rq.others(people.oneOf(also))}</p>}
       <footer>
-        <Button variant={first ? 'filled' : 'default'} aria-describedby={r.id} loading={release.isPending} onClick={() => release.mutate()}>{label}</Button>
+        <Button variant={first ? 'filled' : 'default'} aria-describedby={r.id} loading={release.isPending} disabled={empty} onClick={() => release.mutate()}>{label}</Button>
         <Refuse request={r} then={() => tell({ text: t.rq.refused(what) })} />
       </footer>
     </li>
@@ -123,6 +127,7 @@ function Row({ request: r }: { request: Request }) {
   const met = useMet(r)
   const why = waits ? [r.mine && may('project', 'change') && t.rq.notYou, t.rq.until(f.near(r.expires_at))]
     : met ? [met]
+    : hasFile(r) ? [`${t.rq.inFile}: ${t.rq.nCodes(r.codes_count ?? 0)}.`]
     : r.status === 'stale' ? [t.rq.staleWhy]
     : r.status === 'released' && r.send_again ? [t.rq.sendAgain(f.near(r.expires_at))]
     : r.status === 'declined' && r.answer ? [t.rq.says(nameOf(r.decided_by), r.answer)] : [said(r.answer)]

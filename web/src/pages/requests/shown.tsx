@@ -1,4 +1,6 @@
+import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
+import * as requests from '../../api/requests'
 import type { Request } from '../../api/requests'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
@@ -37,6 +39,16 @@ export function usePeople() {
   const { t, locale } = useText()
   const list = (type: Intl.ListFormatType) => (people: Actor[]) => new Intl.ListFormat(locale, { type }).format(people.map(nameOf))
   return { all: list('conjunction'), oneOf: list('disjunction'), asked: (r: Request) => (r.reason ? t.rq.says(nameOf(r.asked_by), r.reason) : t.rq.asked(nameOf(r.asked_by))) }
+}
+
+/** Says who was given a file, by its id as an export or as kept codes. Empty if the viewer sees no request for it. */
+export function useRecipient() {
+  const { t } = useText()
+  const all = useQuery(requests.all).data?.data ?? []
+  return (file: string) => {
+    const given = all.find((r) => r.kind === 'file' && [r.result_id, r.kept_id].includes(file))
+    return given ? t.rq.givenTo(nameOf(given.asked_by)) : ''
+  }
 }
 
 /** What becomes of the codes of a list. */
