@@ -8,9 +8,6 @@ await test(async () => {
   const redeem = () => asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'SLEDGE' }], order: { amount: 2000 } })
   for (let i = 0; i < 9; i++) await redeem()
   await olga.goto(`${address}/console/home`)
-  await olga.getByRole('row', { name: /Sledge hour/ }).waitFor()
-  await examine(olga, 'home')
-
   await olga.getByRole('link', { name: 'Live', exact: true }).click()
   await olga.getByRole('link', { name: 'Sledge hour' }).click()
   const free = olga.locator('.huge b').first()
@@ -53,6 +50,8 @@ await test(async () => {
   await examine(olga, 'live, used up')
   await olga.goto(`${address}/console/home`)
   await olga.getByRole('listitem').filter({ hasText: 'Sledge hour is used up' }).getByText(/2\.78 left: too little for one use/).waitFor()
+  await olga.getByRole('row', { name: /Sledge hour/ }).waitFor() // what needs nobody has a row only among the busiest of the week
+  await examine(olga, 'home')
   await olga.goto(`${address}/console/campaigns`)
   await olga.getByRole('row', { name: /Sledge hour.*The budget is used up/ }).waitFor()
 })
