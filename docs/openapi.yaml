@@ -11458,6 +11458,22 @@ components:
         display_name: {type: string, description: 'Of the campaign, in a language of Accept-Language.'}
         terms: {$ref: '#/components/schemas/Terms', description: 'What it is for, and what it asks of an order.'}
         activity_duration_after_publishing: {type: string, description: 'An ISO 8601 duration, as P7D: how long her code lasts once she has claimed it.'}
+        times: {$ref: '#/components/schemas/WalletTimes'}
+    WalletTimes:
+      description: 'WalletTimes say on which days and at which hours a code holds.'
+      type: object
+      required: [schedules, time_zone]
+      properties:
+        schedules: {type: array, items: {$ref: '#/components/schemas/Schedule'}, description: 'Those of the campaign and of the code. All have to be open.'}
+        time_zone: {type: string}
+        opens_at: {type: string, format: date-time, description: 'Absent while it is open, and where it does not open again.'}
+    Schedule:
+      description: 'Schedule says when codes can be redeemed. What is absent bounds nothing.'
+      type: object
+      properties:
+        validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
+        validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
+        validity_hours: {$ref: '#/components/schemas/ValidityHours'}
     WalletCode:
       description: 'WalletCode is a code of the customer. What is over stays, with the reason.'
       type: object
@@ -11470,6 +11486,7 @@ components:
         barcode: {type: string, description: 'As qr. Absent where scanners do not read the text in one line.'}
         display_name: {type: string, description: 'Of the campaign, in a language of Accept-Language.'}
         terms: {$ref: '#/components/schemas/Terms', description: 'What it is for, and what it asks of an order.'}
+        times: {$ref: '#/components/schemas/WalletTimes'}
         program: {$ref: '#/components/schemas/WalletProgram'}
         time_zone: {type: string, description: 'Of a loyalty card: the last day of its points is a day there.'}
     WalletProgram:
@@ -11479,6 +11496,7 @@ components:
       properties:
         rewards: {type: array, items: {$ref: '#/components/schemas/WalletReward'}, description: 'The cheapest first.'}
         pays_amount: {type: integer, description: 'What her points take off an order, where they can pay.'}
+        tier: {type: string, description: 'The name of the tier that she is in.'}
     WalletReward:
       description: 'WalletReward is a reward at the price for one member. missing is 0 where she has enough.'
       type: object
@@ -11489,6 +11507,16 @@ components:
         missing: {type: integer, format: int64}
         campaign_id: {type: string, description: 'That of the code that it gives.'}
         terms: {$ref: '#/components/schemas/Terms'}
+        in_tier: {$ref: '#/components/schemas/WalletTierPrice', description: 'There if she reaches a tier with another price before she has enough.'}
+    WalletTierPrice:
+      description: 'WalletTierPrice is what a reward costs in a tier that a member has yet to reach.'
+      type: object
+      required: [tier, points, to_tier, missing]
+      properties:
+        tier: {type: string}
+        points: {type: integer, format: int64}
+        to_tier: {type: integer, format: int64, description: 'How many points she has to earn until she is in the tier.'}
+        missing: {type: integer, format: int64, description: 'How many she has to earn until she can have the reward.'}
     PortalCardAdd:
       description: 'PortalCardAdd is the body of POST /portal/v1/cards.'
       type: object

@@ -79,6 +79,17 @@ type WalletOffer struct {
 	Terms *Terms `json:"terms,omitempty"`
 	// ActivityDurationAfterPublishing is how long her code lasts once she has claimed it, as P7D.
 	ActivityDurationAfterPublishing string `json:"activity_duration_after_publishing,omitempty"`
+	// Times are the days and hours of its codes.
+	Times *WalletTimes `json:"times,omitempty"`
+}
+
+// WalletTimes say on which days and at which hours a code holds.
+type WalletTimes struct {
+	// Schedules are those of the campaign and of the code. All have to be open.
+	Schedules []Schedule `json:"schedules"`
+	TimeZone  string     `json:"time_zone"`
+	// OpensAt is absent while it is open, and where it does not open again.
+	OpensAt Time `json:"opens_at,omitzero"`
 }
 
 // WalletCode is a code of the customer's. What is over stays, with the reason.
@@ -91,9 +102,10 @@ type WalletCode struct {
 	// there is no network. A text that scanners do not read in one line has no barcode.
 	QR      string `json:"qr,omitempty"`
 	Barcode string `json:"barcode,omitempty"`
-	// DisplayName and Terms are as those of an offer.
-	DisplayName string `json:"display_name,omitempty"`
-	Terms       *Terms `json:"terms,omitempty"`
+	// DisplayName, Terms and Times are as those of an offer.
+	DisplayName string       `json:"display_name,omitempty"`
+	Terms       *Terms       `json:"terms,omitempty"`
+	Times       *WalletTimes `json:"times,omitempty"`
 	// Program is that of a loyalty card.
 	Program *WalletProgram `json:"program,omitempty"`
 	// TimeZone is that of a loyalty card: the last day of its points is a day there.
@@ -105,6 +117,8 @@ type WalletProgram struct {
 	Rewards []WalletReward `json:"rewards"` // the cheapest first
 	// Pays is what her points take off an order, where they can pay. It is in minor units of the project's currency.
 	Pays Opt[int64] `json:"pays_amount,omitzero"`
+	// Tier is the name of the one that she is in.
+	Tier string `json:"tier,omitempty"`
 }
 
 // WalletReward is a reward at the price for one member. Missing is 0 where she has enough.
@@ -115,6 +129,17 @@ type WalletReward struct {
 	// CampaignID is that of the code that it gives, and Terms say what that code asks of an order.
 	CampaignID string `json:"campaign_id,omitempty"`
 	Terms      *Terms `json:"terms,omitempty"`
+	// InTier is there if she reaches a tier with another price before she has enough.
+	InTier *WalletTierPrice `json:"in_tier,omitempty"`
+}
+
+// WalletTierPrice is what a reward costs in a tier that a member has yet to reach.
+type WalletTierPrice struct {
+	Tier   string `json:"tier"`
+	Points int64  `json:"points"`
+	// ToTier is how many points she has to earn until she is in the tier, and Missing until she can have the reward.
+	ToTier  int64 `json:"to_tier"`
+	Missing int64 `json:"missing"`
 }
 
 // PortalClaim is the body of POST /portal/v1/claims.

@@ -44,6 +44,14 @@ await test(async () => {
   await ann.getByText('Empty, used and ended').tap()
   await ann.getByText('Ended on 24 Dec 2025 at 09:00').waitFor()
   await ann.getByText(/Last used on .*, order 10590/).waitFor()
+  // Back leads to where she was, with the list as she left it.
+  const empty = ann.getByRole('link', { name: /Gift card, empty/ })
+  await empty.scrollIntoViewIfNeeded()
+  await ann.evaluate(() => addEventListener('click', () => { window.leftAt = scrollY }, { capture: true, once: true }))
+  await empty.tap()
+  await ann.getByRole('link', { name: 'Back' }).tap()
+  await empty.and(ann.locator(':focus')).waitFor()
+  await ann.waitForFunction(() => scrollY > 0 && scrollY === window.leftAt)
   await asks(olga, 'POST', '/v1/vouchers/FROM-GRAN', { type: 'GIFT_VOUCHER', gift: { amount: 2500 }, pin: '4711' })
   await ann.getByText('Were you given a card?').tap()
   await ann.getByLabel('Code of the card').fill('from gran')
@@ -111,6 +119,26 @@ await test(async () => {
   expect('a reward that cannot be had is promised', (await later.getByText('Paused').count()) === 0)
   await later.getByText('show this card at the till').waitFor()
   await examine(later, 'points')
+  // A tier on the way halves a price, and the program has a minimum.
+  const mug = (await asks(olga, 'GET', '/v1/rewards?limit=100')).data.find((r) => r.name === 'A mug')
+  await asks(olga, 'POST', `/v1/loyalties/${club.id}/tiers`, [{ name: 'Silver', points: { from: 0, to: 459 } }, { name: 'Gold', points: { from: 460 }, rewards: { [mug.id]: { type: 'MULTIPLY', multiplier: 0.5 } } }])
+  await asks(olga, 'PUT', `/v1/campaigns/${club.id}`, { validation_rules: [rule.id] })
+  await later.goto(`${address}/my/`)
+  const points = later.getByRole('link', { name: /^273 points · Tier Silver/ })
+  await points.getByText(/can pay \S*5\.46 of an order of \S*60\.00 or more/).waitFor()
+  await points.getByText('187 more to Gold, then 450 points: A mug').waitFor()
+  // A card that the till would refuse says why, and promises nothing.
+  const vip = await asks(olga, 'POST', '/v1/validation-rules', { name: 'VIP', rules: { 1: { name: 'customer.metadata', property: 'vip', conditions: { $is: [true] } }, logic: '1' } })
+  const farDay = (new Date().getUTCDay() + 3) % 7
+  for (const [change, why] of [[{ validity_day_of_week: [farDay] }, /Not valid right now\. Valid again from \w+day.*Only \w+days/], [{ validation_rules: [vip.id] }, /It is for certain customers only\. Ask the shop\./]]) {
+    await asks(olga, 'PUT', `/v1/campaigns/${club.id}`, change)
+    await later.reload()
+    await points.filter({ hasText: why }).waitFor()
+    expect('a card that is refused promises something', !/Enough|can pay|Gold/.test(await points.innerText()))
+  }
+  await points.click()
+  await later.getByRole('listitem').filter({ hasText: /A mug187 more to Gold, then 450 points187 more/ }).waitFor()
+  expect('she is sent to the till in vain', !/enough|can pay|at the till/.test(await later.locator('main').innerText()))
   await later.goto(`${address}/my/you`)
   await later.getByLabel('City').fill('Ulm')
   await later.getByRole('button', { name: 'Save' }).click()

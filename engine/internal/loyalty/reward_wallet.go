@@ -19,11 +19,15 @@ func (e *Loyalty) WalletProgram(ctx context.Context, c *core.Call, card *shard.C
 	if err != nil {
 		return nil, err
 	}
-	tier, err := e.tierOf(ctx, c, card, nil)
+	ladder, err := e.ladderOf(ctx, c, card, nil)
 	if err != nil {
 		return nil, err
 	}
 	v, out := e.core.Catalog.View(), &wire.WalletProgram{Rewards: []wire.WalletReward{}}
+	tier := ladder.After(0)
+	if tier != nil {
+		out.Tier = tier.Name
+	}
 	for _, d := range v.DocumentsOfCampaign(card.Campaign) {
 		if d.Kind != catalog.DocumentAssignment {
 			continue
@@ -42,7 +46,7 @@ func (e *Loyalty) WalletProgram(ctx context.Context, c *core.Call, card *shard.C
 		}
 		costs := tier.Costs(v, d, price.Points)
 		out.Rewards = append(out.Rewards, wire.WalletReward{Name: e.offers.RenderReward(v, v.Document(d.Parent)).Name, Points: costs,
-			Missing: max(costs-has, 0), CampaignID: reward.Campaign})
+			Missing: max(costs-has, 0), CampaignID: reward.Campaign, InTier: ladder.PriceAhead(v, d, price.Points, has)})
 	}
 	slices.SortStableFunc(out.Rewards, func(a, b wire.WalletReward) int { return cmp.Compare(a.Points, b.Points) })
 	return out, nil

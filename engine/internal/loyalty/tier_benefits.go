@@ -12,6 +12,11 @@ import (
 
 // tierOf is the tier of a card now, or before a cause, with all that was acknowledged. No card is in none.
 func (e *Loyalty) tierOf(ctx context.Context, c *core.Call, card *shard.CodeView, cause *shard.Record) (*offers.LoyaltyTier, error) {
+	ladder, err := e.ladderOf(ctx, c, card, cause)
+	return ladder.After(0), err
+}
+
+func (e *Loyalty) ladderOf(ctx context.Context, c *core.Call, card *shard.CodeView, cause *shard.Record) (*offers.Ladder, error) {
 	v := e.core.Catalog.View()
 	if card == nil || len(e.offers.TiersOf(v, card.Campaign)) == 0 {
 		return nil, nil
@@ -19,7 +24,7 @@ func (e *Loyalty) tierOf(ctx context.Context, c *core.Call, card *shard.CodeView
 	if err := e.offers.AwaitViews(ctx); err != nil {
 		return nil, offers.ViewError(c, err)
 	}
-	return e.offers.TierOf(c, v, card, cause)
+	return e.offers.LadderOf(c, v, card, cause)
 }
 
 // inTier is what a card gets where a rule gives so many points for a cause.

@@ -92,6 +92,58 @@ func (e *Offers) TiersOf(v catalog.View, program uint32) (tiers []*LoyaltyTier) 
 // TierOf is the tier that a card is in now, or with a cause that it was in before that order or event. For a cause the
 // views have to be as far as the log.
 func (e *Offers) TierOf(c *core.Call, v catalog.View, card *shard.CodeView, cause *shard.Record) (*LoyaltyTier, error) {
+	ladder, err := e.LadderOf(c, v, card, cause)
+	return ladder.After(0), err
+}
+
+// Ladder is where a card stands among the tiers of its program. Nil is that of a program without any.
+type Ladder struct {
+	tiers []*LoyaltyTier // the highest first
+	// counts are the points that grow when the member earns, and kept those by which she stays in a tier for a while.
+	counts int64
+	kept   []int64
+}
+
+// After is the tier of the card once it has earned so many more points.
+func (l *Ladder) After(more int64) *LoyaltyTier {
+	if l == nil {
+		return nil
+	}
+	for _, t := range l.tiers {
+		if t.Has(l.counts+more) || slices.ContainsFunc(l.kept, t.Has) {
+			return t
+		}
+	}
+	return nil
+}
+
+// PriceAhead finds the fewest points that a member who has some must earn for a reward. It returns nil if the price is that of
+// today by then.
+func (l *Ladder) PriceAhead(v catalog.View, assignment *catalog.Document, price, has int64) *wire.WalletTierPrice {
+	if l == nil {
+		return nil
+	}
+	today := l.After(0).Costs(v, assignment, price)
+	steps := []int64{0, price - has}
+	for _, t := range l.tiers {
+		steps = append(steps, t.Points.From.Value-l.counts, t.Costs(v, assignment, price)-has)
+	}
+	slices.Sort(steps)
+	for _, more := range steps {
+		t := l.After(more)
+		switch costs := t.Costs(v, assignment, price); {
+		case more < 0 || costs > has+more:
+		case t == nil || costs == today:
+			return nil
+		default:
+			return &wire.WalletTierPrice{Tier: t.Name, Points: costs, ToTier: t.Points.From.Value - l.counts, Missing: more}
+		}
+	}
+	return nil
+}
+
+// LadderOf is where a card stands now, or stood before a cause.
+func (e *Offers) LadderOf(c *core.Call, v catalog.View, card *shard.CodeView, cause *shard.Record) (*Ladder, error) {
 	program := v.Campaign(card.Campaign)
 	if program == nil {
 		return nil, nil
@@ -112,13 +164,8 @@ func (e *Offers) TierOf(c *core.Call, v catalog.View, card *shard.CodeView, caus
 			return nil, err
 		}
 	}
-	reached := s.points()
-	for _, t := range tiers {
-		if slices.ContainsFunc(reached, t.Has) {
-			return t, nil
-		}
-	}
-	return nil, nil
+	counts, kept := s.points()
+	return &Ladder{tiers, counts, kept}, nil
 }
 
 // standing is what the ledger of a card says of its tier at an instant.
@@ -131,16 +178,16 @@ type standing struct {
 	sums    map[int64]int64 // what came in each period whose tier has not ended
 }
 
-// points are all by which the card is in a tier.
-func (s *standing) points() []int64 {
+// points are all by which the card is in a tier: those that count now, and earlier ones.
+func (s *standing) points() (counts int64, kept []int64) {
 	if s.clock == nil || s.clock.months == 0 {
-		return append(s.kept, s.balance)
+		return s.balance, s.kept
 	}
-	all := []int64{0}
+	kept = []int64{0}
 	for _, sum := range s.sums {
-		all = append(all, sum)
+		kept = append(kept, sum)
 	}
-	return all
+	return s.sums[s.clock.periodOf(s.at)], kept
 }
 
 // readStanding goes back through the newest entries of the ledger, as far as they matter.

@@ -141,22 +141,33 @@ func (r *Redemption) opensAgain(p *part) string {
 	if len(p.windows) == 0 {
 		return "" // what it says of that cannot be read
 	}
+	switch at, never := r.nextOpen(p); {
+	case never:
+		return "It is not open again before it ends"
+	case at != 0:
+		return "It is open again at " + coupon.FormatInstant(at)
+	}
+	return ""
+}
+
+// nextOpen is the first instant from now on at which all windows of a code are open; 0 where none was found.
+func (r *Redemption) nextOpen(p *part) (at int64, never bool) {
 	at, zone := r.Now, r.zoneOf(p)
 	for range opensStepsMax {
 		next := at
 		for _, w := range p.windows {
 			later, ok := w.Opens(next, w.start, zone)
 			if !ok || later >= min(p.facts.CampaignUntil, p.Look.View.Until) {
-				return "It is not open again before it ends"
+				return 0, true
 			}
 			next = later
 		}
 		if next == at {
-			return "It is open again at " + coupon.FormatInstant(at)
+			return at, false
 		}
 		at = next
 	}
-	return ""
+	return 0, false
 }
 
 // opensStepsMax bounds the search for an instant at which several windows are open.

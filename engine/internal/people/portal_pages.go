@@ -47,16 +47,16 @@ func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 		if err != nil {
 			return nil, err
 		}
-		var refusal *wire.Error
-		if !fits {
-			refusal = r.Refusal()
-		}
 		if !isCode {
+			var refusal *wire.Error
+			if !fits {
+				refusal = r.Refusal()
+			}
 			out.Offers = append(out.Offers, walletOffer(q, one, refusal))
 			continue
 		}
 		has[one.Campaign] = one.Campaign != 0
-		code, err := e.walletCode(ctx, q, one, refusal)
+		code, err := e.walletCode(ctx, q, one)
 		if err != nil {
 			return nil, err
 		}
@@ -82,19 +82,16 @@ func walletOffer(q *offers.Qualification, o *offers.Offer, refusal *wire.Error) 
 	c := q.View.Campaign(o.Campaign)
 	return wire.WalletOffer{CampaignID: c.ID, Name: c.Name, Description: c.Description, Voucher: q.E.RenderCampaignVoucher(c),
 		StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End), Refusal: refusal, DisplayName: offers.DisplayName(q.C, c), Terms: q.TermsForShopper(),
-		ActivityDurationAfterPublishing: c.PublishedFor}
+		ActivityDurationAfterPublishing: c.PublishedFor, Times: q.TimesForShopper()}
 }
 
-func (e *People) walletCode(ctx context.Context, q *offers.Qualification, o *offers.Offer, refusal *wire.Error) (out wire.WalletCode, err error) {
+func (e *People) walletCode(ctx context.Context, q *offers.Qualification, o *offers.Offer) (out wire.WalletCode, err error) {
 	var l shard.Look
 	o.Ref.Look(&l)
-	out = wire.WalletCode{Voucher: q.E.RenderVoucher(q.View, &l.View), Refusal: refusal, Terms: q.TermsForShopper()}
+	out = wire.WalletCode{Voucher: q.E.RenderVoucher(q.View, &l.View), Refusal: q.RefusalOfAnyOrder(), Terms: q.TermsForShopper(), Times: q.TimesForShopper()}
 	if c := q.View.Campaign(o.Campaign); c != nil {
 		out.Description, out.DisplayName = c.Description, offers.DisplayName(q.C, c)
 		withinCampaign(out.Voucher, c)
-	}
-	if refusal != nil && refusal.ValidationRuleID == "" && refusal.Key == coupon.RedemptionRules.Key() {
-		out.Refusal = nil // the code is fine: a checkout says what points are spent on, or names her device
 	}
 	if l.View.InPoints() {
 		out.TimeZone = e.offers.ZoneOfCode(q.View, &l.View).String()

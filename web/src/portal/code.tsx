@@ -1,8 +1,10 @@
 import { useEffect, useState } from 'react'
 import type { Code } from './entry'
-import { isBlocked, isEarly, isOver, pointsEndSoon } from './sorted'
+import { Rewards } from './points'
+import { isBarred, isOver, pays, pointsEndSoon } from './sorted'
 import { Statement } from './statement'
 import { useText } from './text'
+import { reason, sentences } from './why'
 import { useWords, type Format } from './words'
 
 /** A drawing of the server's, which is there without network. */
@@ -20,8 +22,9 @@ export function CodePage({ code, format }: Seen) {
   const [worth, name, over, when] = [words.worth(v), words.name(code), isOver(code), words.when(v, card)]
   const limit = v.redemption?.quantity
   const dated = Boolean(v.expiration_date) || words.begins(v)
-  const stuck = Boolean(v.gift?.balance) && (over || isBlocked(code))
-  const why = v.gift?.balance === 0 ? t.reasons['gift_amount_exceeded'] : refusal?.key === 'voucher_expired' && v.expiration_date ? t.endedAt(words.lastDay(v.expiration_date)) : words.why(refusal)
+  const stuck = Boolean(v.gift?.balance) && (over || isBarred(code))
+  const why = v.gift?.balance === 0 ? t.reasons['gift_amount_exceeded'] : refusal?.key === 'voucher_expired' && v.expiration_date ? t.endedAt(words.lastDay(v.expiration_date))
+    : stuck && refusal ? reason(t, refusal) : words.why(refusal, code.times)
   const [added] = useState(history.state === 'added')
   useEffect(() => history.replaceState(null, ''), []) // it is said once
   return (
@@ -31,18 +34,20 @@ export function CodePage({ code, format }: Seen) {
         <h1 tabIndex={-1}>{card ? <><small>{name}{v.gift && ` · …${v.code.slice(-4)}`}</small> <span className={stuck ? 'large void' : 'large'}>{v.gift ? worth.figure : worth.words}</span></> : worth.words}</h1>
         {[...new Set([name, code.description])].map((line) => line && line !== (card ? name : worth.words) && <p key={line}>{line}</p>)}
         <ul className="terms">
-          {words.conditions(code.terms).map((one) => <li key={one}><b>{one}</b></li>)}
+          {words.tier(code) && <li><b>{words.tier(code)}</b></li>}
+          {words.conditions(code.terms, code.times).map((one) => <li key={one}><b>{v.loyalty_card ? t.toSpend(one) : one}</b></li>)}
+          {!over && words.pending(code) && <li className="dim">{words.pending(code)}</li>}
           {words.reserved(v) && <li className="soon">{words.reserved(v)}</li>}
           {!over && (dated || !v.loyalty_card) && <li className={when.urgent ? 'soon' : 'dim'}>{when.text}</li>}
           {!over && limit != null && !v.loyalty_card && <li className="dim">{t.usesLeft(Math.max(0, limit - (v.redemption?.redeemed_quantity ?? 0)))}</li>}
           {!over && words.pointsEnd(code) && <li className={pointsEndSoon(code, format.now) ? 'soon' : 'dim'}>{words.pointsEnd(code)}</li>}
         </ul>
       </div>
-      {(over || refusal) && <p className="offline" role="status">{why}{stuck && `. ${t.moneyStuck(worth.figure)}`}</p>}
+      {(over || refusal) && <p className="offline" role="status">{sentences(why, stuck && t.moneyStuck(worth.figure))}</p>}
       <Rewards code={code} format={format} />
-      {over || isBlocked(code) ? <p className="dim mono">{v.code}</p> : covered ? <button type="button" className="big" onClick={() => setCovered(false)}>{isEarly(code) ? t.showCode : t.payWithIt}</button> : <Ticket code={code} />}
+      {over || isBarred(code) ? <p className="dim mono">{v.code}</p> : covered ? <button type="button" className="big" onClick={() => setCovered(false)}>{pays(code) ? t.payWithIt : t.showCode}</button> : <Ticket code={code} />}
       {card && <Statement card={v} format={format} />}
-      {!over && !isBlocked(code) && <GoodToKnow code={code} />}
+      {!over && !isBarred(code) && <GoodToKnow code={code} />}
     </>
   )
 }
@@ -67,22 +72,6 @@ function Ticket({ code: { voucher: v, refusal, qr, barcode, program } }: { code:
 
 /** The button that she has pressed is gone. */
 export const takeFocus = (element: HTMLElement | null) => element?.focus()
-
-function Rewards({ code: { program }, format }: Seen) {
-  const { t } = useText()
-  const words = useWords(format)
-  if (!program) return null
-  return (
-    <section>
-      <h2>{t.rewards}</h2>
-      <ul className="rewards">
-        {program.rewards.map((r, i) => <li key={i}><span><b>{r.name}</b><small>{[t.points(r.points), ...words.conditions(r.terms)].join(' · ')}</small></span><span className={r.missing ? 'dim' : 'enough'}>{r.missing ? t.pointsMissing(format.count(r.missing)) : t.enough}</span></li>)}
-      </ul>
-      {program.pays_amount !== undefined ? <p><b>{t.pointsPay(format.money(program.pays_amount))}</b></p> : program.rewards.length === 0 && <p className="dim">{t.noRewards}</p>}
-      {program.rewards.some((r) => !r.missing) && <p>{t.askAtTheTill}</p>}
-    </section>
-  )
-}
 
 function GoodToKnow({ code: { voucher: v, terms } }: { code: Code }) {
   const { t } = useText()

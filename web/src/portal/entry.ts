@@ -7,6 +7,8 @@ export type Session = Schemas['PortalSession']
 export type Wallet = Omit<Schemas['Wallet'], 'codes'> & { codes: Code[] }
 export type Code = Schemas['WalletCode'] & { /** The name of the reward for which she got it. */ reward?: string | undefined }
 export type Offer = Schemas['WalletOffer']
+export type Reward = Schemas['WalletReward']
+export type Times = Schemas['WalletTimes']
 export type Use = { voucher: string; at: string; order?: string }
 /** What the page shows, as it was when the server last answered. */
 export type Known = { session: Session; wallet: Wallet; uses: Use[]; /** By how many milliseconds the clock of the server is ahead of hers. */ ahead?: number }

@@ -1,4 +1,4 @@
-import { useSyncExternalStore } from 'react'
+import { useLayoutEffect, useRef, useSyncExternalStore } from 'react'
 
 // What is shown is in the address, behind the page's own folder. Codes are there by their ids.
 const base = new URL(document.baseURI).pathname
@@ -16,8 +16,27 @@ export function usePlace(): string {
   }, read)
 }
 
+/** The first page as she left it. */
+export const left = { scrolled: 0, unfolded: false, unfold: (open: boolean) => { left.unfolded = open } }
+
+/** She comes back to where she was on the first page. Who does not see the page hears the link that she had followed, or else the heading. */
+export function useArrival(place: string) {
+  const was = useRef(place)
+  useLayoutEffect(() => {
+    const from = was.current
+    was.current = place
+    if (from === place) return
+    document.querySelector('h1')?.focus({ preventScroll: true })
+    if (place !== '') return
+    scrollTo(0, left.scrolled)
+    const isSeen = ({ top, bottom }: DOMRect) => bottom > 0 && top < innerHeight
+    Array.from(document.links).find((a) => a.pathname === base + from && isSeen(a.getBoundingClientRect()))?.focus({ preventScroll: true })
+  }, [place])
+}
+
 /** The page to which she goes finds what is handed over in history.state. */
 export function go(place: string, handed?: 'added') {
+  if (read() === '') left.scrolled = scrollY
   history.pushState(handed ?? null, '', base + place)
   dispatchEvent(new Event(moved))
   scrollTo(0, 0)

@@ -6,7 +6,7 @@ import { CodePage } from './code'
 import { enter, inFrame, load, project, remember, remembered, type Known } from './entry'
 import { useFresh } from './fresh'
 import { useNow } from './now'
-import { to, usePlace } from './place'
+import { to, useArrival, usePlace } from './place'
 import { You } from './profile'
 import { aged } from './sorted'
 import { useText } from './text'
@@ -55,11 +55,7 @@ export function Portal() {
   useEffect(() => {
     document.title = [(place !== '' && document.querySelector('h1')?.textContent) || t.title, loaded?.session.shop].filter(Boolean).join(' · ')
   }, [t, loaded, place])
-  const was = useRef(place)
-  useEffect(() => {
-    if (was.current !== place) document.querySelector('h1')?.focus({ preventScroll: true })
-    was.current = place
-  }, [place])
+  useArrival(place)
   const currency = loaded?.session.currency ?? null
   // Days and times are those of her own clock, wherever the shop is.
   const written = useMemo(() => formats(locale, { currency, time_zone: new Intl.DateTimeFormat().resolvedOptions().timeZone }), [locale, currency])

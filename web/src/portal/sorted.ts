@@ -9,16 +9,33 @@ export const cardSoonDays = 30
 /** What does not come back by itself. */
 const over = ['voucher_expired', 'quantity_exceeded', 'gift_amount_exceeded']
 
+/** What may depend on the order, or on where she pays: the page knows neither. */
+const unsure = ['order_rules_violated', 'redemption_rules_violated', 'missing_order', 'missing_amount', 'currency_mismatch']
+/** What passes by itself. */
+const passing = ['voucher_not_active', 'voucher_not_active_now', 'locked_by_session']
+
+type Refused = Pick<Code, 'refusal'>
+const keyOf = (c: Refused) => c.refusal?.key ?? ''
 const endOf = (c: Code) => (c.voucher.expiration_date ? Date.parse(c.voucher.expiration_date) : Number.MAX_SAFE_INTEGER)
 const balanceOf = (c: Code) => c.voucher.gift?.balance ?? 0
 /** It is for a first order, and she has had hers. */
-export const isTooLate = (c: Pick<Code, 'refusal'>) => c.refusal?.key === 'customer_rules_violated' && c.refusal.lacks?.needs.some((n) => n.kind === 'first_order') === true
-export const isOver = (c: Code) => over.includes(c.refusal?.key ?? '') || isTooLate(c) || c.voucher.gift?.balance === 0
+export const isTooLate = (c: Refused) => c.refusal?.key === 'customer_rules_violated' && c.refusal.lacks?.needs.some((n) => n.kind === 'first_order') === true
+/** A till refuses it now, and takes it later. */
+export const isWaiting = (c: Refused) => passing.includes(keyOf(c)) || Boolean(c.refusal?.limit_period)
+const hasEnded = (c: Refused) => (over.includes(keyOf(c)) && !isWaiting(c)) || isTooLate(c)
+export const isOver = (c: Code) => hasEnded(c) || c.voucher.gift?.balance === 0
+export const isUnsure = (c: Refused) => unsure.includes(keyOf(c))
+/** Her referral code is there to be shown to others. */
+const isForFriends = (c: Refused) => keyOf(c) === 'referrer_not_permitted_to_redeem'
 
-/** The shop has switched it off, as it does with a card that is lost. */
-export const isBlocked = (c: Code) => c.refusal?.key === 'voucher_disabled'
+/** A till refuses it until the shop does something: it is switched off, or not for her. A reason that the page does not know counts as that. */
+export const isBarred = (c: Refused) => Boolean(c.refusal) && ![hasEnded, isWaiting, isUnsure, isForFriends].some((is) => is(c))
 
-export const isEarly = (c: Code) => c.refusal?.key === 'voucher_not_active'
+/** Nothing is known to stand in the way. Only then does the page promise something. */
+export const isUsable = (c: Code) => !c.refusal && !isOver(c)
+
+/** Its money is in the sum. */
+export const pays = (c: Code) => !isOver(c) && (!c.refusal || isUnsure(c))
 
 /** When the points end that end next. Their last day is one of the card's zone. */
 export function pointsEndOf({ voucher: { loyalty_card: card }, time_zone: zone = 'UTC' }: Code): number | undefined {
@@ -33,14 +50,15 @@ export function aged(wallet: Wallet, now: number): Wallet {
   const codes = wallet.codes.map((c): Code => {
     const { refusal, ...free } = c
     if (!isOver(c) && hasCome(c.voucher.expiration_date, now)) return { ...c, refusal: { code: 400, key: 'voucher_expired', message: '', outcome: 'not_done' } }
-    return refusal?.key === 'voucher_not_active' && hasCome(c.voucher.start_date, now) ? free : c
+    const from = refusal?.key === 'voucher_not_active' ? c.voucher.start_date : refusal?.key === 'voucher_not_active_now' ? c.times?.opens_at : undefined
+    return hasCome(from, now) ? free : c
   })
   return { ...wallet, codes, offers: wallet.offers.filter((o) => !hasCome(o.expiration_date, now)) }
 }
 
 /** The next moment at which something begins or ends. */
 export const nextChange = ({ codes, offers }: Wallet, now: number) =>
-  Math.min(...[...codes.map((c) => c.voucher), ...offers].flatMap((o) => [o.start_date, o.expiration_date]).map((at) => Date.parse(at ?? '')).filter((at) => at > now))
+  Math.min(...[...codes.map((c) => c.voucher), ...offers].flatMap((o) => [o.start_date, o.expiration_date]).concat(codes.map((c) => c.times?.opens_at)).map((at) => Date.parse(at ?? '')).filter((at) => at > now))
 
 /** Reports points that are lost soon, by their own end or with their card. */
 export const pointsEndSoon = (c: Code, now: number) => Boolean(c.voucher.loyalty_card?.balance) && nextEndOf(c) - now <= cardSoonDays * day
@@ -48,26 +66,29 @@ const nextEndOf = (c: Code) => Math.min(endOf(c), pointsEndOf(c) ?? Infinity)
 
 const endsSoon = (c: Code, now: number) => endOf(c) - now <= (c.voucher.gift ? cardSoonDays : soonDays) * day
 
+/** What she can use stands first, then what she can use later. */
+const rank = (c: Code) => (isUsable(c) ? 0 : pays(c) ? 1 : isBarred(c) ? 3 : 2)
+const usableFirst = (codes: Code[]) => codes.toSorted((a, b) => rank(a) - rank(b))
+
 /** Her codes by what she comes for. A gift card stands once, with her money: first those that end soon, then those with the most, and last those that cannot pay. */
 export function sorted(codes: Code[], now: number) {
   const live = codes.filter((c) => !isOver(c)).sort((a, b) => endOf(a) - endOf(b))
   const [soon, lasting] = [live.filter((c) => !c.voucher.loyalty_card && endsSoon(c, now)), live.filter((c) => !c.voucher.loyalty_card && !endsSoon(c, now))]
   return {
-    cards: [...soon.filter((c) => c.voucher.gift), ...lasting.filter((c) => c.voucher.gift).sort((a, b) => balanceOf(b) - balanceOf(a))].sort((a, b) => Number(pays(b)) - Number(pays(a))),
-    soon: [...soon.filter((c) => !c.voucher.gift), ...live.filter((c) => pointsEndSoon(c, now))].sort((a, b) => nextEndOf(a) - nextEndOf(b)),
-    others: lasting.filter((c) => !c.voucher.gift),
-    points: live.filter((c) => c.voucher.loyalty_card),
+    cards: usableFirst([...soon.filter((c) => c.voucher.gift), ...lasting.filter((c) => c.voucher.gift).sort((a, b) => balanceOf(b) - balanceOf(a))]),
+    soon: usableFirst([...soon.filter((c) => !c.voucher.gift), ...live.filter((c) => !isBarred(c) && pointsEndSoon(c, now))].sort((a, b) => nextEndOf(a) - nextEndOf(b))),
+    others: usableFirst(lasting.filter((c) => !c.voucher.gift)),
+    points: usableFirst(live.filter((c) => c.voucher.loyalty_card)),
     past: codes.filter(isOver),
   }
 }
 
 type Sums = [currency: string | undefined, sum: number][]
-const pays = (c: Code) => !isOver(c) && !isBlocked(c) && !isEarly(c)
 
 /** What she can spend of her cards, by currency. */
 export const sumsOf = (codes: Code[]) => byCurrency(codes.filter(pays))
 
-/** What is on her cards that have ended, have not begun or are blocked. */
+/** What is on her cards that a till would refuse now. */
 export const stuckSumsOf = (codes: Code[]) => byCurrency(codes.filter((c) => !pays(c)))
 
 function byCurrency(codes: Code[]): Sums {

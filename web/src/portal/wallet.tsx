@@ -3,9 +3,11 @@ import { api, ask, Refused, type ApiError } from '../api/client'
 import { AddCard } from './add-card'
 import { Chevron } from './chevron'
 import type { Code, Known, Offer, Use } from './entry'
-import { go, to } from './place'
-import { isBlocked, isEarly, pointsEndOf, sorted, sumsOf } from './sorted'
+import { go, left, to } from './place'
+import { Points } from './points'
+import { isBarred, isWaiting, pays, pointsEndOf, sorted, stuckSumsOf, sumsOf } from './sorted'
 import { useText } from './text'
+import { reason, sentences } from './why'
 import { useWords, type Format } from './words'
 
 type Page = { known: Known; format: Format; onChange: () => Promise<void> }
@@ -16,6 +18,7 @@ export function WalletPage({ known, format, onChange }: Page) {
   const words = useWords(format)
   const { offers, codes } = known.wallet
   const { cards, soon, others, points, past } = sorted(codes, format.now)
+  const stuck = words.sums(stuckSumsOf(past))
   const rows = (list: Code[]) => <ul className="mine">{list.map((c) => (c.voucher.loyalty_card ? <PointsThatEnd key={c.voucher.id} code={c} format={format} /> : <Mine key={c.voucher.id} code={c} among={list} format={format} />))}</ul>
   return (
     <>
@@ -24,20 +27,21 @@ export function WalletPage({ known, format, onChange }: Page) {
       {soon.length > 0 && <Part title={t.endsSoon}>{rows(soon)}</Part>}
       {others.length > 0 && <Part title={cards.length + soon.length > 0 ? t.moreOfYours : t.yours}>{rows(others)}</Part>}
       {offers.length > 0 && <Part title={t.toClaim}>{offers.map((o) => <ToClaim key={o.campaign_id} offer={o} format={format} onChange={onChange} />)}</Part>}
-      {points.map((c) => <Points key={c.voucher.id} code={c} format={format} />)}
+      {points.map((c) => <Part key={c.voucher.id} title={<span>{words.name(c)}{hasNamesake(c, points, words.name) && <Tail code={c.voucher.code} />}</span>}><Points code={c} format={format} /></Part>)}
       {codes.length === past.length && offers.length === 0 && <Part title={past.length > 0 ? t.nothingNow : t.nothing}><p className="dim">{t.nothingWhy}</p></Part>}
       <AddCard onChange={onChange} />
       {past.length > 0 && (
-        <details className="past">
+        <details className="past" open={left.unfolded} onToggle={(e) => left.unfold(e.currentTarget.open)}>
           <summary>{t.over}<span>{format.count(past.length)}</span><Chevron /></summary>
           <ul className="mine">{past.map((c) => <Past key={c.voucher.id} code={c} uses={known.uses} format={format} />)}</ul>
         </details>
       )}
+      {stuck && <p className="dim">{t.moneyInPast(stuck)}</p>}
     </>
   )
 }
 
-function Part({ title, beside, children }: { title: string; beside?: string; children: ReactNode }) {
+function Part({ title, beside, children }: { title: ReactNode; beside?: string; children: ReactNode }) {
   return <section><h2>{title}{beside && <> <b>{beside}</b></>}</h2>{children}</section>
 }
 
@@ -66,9 +70,9 @@ function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'kno
       <div>
         <b>{gives}</b>
         <p>{offer.display_name || offer.description || offer.name}</p>
-        <p>{[...words.conditions(offer.terms), ...words.lasts(offer)].join(' · ')}</p>
-        {later && <p>{words.why(offer.refusal)}</p>}
-        {error && <p className="wrong" role="alert">{t.claimFailed} {error === true ? t.noNetwork : words.why(error)}</p>}
+        <p>{[...words.conditions(offer.terms, offer.times), ...words.lasts(offer)].join(' · ')}</p>
+        {later && <p>{words.why(offer.refusal, offer.times)}</p>}
+        {error && <p className="wrong" role="alert">{t.claimFailed} {error === true ? t.noNetwork : reason(t, error)}</p>}
       </div>
       {!later && <button type="button" className="big" aria-label={`${t.claim}: ${gives}`} disabled={busy} onClick={() => void claim()}>{t.claim}</button>}
     </div>
@@ -81,18 +85,19 @@ function Mine({ code, among, format }: { code: Code; among: Code[]; format: Form
   const { voucher: v, refusal } = code
   const when = words.when(v, Boolean(v.gift))
   const name = words.name(code)
-  const conditions = [...(name === words.worth(v).words ? [] : words.cap(v)), ...words.conditions(code.terms)]
+  const conditions = [...(name === words.worth(v).words ? [] : words.cap(v)), ...words.conditions(code.terms, code.times)]
+  const early = refusal?.key === 'voucher_not_active' && words.begins(v) // its dates say so
+  const why = sentences(!early && words.why(refusal, code.times), v.gift && !pays(code) && (isWaiting(code) ? t.notInSumYet : t.notInSum))
   return (
     <li>
       <a {...to(`codes/${v.id}`)}>
-        <span className={isBlocked(code) ? 'figure void' : 'figure'}>{words.worth(v).figure}</span>
+        <span className={isBarred(code) ? 'figure void' : 'figure'}>{words.worth(v).figure}</span>
         <span>
-          <b>{name}{(v.gift || among.some((other) => other !== code && words.name(other) === name)) && <Tail code={v.code} />}</b>
+          <b>{name}{(v.gift || hasNamesake(code, among, words.name)) && <Tail code={v.code} />}</b>
           {conditions.length > 0 && <small>{conditions.join(' · ')}</small>}
           <small><span className={when.urgent ? 'soon' : undefined}>{when.text}</span></small>
           {words.reserved(v) && <small className="soon">{words.reserved(v)}</small>}
-          {v.gift && isEarly(code) && <small>{t.notInSumYet}</small>}
-          {refusal && (isBlocked(code) || !words.begins(v)) && <small>{words.why(refusal)}{v.gift && isBlocked(code) && `. ${t.notInSum}`}</small>}
+          {why && <small>{why}</small>}
         </span>
         <Chevron />
       </a>
@@ -119,32 +124,11 @@ function PointsThatEnd({ code, format }: { code: Code; format: Format }) {
   )
 }
 
+const hasNamesake = (code: Code, among: Code[], name: (c: Code) => string) => among.some((other) => other !== code && name(other) === name(code))
+
 /** Tells one from another of the same name. */
 function Tail({ code }: { code: string }) {
   return <>&nbsp;· <span className="tail">…{code.slice(-4)}</span></>
-}
-
-/** A loyalty card: what its points are enough for, and how far it is to the next reward. */
-function Points({ code, format }: { code: Code; format: Format }) {
-  const { t } = useText()
-  const words = useWords(format)
-  const { voucher: v, program, refusal } = code
-  const enough = program?.rewards.filter((r) => !r.missing) ?? []
-  const next = program?.rewards.find((r) => r.missing)
-  return (
-    <Part title={words.name(code)}>
-      <a className="points" {...to(`codes/${v.id}`)}>
-        <b>{words.worth(v).words}</b>
-        <Chevron />
-        {enough.length > 0 && <small className="enough">{t.enoughFor(words.names(enough.toReversed()))}</small>}
-        {Boolean(program?.pays_amount) && <small className="enough">{t.pointsPay(format.money(program?.pays_amount))}</small>}
-        {next && <small>{t.atPoints(format.count(next.points), next.name)}</small>}
-        {next && <progress aria-hidden="true" max={next.points} value={next.points - next.missing} />}
-        {words.pointsEnd(code) && <small>{words.pointsEnd(code)}</small>}
-        {refusal && <small>{words.why(refusal)}</small>}
-      </a>
-    </Part>
-  )
 }
 
 /** What is over stays, with when and where. */

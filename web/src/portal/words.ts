@@ -1,10 +1,13 @@
 import type { ApiError, Voucher } from '../api/client'
 import { capOf, cartWords, capital, isFreeShipping, type Terms } from '../cart/words'
 import type { formats } from '../formats'
+import { wallAt } from '../zone'
 import { days, duration } from './days'
-import type { Code, Offer } from './entry'
-import { cardSoonDays, isTooLate, pointsEndOf, soonDays } from './sorted'
+import type { Code, Offer, Reward, Times } from './entry'
+import { cardSoonDays, pointsEndOf, soonDays } from './sorted'
 import { useText } from './text'
+import { scheduleWords } from './times'
+import { asksShop, reason, sentences } from './why'
 
 export type Format = ReturnType<typeof formats> & { now: number }
 type When = { text: string; urgent?: boolean }
@@ -76,6 +79,7 @@ export function useWords(f: Format) {
   }
 
   return {
+    ...useConditions(f),
     begins, worth, when, lasts, lastDay, pointsEnd, date: calendar.date, names: cart.names,
     /** A card without a name for customers is called by its day: that of its campaign would be the same on all. */
     name: ({ voucher: v, display_name: shown, description, reward }: Code) =>
@@ -85,8 +89,37 @@ export function useWords(f: Format) {
     /** What the figure of a discount leaves out. */
     cap: ({ discount: d }: Gives) => (capOf(d) ? [t.atMost(f.money(capOf(d), d?.currency))] : []),
     sums: (sums: [string | undefined, number][]) => sums.map(([currency, sum]) => f.money(sum, currency)).join(' + '),
-    conditions: (terms: Terms | undefined) => cart.conditions(terms ?? {}).map(capital),
-    /** The words of whoever made the rule, or ours. */
-    why: (error: ApiError | undefined) => (error ? (isTooLate({ refusal: error }) && t.tooLate) || (error.validation_rule_id && error.details) || t.reasons[error.key] || error.shopper_message || error.message : ''),
+  }
+}
+
+/** What a code asks of her, and why it is refused. */
+function useConditions(f: Format) {
+  const { t, locale } = useText()
+  const calendar = days(locale, f.zone, f.now)
+  const cart = cartWords(t.cart, f)
+
+  /** They are by the clocks of the shop. */
+  const hours = ({ schedules, time_zone: zone }: Times) => {
+    const differs = wallAt(f.now, zone).time !== wallAt(f.now, f.zone).time
+    return [...new Set(schedules.flatMap((s) => scheduleWords(t, locale, s)))].map((one) => (differs ? t.byShopClock(one) : one))
+  }
+  const opens = (at: number) => {
+    const left = calendar.until(at)
+    const day = left === 0 ? t.today : left < week ? calendar.weekday(at) : calendar.date(at)
+    return t.opensAgain(calendar.beginsDay(at) ? day : t.dayAt(day, f.clock(at)))
+  }
+
+  return {
+    conditions: (terms: Terms | undefined, times?: Times) => [...cart.conditions(terms ?? {}).map(capital), ...(times ? hours(times) : [])],
+    /** The reason, and what she can do: come again, or ask. */
+    why: (error: ApiError | undefined, times?: Times) =>
+      (error ? sentences(reason(t, error), error.key === 'voucher_not_active_now' ? (times?.opens_at ? opens(Date.parse(times.opens_at)) : t.askShop) : asksShop(error) && t.askShop) : ''),
+    pointsPay: ({ program, terms }: Code) => {
+      const least = Math.max(0, ...(terms?.needs ?? []).map((n) => (n.kind === 'amount' && !n.of && !n.except ? (n.least ?? 0) : 0)))
+      return least ? t.pointsPayFrom(f.money(program?.pays_amount), f.money(least)) : t.pointsPay(f.money(program?.pays_amount))
+    },
+    tier: ({ program }: Code) => (program?.tier ? t.tier(program.tier) : ''),
+    inTier: ({ in_tier: ahead }: Reward) => (ahead ? t.inTier(f.count(ahead.to_tier), ahead.tier, t.points(ahead.points)) : ''),
+    pending: ({ voucher: { loyalty_card: card } }: Code) => (card?.pending_points ? t.pending(card.pending_points) : ''),
   }
 }

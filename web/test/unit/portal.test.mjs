@@ -7,12 +7,46 @@ const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).m
 const { days, duration } = await load('./src/portal/days.ts')
 const { aged, nextChange, pointsEndOf, sorted, stuckSumsOf, sumsOf } = await load('./src/portal/sorted.ts')
 const { movement } = await load('./src/portal/movement.ts')
-const { en } = await load('./src/text/portal.ts')
+const { scheduleWords } = await load('./src/portal/times.ts')
+const { asksShop, reason } = await load('./src/portal/why.ts')
+const { de, en } = await load('./src/text/portal.ts')
 
 test('the sum has each currency by itself, and no card that is blocked or has not begun', () => {
   const card = (balance, currency, key) => ({ voucher: { gift: { balance, currency } }, ...(key && { refusal: { key } }) })
   assert.deepEqual(sumsOf([card(500, 'EUR'), card(70, 'CHF'), card(9000, 'EUR', 'voucher_disabled'), card(25, 'EUR', 'voucher_not_active'), card(25, 'EUR')]), [['EUR', 525], ['CHF', 70]])
   assert.deepEqual(sumsOf([card(9000, 'EUR', 'voucher_disabled')]), [])
+})
+
+test('each refusal is said in her language, and money that a till refuses is not in the sum', () => {
+  const f = (refusal, ...want) => {
+    const card = { voucher: { gift: { balance: 100 } }, refusal: { message: 'English', details: 'English', shopper_message: 'Gilt nicht.', ...refusal } }
+    assert.deepEqual([reason(de, card.refusal), asksShop(card.refusal) ? 'ask' : '', sumsOf([card]).length ? 'counts' : sorted([card], 0).past.length ? 'over' : 'stays'], want)
+  }
+  f({ key: 'customer_rules_violated', validation_rule_id: 'val_1' }, 'Gilt nur für bestimmte Kunden', 'ask', 'stays')
+  f({ key: 'customer_rules_violated', validation_rule_id: 'val_1', details: 'Nur im Club', shopper_message: 'Nur im Club' }, 'Nur im Club', 'ask', 'stays')
+  f({ key: 'redemption_rules_violated', validation_rule_id: 'val_1' }, de.hasCondition, 'ask', 'counts')
+  f({ key: 'voucher_not_active_now' }, 'Gilt gerade nicht', '', 'stays')
+  f({ key: 'quantity_exceeded', limit_scope: 'per_code' }, 'Schon benutzt', '', 'over')
+  f({ key: 'quantity_exceeded', limit_scope: 'per_campaign' }, 'Das Angebot ist aufgebraucht', '', 'over')
+  f({ key: 'quantity_exceeded', limit_period: 'day' }, 'Für heute aufgebraucht', '', 'stays')
+  f({ key: 'budget_exceeded' }, 'Das Angebot ist aufgebraucht', 'ask', 'stays')
+  f({ key: 'of_a_later_version' }, de.notNow, 'ask', 'stays')
+})
+
+test('loyalty cards that she can use stand first', () => {
+  const [off, closed, fine] = ['voucher_disabled', 'voucher_not_active_now', ''].map((key) => ({ voucher: { loyalty_card: { balance: 5 } }, ...(key && { refusal: { key } }) }))
+  assert.deepEqual(sorted([off, closed, fine], 0).points, [fine, closed, off])
+})
+
+test('days and hours are named, and a card that opens while the page is open joins the sum', () => {
+  const f = (schedule, ...want) => assert.deepEqual(scheduleWords(de, 'de', schedule), want)
+  const hours = (start_time, expiration_time, days_of_week) => ({ start_time, expiration_time, days_of_week })
+  f({ validity_day_of_week: [2, 1] }, 'Nur montags und dienstags')
+  f({ validity_hours: { daily: [hours('09:00', '12:00'), hours('18:00', '00:00')] } }, 'Nur 09:00–12:00 und 18:00–24:00')
+  f({ validity_day_of_week: [0, 6], validity_hours: { daily: [hours('09:00', '12:00', [5, 6]), hours('14:00', '15:00', [1])] } }, 'Nur samstags 09:00–12:00')
+  f({ validity_timeframe: { interval: 'P2D', duration: 'PT1H' } }, de.onlyAtTimes)
+  const wallet = { offers: [], codes: [{ voucher: { gift: { balance: 500, currency: 'EUR' } }, refusal: { key: 'voucher_not_active_now' }, times: { opens_at: new Date(9000).toISOString() } }] }
+  assert.deepEqual([nextChange(wallet, 0), sumsOf(aged(wallet, 8999).codes), sumsOf(aged(wallet, 9000).codes)], [9000, [], [['EUR', 500]]])
 })
 
 test('a card that ends while the page is open leaves the sum, and is named apart', () => {
