@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"net/http"
+	"net/url"
 
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -69,6 +70,16 @@ func (c *Client) Validate(ctx context.Context, req *wire.ValidateRequest, opts .
 	q.body = req.AppendJSON(nil)
 	out := new(wire.ValidationResponse)
 	return result(out, c.do(ctx, q, out))
+}
+
+// Prospect says what would refuse a code now, whatever is bought, and what the code asks of a sale. id is that of a code, or of
+// a campaign for a code that it could give. customer may be empty.
+func (c *Client) Prospect(ctx context.Context, id, customer string) (*wire.ExplainedRedeemable, error) {
+	q := reading("prospects", id)
+	if customer != "" {
+		q.query = url.Values{"customer": {customer}}
+	}
+	return get[wire.ExplainedRedeemable](ctx, c, q)
 }
 
 // Explain lists the checks of a redemption in their order of precedence, each

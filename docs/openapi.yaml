@@ -1474,6 +1474,22 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/ExplainResponse'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/prospects/{offerId}:
+    get:
+      operationId: getProspect
+      tags: [validations]
+      summary: What would refuse a code, whatever is bought
+      description: 'An addition to the Voucherify API. checks has only those that fail now with any order and in any branch; terms has what the code asks of a sale. Needs the scope try, too, and with a customer the scope customers.'
+      parameters:
+        - {name: offerId, in: path, required: true, schema: {type: string}, description: 'The id of a code, or a campaign for a code that it could give.'}
+        - {name: customer, in: query, schema: {type: string}, description: 'The id or source_id. Without it, what is asked of a customer is left out.'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ExplainedRedeemable'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/find:
     post:
       operationId: find

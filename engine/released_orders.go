@@ -61,6 +61,12 @@ func (e *Engine) Explain(ctx context.Context, c Call, req *wire.ExplainRequest) 
 	return e.offers.Explain(ctx, c, req)
 }
 
+// Prospect says what would refuse a code now, whatever is bought and wherever, and what the code asks of a sale. id is that
+// of a code, or of a campaign for a code that it could give. customer may be empty.
+func (e *Engine) Prospect(ctx context.Context, c Call, id, customer string) (*wire.ExplainedRedeemable, error) {
+	return e.offers.Prospect(ctx, c, id, customer)
+}
+
 // Liability says what was owed on gift cards at two instants and what moved between
 // them. Up to an instant that is past the answer is final: the same question gets the
 // same answer for ever. Without one it has everything that was acknowledged before the

@@ -78,6 +78,7 @@ type redeemer interface {
 	Validate(ctx context.Context, c engine.Call, req *wire.RedeemRequest, out *wire.ValidationResponse) error
 	ValidateVoucher(ctx context.Context, c engine.Call, code string, req *wire.RedeemRequest) (*wire.VoucherValidation, error)
 	Explain(ctx context.Context, c engine.Call, req *wire.ExplainRequest) (*wire.ExplainResponse, error)
+	Prospect(ctx context.Context, c engine.Call, id, customer string) (*wire.ExplainedRedeemable, error)
 	Rollback(ctx context.Context, c engine.Call, redemptionID string, req *wire.RollbackRequest) (*wire.Rollback, error)
 	// Rollbacks rolls back all redemptions of a stack, by the id of its parent, or a single
 	// redemption.

@@ -188,6 +188,10 @@ func (f *fake) Explain(_ context.Context, c engine.Call, req *wire.ExplainReques
 	return &wire.ExplainResponse{Object: "explanation", Now: req.Now}, f.saw(c, "Explain", req.Redeemables[0].ID)
 }
 
+func (f *fake) Prospect(_ context.Context, c engine.Call, id, customer string) (*wire.ExplainedRedeemable, error) {
+	return &wire.ExplainedRedeemable{Code: id}, f.saw(c, "Prospect", id, customer)
+}
+
 func (f *fake) Find(_ context.Context, c engine.Call, text string) (*wire.List[wire.Found], error) {
 	return &wire.List[wire.Found]{DataRef: wire.ListData}, f.saw(c, "Find", text)
 }

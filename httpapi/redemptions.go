@@ -96,6 +96,18 @@ func explain(x *exchange) error {
 	return x.answer(x.server.engine.Explain(x.ctx, x.call, &req))
 }
 
+// getProspect is GET /v1/prospects/{offerId}: what would refuse a code, whatever is bought.
+func getProspect(x *exchange) error {
+	q := x.query()
+	customer := q.text("customer")
+	if q.err != nil {
+		return q.err
+	}
+	return readOne(x, func(ctx context.Context, c engine.Call, id string) (*wire.ExplainedRedeemable, error) {
+		return x.server.engine.Prospect(ctx, c, id, customer)
+	})
+}
+
 // find is POST /v1/find: a text that may be a code stands in no address.
 func find(x *exchange) error {
 	return answered(x, func(ctx context.Context, c engine.Call, req *wire.FindRequest) (*wire.List[wire.Found], error) {

@@ -88,6 +88,7 @@ func keyRoutes() []route {
 		{method: post, path: "/v1/validations", name: "validations.create", access: accessRead, area: staff.Try, body: bodyJSON, handle: validate, minimal: true, fast: true},
 		{method: del, path: "/v1/sessions/{sessionKey}", name: "sessions.end", access: accessChange, area: staff.Redeem, body: bodyNone, handle: endSession},
 		{method: post, path: "/v1/explain", name: "explain", access: accessRead, area: staff.Try, body: bodyJSON, handle: explain},
+		{method: get, path: "/v1/prospects/{offerId}", name: "prospects.get", access: accessRead, area: staff.Offers, body: bodyNone, handle: getProspect},
 		{method: post, path: "/v1/find", name: "find", access: accessRead, area: staff.Project, body: bodyJSON, handle: find},
 
 		{method: post, path: "/v1/vouchers", name: "vouchers.create", access: accessChange, area: staff.Codes, body: bodyJSON, handle: createVoucher},

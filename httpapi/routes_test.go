@@ -48,6 +48,7 @@ var calls = map[string]struct {
 	"redemptions.returns":   {"/v1/redemptions/r_1/returns", `{"items":[{"product_id":"mug"}],"policy":"KEEP"}`, "Return r_1 mug KEEP", 200},
 	"validations.create":    {"/v1/validations", redeemBody, "Validate SPRING", 200},
 	"explain":               {"/v1/explain", redeemBody, "Explain SPRING", 200},
+	"prospects.get":         {"/v1/prospects/c?customer=ann", "", "Prospect c ann", 200},
 	"find":                  {"/v1/find", `{"text":"B-17"}`, "Find B-17", 200},
 
 	"oauth.introspect":           {"/v1/oauth/introspect", "access_token=sat_1", "IntrospectToken sat_1", 200},

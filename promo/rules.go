@@ -43,6 +43,8 @@ type RuleRequest struct {
 	OfGoods bool
 	// AnyOrder and AnyCustomer leave out what rules ask of the order, or of the customer.
 	AnyOrder, AnyCustomer bool
+	// AnySale goes with AnyOrder. It leaves out when, by whom and with which metadata the code is redeemed.
+	AnySale bool
 	// FirstOrder is what is supposed of any customer; absent leaves that out, too.
 	FirstOrder wire.Opt[bool]
 	// OrderAlone leaves out all but what rules ask of the order: the rest was answered when it was redeemed.

@@ -12,7 +12,7 @@ import (
 
 // leaves reports a condition that is not asked.
 func (q *RuleRequest) leaves(s subject) bool {
-	return q.AnyOrder && s.ofOrder() || (q.AnyCustomer || q.OrderAlone) && s.ofCustomer() || q.OrderAlone && s.ofRedemption()
+	return q.AnyOrder && s.ofOrder() || (q.AnyCustomer || q.OrderAlone) && s.ofCustomer() || (q.OrderAlone || q.AnySale && s != takenLimit) && s.ofRedemption()
 }
 
 // supposes reports a condition that FirstOrder answers, whoever the customer is.

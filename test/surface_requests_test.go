@@ -76,4 +76,8 @@ func tellRequestedFile(s *surface, hers *client.Client) {
 	if s.ok(err); kept.Free != 1 {
 		s.Errorf("%+v", kept)
 	}
+	prospect, err := s.c.Prospect(s.ctx, "posters", "ann")
+	if s.ok(err); !prospect.Valid || prospect.Terms.Campaign != "posters" {
+		s.Errorf("%+v", prospect)
+	}
 }

@@ -98,6 +98,10 @@ func (r *Redemption) isElsewhere(p *part) bool {
 	if shopper := core.AsShopper(r.C); shopper != nil && shopper.Entered && r.Reads {
 		return false
 	}
+	if r.anySale {
+		open, _ := r.branchNames(p.campaign)
+		return len(open) == 0
+	}
 	return !slices.Contains(p.campaign.Branches, r.branch)
 }
 

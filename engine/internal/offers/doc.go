@@ -72,6 +72,7 @@
 //	needs.go                  what a code is for, and what a request lacks for it
 //	preflight_carts.go        sample carts of the products of a project
 //	explain.go                why a code is refused: every check with what it wants and what there is
+//	prospect.go               what would refuse a code for a customer, whatever she buys
 //	dry_run.go                what a redemption would do
 //	public.go                 what a shop's page may ask with a public key, what it is not told, and how many wrong guesses it has
 //	batch.go                  many redemptions in one request; batch_customers.go their new customers

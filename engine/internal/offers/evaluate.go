@@ -130,7 +130,9 @@ func (r *Redemption) apply(p *part) {
 			r.spareReserved(p)
 		}
 	}
-	r.countOrder(p)
+	if r.countOrder(p); r.anySale && p.there {
+		r.supposeCost(p)
+	}
 	p.choosePeriods()
 	r.countOnce(p)
 	p.found = append(p.found[:0], p.meters...)

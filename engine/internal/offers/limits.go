@@ -69,7 +69,7 @@ func (r *Redemption) readLimits(p *part) {
 	zone := r.zoneOf(p)
 	for i := range own {
 		l, subject := &own[i], ""
-		if r.anyCustomer && byCustomer(l) {
+		if r.anyCustomer && byCustomer(l) || r.anySale && scopes[l.Scope] == shard.ScopeIdentifier {
 			continue
 		}
 		if l.Scope == wire.ScopePerBranch {

@@ -58,6 +58,8 @@ type Redemption struct {
 	offering  bool // the server picks the codes, to show what somebody could use: offered.go
 	// What rules ask of the order, or of the customer, is left out: qualify.go.
 	AnyOrder, anyCustomer bool
+	// So is where and how the code is redeemed: prospect.go.
+	anySale bool
 	// tried stands for the campaign of its ordinal: engine/internal/offers/preflight.go.
 	tried *catalog.Campaign
 	// firstOrder is what is supposed of the customer on whom it is tried.

@@ -135,7 +135,7 @@ func (r *Redemption) ruleRequest(p *part, rule *partRule) promo.RuleRequest {
 	q := promo.RuleRequest{Order: r.order, Items: r.cart.order.Items, Metadata: r.req.Metadata, Unpriced: r.priced,
 		Amount: p.before.amount, InitialAmount: p.before.initial, TotalAmount: p.before.total,
 		Languages: Languages(r.C), Now: r.Now, Zone: r.zoneOf(p), Context: &ruleContext{r, p}, Room: r.roomOf(p, rule), AnyOrder: r.AnyOrder, AnyCustomer: r.anyCustomer,
-		FirstOrder: r.firstOrder, HideCustomer: core.AsShopper(r.C) != nil || !r.C.Caller.May(staff.Customers, staff.Read)}
+		AnySale: r.anySale, FirstOrder: r.firstOrder, HideCustomer: core.AsShopper(r.C) != nil || !r.C.Caller.May(staff.Customers, staff.Read)}
 	if q.OfGoods = r.isOfGoods(p); q.OfGoods {
 		q.Items = r.goods.Items
 	}
@@ -194,6 +194,9 @@ func (k *ruleContext) Product(line int) (metadata wire.Raw, price int64, priced 
 	return k.r.productOf(line)
 }
 
+// ruleCheckPrefix begins the name of the check of a whole validation rule.
+const ruleCheckPrefix = "validation_rule "
+
 // explainRules shows each rule of the code's validation rules, then what they say together.
 func (r *Redemption) explainRules(p *part, checks []wire.ExplainCheck) []wire.ExplainCheck {
 	for i := range p.rules {
@@ -203,7 +206,7 @@ func (r *Redemption) explainRules(p *part, checks []wire.ExplainCheck) []wire.Ex
 		}
 		q := r.ruleRequest(p, one)
 		refusal, _ := one.rules.Check(&q)
-		whole := wire.ExplainCheck{Name: "validation_rule " + one.ID, Key: refusal.Key(), Passed: wire.Some(refusal == coupon.OK), Wanted: one.rules.Logic()}
+		whole := wire.ExplainCheck{Name: ruleCheckPrefix + one.ID, Key: refusal.Key(), Passed: wire.Some(refusal == coupon.OK), Wanted: one.rules.Logic()}
 		if refusal == coupon.OK {
 			whole.Key = coupon.OrderRules.Key()
 		}

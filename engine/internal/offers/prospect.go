@@ -1,0 +1,85 @@
+package offers
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Prospect says what would refuse a code now, whatever is bought and wherever, and what the code asks of a sale. id is that
+// of a code, or of a campaign for a code that it could give. Without a customer, what is asked of one is left out.
+func (e *Offers) Prospect(ctx context.Context, c core.Call, id, customer string) (*wire.ExplainedRedeemable, error) {
+	req := new(wire.RedeemRequest)
+	if customer != "" {
+		req.Customer = &wire.Customer{ID: customer}
+	}
+	r := e.NewRedemption(&c, req)
+	defer r.Release()
+	if err := r.BeginOffers(ctx); err != nil {
+		return nil, err
+	}
+	for _, area := range []staff.Area{staff.Try, staff.Customers} {
+		if !c.Caller.May(area, staff.Read) && (area == staff.Try || customer != "") {
+			return nil, core.Fail(&c, wire.KeyForbidden, "The key does not allow this: it needs the scope "+area.String())
+		}
+	}
+	r.AnyOrder, r.anySale, r.anyCustomer = true, true, customer == ""
+	one, ok := r.offerByID(id)
+	if ok {
+		if _, err := r.Try(ctx, &one); err != nil {
+			return nil, err
+		}
+	}
+	if !ok || !r.Parts[0].there {
+		return nil, core.Missing(&c, one.Object(), id)
+	}
+	all := r.explainCode(&r.Parts[0])
+	out := &wire.ExplainedRedeemable{Code: id, Checks: r.obstacles(all.Checks), Terms: all.Terms}
+	if out.Valid = len(out.Checks) == 0; !out.Valid {
+		out.Key = out.Checks[0].Key
+	}
+	return out, nil
+}
+
+// offerByID does not take the text of a code: here nobody can guess one.
+func (r *Redemption) offerByID(id string) (Offer, bool) {
+	if _, ok := r.E.core.Secret.ParseID(coupon.PrefixVoucher, id); ok {
+		return Offer{asked: [1]wire.Redeemable{{Object: wire.ObjectVoucher, ID: id}}, Ref: r.E.ResolveText(r.project, id, nil)}, true
+	}
+	if c, ok := r.View.CampaignByRef(r.project.Ordinal, id); ok && !IsPromotion(c) {
+		return r.E.offerOf(c), true
+	}
+	return Offer{asked: [1]wire.Redeemable{{Object: wire.ObjectCampaign}}}, false
+}
+
+// obstacles are the checks that fail, without those that only miss what was not said.
+func (r *Redemption) obstacles(checks []wire.ExplainCheck) []wire.ExplainCheck {
+	holds := false // the validation rule whose conditions follow: one of them may fail beside an "or"
+	return slices.DeleteFunc(checks, func(c wire.ExplainCheck) bool {
+		passed, known := c.Passed.Get()
+		if strings.HasPrefix(c.Name, ruleCheckPrefix) {
+			holds = passed
+		}
+		unsaid := c.Key == wire.KeyMissingOrder || c.Key == wire.KeyMissingAmount ||
+			r.anyCustomer && (c.Key == wire.KeyMissingCustomer || c.Name == coupon.NotTheHolder.String())
+		return passed || !known || unsaid || c.Need != nil && holds
+	})
+}
+
+// supposeCost has a use without an order cost its budgets something, or it would pass one that is used up: the whole of an
+// amount off, and else the least that there is.
+func (r *Redemption) supposeCost(p *part) {
+	p.use.Order = 1
+	if d, ok := r.discountOf(p); ok && d.Kind == promo.Amount {
+		p.use.Applied = min(d.AmountOff, cmp.Or(d.AggregatedAmountLimit, d.AmountOff))
+	} else if ok {
+		p.use.Applied = 1
+	}
+}
