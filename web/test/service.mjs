@@ -68,6 +68,14 @@ await test(async () => {
   await sam.getByRole('button', { name: 'Hand it out' }).waitFor()
   await sam.getByText('“be our guest”').waitFor() // and not the one that is for points
   await examine(sam, 'try: elsewhere')
+  // A campaign fits though there is something to say of it.
+  await asks(olga, 'POST', '/v1/campaigns/be our guest/disable')
+  await sam.reload()
+  await sam.getByRole('textbox', { name: /^Code/ }).fill(code)
+  await sam.getByLabel('Order amount').fill('40')
+  await sam.getByRole('button', { name: 'Try it' }).click()
+  await sam.getByRole('button', { name: 'Try for this customer' }).click()
+  await sam.getByText(/whatever is in the cart\. .* free codes works? many times/).waitFor()
   await sam.getByRole('combobox', { name: 'Where' }).selectOption('Harbour')
   await sam.getByRole('button', { name: 'Try it' }).click()
   await sam.getByRole('heading', { name: 'Valid: it takes US$3.00 off' }).waitFor()

@@ -41,6 +41,11 @@ export const terms = (id: string) => queryOptions({
   queryKey: keys.one(id, 'terms'),
   queryFn: async ({ signal }) => (await ask(api.POST('/v1/explain', { signal, body: { redeemables: [{ object: 'voucher', id, scanned: true }] } }))).terms ?? {},
 })
+/** What would refuse a code whatever is bought, and what it asks of a sale. The id is that of a code, or of a campaign for one that it could give. */
+export const prospect = (id: string, customer: string) => queryOptions({
+  queryKey: keys.one(id, 'prospect', customer),
+  queryFn: ({ signal }) => ask(api.GET('/v1/prospects/{offerId}', { signal, params: { path: { offerId: id }, query: filled({ customer }) } })),
+})
 /** Every change of a card's balance. */
 export const statement = (code: string, cursor: string) => queryOptions({
   queryKey: keys.one(code, 'statement', cursor),

@@ -10,7 +10,7 @@ import { useCodeState } from '../code-state'
 import { ActButton } from '../confirm'
 import { useFormat } from '../format'
 import { useGives } from '../gives'
-import { Failed, PageHead, Section } from '../parts'
+import { Failed, Note, PageHead, Section } from '../parts'
 import { useMay, useSession } from '../session'
 import { useText } from '../text'
 import { usefulEnd } from '../zone'
@@ -27,6 +27,7 @@ import { Notes } from './service/notes'
 import { useNames } from './service/orders'
 import { CustomerLink } from './service/parts'
 import { PIN } from './service/pin'
+import { useProspect, useWarnings } from './service/prospect'
 import { CodeState, useReplacement } from './service/replaced'
 import { Statement } from './service/statement'
 
@@ -44,6 +45,9 @@ function One({ v }: { v: Voucher }) {
   const { sees_codes } = useSession()
   const campaign = useQuery({ ...campaigns.one(v.campaign_id ?? ''), enabled: Boolean(v.campaign_id) && may('offers') }).data
   const state = useCodeState([v])(v)
+  const { prospect, error, loads } = useProspect(v, state === 'running')
+  const warningsOf = useWarnings()
+  const warnings = prospect ? warningsOf(prospect) : []
   const newest = useQuery({ ...codes.statement(v.id, ''), enabled: state === 'noMoney' && may('balances') }).data?.data[0]
   const canceled = state === 'noMoney' && newest?.details.cause === 'SALE_CANCELED'
   const oneColumn = useMediaQuery('(max-width: 1100px)', false, { getInitialValueInEffect: false }) // as .cols
@@ -56,7 +60,7 @@ function One({ v }: { v: Voucher }) {
   return (
     <>
       <PageHead crumb={v.campaign_id ? (may('offers') ? <Link to="/campaigns/$id" params={{ id: v.campaign_id }}>{v.campaign}</Link> : v.campaign) : may('codes') ? <Link to="/codes">{t.codes}</Link> : t.codes}
-        title={title} state={<CodeState v={v} state={state} word={canceled ? t.story.causes.SALE_CANCELED : state === 'running' ? t.story.usable : undefined} />} lead={<Lead v={v} campaign={campaign} />}>
+        title={title} state={!loads && !error && <CodeState v={v} state={state} prospect={prospect} word={canceled ? t.story.causes.SALE_CANCELED : state === 'running' ? t.story.usable : undefined} />} lead={<Lead v={v} campaign={campaign} />}>
         {folds && <Button className="unfold" variant="default" aria-expanded={further} onClick={more.toggle}>{t.desk.moreActs}</Button>}
         <div className={folds && !further ? 'further folded' : 'further'}>
           {sees_codes && <Whole v={v} />}
@@ -68,6 +72,8 @@ function One({ v }: { v: Voucher }) {
         </div>
         {takesGoodwill && <Goodwill card={v.id} currency={v.gift?.currency} loud />}
       </PageHead>
+      {error && <Failed error={error} />}
+      {warnings.length > 0 && <Note tone="warn">{warnings.join(' ')}</Note>}
       {isCard && oneColumn && <Balance v={v} />}
       <div className="cols">
         <div><Life code={v} /></div>

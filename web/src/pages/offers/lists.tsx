@@ -79,7 +79,7 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   const whole = useOwnCode(c)
   const masked = !useSession().sees_codes && hasSharedCode(c) && found.data?.vouchers.some((v) => whole(v.code).includes('…'))
   const fileOf = useFileOf(c)
-  const where = (v: Voucher) => (v.holder_id ? t.o.handedOut : fileOf(v) ? t.rq.inAFile : v.redemption?.redeemed_quantity ? t.o.inUse : hasSharedCode(c) ? t.story.usable : t.o.isFree)
+  const where = (v: Voucher) => (v.holder_id ? t.o.handedOut : fileOf(v) ? t.rq.inAFile : v.redemption?.redeemed_quantity ? t.o.inUse : hasSharedCode(c) ? t.rq.groups.shared : t.o.isFree)
   return (
     <>
       {masked && <p className="dim pad">{t.rq.sharedMasked}</p>}

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
+import type { Voucher } from '../../api/client'
 import * as codes from '../../api/codes'
 import * as customers from '../../api/customers'
 import * as orders from '../../api/orders'
@@ -9,7 +10,7 @@ import { useCodeState } from '../../code-state'
 import { ActButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { useGives } from '../../gives'
-import { Failed, PageHead, Section } from '../../parts'
+import { Failed, PageHead, Section, type State } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { Goodwill } from './goodwill'
@@ -18,6 +19,7 @@ import { MayGet, useUsedOn } from './may-get'
 import { OrderRows, RedemptionRows, RefusalRows } from './rows'
 import { Notes } from './notes'
 import { CodeName } from './parts'
+import { useProspect } from './prospect'
 import { CodeState } from './replaced'
 
 const some = 10 // of each kind; the rest is one step away
@@ -86,7 +88,6 @@ function Profile({ c }: { c: Known }) {
 
 function Held({ customer }: { customer: string }) {
   const { t } = useText()
-  const gives = useGives()
   const list = useQuery(codes.list({ limit: 100, customer }))
   const state = useCodeState(list.data?.vouchers ?? [])
   const f = useFormat()
@@ -99,12 +100,24 @@ function Held({ customer }: { customer: string }) {
         {list.data?.vouchers.map((v) => (
           <tr key={v.id}>
             <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row"><CodeName id={v.id} code={v.code} /></Link><span className="sub">{[v.campaign, usedOn(v) && t.rq.usedOn(f.day(usedOn(v)))].filter(Boolean).join(' · ')}</span></td>
-            <td className="a3">{gives(v)}</td>
-            <td className="a2 num"><CodeState v={v} state={state(v)} /></td>
+            <Worth v={v} state={state(v)} />
           </tr>
         ))}
       </tbody></table>
     </Section>
+  )
+}
+
+/** What a code gives, on which conditions, and whether she can use it. */
+function Worth({ v, state }: { v: Voucher; state: State }) {
+  const gives = useGives()
+  const { prospect, error } = useProspect(v, state === 'running' || state === 'scheduled')
+  const said = [...(prospect?.refusals ?? []), ...(prospect?.conditions ?? [])]
+  return (
+    <>
+      <td className="a3">{gives(v)}{said.length > 0 && <span className="sub">{said.join(' · ')}</span>}{error && <Failed error={error} />}</td>
+      <td className="a2 num"><CodeState v={v} state={state} prospect={prospect} /></td>
+    </>
   )
 }
 

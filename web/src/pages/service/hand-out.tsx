@@ -2,13 +2,15 @@ import { Button, Modal } from '@mantine/core'
 import { useDebouncedValue, useDisclosure } from '@mantine/hooks'
 import { useMutation } from '@tanstack/react-query'
 import { useId, useState, type FormEvent } from 'react'
+import type { Voucher } from '../../api/client'
 import * as publications from '../../api/publications'
 import { Select } from '../../dropdowns'
+import { useGives } from '../../gives'
 import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
 import { useOffer } from '../offers/terms'
-import { useOffers, type Known, type Offer } from './may-get'
-import { useWhere } from './names'
+import { isHandedOut, useOffers, type Known, type Offer } from './may-get'
+import { useProspect, useWarnings } from './prospect'
 
 /** Gives a customer a code of a campaign, and shows it to who has to read it out. */
 export function HandOut({ customer, offer, quiet }: { customer: Known; /** It is chosen at first. */ offer?: Offer | undefined; quiet?: boolean }) {
@@ -27,8 +29,6 @@ function Give({ customer, offer, close }: { customer: Known; offer: Offer | unde
   const offerOf = useOffer()
   const [picked, setPicked] = useState(offer)
   const [key] = useState(() => crypto.randomUUID())
-  const where = useWhere()
-  const result = useId()
   const [typed, setTyped] = useState('')
   const [text] = useDebouncedValue(typed, 200)
   const { offers, error, loads } = useOffers(customer, text === picked?.campaign.name ? '' : text)
@@ -36,34 +36,46 @@ function Give({ customer, offer, close }: { customer: Known; offer: Offer | unde
   const give = useMutation(publications.give(customer.id, key))
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    if (chosen && chosen.state !== 'spent') give.mutate(chosen.campaign.id)
+    if (chosen && isHandedOut(chosen)) give.mutate(chosen.campaign.id)
   }
-  const code = give.data?.voucher?.code
-  if (code) {
-    return (
-      <>
-        <Note tone={give.data?.replayed ? 'warn' : 'ok'}>
-          <div id={result}><b>{give.data?.replayed ? t.rq.sameAgain : t.desk.handedOut}</b><p className="big mono">{code}</p>{where(chosen?.campaign)}</div>
-        </Note>
-        <div className="acts end"><Button ref={focus} data-autofocus aria-describedby={result} onClick={close}>{t.desk.done}</Button></div>
-      </>
-    )
-  }
+  if (give.data?.voucher) return <Given v={give.data.voucher} again={give.data.replayed} close={close} />
   const shown = [...(loads ? [] : offers.filter((o) => o !== chosen)), ...(chosen ? [chosen] : [])]
-  const options = (spent: boolean) => shown.filter((o) => (o.state === 'spent') === spent).map(({ campaign: c }) => ({ value: c.id, label: c.name })).sort((a, b) => a.label.localeCompare(b.label))
+  const options = (...states: Offer['state'][]) => shown.filter((o) => states.includes(o.state)).map(({ campaign: c }) => ({ value: c.id, label: c.name })).sort((a, b) => a.label.localeCompare(b.label))
+  const groups = (['refused', 'shared', 'had'] as const).map((state) => ({ group: t.rq.groups[state], items: options(state) }))
   return (
     <form className="form" onSubmit={submit}>
       <p>{t.desk.handOutLead}</p>
       <Select label={t.desk.pickCampaign} searchable required data-autofocus value={chosen?.campaign.id ?? null} onChange={(id) => setPicked(shown.find((o) => o.campaign.id === id))} onSearchChange={setTyped}
-        filter={({ options: all }) => all} data={[...options(false), { group: t.rq.notOffered, items: options(true) }]} nothingFoundMessage={loads ? '…' : t.rq.mayGetNone} />
-      {chosen && <Note tone={chosen.notes.length > 0 ? 'warn' : 'plain'}><b>{offerOf(chosen.campaign)}</b>{chosen.notes.map((note) => <p key={note}>{note}</p>)}</Note>}
+        filter={({ options: all }) => all} data={[...options('open', 'again'), ...groups]} nothingFoundMessage={loads ? '…' : t.rq.mayGetNone} />
+      {chosen && <Note tone={chosen.notes.length > 0 ? 'warn' : 'plain'}><b>{offerOf(chosen.campaign)}</b><Said conditions={chosen.prospect.conditions} notes={chosen.notes} /></Note>}
       {(give.error ?? error) && <Failed error={give.error ?? error} />}
       <div className="acts end">
         <Button variant="default" onClick={close}>{t.cancel}</Button>
-        <Button type="submit" loading={give.isPending} disabled={!chosen || chosen.state === 'spent'}>{t.desk.handOut}</Button>
+        <Button type="submit" loading={give.isPending} disabled={!chosen || !isHandedOut(chosen)}>{chosen?.state === 'refused' ? t.rq.handOutAnyway : t.desk.handOut}</Button>
       </div>
     </form>
   )
 }
+
+/** The code to read out, with what goes with it. It may have conditions of its own, so the server is asked again. */
+function Given({ v, again, close }: { v: Voucher; again: boolean | undefined; close: () => void }) {
+  const { t } = useText()
+  const gives = useGives()
+  const result = useId()
+  const warningsOf = useWarnings()
+  const { prospect, error, loads } = useProspect(v)
+  const warnings = prospect ? warningsOf(prospect) : []
+  return (
+    <>
+      <Note tone={again || warnings.length > 0 ? 'warn' : 'ok'}>
+        <div id={result} aria-busy={loads}><b>{again ? t.rq.sameAgain : t.desk.handedOut}</b><p className="big mono">{v.code}</p><p>{gives(v)}</p><Said conditions={prospect?.conditions ?? []} notes={warnings} /></div>
+      </Note>
+      {error && <Failed error={error} />}
+      <div className="acts end"><Button ref={focus} data-autofocus aria-describedby={result} onClick={close}>{t.desk.done}</Button></div>
+    </>
+  )
+}
+
+const Said = ({ conditions, notes }: { conditions: string[]; notes: string[] }) => [conditions.join(' · '), ...notes].filter(Boolean).map((one) => <p key={one}>{one}</p>)
 
 const focus = (at: HTMLElement | null) => at?.focus()

@@ -4,23 +4,25 @@ import * as codes from '../../api/codes'
 import * as exports from '../../api/exports'
 import * as publications from '../../api/publications'
 import * as redemptions from '../../api/redemptions'
-import * as rules from '../../api/rules'
 import { useFormat } from '../../format'
 import { Failed, Section, stateOf } from '../../parts'
 import { useText } from '../../text'
-import { useOffer } from '../offers/terms'
-import { useWhere } from './names'
+import { hasSharedCode, useOffer } from '../offers/terms'
+import { useProspectWords, useWarnings, type Prospect } from './prospect'
 
-export type Known = { id: string; summary?: { orders?: { total_count?: number } } }
+export type Known = { id: string }
 
 /** A campaign that hands out codes, as it is for one customer. */
 export type Offer = {
   campaign: Campaign
-  /** What support has to know of it. */
+  prospect: Prospect
+  /** What support has to know of it, beside its conditions. */
   notes: string[]
-  /** spent: none is handed out, such as the one that is of no use to her any more. again: she gets the one that she has. */
-  state: 'open' | 'again' | 'refused' | 'spent'
+  /** again: she gets the one that she has. had: that one is of no use to her any more. shared: its codes are for many people. */
+  state: 'open' | 'again' | 'refused' | 'had' | 'shared'
 }
+
+export const isHandedOut = (o: Offer) => o.state !== 'had' && o.state !== 'shared'
 
 const isUsedUp = (v: Voucher) => v.redemption?.quantity != null && (v.redemption.redeemed_quantity ?? 0) >= v.redemption.quantity
 
@@ -38,41 +40,51 @@ const becomesHers = ({ type, voucher: v }: Campaign) => type === 'STATIC' && v?.
 /** Its one code works many times. */
 const isForEverybody = (c: Campaign) => becomesHers(c) && c.vouchers_count === 1 && c.voucher?.redemption?.quantity !== 1
 
-/** Whether conditions hold for first orders only. */
-function isForFirstOrders(conditions: object | undefined) {
-  const { logic, ...lines } = (conditions ?? {}) as Record<string, { name?: string; conditions?: { $is?: unknown[] } }>
-  return !/\b(or|not)\b/i.test(JSON.stringify(logic ?? '')) && Object.values(lines).some((l) => l.name === 'customer.first_order' && String(l.conditions?.$is?.[0]) === 'true')
+/** Asks the server about the code that she would get of each campaign: the one that she has, the one for everybody, or a new one. */
+function useProspects(customer: string, all: Campaign[], again: (c: Campaign) => Voucher | undefined) {
+  const words = useProspectWords()
+  const shared = all.filter(hasSharedCode)
+  const lists = useQueries({ queries: shared.map((c) => codes.list({ limit: 1, campaign_id: c.id })) })
+  const codeOf = (c: Campaign) => again(c) ?? lists[shared.indexOf(c)]?.data?.vouchers[0]
+  const said = useQueries({ queries: all.map((c) => ({ ...codes.prospect(codeOf(c)?.id ?? c.id, customer), enabled: !lists[shared.indexOf(c)]?.isPending })) })
+  const of = (c: Campaign) => {
+    const one = said[all.indexOf(c)]?.data
+    return one && words(one, codeOf(c) ?? c)
+  }
+  return { of, asked: [...lists, ...said] }
 }
 
 /** The campaigns that run or will, and have a code to give: no draft, nothing that is paused or over. */
 export function useOffers(customer: Known, search = '') {
   const { t } = useText()
   const f = useFormat()
-  const where = useWhere()
+  const warningsOf = useWarnings()
   const found = useQuery(publications.sources(search))
   const held = useQuery(codes.list({ limit: 100, customer: customer.id }))
-  const all = found.data ?? []
+  const all = (held.data && found.data) ?? []
   const usedOn = useUsedOn(customer.id, held.data?.vouchers ?? [])
   const counted = all.filter((c) => c.type !== 'AUTO_UPDATE')
   const stock = useQueries({ queries: counted.map((c) => ({ ...exports.kept(c.id), staleTime: 60_000 })) })
-  const rulesOf = (c: Campaign): string[] => (c.validation_rules_assignments?.data ?? []).flatMap((a) => a.rule_id ?? [])
-  const conditions = useQueries({ queries: (customer.summary?.orders?.total_count ? [...new Set(all.flatMap(rulesOf))] : []).map((id) => ({ ...rules.one(id), staleTime: 60_000 })) })
+  const hersOf = (c: Campaign) => held.data?.vouchers.find((v) => v.campaign_id === c.id)
+  const prospects = useProspects(customer.id, all, (c) => (c.join_once ? hersOf(c) : undefined))
   const offers = all.flatMap((campaign): Offer[] => {
-    const hers = held.data?.vouchers.find((v) => v.campaign_id === campaign.id)
-    if (hers && campaign.join_once && isUsedUp(hers)) return [{ campaign, state: 'spent', notes: [usedOn(hers) ? t.rq.hadUsed(f.day(usedOn(hers))) : t.rq.hadOver] }]
-    if (hers && campaign.join_once && ['ended', 'paused'].includes(stateOf(hers))) return [{ campaign, state: 'spent', notes: [t.rq.hadOver] }]
-    if (isForEverybody(campaign)) return [{ campaign, state: 'spent', notes: [t.trace.forEverybody] }]
+    const prospect = prospects.of(campaign)
+    if (!prospect) return []
+    const offer = (state: Offer['state'], ...notes: (string | false | undefined)[]) => [{ campaign, prospect, state, notes: notes.flatMap((n) => n || []) }]
+    const hers = hersOf(campaign)
     const again = hers && campaign.join_once
+    const warnings = warningsOf(prospect)
+    if (again && isUsedUp(hers)) return offer('had', usedOn(hers) ? t.rq.hadUsed(f.day(usedOn(hers))) : t.rq.hadOver)
+    if (again && ['ended', 'paused'].includes(stateOf(hers))) return offer('had', t.rq.hadOver)
+    if (isForEverybody(campaign)) return offer('shared', ...warnings, t.trace.forEverybody, warnings.length === 0 && t.rq.mayUseIt)
     const free = again ? undefined : stock[counted.indexOf(campaign)]?.data
     if (free?.free_count === 0) return []
     const often = free && becomesHers(campaign) ? free.free_of_many_uses_count : 0
     // Among codes of one use, such a code was made for many people.
-    if (free?.single_use && often === free.free_count) return [{ campaign, state: 'spent', notes: [t.trace.onlyOften] }]
-    const refused = conditions.some((r) => r.data && rulesOf(campaign).includes(r.data.id) && isForFirstOrders(r.data.rules))
-    const notes = [hers && (again ? t.rq.has : t.rq.hasOne), refused && t.rq.firstOnly, often > 0 && t.trace.someOften(often), where(campaign)?.concat('.'), stateOf(campaign) === 'scheduled' && t.rq.begins(f.time(campaign.start_date))]
-    return [{ campaign, state: refused ? 'refused' : again ? 'again' : 'open', notes: notes.flatMap((n) => n || []) }]
+    if (free?.single_use && often === free.free_count) return offer('shared', ...warnings, t.trace.onlyOften)
+    return offer(prospect.refusals.length > 0 ? 'refused' : again ? 'again' : 'open', ...warnings, hers && (again ? t.rq.has : t.rq.hasOne), often > 0 && t.trace.someOften(often))
   })
-  const asked = [found, held, ...stock, ...conditions]
+  const asked = [found, held, ...stock, ...prospects.asked]
   return { offers, error: asked.find((q) => q.error)?.error, loads: asked.some((q) => q.isLoading) }
 }
 
@@ -89,8 +101,8 @@ export function MayGet({ customer }: { customer: Known }) {
       {error && <Failed error={error} />}
       {!loads && !error && open.length === 0 && <p className="dim pad">{t.rq.mayGetNone}</p>}
       <table className="stack"><tbody aria-busy={loads}>
-        {open.slice(0, shownMost).map(({ campaign: c, notes }) => (
-          <tr key={c.id}><td className="a1">{c.name}{notes.length > 0 && <span className="sub">{notes.join(' ')}</span>}</td><td className="a5">{offer(c)}</td></tr>
+        {open.slice(0, shownMost).map(({ campaign: c, prospect: { conditions }, notes }) => (
+          <tr key={c.id}><td className="a1">{c.name}{notes.length > 0 && <span className="sub">{notes.join(' ')}</span>}</td><td className="a5">{offer(c)}{conditions.length > 0 && <span className="sub">{conditions.join(' · ')}</span>}</td></tr>
         ))}
       </tbody></table>
     </Section>

@@ -7,6 +7,7 @@ import { Note, StateWord, type State } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { cardEnd } from './names'
+import type { Prospect } from './prospect'
 
 /** The entry by which the money of a lost card went to a new one; nothing for any other code. */
 export function useReplacement(v: Voucher | undefined) {
@@ -16,9 +17,11 @@ export function useReplacement(v: Voucher | undefined) {
 }
 
 /** The state of one code. Paused is what its campaign may be: a code itself is switched off, or was replaced. */
-export function CodeState({ v, state, word }: { v: Voucher; state: State; word?: string | undefined }) {
+export function CodeState({ v, state, word, prospect }: { v: Voucher; state: State; word?: string | undefined; prospect?: Prospect | undefined }) {
   const { t } = useText()
   const replaced = useReplacement(v)
+  if (prospect?.refusals.length) return <StateWord state="usedUp" word={t.rq.groups.refused} />
+  if (state === 'running' && prospect?.waits.length) return <StateWord state="scheduled" word={t.rq.later} />
   return <StateWord state={state} word={word ?? (replaced ? t.lost.replaced : state === 'paused' && v.active === false ? t.story.off : undefined)} />
 }
 

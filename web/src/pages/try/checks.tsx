@@ -63,7 +63,7 @@ function useCheckWords(currency: string) {
       case 'uses':
         return n === undefined ? t.unlimited : wanted ? t.tried.timesAtMost(n) : t.desk.timesUsed(n)
       case 'amount':
-        return n !== undefined && c.wanted_number !== 0 && (wanted && c.key !== 'gift_amount_exceeded' ? t.atMost(f.money(n, currency)) : f.money(n, currency))
+        return n !== undefined && c.wanted_number !== 0 && (c.key === 'gift_amount_exceeded' ? f.money(n, currency) : (wanted ? t.atMost : t.tried.taken)(f.money(n, currency)))
       case 'points':
         return n !== undefined && t.desk.points(n)
       case undefined:

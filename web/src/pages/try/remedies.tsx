@@ -1,9 +1,7 @@
 import { Button, CopyButton } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import type { Campaign } from '../../api/client'
 import * as codes from '../../api/codes'
-import * as customers from '../../api/customers'
 import * as rewards from '../../api/rewards'
 import type { Caller } from '../../api/try'
 import { useFormat } from '../../format'
@@ -13,7 +11,7 @@ import { useMay, useSession } from '../../session'
 import { useText } from '../../text'
 import { Goodwill } from '../service/goodwill'
 import { HandOut } from '../service/hand-out'
-import { useOffers } from '../service/may-get'
+import { useOffers, type Offer } from '../service/may-get'
 import { cardEnd } from '../service/names'
 
 type Props = { caller: Caller | undefined; sentence: string | undefined; /** For a code that is mistyped or replaced nothing is given. */ makesUp: boolean; /** The campaign that was tried. */ beside: string | undefined }
@@ -42,22 +40,21 @@ export function Remedies({ caller, sentence, makesUp, beside }: Props) {
 const Way = ({ title, text, children }: { title: string; text: ReactNode; children?: ReactNode }) => <li><div><b>{title}</b><p>{text}</p></div>{children}</li>
 
 /** Its code takes something off whatever is in the cart. */
-function fitsAnyCart({ validation_rules_assignments: rules, voucher }: Campaign) {
-  const d = voucher?.discount
-  return !rules?.data?.length && (d?.type === 'AMOUNT' || d?.type === 'PERCENT') && !d.applicable_to?.length && !d.buy
+function fitsAnyCart({ campaign, prospect: { conditions, waits } }: Offer) {
+  const d = campaign.voucher?.discount
+  return conditions.length + waits.length === 0 && (d?.type === 'AMOUNT' || d?.type === 'PERCENT') && !d.buy
 }
 
 function AnotherCode({ caller, beside }: { caller: Caller; beside: string | undefined }) {
   const { t } = useText()
   const gives = useGives()
-  const customer = useQuery(customers.one(caller.id)).data ?? caller
-  const all = useOffers(customer)
+  const all = useOffers(caller)
   const earned = useQuery(rewards.campaigns) // others pay points for those
   const [loads, error] = [all.loads || earned.isLoading, all.error ?? earned.error]
   const offers = all.offers.filter((o) => earned.data?.includes(o.campaign.id) === false)
-  const fits = offers.find((o) => o.state === 'open' && o.notes.length === 0 && o.campaign.name !== beside && fitsAnyCart(o.campaign))
-  const text = loads ? '…' : fits ? t.tried.anotherFits(`“${fits.campaign.name}”`, gives(fits.campaign.voucher)) : t.tried.anotherWhy
-  return <Way title={t.tried.another} text={text}>{error && <Failed error={error} />}<HandOut customer={customer} offer={loads ? undefined : fits} quiet /></Way>
+  const [fits] = offers.filter((o) => o.state === 'open' && o.campaign.name !== beside && fitsAnyCart(o)).toSorted((a, b) => a.notes.length - b.notes.length)
+  const text = loads ? '…' : fits ? [t.tried.anotherFits(`“${fits.campaign.name}”`, gives(fits.campaign.voucher)), ...fits.notes].join(' ') : !error && t.tried.anotherWhy
+  return <Way title={t.tried.another} text={text}>{error && <Failed error={error} />}<HandOut customer={caller} offer={loads ? undefined : fits} quiet /></Way>
 }
 
 /** The card with the most money is the one that she is likely to have still. */

@@ -44,6 +44,7 @@ export function useWhy() {
     const both = (why: string) => ({ why, tell: why })
     if (c?.unit === 'time' && c.wanted_number !== undefined) return both(when(key, c.wanted_number))
     if (c?.name === 'not_the_holder') return both(t.tried.anothers)
+    if (key === 'gift_amount_exceeded' && c?.actual_number === 0) return both(t.tried.cardEmpty)
     if (c?.need?.kind === 'first_order') return both(t.tried.firstOnly)
     if (c?.need?.message) return both(c.need.message.replace(/\.$/, ''))
     if (c && (key === 'quantity_exceeded' || key === 'budget_exceeded')) {

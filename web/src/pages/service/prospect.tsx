@@ -1,0 +1,61 @@
+import { useQuery } from '@tanstack/react-query'
+import type { Campaign, Voucher } from '../../api/client'
+import * as codes from '../../api/codes'
+import type { Explained } from '../../api/try'
+import { cartWords } from '../../cart/words'
+import { useFormat } from '../../format'
+import { useMay } from '../../session'
+import { useText } from '../../text'
+import { useWhy } from '../try/why'
+
+/** What the server says of a code before there is a cart, in words. */
+export type Prospect = {
+  /** Why it is refused, whatever is bought. */
+  refusals: string[]
+  /** That it works later, and not now. */
+  waits: string[]
+  /** What it asks of a sale: "From €150.00". */
+  conditions: string[]
+}
+
+type Schedule = Pick<Campaign, 'validity_day_of_week' | 'validity_hours' | 'validity_timeframe'>
+
+const [notBegun, closed] = ['voucher_not_active', 'voucher_not_active_now']
+
+export function useProspectWords() {
+  const { t, locale } = useText()
+  const f = useFormat()
+  const whyOf = useWhy()
+  const w = cartWords(t.cart, f)
+  const weekday = (day: number) => new Intl.DateTimeFormat(locale, { weekday: 'long', timeZone: 'UTC' }).format(Date.UTC(2023, 0, 1 + day)) // which was a Sunday
+  const times = ({ validity_day_of_week: days, validity_hours: hours, validity_timeframe: frame }: Schedule) => [
+    ...(days?.length ? [t.rq.onlyOn(new Intl.ListFormat(locale).format(days.map(weekday)))] : []),
+    ...(hours?.daily.length || frame ? [t.rq.onlyAtTimes] : []),
+  ]
+  return (said: Explained, schedule: Schedule): Prospect => {
+    const checks = said.checks ?? []
+    const reasons = [...new Set(checks.map((c) => c.key))].filter((key) => key !== notBegun && key !== closed)
+    const begins = checks.find((c) => c.key === notBegun)?.wanted_number
+    return {
+      refusals: reasons.map((key) => whyOf({ ...said, key, checks: checks.filter((c) => c.key === key) }, true).why),
+      waits: begins ? [t.rq.begins(f.time(new Date(begins).toISOString()))] : checks.some((c) => c.key === closed) ? [t.rq.notNow] : [],
+      conditions: [...w.conditions(said.terms ?? {}), ...times(schedule)],
+    }
+  }
+}
+
+/** That of a discount code, for its holder, as far as the viewer may ask. Nothing for a card. */
+export function useProspect(v: Voucher, wanted = true) {
+  const may = useMay()
+  const words = useProspectWords()
+  const enabled = wanted && may('try') && may('offers') && !v.gift && !v.loyalty_card
+  const holder = may('customers') && !v.is_referral_code ? (v.holder_id ?? '') : '' // a code for referrals is for her friends
+  const { data, error, isLoading } = useQuery({ ...codes.prospect(v.id, holder), enabled })
+  return { prospect: enabled && data ? words(data, v) : undefined, error, loads: isLoading }
+}
+
+/** The sentences that warn of a code. */
+export function useWarnings() {
+  const { t } = useText()
+  return ({ refusals, waits }: Prospect) => [...refusals.map(t.rq.wouldRefuse), ...waits]
+}
