@@ -58,7 +58,7 @@ func TestAProspectNamesWhatNoOrderMends(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 
-	w.shop().Create("ONCE", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"per_customer":1}}`)
+	w.shop().Create("ONCE", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null,"per_customer":1}}`)
 	code := w.shop().Redeem("ONCE", sale).Voucher.ID
 	f(code, ann, wire.KeyQuantityExceeded)
 	f(code, "", "")

@@ -57,7 +57,8 @@ func (r *Rules) blame(l *logic, q *RuleRequest, should verdict) (leaf int, wante
 		return r.blame(&l.parts[0], q, -should)
 	}
 	for i := range l.parts {
-		if r.verdict(&l.parts[i], q) != should {
+		// With AnySale what is open was not asked, and would hide what is not met behind it.
+		if v := r.verdict(&l.parts[i], q); v != should && (v != isOpen || !q.AnySale) {
 			return r.blame(&l.parts[i], q, should)
 		}
 	}
