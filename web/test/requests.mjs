@@ -38,6 +38,12 @@ await test(async () => {
   await campaign(olga, 'Next year', ['LATER-0001'], { start_date: '2099-01-02' })
   const rule = await asks(olga, 'POST', '/v1/validation-rules', { name: 'New ones', rules: { 1: { name: 'customer.first_order', conditions: { $is: [true] } }, logic: '1' } })
   await campaign(olga, 'Welcome', ['WELCOME-0001'], { validation_rules: [rule.id] })
+  const tenEuros = { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 1000 } }
+  await campaign(olga, 'Spent', ['SPENT-0001', 'SPENT-0002'], { voucher: tenEuros, limits: [{ scope: 'per_campaign', discount_amount: 1000 }] })
+  await asks(olga, 'POST', '/v1/vouchers/SPENT-0001/redemption', { order: { amount: 5000 } })
+  const least = await asks(olga, 'POST', '/v1/validation-rules', { name: 'Large', rules: { 1: { name: 'order.amount', conditions: { $more_than_or_equal: [15000] } } } })
+  await campaign(olga, 'Large orders', ['LARGE-0001', 'LARGE-0002'], { validation_rules: [least.id], validity_day_of_week: [0, 1, 2, 3, 4, 5, 6] })
+  await campaign(olga, 'Flyer', ['FLYER-FOR-ALL'], { voucher: { ...tenEuros, redemption: { quantity: null } }, validation_rules: [rule.id] })
   const bea = await asks(olga, 'POST', '/v1/customers', { source_id: 'bea', name: 'Bea' })
   await asks(olga, 'POST', '/v1/publications', { customer: { id: bea.id }, voucher: { code: 'TRAIL-0002' } })
   await asks(olga, 'POST', '/v1/vouchers/TRAIL-0002/redemption', { customer: { id: bea.id }, order: { amount: 5000, status: 'PAID' } })
@@ -256,12 +262,6 @@ await test(async () => {
   await shot(olga, 'only-list')
 
   // Support sees what a customer had, and is offered only what can be used.
-  const tenEuros = { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 1000 } }
-  await campaign(olga, 'Spent', ['SPENT-0001', 'SPENT-0002'], { voucher: tenEuros, limits: [{ scope: 'per_campaign', discount_amount: 1000 }] })
-  await asks(olga, 'POST', '/v1/vouchers/SPENT-0001/redemption', { order: { amount: 5000 } })
-  const least = await asks(olga, 'POST', '/v1/validation-rules', { name: 'Large', rules: { 1: { name: 'order.amount', conditions: { $more_than_or_equal: [15000] } } } })
-  await campaign(olga, 'Large orders', ['LARGE-0001', 'LARGE-0002'], { validation_rules: [least.id], validity_day_of_week: [0, 1, 2, 3, 4, 5, 6] })
-  await campaign(olga, 'Flyer', ['FLYER-FOR-ALL'], { voucher: { ...tenEuros, redemption: { quantity: null } }, validation_rules: [rule.id] })
   await sam.goto(`${address}/console/customers/${bea.id}`)
   await sam.getByText(/Trail club · Used on/).waitFor()
   await sam.getByText(/The code works from 2 Jan 2099/).waitFor()
