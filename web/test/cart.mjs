@@ -77,7 +77,7 @@ async function till(olga) {
     await tim.getByLabel('Sum of the sale').fill('50')
     await tim.getByRole('heading', { name: 'Partly' }).waitFor()
     await tim.getByLabel('Sum of the sale').click()
-    await tim.keyboard.type(`${text}\n`, { delay: 70 })
+    await scan(tim, text, Array(text.length + 1).fill(0.065))
     await shown.waitFor()
     if (text === '4001234567890') {
       await shown.click()
