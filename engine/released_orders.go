@@ -62,7 +62,7 @@ func (e *Engine) Explain(ctx context.Context, c Call, req *wire.ExplainRequest) 
 }
 
 // Prospect says what would refuse a code now, whatever is bought and wherever, and what the code asks of a sale. id is that
-// of a code, or of a campaign for a code that it could give. customer may be empty.
+// of a code, or of a campaign for a code that it could give. Without a customer, what is asked of one is left out.
 func (e *Engine) Prospect(ctx context.Context, c Call, id, customer string) (*wire.ExplainedRedeemable, error) {
 	return e.offers.Prospect(ctx, c, id, customer)
 }

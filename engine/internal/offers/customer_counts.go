@@ -89,7 +89,7 @@ func (e *Offers) addProgram(c *core.Call, v catalog.View, card *shard.CodeView, 
 	if program == nil {
 		return nil
 	}
-	tier, err := e.TierOf(c, v, card, nil)
+	tier, err := e.tierOfCard(c, v, card, nil)
 	one := programs[program.Name]
 	if one.Points += card.Balance; tier != nil && one.LoyaltyTier == "" {
 		one.LoyaltyTier = tier.ID

@@ -131,7 +131,7 @@ func (r *Redemption) apply(p *part) {
 		}
 	}
 	if r.countOrder(p); r.anySale && p.there {
-		r.supposeCost(p)
+		r.supposeCost(p, &p.use)
 	}
 	p.choosePeriods()
 	r.countOnce(p)

@@ -89,9 +89,9 @@ func (e *Offers) TiersOf(v catalog.View, program uint32) (tiers []*LoyaltyTier) 
 	return tiers
 }
 
-// TierOf is the tier that a card is in now, or with a cause that it was in before that order or event. For a cause the
+// tierOfCard is the tier that a card is in now, or with a cause that it was in before that order or event. For a cause the
 // views have to be as far as the log.
-func (e *Offers) TierOf(c *core.Call, v catalog.View, card *shard.CodeView, cause *shard.Record) (*LoyaltyTier, error) {
+func (e *Offers) tierOfCard(c *core.Call, v catalog.View, card *shard.CodeView, cause *shard.Record) (*LoyaltyTier, error) {
 	ladder, err := e.LadderOf(c, v, card, cause)
 	return ladder.After(0), err
 }
@@ -258,7 +258,7 @@ func (r *Redemption) priceByTier(p *part) error {
 	if p.reward == nil || p.pays() {
 		return nil
 	}
-	tier, err := r.E.TierOf(r.C, r.View, &p.Look.View, nil)
+	tier, err := r.E.tierOfCard(r.C, r.View, &p.Look.View, nil)
 	if tier != nil {
 		p.reward.points, p.reward.byBalance = tier.Costs(r.View, r.View.Document(p.reward.assignment), p.reward.points), true
 	}

@@ -1,14 +1,12 @@
 package offers
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -71,15 +69,4 @@ func (r *Redemption) obstacles(checks []wire.ExplainCheck) []wire.ExplainCheck {
 			r.anyCustomer && (c.Key == wire.KeyMissingCustomer || c.Name == coupon.NotTheHolder.String())
 		return passed || !known || unsaid || c.Need != nil && holds
 	})
-}
-
-// supposeCost has a use without an order cost its budgets something, or it would pass one that is used up: the whole of an
-// amount off, and else the least that there is.
-func (r *Redemption) supposeCost(p *part) {
-	p.use.Order = 1
-	if d, ok := r.discountOf(p); ok && d.Kind == promo.Amount {
-		p.use.Applied = min(d.AmountOff, cmp.Or(d.AggregatedAmountLimit, d.AmountOff))
-	} else if ok {
-		p.use.Applied = 1
-	}
 }

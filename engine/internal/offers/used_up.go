@@ -1,8 +1,11 @@
 package offers
 
 import (
+	"cmp"
+
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -43,4 +46,15 @@ func (e *Offers) costOfUse(m *catalog.Campaign, measure string, used int64) int6
 		return average(used) // a campaign has no sum of orders, so with a period this is too little
 	}
 	return 1
+}
+
+// supposeCost has a use without an order cost its budgets something, or it would pass one that is used up: the whole of an
+// amount off, and else the least that there is.
+func (r *Redemption) supposeCost(p *part, use *shard.Part) {
+	use.Order = 1
+	if d, ok := r.discountOf(p); ok && d.Kind == promo.Amount {
+		use.Applied = min(d.AmountOff, cmp.Or(d.AggregatedAmountLimit, d.AmountOff))
+	} else if ok {
+		use.Applied = 1
+	}
 }

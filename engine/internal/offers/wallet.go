@@ -30,10 +30,11 @@ func (r *Redemption) RefusalOfAnyOrder() *wire.Error {
 // refusalWith asks the checks of the shard about the smallest use: one that costs nothing fits into a budget that is spent.
 func (r *Redemption) refusalWith(p *part, evaluated coupon.Outcome) *wire.Error {
 	facts, least := p.facts, p.use
-	if facts.Evaluated, least.Order = evaluated, 1; p.Look.View.IsGift {
+	facts.Evaluated = evaluated
+	if r.supposeCost(p, &least); p.Look.View.IsGift {
 		least.Gift = 1
 	} else {
-		least.Applied = 1
+		least.Applied = max(least.Applied, 1) // points pay, too
 	}
 	if p.check, p.take = shard.ExaminePart(&p.Look.View, &facts, &least, p.found, nil); !p.check.Refuses {
 		return nil

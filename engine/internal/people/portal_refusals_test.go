@@ -25,6 +25,8 @@ func TestHerPageTellsWhatLasts(t *testing.T) {
 	const hers, order = `{"holder_id":"ann"}`, `,"customer":{"source_id":"ann"},"order":{"amount":1000}`
 	w.TenPercent("Budget", `,"limits":[{"scope":"per_campaign","discount_amount":100}]`, `,"redemption":{"quantity":5}`)
 	w.Add("Budget", "SPENT", hers)
+	w.Campaign(`{"name":"Rest","limits":[{"scope":"per_campaign","discount_amount":700}],"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":500},"redemption":{"quantity":5}}}`)
+	w.Add("Rest", "SHORT", hers)
 	w.Campaign(`{"name":"Cards","limits":[{"scope":"per_code","period":"month","gift_amount":1000}],"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
 	w.Add("Cards", "MONTH", hers)
 	w.Campaign(`{"name":"Club","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":50},"redemption":{"quantity":1}}}`)
@@ -43,16 +45,17 @@ func TestHerPageTellsWhatLasts(t *testing.T) {
 			t.Errorf("%s is refused with %q, want %q", code, got, want)
 		}
 	}
-	for _, code := range []string{"SPENT", "MONTH", "POINTS", "USED"} {
+	for _, code := range []string{"SPENT", "SHORT", "MONTH", "POINTS", "USED"} {
 		f(code, "")
 	}
-	for _, code := range []string{"SPENT", "MONTH", "USED"} {
+	for _, code := range []string{"SPENT", "SHORT", "MONTH", "USED"} {
 		w.Redeem(code, order)
 	}
 	err := w.Offers.Redeem(w.Context(), w.Keyed("points"), &wire.RedeemRequest{Customer: &wire.Customer{SourceID: "ann"},
 		Redeemables: []wire.Redeemable{{Object: wire.ObjectVoucher, ID: "POINTS", Reward: wire.RewardUse{Points: wire.Some[int64](5)}}}}, new(wire.RedeemResponse))
 	w.OK(err)
 	f("SPENT", wire.KeyBudgetExceeded)
+	f("SHORT", wire.KeyBudgetExceeded)
 	f("MONTH", wire.KeyBudgetExceeded)
 	f("POINTS", wire.KeyQuantityExceeded)
 
