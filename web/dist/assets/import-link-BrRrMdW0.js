@@ -1,1 +1,0 @@
-import{$n as e,In as t,Pr as n,_r as r}from"./index-Cv1uLyqt.js";import{G as i}from"./words-B23BuJlA.js";var a=i();function o({of:i}){let{t:o}=e();return t()(`codes`,`change`)&&a.jsx(n,{variant:`default`,renderRoot:e=>a.jsx(r,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

@@ -1,1 +1,0 @@
-import{X as e,q as t}from"./words-B23BuJlA.js";var n=e(t(),1);function r(e){let[t,r]=n.useState(e),i=()=>r(e);return[t!==e,{onBlur:()=>document.querySelector(`button:active`)?addEventListener(`mouseup`,i,{once:!0}):i(),onKeyDown:e=>e.key===`Enter`&&i()}]}export{r as t};

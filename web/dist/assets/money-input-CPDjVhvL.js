@@ -1,1 +1,0 @@
-import{Or as e}from"./index-Cv1uLyqt.js";import{G as t,X as n,q as r}from"./words-B23BuJlA.js";import{t as i}from"./midway-STsshWFF.js";var a=n(r(),1),o=t();function s({onText:t,error:n,...r}){let[s,c]=a.useState(0),[l,u]=i(s);return o.jsx(e,{inputMode:`decimal`,autoComplete:`off`,...r,...u,error:!l&&n,onChange:e=>{c(s+1),t(e.currentTarget.value)}})}export{s as t};

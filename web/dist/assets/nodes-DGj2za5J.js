@@ -1,1 +1,0 @@
-import{Sr as e}from"./index-Cv1uLyqt.js";import{F as t,P as n}from"./words-B23BuJlA.js";var r=e({queryKey:{all:[`nodes`]}.all,queryFn:({signal:e})=>t(n.GET(`/staff/v1/nodes`,{signal:e})),refetchInterval:5e3}),i=e=>!e.reached||!e.ready||!!e.refuses||!!e.disk_low;export{i as n,r as t};

@@ -1,1 +1,0 @@
-import{cr as e}from"./index-Cv1uLyqt.js";var t=t=>e.ensureQueryData(t);export{t};

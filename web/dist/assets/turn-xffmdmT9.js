@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-k2iEqw3Y.js";import{$n as t,Zn as n,mr as r}from"./index-Cv1uLyqt.js";function i(){let{t:i}=t();return(t,a)=>r(e(t.id,a),e=>(e.active?n(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
