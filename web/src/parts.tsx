@@ -1,8 +1,9 @@
 import { Button, Skeleton } from '@mantine/core'
 import { useDocumentTitle } from '@mantine/hooks'
 import { IconAlertTriangle, IconCheck, IconInfoCircle } from '@tabler/icons-react'
-import { lazy, Suspense, useEffect, useState, type ReactNode } from 'react'
+import { lazy, useEffect, useState, type ReactNode } from 'react'
 import { isOlderCopy, Refused } from './api/client'
+import { Later } from './later'
 import { useSaid } from './said'
 import { useText } from './text'
 
@@ -67,7 +68,7 @@ export function Failed({ error, again, kept, readAnew }: { error: unknown; again
   const said = useSaid()
   const answer = error instanceof Refused ? error.answer : undefined
   const details = isOlderCopy(error) ? t.olderCopy : answer?.validation_rule_id ? answer.details : said(answer?.details) // those of a rule are the shop's words
-  if (error instanceof Refused && answer?.key === 'release_required' && error.request) return <Suspense><AskForRelease key={answer.request_id} refused={error} kept={kept} readAnew={readAnew} /></Suspense>
+  if (error instanceof Refused && answer?.key === 'release_required' && error.request) return <Later><AskForRelease key={answer.request_id} refused={error} kept={kept} readAnew={readAnew} /></Later>
   return (
     <Note tone="bad" action={again && <Button variant="default" onClick={again}>{t.again}</Button>}>
       <b>{answer ? sentence(t.errors[answer.key] ?? t.refusals[answer.key] ?? answer.message) : t.failed}</b> {answer ? sentence(details) : error instanceof Refused ? t.noAnswer : t.pageBroke}{' '}

@@ -1,11 +1,12 @@
 import { Button, SegmentedControl } from '@mantine/core'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
-import { lazy, Suspense, useState } from 'react'
+import { lazy, useState } from 'react'
 import * as codes from '../api/codes'
 import { useFormat } from '../format'
 import { useGives } from '../gives'
 import { useCodeState } from '../code-state'
+import { Later } from '../later'
 import { Blank, Failed, PageHead, Waiting } from '../parts'
 import { CodeState } from './service/replaced'
 import { SavedFilters } from '../saved'
@@ -46,13 +47,13 @@ export function Codes() {
         {campaign && <AddCodes campaign={campaign} />}
         <NewCode filled />
       </PageHead>
-      {changing && <Suspense><Many which={which} onClose={() => setChanging(false)} /></Suspense>}
+      {changing && <Later><Many which={which} onClose={() => setChanging(false)} /></Later>}
       <div className="filters">
         <Search value={q} label={t.searchCodes} onSearch={(text) => void navigate({ search: { ...place, q: text, cursor: '' } })} />
         {may('offers') && <CampaignPick label={t.campaign} value={campaign} onPick={(id) => void navigate({ search: { ...place, campaign: id, cursor: '' } })} />}
         <SegmentedControl aria-label={t.state} value={only} onChange={(next) => void navigate({ search: { ...place, state: next, cursor: '' } })} data={[{ value: '', label: t.j.many.which.all }, { value: 'on', label: t.j.many.which.on }, { value: 'off', label: t.j.many.which.off }]} />
       </div>
-      {campaign && may('offers') && <Suspense><Files campaign={campaign} /></Suspense>}
+      {campaign && may('offers') && <Later><Files campaign={campaign} /></Later>}
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {list.data?.vouchers.length === 0 ? (
         <Blank title={next ? t.notYetFound : campaign || only ? t.nothingFound : q ? t.going.noSuchCode : t.noCodes}>

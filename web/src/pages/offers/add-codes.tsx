@@ -1,7 +1,8 @@
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
-import { lazy, Suspense, useState } from 'react'
+import { lazy, useState } from 'react'
 import * as campaigns from '../../api/campaigns'
+import { Later } from '../../later'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 
@@ -18,7 +19,7 @@ export function AddCodes({ campaign }: { campaign: string }) {
   return (
     <>
       <Button variant="default" onClick={() => setOpen(true)}>{t.j.more.button}</Button>
-      {open && <Suspense><More campaign={c} onClose={() => setOpen(false)} /></Suspense>}
+      {open && <Later><More campaign={c} onClose={() => setOpen(false)} /></Later>}
     </>
   )
 }

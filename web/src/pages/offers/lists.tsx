@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Link, useLocation, useNavigate, useSearch } from '@tanstack/react-router'
-import { lazy, Suspense, useState, type ReactNode } from 'react'
+import { lazy, useState, type ReactNode } from 'react'
 import type { Campaign, Voucher } from '../../api/client'
 import * as codes from '../../api/codes'
 import * as exports from '../../api/exports'
@@ -10,6 +10,7 @@ import * as redemptions from '../../api/redemptions'
 import * as refusals from '../../api/refusals'
 import { useCodeState } from '../../code-state'
 import { useFormat } from '../../format'
+import { Later } from '../../later'
 import { Blank, Failed, Section, StateWord, Waiting } from '../../parts'
 import { currencyOf, tookOff, useWhat } from '../../redemption'
 import { Search } from '../../search'
@@ -83,7 +84,7 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   return (
     <>
       {masked && <p className="dim pad">{t.rq.sharedMasked}</p>}
-      <Suspense><Files campaign={campaign} /></Suspense>
+      <Later><Files campaign={campaign} /></Later>
       <div className="filters">
         <Search value={search} label={t.searchCodes} onSearch={look} />
         <div className="acts">
@@ -92,7 +93,7 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
           {changes && <ExportAll of="voucher" campaign={campaign} filters={[]} />}
         </div>
       </div>
-      {many && <Suspense><Many which={{ campaign_id: campaign }} onClose={() => setMany(false)} /></Suspense>}
+      {many && <Later><Many which={{ campaign_id: campaign }} onClose={() => setMany(false)} /></Later>}
       {!search && c.vouchers_count > 0 && <h2 className="count">{t.o.codesText(c.vouchers_count)}</h2>}
       <List found={found} empty={!search ? t.noCodes : found.data?.next_cursor ? t.notYetFound : t.going.noSuchCode} why={search && (found.data?.next_cursor ? t.notYetFoundWhy : t.going.noSuchCodeHere)} head={<tr><th>{t.code}</th><th>{t.state}</th><th>{t.o.withWhom}</th><th className="num">{t.used}</th></tr>} rows={found.data?.vouchers.map((v) => (
       <tr key={v.id}>

@@ -1,5 +1,6 @@
 import { Button } from '@mantine/core'
-import { lazy, Suspense, useState } from 'react'
+import { lazy, useState } from 'react'
+import { Later } from '../../later'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 
@@ -14,7 +15,7 @@ export function NewCode({ filled }: { filled?: boolean }) {
   return (
     <>
       <Button variant={filled ? 'filled' : 'default'} onClick={() => setOpen(true)}>{t.plan.newCode}</Button>
-      {open && <Suspense><Dialog close={() => setOpen(false)} /></Suspense>}
+      {open && <Later><Dialog close={() => setOpen(false)} /></Later>}
     </>
   )
 }
