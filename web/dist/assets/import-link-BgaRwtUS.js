@@ -1,1 +1,0 @@
-import{Rn as e,tr as t,yr as n,zr as r}from"./index-CybFdM7h.js";import{J as i}from"./words-jPQSgDgD.js";var a=i();function o({of:i}){let{t:o}=t();return e()(`codes`,`change`)&&a.jsx(r,{variant:`default`,renderRoot:e=>a.jsx(n,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

@@ -1,1 +1,0 @@
-import{ur as e}from"./index-CybFdM7h.js";var t=t=>e.ensureQueryData(t);export{t};
