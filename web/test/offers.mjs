@@ -294,6 +294,7 @@ await test(async () => {
     await who.getByRole('heading', { name: /^Refused: .*2031/ }).waitFor()
     const spelling = await who.locator('.misspelt').allInnerTexts()
     expect(`of ${typed} it says: ${spelling}`, said ? spelling.join().includes(said) : spelling.length === 0)
+    expect(`${typed} has two verdicts`, (await who.locator('.answer').count()) === 1)
   }
 
   // A long name without a blank widens no page.

@@ -18,7 +18,6 @@ import { tryCodes } from '../../api/try'
 import { Replaced } from '../service/replaced'
 import { Holder } from './holder'
 import { Namesakes } from './namesakes'
-import { Spelling } from './spelling'
 import './try.css'
 import { Details, Headline } from './verdict'
 
@@ -111,7 +110,7 @@ function Form({ code: first }: { code: string }) {
         </form>
         <div ref={result} className="tried">
           {tried.error && <Failed error={tried.error} />}
-          <div role="status">{answer && <Spelling misspelt={answer.misspelt} />}{answer && <Headline answer={answer} currency={currency} />}</div>
+          <div role="status">{answer && <Headline answer={answer} currency={currency} />}</div>
           {answer?.voucher && <Replaced voucher={answer.voucher} />}
           {answer?.voucher && may('customers') && <Holder voucher={answer.voucher} caller={answer.caller?.id} tryFor={choose} />}
           {answer ? <Details answer={answer} lines={lines} currency={currency} /> : !tried.error && <p className="to-come">{t.tried.toCome}</p>}

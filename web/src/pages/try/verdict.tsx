@@ -10,6 +10,7 @@ import { useText } from '../../text'
 import { useReplacement } from '../service/replaced'
 import { Checks } from './checks'
 import { Remedies } from './remedies'
+import { Spelling } from './spelling'
 import { decisive, useWhy } from './why'
 
 type Props = { answer: Tried & { is: 'answer' }; currency: string }
@@ -61,16 +62,17 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
 export function Headline(props: Props) {
   const { t } = useText()
   const { tone, title, sentence } = useVerdict(props)
-  const { caller, stranger } = props.answer
-  return <div className={`answer ${stranger && tone === 'ok' ? 'warn' : tone}`}><div><h2>{title}</h2><p>{sentence}</p>{caller ? <p>{t.tried.triedFor(caller.name)}</p> : stranger && <p><b>{t.tried.stranger(stranger)}</b></p>}</div></div>
+  const { caller, stranger, misspelt } = props.answer
+  return <div className={`answer ${(stranger || misspelt.length > 0) && tone === 'ok' ? 'warn' : tone}`}><div><h2>{title}</h2><p>{sentence}</p>{caller ? <p>{t.tried.triedFor(caller.name)}</p> : stranger && <p><b>{t.tried.stranger(stranger)}</b></p>}<Spelling misspelt={misspelt} /></div></div>
 }
 
 /** What is missing, then what one can do. */
 export function Details({ lines, ...props }: Props & { lines: Line[] }) {
   const { t } = useText()
   const f = useFormat()
-  const { answer: { whole: { order }, codes, caller }, currency } = props
+  const { answer: { whole: { order }, codes, caller, misspelt }, currency } = props
   const { stops, terms, needs, replaced, tell } = useVerdict(props)
+  const spelling = misspelt.map(({ written }) => (written ? t.tried.typeItSo(written) : t.tried.typeItAsPrinted))
   const conditions = terms ? cartWords(t.cart, f, currency).conditions(terms) : []
   const taken = [
     ...lines.flatMap((l, i) => (order?.items?.[i]?.discount_amount ? [[l.name, order.items[i].discount_amount] as const] : [])),
@@ -81,7 +83,7 @@ export function Details({ lines, ...props }: Props & { lines: Line[] }) {
       {needs && <Section title={t.tried.missing}><ul className="facts">{needs.map((n, i) => <Missing key={i} need={n} currency={currency} />)}</ul></Section>}
       {!stops && taken.length > 0 && <Section title={t.tried.takes}><ul className="facts">{taken.map(([name, much], i) => <li key={i}>{name}<span className="num">{f.money(-much, currency)}</span></li>)}</ul></Section>}
       {!needs && conditions.length > 0 && (stops || codes.length === 1) && <Section title={t.tried.isFor}><ul className="facts"><li>{conditions.join(' · ')}</li></ul></Section>}
-      {stops && <Remedies caller={caller} sentence={tell} makesUp={stops.key !== 'not_found' && !replaced} beside={terms?.campaign} />}
+      {stops && <Remedies caller={caller} sentence={tell && [tell, ...new Set(spelling)].join(' ')} makesUp={stops.key !== 'not_found' && !replaced} beside={terms?.campaign} />}
       <Checks codes={codes} currency={currency} />
     </>
   )
