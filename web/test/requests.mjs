@@ -315,6 +315,9 @@ await test(async () => {
   await sam.getByText(/budget.* used up: the code would be refused/).waitFor()
   expect('a code without a budget can be used', (await sam.getByText('Can be used').count()) === 0)
   await shot(sam, 'dead')
+  await asking(ivo, 'PUT', '/v1/campaigns/Spent', budget(1100000))
+  await olga.goto(`${address}/console/requests`)
+  await olga.getByText('Customers are refused now.').waitFor()
 
   await olga.goto(`${address}/console/campaigns/${posters}?tab=codes`)
   await olga.getByRole('row', { name: /^Harbour shop/ }).getByRole('button', { name: 'Stop keeping' }).press('Enter')

@@ -185,16 +185,19 @@ function Left({ request: r, campaign }: { request: Request; campaign: string }) 
   const free = (of: unknown) => (typeof of === 'number' ? Math.max(0, of - budget.taken) : Infinity)
   const money = (of: unknown) => (typeof of === 'number' ? f.money(free(of), r.currency) : t.rq.noBound)
   const going = found.data?.data.find((p) => p.campaign.id === campaign && p.budget?.limit === before)
-  const empty = going?.budget?.empty_at
+  const { empty_at: empty, missing, used_up: usedUp } = going?.budget ?? {}
+  const [now, end] = [found.dataUpdatedAt, going?.campaign.expiration_date]
+  // A budget that is used up has no day on which it will be, but may lack a sum until the end.
+  const pace = empty ? free(before) / (Date.parse(empty) - now) : missing && end ? (free(before) + missing) / (Date.parse(end) - now) : 0
   const lasts = (of: unknown) => {
-    const at = found.dataUpdatedAt + ((Date.parse(empty ?? '') - found.dataUpdatedAt) * free(of)) / free(before)
-    const end = going?.campaign.expiration_date
-    return end && at >= Date.parse(end) ? t.rq.itsEnd(f.end(end)) : at - found.dataUpdatedAt < foreseen ? near.about(at) : t.rq.overAYear
+    const at = now + free(of) / pace
+    return end && at >= Date.parse(end) ? t.rq.itsEnd(f.end(end)) : at - now < foreseen ? near.about(at) : t.rq.overAYear
   }
   return (
     <>
       <Line name={t.rq.free}><Becomes from={money(before)} to={money(after)} /></Line>
-      {empty && free(before) > 0 && <Line name={t.rq.lasts}><Becomes from={lasts(before)} to={lasts(after)} /></Line>}
+      {pace > 0 && <Line name={t.rq.lasts}><Becomes from={usedUp ? t.rq.usedUp : lasts(before)} to={lasts(after)} /></Line>}
+      {usedUp && <Line name={t.rq.meanwhile}>{t.going.nowRefused}</Line>}
     </>
   )
 }
