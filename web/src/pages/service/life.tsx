@@ -93,7 +93,7 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
     const changed = type === 'order.updated'
     const cameBack = isCard && (type === 'redemption.rollback.succeeded' || type === 'redemption.returned') // in the word of the statement
     const told = cameBack ? t.desk.entries.CREDITS_REFUND : cause(why?.cause, amount ?? 0)
-    const isHolders = type.startsWith('redemption.') && code.holder_id && data.customer_id === code.holder_id
+    const isHolders = type.startsWith('redemption.') && code.holder_id && data.customer_id === code.holder_id // the head of the page names her
     const stands = use?.object === 'redemption' && use.status === 'SUCCEEDED'
     return {
       key: id, at: created_at, Sign: byHand ? { added: IconPlus, removed: IconMinus }[byHand] : (signs[type] ?? IconPencil),
@@ -102,7 +102,7 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
       amount: changed ? moved(created_at) : amount === undefined ? '' : `${!isCard ? '' : amount < 0 || type === 'redemption.succeeded' ? '−' : '+'}${size(amount, data.currency)}`,
       why: changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : reason(why?.reason), // that of a sale is the server's
       more: [
-        did(by), isHolders ? <span className="holder">{customer(data.customer_id)}</span> : customer(data.customer_id), order(use?.order ?? (why?.order_id ? { id: why.order_id, source_id: why.order_source_id } : { source_id: data.order_id })),
+        did(by), !isHolders && customer(data.customer_id), order(use?.order ?? (why?.order_id ? { id: why.order_id, source_id: why.order_source_id } : { source_id: data.order_id })),
         why?.other_voucher_id && <Link to="/codes/$id" params={{ id: why.other_voucher_id }}>{(amount ?? 0) < 0 ? t.lost.newCard : t.lost.oldCard}</Link>,
         data.redemption_id && may('redemptions') && <Link to="/redemptions/$id" params={{ id: data.rollback_id ?? data.redemption_id }}>{t.desk.details}</Link>,
         data.async_action_id && may('offers') && <Link to="/jobs/$id" params={{ id: data.async_action_id }}>{t.story.job}</Link>,
