@@ -109,10 +109,10 @@ async function apart(one: Known): Promise<Answer | undefined> {
   return voucher.active && voucher.campaign_id && voucher.gift && !voucher.gift.amount && !voucher.gift.balance ? { is: 'blank', code, voucher } : undefined
 }
 
-/** Whoever shows a code that belongs to somebody is that customer. */
+/** The sale is of the customer whom the till names. Without one, whoever shows a code that belongs to somebody is that customer. */
 function whoShows(known: Known[], customer: Customer | undefined) {
   const id = known.find((k) => k.voucher.holder_id)?.voucher.holder_id
-  return id ? { id } : customer
+  return customer ?? (id ? { id } : undefined)
 }
 
 /** What several codes do together takes a sum. Until then the answer is about the one that came last. */
@@ -159,6 +159,7 @@ async function refusal(one: Known, verdict: Verdict | undefined, hasOrder: boole
   if (!error) return { is: 'refused', code, voucher, error: own(verdict?.result.details?.key === 'no_effect' ? 'no_effect' : 'not_together') }
   const pin = lacksPIN(one, error)
   if (pin) return pin
+  if (error.key === 'customer_rules_violated' && !error.validation_rule_id && voucher.holder_id && hasCustomer) return { is: 'refused', code, voucher, error: own('anothers') }
   const needs = error.lacks?.not_yet ? error.lacks.needs : []
   const ofCart = needs.filter((n) => n.kind !== 'customer')
   if (!hasOrder && needs.length > 0 && isFreeShipping(voucher.discount)) return { is: 'refused', code, voucher, error: own('no_shipping') } // no sum has any
