@@ -233,6 +233,20 @@ async function tooEarly(olga) {
   expect('a code with limits is called unlimited', (await olga.getByText('unlimited').count()) === 0)
 }
 
+/** A budget has a rest, which is too little for a large order. Its code is read out, and then only its end. */
+async function tooLarge(olga) {
+  await asks(olga, 'POST', '/v1/campaigns', { name: 'Rest', limits: [{ scope: 'per_campaign', discount_amount: 5000 }], voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 20 } } })
+  await asks(olga, 'POST', '/v1/campaigns/Rest/vouchers/REST-8QWE', {})
+  await olga.reload()
+  await olga.getByLabel('Order amount').fill('300')
+  for (const [typed, said] of [['rest 8qwe', /^Refused: Only \S*50\.00 of a budget is left/], ['8qwe', /If this is the end of a code/]]) {
+    await olga.getByRole('textbox', { name: /^Code/ }).fill(typed)
+    await olga.keyboard.press('Enter')
+    await olga.getByText(said).waitFor()
+    expect('she is asked to type again what cannot work', (await olga.getByText('Please type it').count()) === 0)
+  }
+}
+
 /** A card has paid for goods, and some came back. */
 async function cameBack(olga) {
   const { redemptions: [paid] } = await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'CARD-3TVA' }], customer: { source_id: 'jw2' }, order: { source_id: '10590', items: [{ source_id: 'woolly', related_object: 'product' }] } })
@@ -270,6 +284,7 @@ await test(async () => {
   await till(olga)
   await tryACode(olga)
   await tooEarly(olga)
+  await tooLarge(olga)
   await cameBack(olga)
   await check(olga)
 })

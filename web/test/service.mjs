@@ -38,6 +38,8 @@ await test(async () => {
   await examine(sam, 'customer')
   await sam.getByRole('button', { name: 'Hand out a code' }).click()
   const box = sam.getByRole('dialog')
+  await box.getByRole('combobox', { name: 'Campaign' }).fill('no such')
+  await sam.getByText('No campaign with this in its name').first().waitFor()
   for (const [name, says, barred] of [['safe-start', 'Its one code is for everybody', true], ['radio', 'All its free codes work many times', true], ['fair', 'One of its free codes works many times', false]]) {
     await box.getByRole('combobox', { name: 'Campaign' }).fill(name.slice(0, 3))
     await sam.getByRole('option', { name }).click()

@@ -189,6 +189,7 @@ export const en = {
     saveReleases: 'Set the releases',
 
     mayGet: 'What else this customer may get',
+    noneOfName: 'No campaign with this in its name has a code to give. Type less of the name to see others.',
     mayGetNone: 'No campaign has a code for this customer at the moment.',
     more: (n: string) => `${n} more in “Hand out a code”`,
     usedOn: (day: string) => `Used on ${day}`,
@@ -398,6 +399,7 @@ export const de: typeof en = {
     saveReleases: 'Freigaben festlegen',
 
     mayGet: 'Was dieser Kunde noch bekommen kann',
+    noneOfName: 'Keine Kampagne, die so heißt, hat einen Code zu vergeben. Tippen Sie weniger vom Namen, um andere zu sehen.',
     mayGetNone: 'Im Augenblick hat keine Kampagne einen Code für diesen Kunden.',
     more: (n) => `${n} weitere unter „Code ausgeben“`,
     usedOn: (day) => `Benutzt am ${day}`,

@@ -46,7 +46,7 @@ function Give({ customer, offer, close }: { customer: Known; offer: Offer | unde
     <form className="form" onSubmit={submit}>
       <p>{t.desk.handOutLead}</p>
       <Select label={t.desk.pickCampaign} searchable required data-autofocus value={chosen?.campaign.id ?? null} onChange={(id) => setPicked(shown.find((o) => o.campaign.id === id))} onSearchChange={setTyped}
-        filter={({ options: all }) => all} data={[...options('open', 'again'), ...groups]} nothingFoundMessage={loads ? '…' : t.rq.mayGetNone} />
+        filter={({ options: all }) => all} data={[...options('open', 'again'), ...groups]} nothingFoundMessage={loads ? '…' : typed.trim() ? t.rq.noneOfName : t.rq.mayGetNone} />
       {chosen && <Note tone={chosen.notes.length > 0 ? 'warn' : 'plain'}><b>{offerOf(chosen.campaign)}</b><Said conditions={chosen.prospect.conditions} notes={chosen.notes} /></Note>}
       {(give.error ?? error) && <Failed error={give.error ?? error} />}
       <div className="acts end">

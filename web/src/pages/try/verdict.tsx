@@ -11,9 +11,12 @@ import { useReplacement } from '../service/replaced'
 import { Checks } from './checks'
 import { Remedies } from './remedies'
 import { Spelling } from './spelling'
-import { decisive, useWhy } from './why'
+import { decisive, restOfBudget, useWhy } from './why'
 
 type Props = { answer: Tried & { is: 'answer' }; currency: string }
+
+/** So many characters of a code are shown to who may not see it whole. */
+const endChars = 4
 
 const refuses = (one: Explained) => one.checks?.some((c) => c.passed === false) === true && !one.valid
 const failed = (one: Explained, check: string) => one.checks?.find((c) => c.name === check && c.passed === false)
@@ -53,8 +56,10 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
   if (where && (stops.key === 'redemption_rules_violated' || stops.lacks)) return said('warn', where, [about], t.tried.tellRefusedHere(where))
   if (several && stops.key === 'no_effect') return said('warn', t.tried.takesNothing(stops.code), [])
   if (several && !refuses(stops)) return said('warn', t.tried.notTogether(stops.code), [t.tried.notTogetherWhy])
+  if (stops.key === 'not_found' && stops.code.length === endChars) return said('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [t.tried.onlyItsEnd])
   if (stops.key === 'not_found') return said('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [about, t.tried.readAgain], t.tried.tellUnknown)
-  const { why, tell } = replaced && stops === codes[0] ? { why: t.lost.wasLost, tell: t.lost.tell } : whyOf(stops, named)
+  const rest = restOfBudget(decisive(stops, named))
+  const { why, tell } = replaced && stops === codes[0] ? { why: t.lost.wasLost, tell: t.lost.tell } : rest > 0 ? { why: t.tried.tooLittleLeft(f.money(rest, currency)), tell: t.tried.tellTooLittle } : whyOf(stops, named)
   return said('bad', `${t.refusedAnswer}: ${why}`, [about], (decisive(stops, named)?.key ?? stops.key) === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : t.tried.tellRefused(tell))
 }
 
@@ -72,7 +77,7 @@ export function Details({ lines, ...props }: Props & { lines: Line[] }) {
   const f = useFormat()
   const { answer: { whole: { order }, codes, caller, misspelt }, currency } = props
   const { stops, terms, needs, replaced, tell } = useVerdict(props)
-  const spelling = misspelt.map(({ written }) => (written ? t.tried.typeItSo(written) : t.tried.typeItAsPrinted))
+  const spelling = (needs ? misspelt : []).map(({ written }) => (written ? t.tried.typeItSo(written) : t.tried.typeItAsPrinted))
   const conditions = terms ? cartWords(t.cart, f, currency).conditions(terms) : []
   const taken = [
     ...lines.flatMap((l, i) => (order?.items?.[i]?.discount_amount ? [[l.name, order.items[i].discount_amount] as const] : [])),

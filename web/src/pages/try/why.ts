@@ -20,6 +20,9 @@ export function decisive({ key, checks = [] }: Explained, named: boolean): Check
   return alike.find((c) => c.name === 'not_the_holder') ?? alike.find((c) => c.need) ?? alike[0]
 }
 
+/** What is left of a budget that has refused: a smaller order may fit into it. */
+export const restOfBudget = (c: Check | undefined) => (c?.key === 'budget_exceeded' && c.unit === 'amount' ? (c.wanted_number ?? 0) - (c.actual_number ?? 0) : 0)
+
 /** Whose limit a check is about, as refusals name it. */
 function scopeOf({ name }: Check) {
   const named = /_(per_\w+?)(?:_(?:day|week|month))?$/.exec(name)?.[1]
