@@ -1,1 +1,0 @@
-import{dr as e}from"./index-cvp_OOhm.js";var t=t=>e.ensureQueryData(t);export{t};
