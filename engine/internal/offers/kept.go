@@ -156,20 +156,24 @@ func NoneFree(c *core.Call) error {
 
 // KeptFor says when the codes of a file were issued, and whether it has only those that work once.
 func (e *Offers) KeptFor(c *core.Call, m *catalog.Campaign, id string) (issued shard.Spans, singleUse bool, err error) {
-	_, files := e.keptOf(e.core.Catalog.View(), m)
-	if i := slices.IndexFunc(files, func(f keptFile) bool { return f.ID == id }); i >= 0 {
-		return files[i].Issued, files[i].SingleUse, nil
+	if f, ok := e.keptByID(e.core.Catalog.View(), m, id); ok {
+		return f.Issued, f.SingleUse, nil
 	}
 	return nil, false, core.Missing(c, keptKind.Name, id)
 }
 
 // PurposeOfKept says what a file is for, and whether its codes are still kept.
 func (e *Offers) PurposeOfKept(v catalog.View, m *catalog.Campaign, id string) (purpose string, kept bool) {
+	f, kept := e.keptByID(v, m, id)
+	return f.Purpose, kept
+}
+
+func (e *Offers) keptByID(v catalog.View, m *catalog.Campaign, id string) (keptFile, bool) {
 	_, files := e.keptOf(v, m)
 	if i := slices.IndexFunc(files, func(f keptFile) bool { return f.ID == id }); i >= 0 {
-		return files[i].Purpose, true
+		return files[i], true
 	}
-	return "", false
+	return keptFile{}, false
 }
 
 // FreeKeptCodes lets the codes that were kept for a file be handed out again.
