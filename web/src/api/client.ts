@@ -96,3 +96,9 @@ export async function ask<T>(request: Promise<Answer<T>>): Promise<T> {
 
 /** A question without what was left open: the server would look for an empty text. */
 export const filled = <Query extends object>(query: Query): Query => Object.fromEntries(Object.entries(query).filter(([, value]) => value !== '')) as Query
+
+/** For the catch of a question about something that may not be there. */
+export function unlessUnknown(e: unknown) {
+  if (!(e instanceof Refused && e.status === 404)) throw e
+  return undefined
+}

@@ -1,6 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
 import { change, type Key } from './change'
-import { api, ask, Refused } from './client'
+import { api, ask, unlessUnknown } from './client'
 import type { components } from './schema'
 
 type Card = Pick<components['schemas']['ProductPut'], 'gift_card'>
@@ -42,9 +42,7 @@ export class Taken extends Error {
 
 /** Makes one, unless its id is taken: the route would change the product that has it. */
 export const make = change(async (body: { source_id: string; name: string; price: number | null } & Card) => {
-  const there = await ask(api.GET('/v1/products/{productId}', at(body.source_id))).catch((e: unknown) => {
-    if (!(e instanceof Refused) || e.status !== 404) throw e
-  })
+  const there = await ask(api.GET('/v1/products/{productId}', at(body.source_id))).catch(unlessUnknown)
   if (there) throw new Taken(there.name || body.source_id)
   return ask(api.POST('/v1/products', { body }))
 }, 'products')

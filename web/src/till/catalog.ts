@@ -1,14 +1,9 @@
 import { useEffect, useState } from 'react'
-import { api, ask, Refused } from '../api/client'
+import { api, ask, unlessUnknown } from '../api/client'
 import { articlesOf, exactly, type Collection } from '../cart/lines'
 
 const answerMax = 10_000
 const pageMax = 100
-
-function unlessUnknown(e: unknown) {
-  if (!(e instanceof Refused && e.status === 404)) throw e
-  return undefined
-}
 
 /** The product that has a number, itself or in a variant. A short number is in more products than a search lists. */
 async function numbered(skuId: string, signal: AbortSignal) {

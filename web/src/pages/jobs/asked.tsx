@@ -3,6 +3,7 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import * as imports from '../../api/imports'
 import type { components } from '../../api/schema'
+import { dayInWords } from '../../days'
 import { useFormat } from '../../format'
 import { moneyFormat } from '../../formats'
 import { Failed, Section } from '../../parts'
@@ -46,12 +47,6 @@ export function useReason() {
   }
 }
 
-/** A day in words, where its numbers are what is asked about. */
-function dayInWords(locale: string, date: string) {
-  const at = new Date(`${date}T12:00:00Z`)
-  return Number.isNaN(at.getTime()) ? date : new Intl.DateTimeFormat(locale, { timeZone: 'UTC', day: 'numeric', month: 'long', year: 'numeric' }).format(at)
-}
-
 /** A question and its answers in the viewer's language. */
 function useWorded() {
   const { t, locale } = useText()
@@ -84,7 +79,7 @@ function useWorded() {
     if (q.kind === 'kind') return t.j.l.kinds[a.means] ?? a.text
     if (q.rows) return t.j.l.gaps[a.means]?.[0] ?? a.text
     if (q.kind === 'amounts') return written(a.value)
-    if (q.kind === 'dates') return dayInWords(locale, a.value ?? '')
+    if (q.kind === 'dates') return dayInWords(a.value ?? '', locale) || (a.value ?? '')
     if (a.means === 'note' && q.kind !== 'secret') return note(q)
     if (q.kind === 'remarks' && a.means === 'empty') return w.lookAt
     if (a.unit) return w.onCard(written(a.unit.value))

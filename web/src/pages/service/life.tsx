@@ -1,7 +1,7 @@
 import { IconArrowBackUp, IconCheck, IconMail, IconMinus, IconPencil, IconPlus, IconX, type Icon } from '@tabler/icons-react'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { type ReactNode } from 'react'
+import type { ReactNode } from 'react'
 import type { Voucher } from '../../api/client'
 import * as codes from '../../api/codes'
 import * as redemptions from '../../api/redemptions'
