@@ -1,1 +1,0 @@
-import{Pr as e}from"./index-DkL-YzUB.js";import{$ as t,J as n,X as r}from"./words-jPQSgDgD.js";import{n as i}from"./midway-CPHwY0QN.js";var a=t(r(),1),o=n();function s({onText:t,error:n,...r}){let[s,c]=a.useState(0),[l,u]=i(s);return o.jsx(e,{inputMode:`decimal`,autoComplete:`off`,...r,...u,error:!l&&n,onChange:e=>{c(s+1),t(e.currentTarget.value)}})}export{s as t};

@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-DgFLfwq5.js";import{$n as t,_r as n,tr as r}from"./index-DkL-YzUB.js";function i(){let{t:i}=r();return(r,a)=>n(e(r.id,a),e=>(e.active?t(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
