@@ -74,8 +74,8 @@ export function onActs(changed: () => void) {
 const allActs = () => JSON.parse(writtenActs() ?? '[]') as Act[]
 /** What the till asks about until it knows. */
 export const openActs = () => allActs().filter((a) => !a.unsettled)
-/** What only a person can settle. */
-export const unsettledActs = () => allActs().filter((a) => a.unsettled)
+/** What only a person can settle, the oldest first. */
+export const unsettledActs = () => allActs().filter((a) => a.unsettled).toSorted((a, b) => a.at - b.at)
 
 /** No PIN is written down. After the page was closed, an attempt without it still learns what was done. */
 export const withoutPINs = (name: string, value: unknown) => (name === 'pin' ? undefined : value)

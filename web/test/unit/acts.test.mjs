@@ -59,6 +59,14 @@ test('what was left and may not be given back is kept, and not asked again', asy
   assert.deepEqual(unsettledActs(), [])
 })
 
+test('what cannot be given back stands by its age, whichever answer came first', async () => {
+  const [older, newer] = [card({ at: Date.now() - 1000 }), card({ key: 'till-2' })]
+  answers = [refuses(403, 'forbidden'), refuses(403, 'forbidden')]
+  await attempt(undoing('r_2', newer))
+  await attempt(undoing('r_1', older))
+  assert.deepEqual(unsettledActs().map((a) => a.redemption), ['r_1', 'r_2'])
+})
+
 test('points that were spent for a reward are kept as points', async () => {
   const reward = { id: 'rew_1', name: 'Tea', points: 150, card: 'v_1' }
   answers = [says(200, { id: 'r_2', amount: 150 }), refuses(403, 'forbidden')]
