@@ -1,19 +1,19 @@
-import { Navigate } from '@tanstack/react-router'
-import { useEffect } from 'react'
+import { useNavigate } from '@tanstack/react-router'
+import { useLayoutEffect } from 'react'
 import { root } from '../api/client'
 import { useMay } from '../session'
 
-/** The first page of somebody is one that her role shows. */
+/**
+ * The first page of somebody is one that her role shows. Shop staff work at the till, which is a page of its own.
+ * She is led there once: the router's Navigate does it at each render, also when she has chosen another page meanwhile.
+ */
 export function First() {
   const may = useMay()
-  if (may('offers')) return <Navigate to="/home" replace />
-  if (may('redeem', 'change')) return <ToTill />
-  if (may('try')) return <Navigate to="/try" replace />
-  return <Navigate to="/account" replace />
-}
-
-/** Shop staff work at the till, which is a page of its own. */
-function ToTill() {
-  useEffect(() => location.replace(new URL('till/', root)), [])
+  const navigate = useNavigate()
+  const to = may('offers') ? '/home' : may('redeem', 'change') ? 'till' : may('try') ? '/try' : '/account'
+  useLayoutEffect(() => {
+    if (to === 'till') location.replace(new URL('till/', root))
+    else void navigate({ to, replace: true })
+  }, [to, navigate])
   return null
 }
