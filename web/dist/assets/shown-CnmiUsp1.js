@@ -1,1 +1,0 @@
-import{dr as e}from"./index-Di2IbSYq.js";var t=t=>e.ensureQueryData(t);export{t};
