@@ -11,7 +11,8 @@
 //     detector, and where no single test is to blame: a build, a panic, a time-out.
 //   - G2 At most three tests are tried again, and for ten minutes in all. Runs that share the file
 //     in $GOTEST_UNSTEADY share this bound, too.
-//   - G3 The last line is go test's: that of a package, or FAIL. The tests that were unsteady stand above it.
+//   - G3 The last line is go test's: that of a package, or FAIL. Above it stand the tests that
+//     were unsteady, and the cause of each crash.
 //
 // # Files
 //

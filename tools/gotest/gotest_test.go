@@ -86,6 +86,12 @@ func TestGotest(t *testing.T) {
 	f(1, "FAIL", "package p\n\nimport \"testing\"\n\nfunc TestAlways(t *testing.T) { t.Fatal(\"wrong\") }\n")
 	f(1, "FAIL", file("TestA", `t.Error("a")`), "package p\n\nimport \"testing\"\n\nfunc TestB(t *testing.T) { t.Error() }\nfunc TestC(t *testing.T) { t.Error() }\nfunc TestD(t *testing.T) { t.Error() }\n")
 
+	_, dump := s.run("package p\n\nimport (\n\"runtime/debug\"\n\"testing\"\n)\n\n" +
+		`func TestMany(t *testing.T) { debug.SetTraceback("system"); for range 200 { go func() { select {} }() }; panic("the cause") }`)
+	if lines := strings.Split(dump, "\n"); len(lines) < 500 || !strings.Contains(strings.Join(lines[len(lines)-50:], "\n"), "panic: the cause") {
+		t.Errorf("the cause of a crash is not among the last lines:\n%s", dump)
+	}
+
 	code, out := s.run(file("TestNow", `t.Error("a busy machine")`))
 	took := regexp.MustCompile(` \([0-9.]+s\)`)
 	if want := "--- FAIL: TestNow\n    --- FAIL: TestNow/part\n        a_test.go:17: a busy machine\nFAIL\n"; code != 0 || !strings.HasPrefix(took.ReplaceAllString(out, ""), want) {

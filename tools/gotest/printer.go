@@ -23,7 +23,8 @@ type printer struct {
 	held    string // the newest line of a package, which may be the last one
 	failed  []test // functions, not parts of them
 	passed  map[test]bool
-	final   bool // one failure is a failure
+	final   bool     // one failure is a failure
+	causes  []string // of processes that crashed
 	err     error
 }
 
@@ -83,6 +84,7 @@ func (p *printer) add(e *event) {
 // end prints what a package has to say.
 func (p *printer) end(name string, run *packageRun, how string) {
 	blamed := false
+	var said []string
 	for _, t := range run.tests {
 		switch run.ended[t] {
 		case "pass":
@@ -95,6 +97,7 @@ func (p *printer) end(name string, run *packageRun, how string) {
 			p.final = true // it was interrupted: a panic, a time-out
 		}
 		lines := slices.DeleteFunc(run.lines[t], func(l string) bool { return strings.HasPrefix(l, "=== ") })
+		said = append(said, lines...)
 		// The line with the outcome comes first, as without -json.
 		slices.SortStableFunc(lines, func(a, b string) int { return outcome(b) - outcome(a) })
 		indent := strings.Repeat("    ", strings.Count(t, "/"))
@@ -112,6 +115,19 @@ func (p *printer) end(name string, run *packageRun, how string) {
 		p.final = p.final || how == "fail" && isFinal(l)
 	}
 	p.final = p.final || how == "fail" && !blamed
+	if cause := causeOf(append(said, own...)); how == "fail" && cause != "" {
+		p.causes = append(p.causes, name+" crashed:\n"+cause)
+	}
+}
+
+// causeOf is the beginning of what a process said when it crashed: why, and the first goroutine.
+func causeOf(lines []string) string {
+	const before, after = 5, 40 // the runtime says what it has found before it gives up
+	at := slices.IndexFunc(lines, isCrash)
+	if at < 0 {
+		return ""
+	}
+	return strings.Join(lines[max(0, at-before):min(len(lines), at+after)], "")
 }
 
 func outcome(line string) int {
@@ -123,7 +139,11 @@ func outcome(line string) int {
 
 // isFinal reports a line after which a second try would prove nothing.
 func isFinal(line string) bool {
-	return strings.Contains(line, "WARNING: DATA RACE") || strings.HasPrefix(line, "panic: ") || strings.HasPrefix(line, "fatal error: ")
+	return strings.Contains(line, "WARNING: DATA RACE") || isCrash(line)
+}
+
+func isCrash(line string) bool {
+	return strings.HasPrefix(line, "panic: ") || strings.HasPrefix(line, "fatal error: ")
 }
 
 // print holds the newest line back, since others may have to stand above it.
@@ -146,8 +166,12 @@ func (p *printer) again() []test {
 	return p.failed
 }
 
-// fail ends the output as go test does.
+// fail ends the output as go test does. The cause of a crash stands above thousands of lines about
+// other goroutines, and who keeps only the end of a log has lost it: so it is said again.
 func (p *printer) fail() error {
+	for _, cause := range p.causes {
+		p.print(cause)
+	}
 	p.print("FAIL\n")
 	p.flush()
 	return p.err
