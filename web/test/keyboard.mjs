@@ -147,6 +147,10 @@ async function closesAPeriod(fritz) {
 await test(async () => {
   const olga = await owner()
   await asks(olga, 'POST', '/v1/products', { source_id: 'snow-boot', name: 'Snow boot', price: 12900 })
+  // Whether a campaign of the demo needs somebody depends on the hour. This one always does.
+  await asks(olga, 'POST', '/v1/campaigns', { name: 'spent', limits: [{ scope: 'per_campaign', redemptions: 1 }], voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 100 } } })
+  await asks(olga, 'POST', '/v1/campaigns/spent/vouchers/SPENT-ONCE', {})
+  await asks(olga, 'POST', '/v1/vouchers/SPENT-ONCE/redemption', { order: { amount: 5000 } })
   const people = [[olga, 'owner', invites]]
   for (const [role, work] of Object.entries({ marketer: plans, support: rollsBack, finance: closesAPeriod })) {
     const page = await person()

@@ -83,14 +83,17 @@ async function pressButtons(who, place) {
   }
 }
 
+/** A link to raise a limit leads to a page with a dialog above it. */
+const raises = (search) => new URLSearchParams(search).get('tab') === 'raise'
+
 /** Follows the links to kinds of pages that nobody has seen, and comes back. */
 async function followLinks(who) {
   const { page, settled } = who
   const here = pathOf(page)
   const links = page.locator('main a[href]:visible:not([target], [download])')
   for (;;) {
-    const paths = await links.evaluateAll((all) => all.map((a) => (a.pathname.includes('/console/') && !a.hash ? a.pathname : '')))
-    const next = paths.findIndex((path) => path && !who.menu.includes(path) && kind(path) !== kind(here) && isNew(`page ${kind(path)}`))
+    const found = await links.evaluateAll((all) => all.map((a) => [a.pathname.includes('/console/') && !a.hash ? a.pathname : '', a.search]))
+    const next = found.findIndex(([path, search]) => path && !who.menu.includes(path) && kind(path) !== kind(here) && isNew(`page ${kind(path)} ${raises(search)}`))
     if (next < 0) return
     await visit(who, links.nth(next))
     while (pathOf(page) !== here) await page.goBack()
@@ -111,13 +114,16 @@ async function readPage(who, place) {
 /** Follows a link, and reads the page and its tabs. */
 async function visit(who, link) {
   const { page, settled } = who
-  const to = await link.evaluate((a) => a.pathname)
+  const [to, search] = await link.evaluate((a) => [a.pathname, a.search])
   const place = `${who.role} ${kind(to)}`
+  const opener = await link.elementHandle()
   await link.press('Enter')
   await page.waitForURL((url) => url.pathname.startsWith(to))
   await settled()
+  if (raises(search)) await useDialog(who, opener, `${place}, raising`).then(settled)
   expect(`${place}: the focus does not follow`, await comes(page, () => document.activeElement.matches('main :is(h1, input, textarea)')))
   expect(`${place}: the title does not follow`, await comes(page, () => document.querySelector('main h1')?.textContent.startsWith(document.title.replace(/ · Scrip$/, ''))))
+  if (raises(search)) return // the page below has a link of its own
   who.pages.add(kind(to))
   await readPage(who, place)
   const tabs = page.getByRole('tab')
