@@ -61,9 +61,19 @@ func TestSystemConsoleHasATestForEachFile(t *testing.T) {
 // consoleMax ends a browser that hangs.
 const consoleMax = 15 * time.Minute
 
+// awaitOneDay lets midnight pass if it is near. The tests read what was done "today" in a shop on UTC, and the
+// browser's clock cannot be set together with the server's.
+func awaitOneDay() {
+	const longest = 6 * time.Minute // that a file takes on a busy machine
+	if left := time.Until(time.Now().Truncate(24 * time.Hour).Add(24 * time.Hour)); left < longest {
+		time.Sleep(left)
+	}
+}
+
 // usePages runs a file of web/test with a server of its own.
 func usePages(t *testing.T, name string) {
 	t.Parallel() // a browser waits much of its time
+	awaitOneDay()
 	s := start(t, t.TempDir(), "--demo", "--webhook-networks", "127.0.0.0/8", "--languages", "../web/test/languages")
 	if s.welcome == "" {
 		t.Fatal("the server gave no link for its first owner")
