@@ -15,7 +15,12 @@ export function DayInput({ value, onDay, onMidway, error, ...rest }: Props) {
   const { t, locale } = useText()
   const { field, half, midway, rewritten } = useDayField(value, onDay, onMidway)
   const words = dayInWords(field.value, locale)
-  const below = midway ? <span className="day-midway">{t.dayMidway}</span> : words && <span className="sub day-words">{words}</span>
+  const below = (
+    <>
+      <span className="hidden" aria-live="polite">{midway && t.dayMidwaySaid}</span>
+      {midway ? <span className="day-midway">{words ? t.dayMidway : t.noDayYet}</span> : words && <span className="sub day-words">{words}</span>}
+    </>
+  )
   return <TextInput {...rest} {...field} error={!midway && (half ? t.halfDay : !rewritten && error)} inputContainer={(input) => <>{input}{below}</>} />
 }
 

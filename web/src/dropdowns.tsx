@@ -42,8 +42,18 @@ export function Select(props: SelectProps) {
 
 function Searched(props: SelectProps) {
   const { said, ...keys } = useSearched(props)
+  // Who deletes the text of a filter means none; the library would write it there again.
+  const emptied = useRef(false)
+  const onInput = (e: FormEvent<HTMLInputElement>) => {
+    emptied.current = e.currentTarget.value.trim() === ''
+    keys.onInput(e)
+  }
+  const leave = (field: HTMLInputElement) => {
+    if (props.clearable && props.value && emptied.current && field.value.trim() === '') props.onChange?.(null, { value: '', label: '' })
+    emptied.current = false
+  }
   // The list scrolls itself: a box around it would be a part that no key reaches.
-  return <One {...props} {...keys} withScrollArea={false} styles={{ options: { maxHeight: 220, overflowY: 'auto' } }} inputContainer={(field) => <>{field}<span className="hidden" aria-live="polite">{said}</span></>} />
+  return <One {...props} {...keys} onInput={onInput} onBlur={(e) => leave(e.currentTarget)} withScrollArea={false} styles={{ options: { maxHeight: 220, overflowY: 'auto' } }} inputContainer={(field) => <>{field}<span className="hidden" aria-live="polite">{said}</span></>} />
 }
 
 /** Typed letters choose what begins with them. */

@@ -61,7 +61,7 @@ await test(async () => {
   await fritz.keyboard.type('2031')
   await fritz.getByRole('status').getByText(/to 10 Oct 2031: /).waitFor()
   const said = await heard()
-  expect(`a typed day is announced as ${said}`, said.length === 1)
+  expect(`a typed day is announced as ${said}`, said.length === 2 && said[0].endsWith('or with Enter.'))
   expect('a file claims a day to come', (await saved('File by card')).name === today)
   await fritz.getByText('Today, whatever the period').waitFor()
   await fritz.getByLabel('From', { exact: true }).pressSequentially('01012021')
@@ -73,6 +73,10 @@ await test(async () => {
   await until.blur()
   await until.pressSequentially('05122021')
   await fritz.getByText({ '2021-05-12': '12 May 2021', '2021-12-05': '5 December 2021' }[await until.inputValue()], { exact: true }).waitFor()
+  await until.blur()
+
+  await until.pressSequentially('10100')
+  await fritz.getByText('That is no day yet.').waitFor()
   await until.blur()
 
   // Below days that are no period stand no figures, and no files.
@@ -94,6 +98,9 @@ await test(async () => {
   await fritz.getByText('On the cards of the campaign Blanks, USD').waitFor()
   const audit = await saved('File for the auditor')
   expect(`${audit.name} begins with ${audit.lines[0]}`, audit.name.includes('-Blanks-') && audit.lines[0].includes('campaign Blanks'))
+  await fritz.getByRole('combobox', { name: 'Campaign' }).fill('') // an emptied filter is none
+  await fritz.keyboard.press('Tab')
+  await fritz.getByText('On all cards, USD').waitFor()
   await asks(olga, 'DELETE', `/v1/vouchers/${blank.id}`)
   await fritz.getByRole('button', { name: 'Find' }).first().click()
   await (await opened(fritz)).getByRole('combobox').fill('…3HY8')

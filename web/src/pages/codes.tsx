@@ -50,7 +50,7 @@ export function Codes() {
       {changing && <Later><Many which={which} onClose={() => setChanging(false)} /></Later>}
       <div className="filters">
         <Search value={q} label={t.searchCodes} onSearch={(text) => void navigate({ search: { ...place, q: text, cursor: '' } })} />
-        {may('offers') && <CampaignPick label={t.campaign} value={campaign} onPick={(id) => void navigate({ search: { ...place, campaign: id, cursor: '' } })} />}
+        {may('offers') && <CampaignPick label={t.campaign} placeholder={t.allCampaigns} value={campaign} onPick={(id) => void navigate({ search: { ...place, campaign: id, cursor: '' } })} />}
         <SegmentedControl aria-label={t.state} value={only} onChange={(next) => void navigate({ search: { ...place, state: next, cursor: '' } })} data={[{ value: '', label: t.j.many.which.all }, { value: 'on', label: t.j.many.which.on }, { value: 'off', label: t.j.many.which.off }]} />
       </div>
       {campaign && may('offers') && <Later><Files campaign={campaign} /></Later>}

@@ -20,7 +20,7 @@ export function GiftCards() {
   const navigate = useNavigate({ from: '/gift-cards' })
   const { campaign } = asked
   const set = (change: Partial<typeof asked>, replace = false) => void navigate({ search: { ...asked, cursor: undefined, ...change }, replace })
-  const { period, fields, none } = usePeriod(asked, set, may('offers') && <CampaignPick value={campaign} onPick={(id) => set({ campaign: id })} label={t.campaign} type="GIFT_VOUCHERS" />)
+  const { period, fields, none } = usePeriod(asked, set, may('offers') && <CampaignPick value={campaign} onPick={(id) => set({ campaign: id })} label={t.campaign} placeholder={t.allCampaigns} type="GIFT_VOUCHERS" />)
   const named = useQuery({ ...one(campaign), enabled: campaign !== '' && may('offers') })
   const name = named.data?.name ?? campaign
   const owed = useQuery({ ...owedIn(period, campaign), enabled: period !== undefined })

@@ -40,7 +40,7 @@ export function Redemptions() {
       <div className="filters">
         <Select label={t.result} value={asked.result} allowDeselect={false} onChange={(result) => set({ result: result ?? '', request: '' })}
           data={[{ value: '', label: t.desk.anyResult }, ...Object.entries(t.desk.results).map(([value, label]) => ({ value, label }))]} />
-        {may('offers') && <CampaignPick value={asked.campaign} onPick={(campaign) => set({ campaign })} label={t.campaign} />}
+        {may('offers') && <CampaignPick value={asked.campaign} onPick={(campaign) => set({ campaign })} label={t.campaign} placeholder={t.allCampaigns} />}
         <DayInput label={t.desk.from} {...first.field} max="9999-12-31" />
         <DayInput label={t.desk.until} {...last.field} max="9999-12-31" error={backwards && t.desk.wrongDays} />
         {places.length > 0 && (
