@@ -4,11 +4,12 @@ import { useMutation } from '@tanstack/react-query'
 import type { Change } from './api/change'
 import { Failed } from './parts'
 import { useText } from './text'
+import { asideButton } from './theme'
 
-type Act<Answer> = { label: string; /** Whom it is about, where a list has many such buttons. */ about?: string; question?: string; danger?: boolean; /** It is the main thing of its page. */ loud?: boolean; change: Change<void, Answer>; then?: (answer: Answer) => unknown }
+type Act<Answer> = { label: string; /** Whom it is about, where a list has many such buttons. */ about?: string; question?: string; danger?: boolean; /** It is the main thing of its page. */ loud?: boolean; /** Few people need it. */ aside?: boolean; change: Change<void, Answer>; then?: (answer: Answer) => unknown }
 
 /** A button for a change. With a question it asks first, and shows success only when the server said so. */
-export function ActButton<Answer>({ label, about, question, danger, loud, change: asked, then }: Act<Answer>) {
+export function ActButton<Answer>({ label, about, question, danger, loud, aside, change: asked, then }: Act<Answer>) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
   const change = useMutation({
@@ -24,7 +25,7 @@ export function ActButton<Answer>({ label, about, question, danger, loud, change
   }
   return (
     <>
-      <Button aria-label={about && `${label}: ${about}`} variant={loud ? 'filled' : 'default'} color={loud && danger ? 'var(--stop)' : undefined} c={loud && danger ? 'white' : undefined} loading={!open && change.isPending} onClick={question ? ask : () => change.mutate()}>{label}</Button>
+      <Button aria-label={about && `${label}: ${about}`} variant={loud ? 'filled' : 'default'} color={loud && danger ? 'var(--stop)' : undefined} c={loud && danger ? 'white' : undefined} {...(aside && asideButton)} loading={!open && change.isPending} onClick={question ? ask : () => change.mutate()}>{label}</Button>
       {!question && change.error && <Failed error={change.error} />}
       {question && (
         <Modal opened={open} onClose={box.close} title={label} centered closeButtonProps={{ 'aria-label': t.close }}>

@@ -19,3 +19,6 @@ export const theme = createTheme({
   respectReducedMotion: true,
   components: { InputError: { defaultProps: { role: 'alert' } } }, // a screen reader says what is wrong in a field, wherever the focus is
 })
+
+/** A button that reads like a link: it does not draw the eye from what a page is about. */
+export const asideButton = { variant: 'transparent', size: 'compact-sm', c: 'var(--accent)', fw: 400, p: 0 } as const

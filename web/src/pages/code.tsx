@@ -158,7 +158,7 @@ function Limits({ v }: { v: Voucher }) {
   ].filter(([, value]) => value)
   if (facts.length === 0 && !may('codes', 'change')) return null
   return (
-    <Section title={facts.length > 0 ? t.limits : t.pin.name}>
+    <Section title={facts.length === 0 ? t.pin.name : v.gift ? t.desk.details : t.limits}>
       {facts.length > 0 && <dl className="sums">{facts.map(([name, value]) => <div key={String(name)}><dt>{name}</dt><dd>{value}</dd></div>)}</dl>}
       <PIN card={v} />
     </Section>

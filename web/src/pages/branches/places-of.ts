@@ -28,8 +28,8 @@ export function useWhose(enabled: boolean) {
     id === webShop ? t.rq.inWebShop : id ? t.rq.inBranch(places?.find((b) => b.id === id)?.name ?? '…') : withWebShop ? t.rq.alsoWebShop : (t.rq.scopes as Record<string, string>)[scope]
 }
 
-/** Where a code was refused. A shop without branches has one place, which is not named. */
-export function useRefusedIn() {
+/** Where a code was used or refused. A shop without branches has one place, which is not named. */
+export function usePlaceOf() {
   const { t } = useText()
   const places = useQuery({ ...branches.all, enabled: useMay()('project'), staleTime: 60_000 }).data ?? []
   return ({ branch_id: id }: { branch_id?: string | undefined }) => (id ? places.find((b) => b.id === id)?.name : places.length > 0 ? t.br.webShop : undefined)

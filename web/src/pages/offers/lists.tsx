@@ -16,7 +16,7 @@ import { currencyOf, tookOff, useWhat } from '../../redemption'
 import { Search } from '../../search'
 import { useMay, useSession } from '../../session'
 import { useText } from '../../text'
-import { useRefusedIn } from '../branches/places-of'
+import { usePlaceOf } from '../branches/places-of'
 import { ExportAll } from '../jobs/export-all'
 import { useFileOf } from '../requests/in-file'
 import { AddCodes } from './add-codes'
@@ -146,7 +146,7 @@ export function Refused({ campaign }: { campaign: Campaign }) {
   const f = useFormat()
   const reason = useReason()
   const conditions = useConditions()
-  const place = useRefusedIn()
+  const place = usePlaceOf()
   const rule = (r: { validation_rule_id?: string; created_at: string }) => conditions.asOf(r.validation_rule_id, r.created_at)
   const earlier = Boolean(useQuery(refusals.counts(campaign.id)).data?.data.length)
   const found = useQuery({ ...refusals.list(usePage(campaign.id)), placeholderData: keepPreviousData })

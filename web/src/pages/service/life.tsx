@@ -12,7 +12,7 @@ import { useListPage } from '../../list-page'
 import { Failed, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
-import { useRefusedIn } from '../branches/places-of'
+import { usePlaceOf } from '../branches/places-of'
 import { useWhyRefused } from '../offers/reason'
 import { cityOf } from '../offers/sentence'
 import './money.css'
@@ -46,14 +46,14 @@ export function Life({ code }: { code: Voucher }) {
   const order = useOrderLink()
   const event = useEventStep(code, uses.data?.redemption_entries ?? [], customer)
   const whyRefused = useWhyRefused()
-  const refusedIn = useRefusedIn()
+  const placeOf = usePlaceOf()
   const oldest = life.data?.next_cursor ? events.at(-1)?.created_at : undefined
   const isOthers = (r: Schemas['Refusal']) => r.key === 'customer_rules_violated' && code.holder_id && !code.is_referral_code && r.customer_id && r.customer_id !== code.holder_id
   const refusal = ([r, times]: [Schemas['Refusal'], number], i: number): Step => ({
     key: `${r.created_at} ${i}`, at: r.created_at, bad: true, Sign: IconX, title: t.closing.refused(times),
-    why: [(isOthers(r) ? t.tried.anothers : [whyRefused(r), refusedIn(r)].filter(Boolean).join(' · ')).replace(/\.?$/, '.'), t.closing.nothingTaken].filter(Boolean).join(' '),
+    why: [(isOthers(r) ? t.tried.anothers : [whyRefused(r), placeOf(r)].filter(Boolean).join(' · ')).replace(/\.?$/, '.'), t.closing.nothingTaken].filter(Boolean).join(' '),
     more: [
-      customer(r.customer_id), r.has_order ? order({ source_id: r.order_source_id }) : r.order_source_id && t.closing.order(r.order_source_id),
+      r.customer_id !== code.holder_id && customer(r.customer_id), r.has_order ? order({ source_id: r.order_source_id }) : r.order_source_id && t.closing.order(r.order_source_id),
       r.request_id && <Link to="/redemptions" search={{ result: 'refused', campaign: '', customer: '', from: '', until: '', request: r.request_id, cursor: '' }}>{t.desk.requestId}</Link>,
     ],
   })
@@ -78,6 +78,7 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
   const order = useOrderLink()
   const cause = useCause()
   const reason = useReason()
+  const placeOf = usePlaceOf()
   const isCard = Boolean(code.gift ?? code.loyalty_card)
   const size = (n: number, currency: string | undefined) => (code.loyalty_card ? t.desk.points(Math.abs(n)) : f.money(Math.abs(n), currency ?? code.gift?.currency ?? code.discount?.currency))
   const ledger = useQuery({ ...codes.statement(code.id, ''), enabled: code.gift !== undefined && may('balances') }).data?.data ?? []
@@ -102,7 +103,7 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
       amount: changed ? moved(created_at) : amount === undefined ? '' : `${!isCard ? '' : amount < 0 || type === 'redemption.succeeded' ? '−' : '+'}${size(amount, data.currency)}`,
       why: changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : reason(why?.reason), // that of a sale is the server's
       more: [
-        did(by), !isHolders && customer(data.customer_id), order(use?.order ?? (why?.order_id ? { id: why.order_id, source_id: why.order_source_id } : { source_id: data.order_id })),
+        use?.branch_id && placeOf(use), did(by), !isHolders && customer(data.customer_id), order(use?.order ?? (why?.order_id ? { id: why.order_id, source_id: why.order_source_id } : { source_id: data.order_id })),
         why?.other_voucher_id && <Link to="/codes/$id" params={{ id: why.other_voucher_id }}>{(amount ?? 0) < 0 ? t.lost.newCard : t.lost.oldCard}</Link>,
         data.redemption_id && may('redemptions') && <Link to="/redemptions/$id" params={{ id: data.rollback_id ?? data.redemption_id }}>{t.desk.details}</Link>,
         data.async_action_id && may('offers') && <Link to="/jobs/$id" params={{ id: data.async_action_id }}>{t.story.job}</Link>,

@@ -11,13 +11,13 @@ import { useText } from '../../text'
 /** A card by its end: who looks over a shoulder could spend it. Of a short code that the viewer does not see, it is the end of the id. */
 export const cardEnd = (id: string, code: string) => (code === '…' ? `#${id.slice(-4)}` : `•••• ${code.slice(-4)}`)
 
-/** "by Sam", or "by a colleague" where the viewer may not know the name. */
+/** "by Sam", or "by a colleague" where the viewer may not know the name. The name of a key is no person's. */
 export function useDoneBy() {
   const { t } = useText()
   const colleague = useColleague()
   return (by: components['schemas']['Actor'] | undefined) => {
     const name = colleague(by?.id) || by?.name
-    return by && (name ? t.desk.by(name) : t.closing.by[by.type])
+    return by && (name ? (by.type === 'key' ? t.desk.byKey : t.desk.by)(name) : t.closing.by[by.type])
   }
 }
 

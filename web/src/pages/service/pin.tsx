@@ -21,8 +21,8 @@ export function PIN({ card }: { card: Voucher }) {
       {drawn && <Note tone="ok">{t.pin.drawn(drawn)}</Note>}
       <div className="acts">
         {card.pin_wait_until && may('goodwill', 'change') && <ActButton label={t.pin.endWait} question={t.pin.endWaitSure} change={codes.endPINWait(card.id)} />}
-        {changes && <ActButton label={t.pin.draw} question={t.pin.drawSure} change={codes.drawPIN(card.id)} then={(now) => setDrawn(now.pin)} />}
-        {changes && card.has_pin && <ActButton label={t.pin.remove} question={t.pin.removeSure} danger change={codes.removePIN(card.id)} then={() => setDrawn(undefined)} />}
+        {changes && <ActButton aside label={t.pin.draw} question={t.pin.drawSure} change={codes.drawPIN(card.id)} then={(now) => setDrawn(now.pin)} />}
+        {changes && card.has_pin && <ActButton aside label={t.pin.remove} question={t.pin.removeSure} danger change={codes.removePIN(card.id)} then={() => setDrawn(undefined)} />}
       </div>
     </div>
   )

@@ -5,7 +5,7 @@ import { useFormat } from '../../format'
 import { cameBack, currencyOf, tookOff, useWhat } from '../../redemption'
 import { useMay } from '../../session'
 import { useText } from '../../text'
-import { useRefusedIn } from '../branches/places-of'
+import { usePlaceOf } from '../branches/places-of'
 import { useWhyRefused } from '../offers/reason'
 import { useKnownBy, useOrderName, useReason } from './names'
 import { toPay } from './order-lines'
@@ -73,7 +73,7 @@ export function RedemptionRows({ redemptions, who }: { redemptions: Entry[]; who
 
 export function RefusalRows({ refusals }: { refusals: Schemas['Refusal'][] }) {
   const why = useWhyRefused()
-  const place = useRefusedIn()
+  const place = usePlaceOf()
   const f = useFormat()
   const may = useMay()
   return (

@@ -118,5 +118,5 @@ function StatementFile(card: Card) {
       [], [t.closing.card, cardEnd(id, code)], [t.closing.cardId, id], ...(points ? [] : [[t.currency, currency ?? f.currency]]), [t.closing.zone, f.zone], [t.closing.asOf, f.time(now.toISOString())],
     ], locale)
   }
-  return <FileButton quiet label={t.closing.saveStatement} save={save} />
+  return <FileButton aside label={t.closing.saveStatement} save={save} />
 }
