@@ -297,6 +297,46 @@ await test(async () => {
     expect(`${typed} has two verdicts`, (await who.locator('.answer').count()) === 1)
   }
 
+  // However she comes to a step, it stays while she types, though the first key is an answer already.
+  const stays = async (step, field, text) => {
+    await field.focus()
+    await mia.keyboard.type(text)
+    await mia.waitForURL(new RegExp(`step=${step}`))
+    expect(`${text} has ended step ${step}`, (await mia.locator('#step').textContent()).startsWith(`Step ${step} `) && (await field.inputValue()) === text)
+  }
+  const [budget, theCode] = [mia.getByRole('textbox', { name: 'Yes, it stops' }), mia.getByLabel('The code', { exact: true })]
+  await mia.setViewportSize({ width: 390, height: 844 })
+  await mia.goto(`${address}/console/campaigns/new?step=6`)
+  await press('Season sale')
+  await mia.getByLabel('Name of the campaign').clear()
+  await stays(1, mia.getByLabel('Name of the campaign'), 'Winter')
+  await press('Next')
+  await mia.getByLabel('What does it take off?').fill('5 USD')
+  await press('Next')
+  await mia.getByRole('radio', { name: 'When you stop it' }).check()
+  await press('Next')
+  await mia.getByRole('radio', { name: 'Yes, it stops' }).check()
+  const winter = new URL(mia.url()).searchParams.get('draft')
+  const resume = async () => {
+    await mia.goto(`${address}/console/campaigns/${winter}`)
+    await mia.getByRole('link', { name: 'Go on with the draft' }).click()
+  }
+  await resume()
+  await stays(4, budget, '3000')
+  await press('Next')
+  await theCode.waitFor()
+  await resume()
+  await stays(5, theCode, 'WINTER-25')
+  await press('Next')
+  await press('Change: Codes')
+  await theCode.clear()
+  await mia.goBack() // to the check, which cannot be without a code
+  await mia.waitForURL(/step=5/)
+  await mia.reload()
+  await stays(5, theCode, 'WINTER-26')
+  await press('Next')
+  for (const made of ['WINTER-26', /budget \S*3,000\.00/]) await mia.locator('.planned').getByText(made).waitFor()
+
   // A long name without a blank widens no page.
   const long = await asks(olga, 'POST', '/v1/campaigns', { name: 'W'.repeat(190), voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 5 } } })
   for (const page of ['campaigns', 'live']) {

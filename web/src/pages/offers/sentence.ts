@@ -71,13 +71,14 @@ export function useAnswers() {
   return (form: Form): string[] => {
     const p = partsOf(form)
     const uses = form.uses === 'once' ? 1 : form.uses === 'many' && readCount(form.usesMany)
+    const often = form.kind === 'each' ? (uses ? t.plan.usesEach(uses) : t.plan.anyUsesEach) : uses ? t.plan.usesAll(uses) : !p.inAll && t.plan.anyUses
     const prefix = readPrefix(form.prefix)
     return [
       t.o.kindNames[form.kind],
-      p.pending ? '…' : joined(p.goods ? t.going.onGoods(p.worth, p.goods) : p.worth, p.per, p.cap),
-      p.pending ? '…' : joined(p.who, p.dates),
-      (form.kind !== 'cards' && joined(uses && (form.kind === 'each' ? t.plan.usesEach : t.plan.usesAll)(uses), form.kind !== 'promotion' && p.inAll, p.person, p.budget && t.plan.budget(f.money(p.budget)), p.alone)) || t.plan.noLimits,
-      form.kind === 'shared' ? form.text : form.kind === 'promotion' ? '' : joined(t.plan.codes(codesOf(form)), prefix && t.plan.beginWith(prefix)),
+      p.pending ? '…' : joined(form.kind === 'cards' ? t.o.s.card(p.worth) : t.o.s.off(p.worth, p.goods || t.o.s.all), p.per, p.cap),
+      p.pending ? '…' : joined(p.who, p.dates, form.ends === 'never' && t.o.s.open),
+      (form.kind !== 'cards' && joined(often, form.kind !== 'promotion' && p.inAll, p.person, p.budget ? t.plan.budget(f.money(p.budget)) : t.o.s.noLimit, p.alone)) || t.plan.noLimits,
+      form.kind === 'shared' ? form.text.trim() : form.kind === 'promotion' ? '' : joined(t.plan.codes(codesOf(form)), prefix && t.plan.beginWith(prefix)),
     ]
   }
 }

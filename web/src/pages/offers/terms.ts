@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { isFirst, isLeast } from './plain-rules'
+import type { Create } from './form'
 import * as branches from '../../api/branches'
 import type { Campaign } from '../../api/client'
 import * as rules from '../../api/rules'
@@ -90,7 +91,7 @@ export function useDates() {
 }
 
 /** "only in Harbour"; nothing for a campaign that holds everywhere. */
-export function usePlaces(c: Campaign) {
+export function usePlaces(c: Pick<Partial<Create>, 'branch_ids'>) {
   const { t, locale } = useText()
   const ids = c.branch_ids ?? []
   const names = useQuery({ ...branches.all, enabled: ids.length > 0 }).data?.filter((b) => ids.includes(b.id)).map((b) => b.name) ?? []

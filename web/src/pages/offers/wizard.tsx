@@ -16,9 +16,11 @@ import { apiCall } from './api-call'
 import { useCommonRules } from './conditions'
 import { useFocusWrong } from './fields'
 import { blank, codesOf, createOf, formOf, leastOf, type Form } from './form'
+import { Planned } from './planned'
 import { Preflight, usePreflight } from './preflight'
 import { problemsOf, type Problems } from './problems'
 import { useAnswers, useSentence, useWhen } from './sentence'
+import { useStep } from './step'
 import { CodesStep, GivesStep, KindStep, LimitsStep, WhoStep } from './steps'
 import { Templates } from './templates'
 import { RequestsOf, useAsking } from '../requests/of-campaign'
@@ -26,6 +28,7 @@ import './offers.css'
 
 const last = 6
 const forms = [KindStep, GivesStep, WhoStep, LimitsStep, CodesStep]
+const questions = forms.map((_, i) => i + 1)
 
 /** Reads the draft or the campaign that the address names, and then shows the wizard with it. */
 export function NewCampaign() {
@@ -63,7 +66,7 @@ function Wizard({ first, stored, offered }: Props) {
   const when = useWhen()
   const answers = useAnswers()
   const asking = useAsking()
-  const { step, draft } = useSearch({ from: '/in/campaigns/new' })
+  const { draft } = useSearch({ from: '/in/campaigns/new' })
   const navigate = useNavigate({ from: '/campaigns/new' })
   const [form, setForm] = useState(first)
   const [again, setAgain] = useState(offered)
@@ -74,8 +77,8 @@ function Wizard({ first, stored, offered }: Props) {
   const common = useCommonRules()
   const problems = (at: number) => problemsOf(at, form, t, f)
   const isDone = (at: number) => Object.keys(problems(at)).length === 0
-  const open = [1, 2, 3, 4, 5].find((at) => !isDone(at) || (at === 3 && leastOf(form))) ?? last // the first step with a question, or with a sum that is no rule yet
-  const at = Math.min(step, open)
+  const open = questions.find((at) => !isDone(at) || (at === 3 && leastOf(form))) ?? last // the first step with a question, or with a sum that is no rule yet
+  const at = useStep(saved ? open : Math.min(open, last - 1), saved?.id) // only a draft can be checked
   const set = (changes: Partial<Form>) => {
     const next = { ...form, ...changes }
     setForm(next)
@@ -86,6 +89,12 @@ function Wizard({ first, stored, offered }: Props) {
   const take = (other: Form) => {
     setAgain(false)
     set(other)
+  }
+  const anew = () => {
+    unsaved.forget()
+    setForm(blank)
+    setAgain(false)
+    void navigate({ search: { step: 1, draft: '', from: '' } })
   }
   const keep = useMutation({
     ...save,
@@ -131,6 +140,11 @@ function Wizard({ first, stored, offered }: Props) {
   useEffect(() => {
     if (behind && saved && !keep.isPending && !keep.isError) keep.mutate({ form, saved, zone: f.zone, amount: f.amount })
   })
+  const launch = () => {
+    const late = questions.find((step) => !isDone(step)) // its end may have passed while the page was open
+    if (late) void go(late).then(() => setWrong(problems(late)))
+    else if (saved) begin.mutate({ form, id: saved.id })
+  }
   const Fields = forms[at - 1]
   const preflight = usePreflight(at === last && !behind ? saved?.id : undefined, { codes: codesOf(form) })
   const time = new Intl.DateTimeFormat(locale, { timeZone: f.zone, hour: '2-digit', minute: '2-digit' })
@@ -140,7 +154,7 @@ function Wizard({ first, stored, offered }: Props) {
       <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={form.name.trim() || t.o.newCampaign} state={saved && <StateWord state="draft" />} lead={sentence(form)}>
         {isDone(1) && isDone(2) && <Button variant="default" className="hide-s" leftSection={<IconCode size={16} stroke={1.6} />} onClick={box.open}>{t.o.asCall}</Button>}
       </PageHead>
-      {again && !saved && <Note action={<Button variant="default" onClick={() => { unsaved.forget(); setForm(blank); setAgain(false) }}>{t.o.beginAnew}</Button>}>{t.o.offeredAgain}</Note>}
+      {again && !saved && <Note action={<Button variant="default" onClick={anew}>{t.o.beginAnew}</Button>}>{t.o.offeredAgain}</Note>}
       {saved && <RequestsOf campaign={saved.id} />}
       <div className="wizard">
         <nav aria-label={t.o.steps}>
@@ -152,7 +166,7 @@ function Wizard({ first, stored, offered }: Props) {
                   <button type="button" disabled={i + 1 > open} aria-current={i + 1 === at ? 'step' : undefined} onClick={() => void go(i + 1)}>
                     <span className="dot">{done ? <IconCheck size={13} stroke={2.5} aria-hidden="true" /> : i + 1}</span><b>{name}</b>
                   </button>
-                  {done && i + 1 !== at && <p className={form.kind === 'shared' && answers(form)[i] === form.text ? 'typed' : undefined}>{answers(form)[i]}</p>}
+                  {done && i + 1 !== at && at < last && <p className={form.kind === 'shared' && answers(form)[i] === form.text.trim() ? 'typed' : undefined}>{answers(form)[i]}</p>}
                 </li>
               )
             })}
@@ -162,6 +176,7 @@ function Wizard({ first, stored, offered }: Props) {
         </nav>
         <form ref={body} tabIndex={-1} aria-labelledby="step" noValidate onSubmit={(e) => { e.preventDefault(); if (at < last) void go(at + 1) }}>
           {at === 1 && !saved && <Templates name={again ? '' : form.name} take={take} copy={(c) => { const there = formOf(c, f); take(copyForm(c, there, t.o.copyOf(there.name))) }} />}
+          {at === last && <Planned form={form} go={(step) => void go(step)} />}
           {Fields ? <div className="fields"><Fields form={form} wrong={wrong} set={set} /></div> : <Preflight found={preflight} shared={form.kind === 'shared'} onAlone={alone} />}
           {keep.error && !wrong.name && <Failed error={keep.error} />}
           {common.error && <Failed error={common.error} />}
@@ -171,7 +186,7 @@ function Wizard({ first, stored, offered }: Props) {
             <span className="gap" />
             {at < last && <Button type="submit" loading={keep.isPending || common.pending}>{t.o.nextStep}</Button>}
             {at === last && <Button variant="default" renderRoot={(props) => <Link to="/campaigns/$id" params={{ id: saved?.id ?? '' }} {...props} />}>{t.o.keepDraft}</Button>}
-            {at === last && <Button loading={begin.isPending} disabled={!saved || behind || keep.isPending || keep.isError} onClick={() => saved && begin.mutate({ form, id: saved.id })}>{asking?.start ?? (begins ? t.o.startAt(begins) : t.o.startNow)}</Button>}
+            {at === last && <Button loading={begin.isPending} disabled={!saved || behind || keep.isPending || keep.isError} onClick={launch}>{asking?.start ?? (begins ? t.o.startAt(begins) : t.o.startNow)}</Button>}
           </footer>
         </form>
       </div>

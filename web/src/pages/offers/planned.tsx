@@ -1,0 +1,34 @@
+import { Section } from '../../parts'
+import { useText } from '../../text'
+import type { Form } from './form'
+import { OtherLimits } from './limit-fields'
+import { useAnswers } from './sentence'
+import { usePlaces } from './terms'
+
+/** All that a start makes of the form, with a way back to each step. A copy brings terms along that no step asks about. */
+export function Planned({ form, go }: { form: Form; go: (step: number) => void }) {
+  const { t } = useText()
+  const answers = useAnswers()(form)
+  const { rest } = form
+  const places = usePlaces(rest)
+  const names = [...new Set([form.shownAs, ...Object.values(form.shownIn)].map((name) => name.trim()).filter(Boolean))]
+  const kept = [places, (rest.validity_timeframe ?? rest.validity_day_of_week ?? rest.validity_hours) && t.plan.someTimes, rest.voucher?.holder_only && t.plan.holderOnly].filter(Boolean).join(', ')
+  const below = [names.length > 0 && t.plan.customersRead(names.map(t.going.quoted).join(', ')), '', kept]
+  return (
+    <Section title={t.o.understood}>
+      <dl className="planned">
+        {answers.map((answer, i) => answer && (
+          <div key={i}>
+            <dt>{t.o.stepNames[i]}</dt>
+            <dd>
+              {form.kind === 'shared' && i === answers.length - 1 ? <b className="mono">{answer}</b> : <p>{answer}</p>}
+              {below[i] && <p className="dim">{below[i]}</p>}
+              {i === 3 && <OtherLimits form={form} />}
+            </dd>
+            <dd><button type="button" aria-label={`${t.plan.change}: ${t.o.stepNames[i]}`} onClick={() => go(i + 1)}>{t.plan.change}</button></dd>
+          </div>
+        ))}
+      </dl>
+    </Section>
+  )
+}
