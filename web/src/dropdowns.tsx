@@ -42,18 +42,29 @@ export function Select(props: SelectProps) {
 
 function Searched(props: SelectProps) {
   const { said, ...keys } = useSearched(props)
-  // Who deletes the text of a filter means none; the library would write it there again.
-  const emptied = useRef(false)
+  // Who types over a choice does not mean it any more. The library would put it back as she leaves, in time for the button that she presses.
+  const typedOver = useRef(false)
   const onInput = (e: FormEvent<HTMLInputElement>) => {
-    emptied.current = e.currentTarget.value.trim() === ''
+    typedOver.current = true
     keys.onInput(e)
   }
-  const leave = (field: HTMLInputElement) => {
-    if (props.clearable && props.value && emptied.current && field.value.trim() === '') props.onChange?.(null, { value: '', label: '' })
-    emptied.current = false
+  const onOptionSubmit = (value: string) => {
+    typedOver.current = false
+    keys.onOptionSubmit()
+    props.onOptionSubmit?.(value)
+  }
+  const leave = (text: string) => {
+    if (!typedOver.current) return
+    typedOver.current = false
+    const all = optionsOf(props.data).filter((o) => !o.disabled)
+    const having = text ? all.filter((o) => o.label.toLowerCase().includes(text)) : []
+    const mayBeNone = props.clearable || props.required // a form is not sent without what it requires
+    const meant = having.find((o) => o.label.toLowerCase() === text) ?? (!mayBeNone && having.length === 1 ? having[0] : undefined)
+    if (meant && meant.value !== props.value && props.value) props.onChange?.(meant.value, meant)
+    else if (!meant && mayBeNone && props.value) props.onChange?.(null, { value: '', label: '' })
   }
   // The list scrolls itself: a box around it would be a part that no key reaches.
-  return <One {...props} {...keys} onInput={onInput} onBlur={(e) => leave(e.currentTarget)} withScrollArea={false} styles={{ options: { maxHeight: 220, overflowY: 'auto' } }} inputContainer={(field) => <>{field}<span className="hidden" aria-live="polite">{said}</span></>} />
+  return <One {...props} {...keys} onInput={onInput} onOptionSubmit={onOptionSubmit} onBlur={(e) => leave(e.currentTarget.value.trim().toLowerCase())} withScrollArea={false} styles={{ options: { maxHeight: 220, overflowY: 'auto' } }} inputContainer={(field) => <>{field}<span className="hidden" aria-live="polite">{said}</span></>} />
 }
 
 /** Typed letters choose what begins with them. */

@@ -29,10 +29,10 @@ function Give({ customer, offer, close }: { customer: Known; offer: Offer | unde
   const offerOf = useOffer()
   const [picked, setPicked] = useState(offer)
   const [key] = useState(() => crypto.randomUUID())
-  const [typed, setTyped] = useState('')
+  const [typed, setTyped] = useState(offer?.campaign.name ?? '')
   const [text] = useDebouncedValue(typed, 200)
   const { offers, error, loads } = useOffers(customer, text === picked?.campaign.name ? '' : text)
-  const chosen = offers.find((o) => o.campaign.id === picked?.campaign.id) ?? picked
+  const chosen = typed === picked?.campaign.name ? (offers.find((o) => o.campaign.id === picked.campaign.id) ?? picked) : undefined // only what the field says
   const give = useMutation(publications.give(customer.id, key))
   const submit = (e: FormEvent) => {
     e.preventDefault()
@@ -41,11 +41,16 @@ function Give({ customer, offer, close }: { customer: Known; offer: Offer | unde
   if (give.data?.voucher) return <Given v={give.data.voucher} again={give.data.replayed} close={close} />
   const shown = [...(loads ? [] : offers.filter((o) => o !== chosen)), ...(chosen ? [chosen] : [])]
   const options = (...states: Offer['state'][]) => shown.filter((o) => states.includes(o.state)).map(({ campaign: c }) => ({ value: c.id, label: c.name })).sort((a, b) => a.label.localeCompare(b.label))
+  const pick = (id: string | null) => {
+    const one = shown.find((o) => o.campaign.id === id)
+    setPicked(one)
+    setTyped(one?.campaign.name ?? '')
+  }
   const groups = (['refused', 'shared', 'had'] as const).map((state) => ({ group: t.rq.groups[state], items: options(state) }))
   return (
     <form className="form" onSubmit={submit}>
       <p>{t.desk.handOutLead}</p>
-      <Select label={t.desk.pickCampaign} searchable required data-autofocus value={chosen?.campaign.id ?? null} onChange={(id) => setPicked(shown.find((o) => o.campaign.id === id))} onSearchChange={setTyped}
+      <Select label={t.desk.pickCampaign} searchable required data-autofocus allowDeselect={false} value={picked?.campaign.id ?? null} onChange={pick} onOptionSubmit={pick} searchValue={typed} onSearchChange={setTyped}
         filter={({ options: all }) => all} data={[...options('open', 'again'), ...groups]} nothingFoundMessage={loads ? '…' : typed.trim() ? t.rq.noneOfName : t.rq.mayGetNone} />
       {chosen && <Note tone={chosen.notes.length > 0 ? 'warn' : 'plain'}><b>{offerOf(chosen.campaign)}</b><Said conditions={chosen.prospect.conditions} notes={chosen.notes} /></Note>}
       {(give.error ?? error) && <Failed error={give.error ?? error} />}
@@ -68,7 +73,7 @@ function Given({ v, again, close }: { v: Voucher; again: boolean | undefined; cl
   return (
     <>
       <Note tone={again || warnings.length > 0 ? 'warn' : 'ok'}>
-        <div id={result} aria-busy={loads}><b>{again ? t.rq.sameAgain : t.desk.handedOut}</b><p className="big mono">{v.code}</p><p>{gives(v)}</p><Said conditions={prospect?.conditions ?? []} notes={warnings} /></div>
+        <div id={result} aria-busy={loads}><b>{again ? t.rq.sameAgain : t.desk.handedOut}</b><p className="big mono">{v.code}</p><p>{[v.campaign, gives(v)].filter(Boolean).join(': ')}</p><Said conditions={prospect?.conditions ?? []} notes={warnings} /></div>
       </Note>
       {error && <Failed error={error} />}
       <div className="acts end"><Button ref={focus} data-autofocus aria-describedby={result} onClick={close}>{t.desk.done}</Button></div>
