@@ -21,3 +21,9 @@ export function useCodeState(codes: Voucher[]): (v: Voucher) => State {
     return own === 'running' ? its : own
   }
 }
+
+/** Whether money that is put on a gift card could be spent, now or when the card begins. */
+export function useCouldPay(cards: Voucher[]): (v: Voucher) => boolean {
+  const state = useCodeState(cards)
+  return (v) => v.gift !== undefined && ['running', 'scheduled'].includes(state({ ...v, gift: { ...v.gift, balance: 1 } }))
+}

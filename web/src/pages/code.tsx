@@ -6,7 +6,7 @@ import * as campaigns from '../api/campaigns'
 import { Refused, root, type Campaign, type Voucher } from '../api/client'
 import * as codes from '../api/codes'
 import { cartWords } from '../cart/words'
-import { useCodeState } from '../code-state'
+import { useCodeState, useCouldPay } from '../code-state'
 import { ActButton } from '../confirm'
 import { useFormat } from '../format'
 import { useGives } from '../gives'
@@ -53,7 +53,9 @@ function One({ v }: { v: Voucher }) {
   const [further, more] = useDisclosure(false)
   const replaced = useReplacement(v)
   const isCard = Boolean(v.gift ?? v.loyalty_card)
-  const takesGoodwill = v.gift && v.active !== false && may('goodwill', 'change')
+  const givesGoodwill = v.gift && v.active !== false && may('goodwill', 'change')
+  const couldPay = useCouldPay([v])(v)
+  const takesGoodwill = givesGoodwill && couldPay
   const folds = takesGoodwill && (sees_codes || may('codes', 'change'))
   const title = v.gift ? t.story.card(cardEnd(v.id, v.code)) : v.code !== '…' ? v.code : v.campaign ? t.story.codeOf(v.campaign) : t.story.shortCode
   return (
@@ -72,6 +74,7 @@ function One({ v }: { v: Voucher }) {
         {takesGoodwill && <Goodwill card={v.id} currency={v.gift?.currency} loud />}
       </PageHead>
       {error && <Failed error={error} />}
+      {givesGoodwill && !couldPay && <Note>{t.desk.goodwillLost}</Note>}
       {warnings.length > 0 && <Note tone="warn">{warnings.join(' ')}</Note>}
       {isCard && oneColumn && <Balance v={v} />}
       <div className="cols">

@@ -12,6 +12,7 @@ import { Failed } from '../../parts'
 import { useText } from '../../text'
 import { dayAfter, instantOf, wallAt } from '../../zone'
 import { readCount } from '../offers/form'
+import { ReasonInput } from './reason-input'
 
 type Props = { v: Voucher; onClose: () => void }
 
@@ -96,7 +97,7 @@ function Deduction({ v, onClose }: Props) {
   return (
     <form className="form" onSubmit={(e) => { e.preventDefault(); if (amount && !wrong) take.mutate({ key, amount, reason }) }}>
       <MoneyInput label={t.amount} description={w.deductHelp(f.money(balance, currency))} value={sum} onText={setSum} error={wrong} required data-autofocus />
-      <TextInput label={t.desk.reason} value={reason} onChange={(e) => setReason(e.currentTarget.value)} required autoComplete="off" />
+      <ReasonInput value={reason} onChange={(e) => setReason(e.currentTarget.value)} />
       {take.error && <Failed error={take.error} />}
       <div className="acts end">
         <Button variant="default" onClick={onClose}>{t.cancel}</Button>

@@ -1,4 +1,4 @@
-import { Button, Modal, TextInput } from '@mantine/core'
+import { Button, Modal } from '@mantine/core'
 import { useDisclosure } from '@mantine/hooks'
 import { useMutation } from '@tanstack/react-query'
 import { useRef, useState, type FormEvent } from 'react'
@@ -11,6 +11,7 @@ import { MoneyInput } from '../../money-input'
 import { Failed, Note } from '../../parts'
 import { useProject, useSession } from '../../session'
 import { useText } from '../../text'
+import { ReasonInput } from './reason-input'
 
 /** Makes up for a mistake with money on a gift card. The server knows how much somebody may give today. */
 export function Goodwill({ card, currency, loud, named }: { /** Its id, or who gets a new one. */ card: string | { holder: string }; currency?: string | undefined; /** It is the main thing of its page. */ loud?: boolean; /** What the card is called, on a page that is not its own. */ named?: string }) {
@@ -61,7 +62,7 @@ export function Goodwill({ card, currency, loud, named }: { /** Its id, or who g
         <form className="form" onSubmit={submit}>
           {isNew && <p>{t.tried.newCardWhere}</p>}
           <MoneyInput ref={sumField} label={t.amount} description={left === undefined ? undefined : t.desk.goodwillLeft(f.money(left))} value={sum} onText={setSum} error={wrong} required data-autofocus />
-          <TextInput label={t.desk.reason} description={t.desk.goodwillReasonHelp} value={reason} onChange={(e) => setReason(e.currentTarget.value)} required autoComplete="off" />
+          <ReasonInput description={t.desk.goodwillReasonHelp} value={reason} onChange={(e) => setReason(e.currentTarget.value)} />
           {give.error && <Failed error={give.error} />}
           {give.data?.replayed && <Note tone="ok">{t.desk.goodwillAlready}</Note>}
           <div className="acts end">

@@ -1,4 +1,4 @@
-import { Button, CopyButton, Modal, TextInput } from '@mantine/core'
+import { Button, CopyButton, Modal } from '@mantine/core'
 import { useDisclosure } from '@mantine/hooks'
 import { useMutation } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
@@ -9,6 +9,7 @@ import { useFormat } from '../../format'
 import { Failed, Note } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { ReasonInput } from './reason-input'
 
 type Props = { card: Voucher; close: () => void }
 
@@ -56,7 +57,7 @@ function Replace({ card, close }: Props) {
   return (
     <form className="form" onSubmit={submit}>
       <p>{t.lost.lead(f.money(card.gift?.balance, card.gift?.currency))}</p>
-      <TextInput label={t.desk.reason} description={t.lost.reasonHelp} value={reason} onChange={(e) => setReason(e.currentTarget.value)} maxLength={120} required data-autofocus autoComplete="off" />
+      <ReasonInput description={t.lost.reasonHelp} value={reason} onChange={(e) => setReason(e.currentTarget.value)} maxLength={120} data-autofocus />
       {replace.error && <><Failed error={replace.error} /><p>{t.lost.again}</p></>}
       <div className="acts end">
         <Button variant="default" onClick={close}>{t.cancel}</Button>

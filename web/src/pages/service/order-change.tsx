@@ -9,6 +9,7 @@ import { MoneyInput } from '../../money-input'
 import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
 import { edited, nameOf, priceOf, stillThere, wholeNumber } from './order-lines'
+import { ReasonInput } from './reason-input'
 
 type Schemas = components['schemas']
 type Added = { what: string; quantity: string; price: string }
@@ -113,7 +114,7 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
       ))}
       {lines.length > 0 && !done && <p><button type="button" className="link" onClick={() => setAdded([...added, blank])}>{t.desk.takesMore}</button></p>}
       {keepsNothing && <Checkbox label={t.desk.freeCodes} description={t.desk.freeCodesHelp} checked={frees} disabled={done} onChange={(e) => { edit(); setFrees(e.currentTarget.checked) }} />}
-      <TextInput label={t.desk.reason} description={t.desk.reasonHelp} value={reason} disabled={done} required autoComplete="off" onChange={(e) => { edit(); setReason(e.currentTarget.value) }} />
+      <ReasonInput description={t.desk.reasonHelp} value={reason} disabled={done} onChange={(e) => { edit(); setReason(e.currentTarget.value) }} />
       {answer && <Due answer={answer} done={done} byCards={Boolean(o.applied_payment_amount)} />}
       {(act.error ?? ask.error) && <Failed error={act.error ?? ask.error} />}
       <div className="acts end">

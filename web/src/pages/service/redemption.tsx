@@ -1,4 +1,4 @@
-import { Button, Modal, TextInput } from '@mantine/core'
+import { Button, Modal } from '@mantine/core'
 import { useDisclosure } from '@mantine/hooks'
 import { useMutation, useQueries, useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
@@ -15,6 +15,7 @@ import { GivenBack } from './given-back'
 import { useKnownBy, useOrderName, useReason } from './names'
 import { CodeName, CustomerLink } from './parts'
 import { Spot } from './spot'
+import { ReasonInput } from './reason-input'
 
 /** A redemption, a rollback, or goods that came back: each has some of the fields. */
 type Shown = Partial<Omit<components['schemas']['Redemption'], 'object'>> & { id: string; object: string; date: string; reason?: string }
@@ -82,7 +83,7 @@ export function RollBack({ id, small, several }: { id: string; small?: boolean; 
         <form className="form" onSubmit={submit}>
           <GoesBack id={id} />
           <p>{t.desk.rollBackLead}</p>
-          <TextInput label={t.desk.reason} description={t.desk.reasonHelp} value={reason} onChange={(e) => setReason(e.currentTarget.value)} required data-autofocus autoComplete="off" />
+          <ReasonInput description={t.desk.reasonHelp} value={reason} onChange={(e) => setReason(e.currentTarget.value)} data-autofocus />
           {act.error && <Failed error={act.error} />}
           <div className="acts end">
             <Button variant="default" onClick={box.close}>{t.cancel}</Button>

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import * as codes from '../../api/codes'
 import * as rewards from '../../api/rewards'
 import type { Caller } from '../../api/try'
+import { useCouldPay } from '../../code-state'
 import { useFormat } from '../../format'
 import { useGives } from '../../gives'
 import { Failed, Section, stateOf } from '../../parts'
@@ -64,8 +65,9 @@ function OnCards({ caller }: { caller: Caller }) {
   const may = useMay()
   const left = useSession().goodwill_left
   const held = useQuery(codes.list({ limit: 100, customer: caller.id }))
+  const couldPay = useCouldPay(held.data?.vouchers.filter((v) => v.gift) ?? [])
   if (held.error) return <li><Failed error={held.error} again={() => void held.refetch()} /></li>
-  const cards = held.data?.vouchers.filter((v) => v.gift && (v.gift.currency ?? f.currency) === f.currency && stateOf(v) === 'running')
+  const cards = held.data?.vouchers.filter((v) => v.gift && (v.gift.currency ?? f.currency) === f.currency && stateOf(v) === 'running' && couldPay(v))
   if (!cards) return null
   const [v] = cards.toSorted((a, b) => (b.gift?.balance ?? 0) - (a.gift?.balance ?? 0))
   if (!v) return may('codes', 'change') ? <Way title={t.tried.goodwill} text={t.tried.noCardMake}><Goodwill card={{ holder: caller.id }} /></Way> : <Way title={t.tried.goodwill} text={t.tried.noCard} />
