@@ -264,3 +264,9 @@ export function formOf(c: Campaign, { zone, typed, field, point }: Formats): For
     rest: restOf(c),
   }
 }
+
+/** How often a code works, once the form is of another kind. What was said of all uses together does not hold for each code, nor the other way round. */
+export function usesAs(kind: Kind, { uses }: Pick<Form, 'uses'>): Form['uses'] {
+  if (kind === 'each') return uses && 'once'
+  return uses === 'once' && kind !== 'cards' ? '' : uses
+}

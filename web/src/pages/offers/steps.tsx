@@ -14,7 +14,7 @@ import { UnitInput } from '../../unit-input'
 import { NewCollection } from '../products/collections'
 import { Conditions } from './conditions'
 import { Choice, When } from './fields'
-import { grows, kinds, perIn, readOff, readPrefix, type Form } from './form'
+import { grows, kinds, perIn, readOff, readPrefix, usesAs, type Form } from './form'
 import { Covers, OtherLimits, UsesInAll } from './limit-fields'
 import { hasBlank, type Problems } from './problems'
 import { SharedCodeInput } from './shared-code'
@@ -29,7 +29,7 @@ export function KindStep({ form, wrong, set }: StepProps) {
     <>
       <TextInput label={t.o.campaignName} description={t.o.campaignNameHelp} value={form.name} error={wrong.name} maxLength={200} onChange={(e) => set({ name: e.currentTarget.value })} />
       <NameForCustomers form={form} wrong={wrong} set={set} />
-      <Choice label={t.o.kind} value={form.kind} onChange={(kind) => set({ kind, ...(kind === 'shared' && form.uses === 'once' && { uses: '' }) })}
+      <Choice label={t.o.kind} value={form.kind} onChange={(kind) => set({ kind, uses: usesAs(kind, form) })}
         options={kinds.map((value) => ({ value, label: t.o.kindNames[value], help: value === 'cards' && !cards ? t.o.noCards : t.o.kindHelp[value], disabled: value === 'cards' && !cards }))} />
     </>
   )

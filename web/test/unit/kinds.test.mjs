@@ -1,0 +1,16 @@
+// Without this a template for one code leaves "without a limit" to five hundred that are said to work once.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { runnerImport } from 'vite'
+
+const { usesAs } = (await runnerImport('./src/pages/offers/form.ts', { logLevel: 'error' })).module
+
+test('an answer about uses does not go over to a kind of which it means something else', () => {
+  const f = (uses, kind, want) => assert.equal(usesAs(kind, { uses }), want)
+  f('ever', 'each', 'once')
+  f('many', 'each', 'once')
+  f('', 'each', '')
+  f('once', 'shared', '')
+  f('once', 'promotion', '')
+  f('ever', 'promotion', 'ever')
+})
