@@ -22,6 +22,7 @@ import { useSentence } from './sentence'
 import { Spent, useSpent } from './spent'
 import { GivesStep, LimitsStep, NameForCustomers, WhoStep } from './steps'
 import { Touches } from './touches'
+import { Unsaved } from './unsaved'
 
 /** What can change of a campaign that is there: the steps of the wizard, with what the change would come to. */
 export function Settings({ campaign }: { campaign: Campaign }) {
@@ -105,6 +106,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
         {put.isSuccess && <Note tone="ok">{t.o.changed}</Note>}
         {checked && Object.keys(checked).length > 0 && !theirs && (
           <>
+            {put.isIdle && <Unsaved />}
             {found.data && <Touches found={found.data} gone={gone !== ''} />}
             {found.data && !gone && <Outlook found={found.data} />}
             <Preflight found={found} gone={gone !== ''} begun={campaign.creation_status !== 'DRAFT'} shared={campaign.vouchers_count === 1} onAlone={() => void check({ ...form, exclusive: true })} />
