@@ -27,7 +27,7 @@ type demoGoods struct {
 const (
 	// demoOrders are those of an average day.
 	demoOrders = 15
-	// demoReward is how many points of the club customers collect before they spend them.
+	// demoReward is how many points the reward of the club costs.
 	demoReward = 500
 	// demoOpens and demoCloses are the hours between which people order, in UTC.
 	demoOpens, demoCloses = 6, 22
@@ -204,7 +204,7 @@ func (s *demoShop) earn(ctx context.Context, p *demoPerson, order string, amount
 		return err
 	}
 	spend := client.ForCode(p.club, p.SourceID, nil)
-	spend.Redeemables[0].Reward.Points = wire.Some[int64](demoReward)
+	spend.Redeemables[0].Reward.ID = s.reward
 	return s.e.Redeem(ctx, s.call, spend, new(wire.RedeemResponse))
 }
 

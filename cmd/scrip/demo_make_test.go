@@ -70,6 +70,10 @@ func TestNewDirectoryHasAShop(t *testing.T) {
 		}
 	}
 
+	if rewards, err := e.Assignments(ctx, c, "spokes-club", engine.Page{}); err != nil || len(rewards.Data) != 1 {
+		t.Errorf("members spend their points on %+v, %v", rewards, err)
+	}
+
 	oldest := func() (*wire.List[wire.RedemptionEntry], error) {
 		return e.Redemptions(ctx, c, engine.RedemptionQuery{Page: engine.Page{Limit: 100, Order: "created_at"}})
 	}

@@ -53,6 +53,7 @@ type demoShop struct {
 	customers []*demoPerson
 	leaflets  []string // codes of the example campaign that customers have found
 	tier      string   // of the offer without a code
+	reward    string   // that members of the club get for their points
 	orders    int
 }
 
@@ -145,7 +146,25 @@ func (s *demoShop) open(ctx context.Context) error {
 		}
 		ids = append(ids, strconv.Quote(name), strconv.Quote(made.ID))
 	}
-	return s.openCampaigns(ctx, strings.NewReplacer(ids...))
+	if err := s.openCampaigns(ctx, strings.NewReplacer(ids...)); err != nil {
+		return err
+	}
+	return s.openReward(ctx)
+}
+
+func (s *demoShop) openReward(ctx context.Context) error {
+	product, err := s.e.Product(ctx, s.call, "bottle")
+	if err != nil {
+		return err
+	}
+	made, err := s.e.CreateReward(ctx, s.call, &wire.RewardPut{Name: string(product.Name), Parameters: &wire.RewardParameters{Product: &wire.RewardProduct{ID: product.ID}}})
+	if err != nil {
+		return err
+	}
+	s.reward = made.ID
+	price := &wire.AssignmentParameters{Loyalty: wire.RewardPrice{Points: wire.Some[int64](demoReward)}}
+	_, err = s.e.AssignReward(ctx, s.call, "spokes-club", made.ID, &wire.RewardAssign{Parameters: price})
+	return err
 }
 
 func (s *demoShop) openCampaigns(ctx context.Context, rules *strings.Replacer) error {
