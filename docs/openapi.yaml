@@ -6347,7 +6347,7 @@ paths:
       operationId: getWallet
       tags: [portal]
       summary: What the customer has, and could claim
-      description: 'An addition to the Voucherify API. The newest hundred codes. Each is tried as a redemption would be.'
+      description: 'An addition to the Voucherify API. The newest hundred codes, and up to 200 older ones that are neither used up nor over. Each is tried as a redemption would be.'
       security:
         - {customerSession: []}
         - {customerLink: []}
@@ -11459,6 +11459,27 @@ components:
         codes: {type: array, items: {$ref: '#/components/schemas/WalletCode'}}
         as_of: {type: string, format: date-time}
         object: {type: string, const: wallet}
+        has_more: {type: boolean, description: 'She has older codes that are not listed.'}
+    UnmetCondition:
+      description: 'A condition of a validation rule, or a limit, that a customer does not meet now, whatever she buys.'
+      type: object
+      required: [kind]
+      properties:
+        kind: {type: string, enum: [first_order, orders, spent, redemptions, age, birthday, birthdate, customer, limit, time, ended, channel, other], description: 'birthdate: the shop does not know hers. customer: something of her that she is not told. ended: its times do not come again.'}
+        least: {type: integer, description: 'The bound that actual misses, or else most is.'}
+        most: {type: integer}
+        actual: {type: integer, description: 'Her orders, what they came to, her redemptions or her age.'}
+        limit_scope: {type: string}
+        limit_period: {type: string}
+        until: {type: string, format: date-time, description: 'When it passes, where the clock decides that.'}
+        message: {type: string, description: 'The message of the rule, if it has one.'}
+    WalletPending:
+      description: 'Points that a card gets at an instant.'
+      type: object
+      required: [comes_at, points]
+      properties:
+        points: {type: integer, format: int64}
+        comes_at: {type: string, format: date-time}
     WalletOffer:
       description: 'WalletOffer is a campaign of which the customer may claim a code.'
       type: object
@@ -11471,6 +11492,7 @@ components:
         start_date: {type: string, format: date-time}
         expiration_date: {type: string, format: date-time}
         refusal: {$ref: '#/components/schemas/Error', description: 'Why it could not be used now.'}
+        unmet: {type: array, items: {$ref: '#/components/schemas/UnmetCondition'}, description: 'What stands behind the refusal, where rules or limits do.'}
         display_name: {type: string, description: 'Of the campaign, in a language of Accept-Language.'}
         terms: {$ref: '#/components/schemas/Terms', description: 'What it is for, and what it asks of an order.'}
         activity_duration_after_publishing: {type: string, description: 'An ISO 8601 duration, as P7D: how long her code lasts once she has claimed it.'}
@@ -11505,6 +11527,11 @@ components:
         times: {$ref: '#/components/schemas/WalletTimes'}
         program: {$ref: '#/components/schemas/WalletProgram'}
         time_zone: {type: string, description: 'Of a loyalty card: the last day of its points is a day there.'}
+        unmet: {type: array, items: {$ref: '#/components/schemas/UnmetCondition'}, description: 'What stands behind the refusal, where rules or limits do.'}
+        uses_left: {type: integer, description: 'How often she can still use it, by all limits that do not begin again. Absent: there is none.'}
+        reserved_until: {type: string, format: date-time, description: 'When the last reservation of it ends.'}
+        pending: {type: array, items: {$ref: '#/components/schemas/WalletPending'}, description: 'The points that are to come, the next first.'}
+        replaced_by: {type: string, description: 'The id of the card to which the money of a lost one has moved.'}
     WalletProgram:
       description: 'WalletProgram is what the points of a member buy.'
       type: object

@@ -96,6 +96,7 @@
 //	rules_message.go     what a refused customer is told
 //	needs.go             what discounts and rules ask of a sale, as amounts and goods
 //	rules_words.go       conditions in words, for explain
+//	rules_unmet.go       what rules ask beside an order, for the page of a customer
 //	rules_offers.go      what a customer would have to add to meet the rules
 //	past.go              what rules know of a customer's earlier orders
 //

@@ -61,6 +61,8 @@ type Wallet struct {
 	Codes  []WalletCode  `json:"codes"`
 	AsOf   Time          `json:"as_of"`
 	Object string        `json:"object"` // wallet
+	// HasMore: she has older codes that are not listed.
+	HasMore bool `json:"has_more,omitempty"`
 }
 
 // WalletOffer is a campaign of which the customer may take a code.
@@ -81,11 +83,46 @@ type WalletOffer struct {
 	ActivityDurationAfterPublishing string `json:"activity_duration_after_publishing,omitempty"`
 	// Times are the days and hours of its codes.
 	Times *WalletTimes `json:"times,omitempty"`
+	// Unmet is what stands behind Refusal, where rules or limits do.
+	Unmet []UnmetCondition `json:"unmet,omitempty"`
 }
+
+// UnmetCondition is one that a customer does not meet now, whatever she buys.
+type UnmetCondition struct {
+	Kind string `json:"kind" enum:"first_order,orders,spent,redemptions,age,birthday,birthdate,customer,limit,time,ended,channel,other"`
+	// Actual is her number. One of Least and Most is the bound that it misses.
+	Least  Opt[int64] `json:"least,omitzero"`
+	Most   Opt[int64] `json:"most,omitzero"`
+	Actual Opt[int64] `json:"actual,omitzero"`
+	// LimitScope and LimitPeriod are as those of an Error.
+	LimitScope  string `json:"limit_scope,omitempty"`
+	LimitPeriod string `json:"limit_period,omitempty"`
+	// Until is when it passes, where the clock decides that.
+	Until Time `json:"until,omitzero"`
+	// Message is the rule's own, if it has one.
+	Message string `json:"message,omitempty"`
+}
+
+// Values of UnmetCondition.Kind.
+const (
+	UnmetFirstOrder  = "first_order" // she has ordered before
+	UnmetOrders      = "orders"      // how many she had
+	UnmetSpent       = "spent"       // what they came to, in minor units
+	UnmetRedemptions = "redemptions" // how many she had
+	UnmetAge         = "age"
+	UnmetBirthday    = "birthday"  // it is for days around hers
+	UnmetBirthdate   = "birthdate" // the shop does not know hers
+	UnmetCustomer    = "customer"  // something else of her, which is the shop's own business
+	UnmetLimit       = "limit"     // of uses or money
+	UnmetTime        = "time"      // it holds at other times
+	UnmetEnded       = "ended"     // its times do not come again
+	UnmetChannel     = "channel"   // it holds for some ways to sell
+	UnmetOther       = "other"     // what a checkout has to say, or one of several conditions
+)
 
 // WalletTimes say on which days and at which hours a code holds.
 type WalletTimes struct {
-	// Schedules are those of the campaign and of the code. All have to be open.
+	// Schedules are those of the campaign, of the code and of their rules. All have to be open.
 	Schedules []Schedule `json:"schedules"`
 	TimeZone  string     `json:"time_zone"`
 	// OpensAt is absent while it is open, and where it does not open again.
@@ -110,6 +147,22 @@ type WalletCode struct {
 	Program *WalletProgram `json:"program,omitempty"`
 	// TimeZone is that of a loyalty card: the last day of its points is a day there.
 	TimeZone string `json:"time_zone,omitempty"`
+	// Unmet is as that of an offer.
+	Unmet []UnmetCondition `json:"unmet,omitempty"`
+	// UsesLeft is how often she can still use it, by all limits that do not begin again. Absent: there is none.
+	UsesLeft Opt[int64] `json:"uses_left,omitzero"`
+	// ReservedUntil is when the last reservation of it ends.
+	ReservedUntil Time `json:"reserved_until,omitzero"`
+	// Pending are the points that are to come, the next first.
+	Pending []WalletPending `json:"pending,omitempty"`
+	// ReplacedBy is the id of the card to which the money of a lost one has moved.
+	ReplacedBy string `json:"replaced_by,omitempty"`
+}
+
+// WalletPending are points that a card gets at an instant.
+type WalletPending struct {
+	Points  int64 `json:"points"`
+	ComesAt Time  `json:"comes_at"`
 }
 
 // WalletProgram is what the points of a member buy.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -86,6 +87,9 @@ func (r *Redemption) termsOf(p *part) *wire.Terms {
 	for i := range p.rules {
 		if one := &p.rules[i]; one.rules != nil {
 			q := r.ruleRequest(p, one)
+			if who := core.AsShopper(r.C); who != nil && who.Entered {
+				q.HideCustomer = false // it would hide that the code is for a first order, and she knows of her own
+			}
 			out.Needs = append(out.Needs, one.rules.Needs(&q)...)
 		}
 	}
@@ -93,8 +97,8 @@ func (r *Redemption) termsOf(p *part) *wire.Terms {
 	return out
 }
 
-// TermsForShopper are those of the offer that was just tried, as far as they are about an order; nil for none. What a rule
-// asks of a customer is the shop's own business.
+// TermsForShopper are those of the offer that was just tried, as far as they are about an order; nil for none. What else a rule
+// asks is told when it stands in the way: UnmetForShopper.
 func (r *Redemption) TermsForShopper() *wire.Terms {
 	all := r.termsOf(&r.Parts[0])
 	if all == nil {
@@ -103,6 +107,12 @@ func (r *Redemption) TermsForShopper() *wire.Terms {
 	needs := slices.DeleteFunc(all.Needs, func(n wire.Need) bool {
 		return n.Kind == wire.NeedCustomer || n.Kind == wire.NeedOrder || n.Kind == wire.NeedOther && n.Message == ""
 	})
+	for q, rules := range r.readableRules(&r.Parts[0]) {
+		if rules.AsksMoreOfOrder(q) {
+			needs = append(needs, wire.Need{Kind: wire.NeedOther})
+			break
+		}
+	}
 	if len(needs)+len(all.For)+len(all.NotFor)+len(all.Branches) == 0 {
 		return nil
 	}

@@ -38,6 +38,9 @@ var scenarios = map[string]Scenario{
 const (
 	// walletMax bounds the codes of a customer, and those without a campaign, that one qualification evaluates, the newest first.
 	walletMax = 100
+	// On her own page a customer gets up to olderMax more that are of use, of the newest ownLookMax. A browser keeps them
+	// all with their drawings, some 5 KB each, in 5 MB.
+	olderMax, ownLookMax = 200, 1000
 	// nearMax is how many offers are shown that the order does not get yet.
 	nearMax = 5
 )
@@ -49,6 +52,8 @@ type Qualification struct {
 	found []qualified
 	// heldUntil is up to when the customer's codes were read, where later ones may be missing; else 0.
 	heldUntil wire.Time
+	// LeftOut: a list had older codes than those among the candidates.
+	LeftOut bool
 }
 
 // qualified is an offer that was tried.

@@ -178,7 +178,27 @@ func (q *Qualification) held() ([]Offer, error) {
 	if q.customer.ID == (coupon.ID{}) || IsStranger(q.C) {
 		return nil, nil
 	}
-	return q.newest(views.CodeQuery{Holder: q.customer.ID}, func(*shard.CodeView) bool { return true })
+	if who := core.AsShopper(q.C); who == nil || !who.Entered {
+		return q.newest(views.CodeQuery{Holder: q.customer.ID, Limit: walletMax}, func(*shard.CodeView) bool { return true })
+	}
+	taken := 0
+	return q.newest(views.CodeQuery{Holder: q.customer.ID, Limit: ownLookMax}, func(v *shard.CodeView) bool {
+		if taken >= walletMax+olderMax || taken >= walletMax && q.isSpent(v) {
+			q.LeftOut = true
+			return false
+		}
+		taken++
+		return true
+	})
+}
+
+// isSpent reports a code of which nothing is left. Money and points are of interest also on a card that has ended.
+func (q *Qualification) isSpent(v *shard.CodeView) bool {
+	if v.IsGift {
+		return v.Balance == 0 && !v.InPoints()
+	}
+	c := q.View.Campaign(v.Campaign)
+	return v.Limit != shard.Unlimited && v.Used >= v.Limit || q.Now >= v.Until || c != nil && c.End != 0 && q.Now >= c.End
 }
 
 // standalone are the discount codes without a campaign that nobody holds, where the project offers them as it offers
@@ -187,17 +207,17 @@ func (q *Qualification) standalone() ([]Offer, error) {
 	if !q.tiers || !DefaultsOf(q.project).offersStandalone || core.AsShopper(q.C) != nil || !q.C.Caller.May(staff.Codes, staff.Read) {
 		return nil, nil
 	}
-	return q.newest(views.CodeQuery{Standalone: true}, func(v *shard.CodeView) bool { return !v.IsGift && v.Holder == coupon.ID{} })
+	return q.newest(views.CodeQuery{Standalone: true, Limit: walletMax}, func(v *shard.CodeView) bool { return !v.IsGift && v.Holder == coupon.ID{} })
 }
 
 // newest are those that are wanted among the newest codes of a list.
 func (q *Qualification) newest(list views.CodeQuery, wanted func(*shard.CodeView) bool) (out []Offer, err error) {
-	list.Project, list.Descending, list.Limit = q.project.Ordinal, true, walletMax
+	list.Project, list.Descending = q.project.Ordinal, true
 	page, err := q.E.Views.Codes(list)
 	if err != nil {
 		return nil, ViewError(q.C, err)
 	}
-	if page.Behind {
+	if q.LeftOut = q.LeftOut || page.More; page.Behind {
 		q.heldUntil = wire.Time(page.AsOf)
 	}
 	var l shard.Look

@@ -141,7 +141,7 @@ func (r *Redemption) opensAgain(p *part) string {
 	if len(p.windows) == 0 {
 		return "" // what it says of that cannot be read
 	}
-	switch at, never := r.nextOpen(p); {
+	switch at, never := r.nextOpen(p, r.Now); {
 	case never:
 		return "It is not open again before it ends"
 	case at != 0:
@@ -150,9 +150,9 @@ func (r *Redemption) opensAgain(p *part) string {
 	return ""
 }
 
-// nextOpen is the first instant from now on at which all windows of a code are open; 0 where none was found.
-func (r *Redemption) nextOpen(p *part) (at int64, never bool) {
-	at, zone := r.Now, r.zoneOf(p)
+// nextOpen is the first instant, from one on, at which all windows of a code are open; 0 where none was found.
+func (r *Redemption) nextOpen(p *part, from int64) (at int64, never bool) {
+	at, zone := from, r.zoneOf(p)
 	for range opensStepsMax {
 		next := at
 		for _, w := range p.windows {

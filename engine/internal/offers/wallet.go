@@ -1,7 +1,11 @@
 package offers
 
 import (
+	"iter"
+	"slices"
+
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -42,12 +46,73 @@ func (r *Redemption) refusalWith(p *part, evaluated coupon.Outcome) *wire.Error 
 	return r.refusalOf(p, &p.check)
 }
 
+// UnmetForShopper is what stands behind a refusal of the offer, where rules or limits do. It is all of that: a refusal tells the
+// first, which may be one that an order would mend.
+func (r *Redemption) UnmetForShopper(refusal *wire.Error) (all []wire.UnmetCondition) {
+	p := &r.Parts[0]
+	if refusal == nil || refusal.Key == wire.KeyLockedBySession {
+		return nil
+	}
+	if refusal.LimitPeriod != "" {
+		all = append(all, wire.UnmetCondition{Kind: wire.UnmetLimit, LimitScope: refusal.LimitScope, LimitPeriod: refusal.LimitPeriod})
+	} else if o := p.check.Outcome; o != coupon.VoucherNotActiveNow && o != coupon.RedemptionRules && o != coupon.CustomerRules && !aboutOrder(o) {
+		return nil
+	}
+	for q, rules := range r.readableRules(p) {
+		all = append(all, rules.Unmet(q)...)
+	}
+	for i := range all {
+		switch one := &all[i]; {
+		case one.LimitPeriod != "":
+			within, _ := promo.Period(one.LimitPeriod).At(r.Now, r.zoneOf(p)) // a limit has no other period
+			at, _ := r.opensByRules(p, within.Until)
+			one.Until = wire.Time(at)
+		case one.Kind == wire.UnmetTime:
+			at, never := r.opensByRules(p, r.Now)
+			if one.Until = wire.Time(at); never {
+				one.Kind = wire.UnmetEnded
+			}
+		}
+	}
+	return all
+}
+
+// readableRules are the validation rules of a code, each with the request that it is asked.
+func (r *Redemption) readableRules(p *part) iter.Seq2[*promo.RuleRequest, *promo.Rules] {
+	return func(yield func(*promo.RuleRequest, *promo.Rules) bool) {
+		for i := range p.rules {
+			if one := &p.rules[i]; one.rules != nil {
+				if q := r.ruleRequest(p, one); !yield(&q, one.rules) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// opensByRules is nextOpen with the times that rules name.
+func (r *Redemption) opensByRules(p *part, from int64) (at int64, never bool) {
+	for range opensStepsMax {
+		if from >= min(p.facts.CampaignUntil, p.Look.View.Until) {
+			return 0, true
+		}
+		if at, never = r.nextOpen(p, from); at == 0 {
+			return 0, never
+		}
+		from = at
+		for q, rules := range r.readableRules(p) {
+			from = max(from, rules.NotBefore(at, q.Zone))
+		}
+		if from == at {
+			return at, false
+		}
+	}
+	return 0, false
+}
+
 // TimesForShopper are the days and hours of the offer; nil where it is open at all of them.
 func (r *Redemption) TimesForShopper() *wire.WalletTimes {
 	p := &r.Parts[0]
-	if len(p.windows) == 0 {
-		return nil
-	}
 	out := &wire.WalletTimes{TimeZone: r.zoneOf(p).String()}
 	if p.campaign != nil && len(p.campaign.Schedule) > 0 {
 		out.Schedules = append(out.Schedules, ScheduleShown(p.campaign.Schedule))
@@ -55,8 +120,60 @@ func (r *Redemption) TimesForShopper() *wire.WalletTimes {
 	if p.terms != nil && p.terms.schedule != nil {
 		out.Schedules = append(out.Schedules, ScheduleShown(p.terms.Schedule))
 	}
-	if at, _ := r.nextOpen(p); p.closed {
+	for q, rules := range r.readableRules(p) {
+		named, _ := rules.Times(q.Zone)
+		out.Schedules = append(out.Schedules, named...)
+	}
+	if len(out.Schedules) == 0 {
+		return nil
+	}
+	if at, _ := r.opensByRules(p, r.Now); at > r.Now {
 		out.OpensAt = wire.Time(at)
 	}
 	return out
+}
+
+// EndForShopper is an end of the offer, or the earlier one that a rule on the date sets. 0 is none.
+func (r *Redemption) EndForShopper(end wire.Time) wire.Time {
+	for q, rules := range r.readableRules(&r.Parts[0]) {
+		if _, until := rules.Times(q.Zone); until != coupon.ForEver && (end == 0 || wire.Time(until) < end) {
+			end = wire.Time(until)
+		}
+	}
+	return end
+}
+
+// UsesLeft is how often the customer can still use the code, by the limits of her own that do not begin again.
+func (r *Redemption) UsesLeft() (left wire.Opt[int64]) {
+	p := &r.Parts[0]
+	within := func(most, used int64) { left = wire.Some(max(0, min(most-used, left.Or(most)))) }
+	v := &p.Look.View
+	if v.Limit != shard.Unlimited {
+		within(v.Limit, v.Used)
+	}
+	if v.PerCustomer > 0 {
+		within(v.PerCustomer, v.CustomerUses)
+	}
+	own := []string{wire.ScopePerCode, wire.ScopePerCustomerPerCode, wire.ScopePerCustomerPerCampaign}
+	for i, l := range p.limits {
+		if l.Measure == wire.MeasureRedemptions && l.Period == "" && slices.Contains(own, l.Scope) && p.takes[i].Limit != boundless {
+			within(p.takes[i].Limit, p.found[i].Used)
+		}
+	}
+	return left
+}
+
+// ReservedUntil is when the last reservation of a code ends; 0 where it has none.
+func (e *Offers) ReservedUntil(code *shard.CodeView) (until int64) {
+	if code.Reserved == 0 && code.ReservedBalance == 0 {
+		return 0
+	}
+	state := e.core.ShardOf(code.Slot).State
+	var one shard.ReservationView
+	for _, held := range state.ReservedCodes(nil, 0, code.Slot, code.Ordinal) {
+		if state.Reservation(held.Session, &one) {
+			until = max(until, one.Until)
+		}
+	}
+	return until
 }

@@ -35,7 +35,7 @@ func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 	if err != nil {
 		return nil, err
 	}
-	out := &wire.Wallet{Offers: []wire.WalletOffer{}, Codes: []wire.WalletCode{}, AsOf: wire.Time(max(q.Now, e.core.Clock.UnixMilli())), Object: "wallet"}
+	out := &wire.Wallet{Offers: []wire.WalletOffer{}, Codes: []wire.WalletCode{}, AsOf: wire.Time(max(q.Now, e.core.Clock.UnixMilli())), Object: "wallet", HasMore: q.LeftOut}
 	has := map[uint32]bool{}
 	for i := range all {
 		one := &all[i]
@@ -81,23 +81,31 @@ func tellTermsOfRewards(ctx context.Context, r *offers.Redemption, program *wire
 func walletOffer(q *offers.Qualification, o *offers.Offer, refusal *wire.Error) wire.WalletOffer {
 	c := q.View.Campaign(o.Campaign)
 	return wire.WalletOffer{CampaignID: c.ID, Name: c.Name, Description: c.Description, Voucher: q.E.RenderCampaignVoucher(c),
-		StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End), Refusal: refusal, DisplayName: offers.DisplayName(q.C, c), Terms: q.TermsForShopper(),
-		ActivityDurationAfterPublishing: c.PublishedFor, Times: q.TimesForShopper()}
+		StartDate: wire.Time(c.Start), ExpirationDate: q.EndForShopper(wire.Time(c.End)), Refusal: refusal, DisplayName: offers.DisplayName(q.C, c), Terms: q.TermsForShopper(),
+		ActivityDurationAfterPublishing: c.PublishedFor, Times: q.TimesForShopper(), Unmet: q.UnmetForShopper(refusal)}
 }
 
 func (e *People) walletCode(ctx context.Context, q *offers.Qualification, o *offers.Offer) (out wire.WalletCode, err error) {
 	var l shard.Look
 	o.Ref.Look(&l)
 	out = wire.WalletCode{Voucher: q.E.RenderVoucher(q.View, &l.View), Refusal: q.RefusalOfAnyOrder(), Terms: q.TermsForShopper(), Times: q.TimesForShopper()}
+	out.Unmet, out.UsesLeft, out.ReservedUntil = q.UnmetForShopper(out.Refusal), q.UsesLeft(), wire.Time(e.offers.ReservedUntil(&l.View))
 	if c := q.View.Campaign(o.Campaign); c != nil {
 		out.Description, out.DisplayName = c.Description, offers.DisplayName(q.C, c)
 		withinCampaign(out.Voucher, c)
 	}
 	if l.View.InPoints() {
 		out.TimeZone = e.offers.ZoneOfCode(q.View, &l.View).String()
-		if out.Program, err = e.Program(ctx, q.C, &l.View); err != nil {
-			return out, err
-		}
+		l.View.EachPending(func(p shard.Pending) {
+			out.Pending = append(out.Pending, wire.WalletPending{Points: p.Amount, ComesAt: wire.Time(p.From)})
+		})
+		out.Program, err = e.Program(ctx, q.C, &l.View)
+	} else { // a loyalty card goes on collecting, whatever a rule says
+		out.Voucher.ExpirationDate = q.EndForShopper(out.Voucher.ExpirationDate)
+		out.ReplacedBy, err = e.replacedBy(ctx, q.C, out.Voucher)
+	}
+	if err != nil {
+		return out, err
 	}
 	text := string(l.View.Code)
 	drawn, err := codeimage.QR(text)
@@ -111,6 +119,21 @@ func (e *People) walletCode(ctx context.Context, q *offers.Qualification, o *off
 		out.Barcode = string(drawn.SVG())
 	}
 	return out, nil
+}
+
+// replacedBy is the id of the card that has the money of a lost one; "" for any other code.
+func (e *People) replacedBy(ctx context.Context, c *core.Call, v *wire.Voucher) (string, error) {
+	if v.Gift == nil || v.Active || v.Gift.Balance.Value > 0 {
+		return "", nil
+	}
+	last, err := e.offers.Transactions(ctx, *c, v.ID, offers.Page{Limit: 1})
+	if err != nil || len(last.Data) == 0 {
+		return "", err
+	}
+	if d := last.Data[0].Details; d.Cause == wire.CauseReplacement && d.Balance.Amount < 0 && d.OtherVoucher != nil {
+		return d.OtherVoucher.ID, nil
+	}
+	return "", nil
 }
 
 // withinCampaign leaves a code the dates at which a till takes it: its own do not reach beyond those of its campaign.
