@@ -28,7 +28,7 @@ await test(async () => {
     const reward = await asks(olga, 'POST', '/v1/rewards', { name, parameters: { product: { id: product.id } } })
     await asks(olga, 'POST', `/v1/loyalties/${club.id}/rewards`, [{ reward: reward.id, parameters: { loyalty: { points } } }])
   }
-  await asks(olga, 'POST', `/v1/loyalties/${club.id}/members`, { customer: { source_id: 'ann' } })
+  const member = await asks(olga, 'POST', `/v1/loyalties/${club.id}/members`, { customer: { source_id: 'ann' } })
   const link = async (who) => (await asks(olga, 'POST', `/v1/customers/${who}/portal-link`, {})).path
 
   // Ann comes from the shop. One tap claims, and the code is hers.
@@ -40,7 +40,7 @@ await test(async () => {
   expect('a name is taken for HTML', (await ann.getByText('ann <b>example</b>').count()) === 1)
   expect("she sees another's card", !(await ann.locator('body').innerText()).includes('70'))
   const wallet = (await ann.locator('main').innerText()).replace(/\s+/g, ' ')
-  expect(`money is first, then what ends soon: ${wallet}`, /Money on your cards \S*44\.14 \S*6\.14 Your card of .* · …TTLE .*, in 20 days \S*38\.00 .* …CARD No end Ends soon 20% Welcome back At most \S*15\.00 · Only at Harbour · From \S*60\.00 Until \w+day at 12:00, in 2 days To claim .* Valid for 7 days from when you claim it Claim Loyalty card 273 points Enough for: A coffee At 500 you get: A cake Were you given a card\? Empty, used and ended 2$/.test(wallet))
+  expect(`money is first, then what ends soon: ${wallet}`, /Money on your cards \S*44\.14 \S*6\.14 Your card of .* · …TTLE .*, in 20 days \S*38\.00 .* …CARD No end Ends soon 20% Welcome back At most \S*15\.00 · Only at Harbour · For purchases from \S*60\.00 Until \w+day at 12:00, in 2 days To claim .* Valid for 7 days from when you claim it Claim Loyalty card 273 points Enough for: A coffee At 500 you get: A cake Were you given a card\? Empty, used and ended 2$/.test(wallet))
   await ann.getByText('Empty, used and ended').tap()
   await ann.getByText('Ended on 24 Dec 2025 at 09:00').waitFor()
   await ann.getByText(/Last used on .*, order 10590/).waitFor()
@@ -89,7 +89,7 @@ await test(async () => {
   await asks(olga, 'POST', '/v1/validations', { redeemables: [{ object: 'voucher', id: 'ANNS-CARD' }], order: { amount: 500 }, customer: { source_id: 'ann' }, session: { type: 'LOCK' } })
   await later.getByRole('link', { name: 'Back' }).click()
   await later.getByText('…CARD').click()
-  await later.getByText(/holds \S*5\.00 of it for a while\. Other orders get \S*33\.00/).waitFor()
+  await later.getByText(/holds \S*5\.00 of it until .*\d\d:\d\d\. Other orders get \S*33\.00/).waitFor()
   await later.getByText('Paid', { exact: true }).waitFor()
   await later.getByRole('heading', { name: /38\.00$/ }).and(later.locator(':focus')).waitFor()
   await later.getByRole('button', { name: 'Pay with it' }).click()
@@ -114,7 +114,7 @@ await test(async () => {
   const coin = await asks(olga, 'POST', '/v1/rewards', { name: 'Pay', parameters: { coin: { exchange_ratio: 2, points_ratio: 100 } } })
   await asks(olga, 'POST', `/v1/loyalties/${club.id}/rewards`, [{ reward: coin.id }])
   await later.reload()
-  await later.getByRole('listitem').filter({ hasText: /Five off50 points · From \S*60\.00/ }).waitFor()
+  await later.getByRole('listitem').filter({ hasText: /Five off50 points · For purchases from \S*60\.00/ }).waitFor()
   await later.getByText(/Your points can pay \S*5\.46/).waitFor()
   expect('a reward that cannot be had is promised', (await later.getByText('Paused').count()) === 0)
   await later.getByText('show this card at the till').waitFor()
@@ -127,10 +127,15 @@ await test(async () => {
   const points = later.getByRole('link', { name: /^273 points · Tier Silver/ })
   await points.getByText(/can pay \S*5\.46 of an order of \S*60\.00 or more/).waitFor()
   await points.getByText('187 more to Gold, then 450 points: A mug').waitFor()
-  // A card that the till would refuse says why, and promises nothing.
+  // Points that an open order holds are not lost.
+  await asks(olga, 'POST', '/v1/validations', { redeemables: [{ object: 'voucher', id: member.code, reward: { points: 200 } }], order: { amount: 6000 }, customer: { source_id: 'ann' }, session: { type: 'LOCK', key: 'open' } })
+  await later.reload()
+  await points.getByText(/holds 200 points of it until .* Other orders get 73 points/).waitFor()
+  await asks(olga, 'DELETE', `/v1/vouchers/${member.code}/sessions/open`)
+  // A card that the till would refuse says why, and promises nothing. It goes on collecting.
   const vip = await asks(olga, 'POST', '/v1/validation-rules', { name: 'VIP', rules: { 1: { name: 'customer.metadata', property: 'vip', conditions: { $is: [true] } }, logic: '1' } })
   const farDay = (new Date().getUTCDay() + 3) % 7
-  for (const [change, why] of [[{ validity_day_of_week: [farDay] }, /Not valid right now\. Valid again from \w+day.*Only \w+days/], [{ validation_rules: [vip.id] }, /It is for certain customers only\. Ask the shop\./]]) {
+  for (const [change, why] of [[{ validity_day_of_week: [farDay] }, /Not valid right now\. Valid again from \w+day.*Only \w+days/], [{ validation_rules: [vip.id] }, /You go on collecting\. To spend points: It is for certain customers only\. Ask the shop\./]]) {
     await asks(olga, 'PUT', `/v1/campaigns/${club.id}`, change)
     await later.reload()
     await points.filter({ hasText: why }).waitFor()
@@ -138,7 +143,18 @@ await test(async () => {
   }
   await points.click()
   await later.getByRole('listitem').filter({ hasText: /A mug187 more to Gold, then 450 points187 more/ }).waitFor()
-  expect('she is sent to the till in vain', !/enough|can pay|at the till/.test(await later.locator('main').innerText()))
+  expect('she is sent to the till in vain', !/enough|can pay|say which/.test(await later.locator('main').innerText()))
+  await later.locator('.ticket').getByText(member.code).waitFor()
+  // A long statement goes on.
+  for (let n = 0; n < 50; n++) await asks(olga, 'POST', `/v1/vouchers/${member.code}/balance`, { amount: 1 })
+  await later.reload()
+  await later.getByRole('heading', { name: /323 points/ }).waitFor()
+  await later.getByRole('button', { name: 'Show older entries' }).click()
+  await later.getByRole('row', { name: /\+273/ }).waitFor()
+  await asks(olga, 'POST', '/v1/vouchers/ANNS-LITTLE/replacement', { reason: 'lost' })
+  await later.goto(`${address}/my/`)
+  await later.getByText('Empty, used and ended').click()
+  await later.getByRole('link', { name: /…TTLE Replaced: its money has moved to your card …/ }).waitFor()
   await later.goto(`${address}/my/you`)
   await later.getByLabel('City').fill('Ulm')
   await later.getByRole('button', { name: 'Save' }).click()

@@ -11,7 +11,6 @@ export type Terms = Schemas['Terms']
 type Discount = Schemas['Discount']
 type Numbers = { money: (minor: number | undefined, currency?: string) => string; percent: (n: number) => string }
 
-const goodsShown = 3
 const shipping = ['prod_5h1pp1ng', '5h1pp1ng']
 
 export const isShipping = (product: string | undefined) => shipping.includes(product ?? '')
@@ -31,8 +30,8 @@ export type Per = (typeof pers)[keyof typeof pers]
 export const perOf = (d: Discount | null | undefined) =>
   (d?.type === 'AMOUNT' ? (pers as Record<string, Per>)[d.effect ?? (d.applicable_to?.length ? 'APPLY_TO_ITEMS' : '')] : undefined)
 
-/** Words in the language of t. Amounts of needs are in the currency, or else in the project's. */
-export function cartWords(t: CartText, f: Numbers, currency?: string) {
+/** Words in the language of t. Amounts of needs are in the currency, or else in the project's. A list names so many goods, and counts the rest. */
+export function cartWords(t: CartText, f: Numbers, currency?: string, goodsShown = 3) {
   const list = (type: 'conjunction' | 'disjunction', parts: string[]) => new Intl.ListFormat(document.documentElement.lang || 'en', { type }).format(parts)
   const names = (goods: { name: string }[] = [], type: 'conjunction' | 'disjunction' = 'disjunction') =>
     list(type, [...goods.slice(0, goodsShown).map((g) => g.name), ...(goods.length > goodsShown ? [t.others(goods.length - goodsShown)] : [])])

@@ -2,29 +2,30 @@ import { useEffect, useState } from 'react'
 import type { Code } from './entry'
 import { Rewards } from './points'
 import { isBarred, isOver, pays, pointsEndSoon } from './sorted'
+import { collects } from './standing'
 import { Statement } from './statement'
 import { useText } from './text'
-import { reason, sentences } from './why'
+import { reasons, sentences } from './why'
 import { useWords, type Format } from './words'
 
 /** A drawing of the server's, which is there without network. */
 export const picture = (svg: string) => `data:image/svg+xml,${encodeURIComponent(svg)}`
 
-type Seen = { code: Code; format: Format }
+type Seen = { code: Code; among: Code[]; format: Format }
 
 /** What a code is worth and what it asks, then the code itself. That of a gift card is money, and stays covered until she pays. */
-export function CodePage({ code, format }: Seen) {
+export function CodePage({ code, among, format }: Seen) {
   const { t } = useText()
-  const words = useWords(format)
+  const words = useWords(format, true)
   const { voucher: v, refusal } = code
   const [covered, setCovered] = useState(Boolean(v.gift))
   const card = Boolean(v.gift ?? v.loyalty_card)
   const [worth, name, over, when] = [words.worth(v), words.name(code), isOver(code), words.when(v, card)]
-  const limit = v.redemption?.quantity
   const dated = Boolean(v.expiration_date) || words.begins(v)
   const stuck = Boolean(v.gift?.balance) && (over || isBarred(code))
-  const why = v.gift?.balance === 0 ? t.reasons['gift_amount_exceeded'] : refusal?.key === 'voucher_expired' && v.expiration_date ? t.endedAt(words.lastDay(v.expiration_date))
-    : stuck && refusal ? reason(t, refusal) : words.why(refusal, code.times)
+  const why = v.gift?.balance === 0 ? words.replaced(code, among) || t.reasons['gift_amount_exceeded']
+    : refusal?.key === 'voucher_expired' && v.expiration_date ? t.endedAt(words.lastDay(v.expiration_date))
+    : stuck ? sentences(...reasons(t, format.money, code)) : words.whyNotSpent(code)
   const [added] = useState(history.state === 'added')
   useEffect(() => history.replaceState(null, ''), []) // it is said once
   return (
@@ -35,15 +36,15 @@ export function CodePage({ code, format }: Seen) {
         {[...new Set([name, code.description])].map((line) => line && line !== (card ? name : worth.words) && <p key={line}>{line}</p>)}
         <ul className="terms">
           {words.tier(code) && <li><b>{words.tier(code)}</b></li>}
-          {words.conditions(code.terms, code.times).map((one) => <li key={one}><b>{v.loyalty_card ? t.toSpend(one) : one}</b></li>)}
+          {words.conditions(code).map((one) => <li key={one}><b>{v.loyalty_card ? t.toSpend(one) : one}</b></li>)}
           {!over && words.pending(code) && <li className="dim">{words.pending(code)}</li>}
-          {words.reserved(v) && <li className="soon">{words.reserved(v)}</li>}
+          {words.reserved(code) && <li className="soon">{words.reserved(code)}</li>}
           {!over && (dated || !v.loyalty_card) && <li className={when.urgent ? 'soon' : 'dim'}>{when.text}</li>}
-          {!over && limit != null && !v.loyalty_card && <li className="dim">{t.usesLeft(Math.max(0, limit - (v.redemption?.redeemed_quantity ?? 0)))}</li>}
+          {!over && code.uses_left ? <li className={v.gift ? 'soon' : 'dim'}>{words.lastUses(v, code.uses_left) || (card ? t.toSpend : String)(t.usesLeft(code.uses_left))}</li> : null}
           {!over && words.pointsEnd(code) && <li className={pointsEndSoon(code, format.now) ? 'soon' : 'dim'}>{words.pointsEnd(code)}</li>}
         </ul>
       </div>
-      {(over || refusal) && <p className="offline" role="status">{sentences(why, stuck && t.moneyStuck(worth.figure))}</p>}
+      {why && <p className={collects(code) ? undefined : 'offline'} role="status">{sentences(why, stuck && t.moneyStuck(worth.figure))}</p>}
       <Rewards code={code} format={format} />
       {over || isBarred(code) ? <p className="dim mono">{v.code}</p> : covered ? <button type="button" className="big" onClick={() => setCovered(false)}>{pays(code) ? t.payWithIt : t.showCode}</button> : <Ticket code={code} />}
       {card && <Statement card={v} format={format} />}
@@ -53,13 +54,14 @@ export function CodePage({ code, format }: Seen) {
 }
 
 /** A code as a till reads it: black on white with its margin, in the dark scheme, too. */
-function Ticket({ code: { voucher: v, refusal, qr, barcode, program } }: { code: Code }) {
+function Ticket({ code }: { code: Code }) {
+  const { voucher: v, refusal, qr, barcode, program } = code
   const { t } = useText()
   const [copied, setCopied] = useState(false)
   const copy = () => void navigator.clipboard.writeText(v.code).then(() => setCopied(true), () => undefined) // the code is there to read
   return (
     <>
-      {!refusal && !program?.rewards.some((r) => !r.missing) && <p className="dim">{t.showIt}</p>}
+      {(refusal ? collects(code) : !program?.rewards.some((r) => !r.missing)) && <p className="dim">{t.showIt}</p>}
       <div className="ticket">
         {qr && <img src={picture(qr)} alt="" />}
         {barcode && <img className="bars" src={picture(barcode)} alt="" />}
@@ -73,11 +75,16 @@ function Ticket({ code: { voucher: v, refusal, qr, barcode, program } }: { code:
 /** The button that she has pressed is gone. */
 export const takeFocus = (element: HTMLElement | null) => element?.focus()
 
-function GoodToKnow({ code: { voucher: v, terms } }: { code: Code }) {
+/** The server names so many goods of a list. */
+const goodsNamedMax = 20
+
+function GoodToKnow({ code: { voucher: v, terms, uses_left: usesLeft } }: { code: Code }) {
   const { t } = useText()
+  const lists = [terms?.for, terms?.not_for, ...(terms?.needs ?? []).flatMap((n) => [n.of, n.except])]
   const lines = [
     ...(terms?.collections ?? []).map((c) => t.holds(c.name, [...c.goods, ...(c.more ? [t.cart.others(c.more)] : [])].join('; '))),
-    ...(v.gift && v.redemption?.quantity == null ? [t.restStays] : []),
+    ...(lists.some((goods) => goods?.length === goodsNamedMax) ? [t.mayBeMoreGoods] : []),
+    ...(v.gift && usesLeft === undefined ? [t.restStays] : []),
     ...(v.has_pin ? [t.hasPIN] : []),
   ]
   return lines.length > 0 && <section><h2>{t.goodToKnow}</h2>{lines.map((line) => <p key={line} className="dim">{line}</p>)}</section>

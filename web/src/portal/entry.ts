@@ -9,6 +9,7 @@ export type Code = Schemas['WalletCode'] & { /** The name of the reward for whic
 export type Offer = Schemas['WalletOffer']
 export type Reward = Schemas['WalletReward']
 export type Times = Schemas['WalletTimes']
+export type Unmet = Schemas['UnmetCondition']
 export type Use = { voucher: string; at: string; order?: string }
 /** What the page shows, as it was when the server last answered. */
 export type Known = { session: Session; wallet: Wallet; uses: Use[]; /** By how many milliseconds the clock of the server is ahead of hers. */ ahead?: number }

@@ -69,7 +69,7 @@ export function Portal() {
         {place !== 'you' && <a {...to('you')}>{known.session.name || t.you}</a>}
       </header>
       {door === 'offline' && <p className="offline" role="status">{t.offline(format.time(known.wallet.as_of))}</p>}
-      {place === 'you' ? <You known={known} format={format} onChange={refresh} /> : code ? <CodePage code={code} format={format} key={code.voucher.id} /> : <WalletPage known={known} format={format} onChange={refresh} />}
+      {place === 'you' ? <You known={known} format={format} onChange={refresh} /> : code ? <CodePage code={code} among={known.wallet.codes} format={format} key={code.voucher.id} /> : <WalletPage known={known} format={format} onChange={refresh} />}
     </main>
   )
 }

@@ -1,41 +1,26 @@
 import { instantOf } from '../zone'
 import type { Code, Wallet } from './entry'
+import { collects, standing } from './standing'
 
 const day = 86_400_000
 /** What ends within so many days stands before the rest. */
 export const soonDays = 14
 /** Money takes longer to spend, and more is lost with it. */
 export const cardSoonDays = 30
-/** What does not come back by itself. */
-const over = ['voucher_expired', 'quantity_exceeded', 'gift_amount_exceeded']
 
-/** What may depend on the order, or on where she pays: the page knows neither. */
-const unsure = ['order_rules_violated', 'redemption_rules_violated', 'missing_order', 'missing_amount', 'currency_mismatch']
-/** What passes by itself. */
-const passing = ['voucher_not_active', 'voucher_not_active_now', 'locked_by_session']
-
-type Refused = Pick<Code, 'refusal'>
-const keyOf = (c: Refused) => c.refusal?.key ?? ''
 const endOf = (c: Code) => (c.voucher.expiration_date ? Date.parse(c.voucher.expiration_date) : Number.MAX_SAFE_INTEGER)
 const balanceOf = (c: Code) => c.voucher.gift?.balance ?? 0
-/** It is for a first order, and she has had hers. */
-export const isTooLate = (c: Refused) => c.refusal?.key === 'customer_rules_violated' && c.refusal.lacks?.needs.some((n) => n.kind === 'first_order') === true
-/** A till refuses it now, and takes it later. */
-export const isWaiting = (c: Refused) => passing.includes(keyOf(c)) || Boolean(c.refusal?.limit_period)
-const hasEnded = (c: Refused) => (over.includes(keyOf(c)) && !isWaiting(c)) || isTooLate(c)
-export const isOver = (c: Code) => hasEnded(c) || c.voucher.gift?.balance === 0
-export const isUnsure = (c: Refused) => unsure.includes(keyOf(c))
-/** Her referral code is there to be shown to others. */
-const isForFriends = (c: Refused) => keyOf(c) === 'referrer_not_permitted_to_redeem'
+export const isWaiting = (c: Code) => standing(c) === 'waiting'
+export const isOver = (c: Code) => (standing(c) === 'ended' && !collects(c)) || c.voucher.gift?.balance === 0
 
-/** A till refuses it until the shop does something: it is switched off, or not for her. A reason that the page does not know counts as that. */
-export const isBarred = (c: Refused) => Boolean(c.refusal) && ![hasEnded, isWaiting, isUnsure, isForFriends].some((is) => is(c))
+/** There is no use in showing it until the shop does something: it is switched off, or not for her. */
+export const isBarred = (c: Code) => standing(c) === 'barred' && !collects(c)
 
 /** Nothing is known to stand in the way. Only then does the page promise something. */
 export const isUsable = (c: Code) => !c.refusal && !isOver(c)
 
 /** Its money is in the sum. */
-export const pays = (c: Code) => !isOver(c) && (!c.refusal || isUnsure(c))
+export const pays = (c: Code) => !isOver(c) && (!c.refusal || standing(c) === 'unsure')
 
 /** When the points end that end next. Their last day is one of the card's zone. */
 export function pointsEndOf({ voucher: { loyalty_card: card }, time_zone: zone = 'UTC' }: Code): number | undefined {
@@ -48,10 +33,10 @@ const hasCome = (at: string | undefined, now: number) => Boolean(at && Date.pars
 /** What the server has said, as it is now: something may have begun or ended since. */
 export function aged(wallet: Wallet, now: number): Wallet {
   const codes = wallet.codes.map((c): Code => {
-    const { refusal, ...free } = c
-    if (!isOver(c) && hasCome(c.voucher.expiration_date, now)) return { ...c, refusal: { code: 400, key: 'voucher_expired', message: '', outcome: 'not_done' } }
+    const { refusal, unmet, ...free } = c
+    if (!isOver(c) && hasCome(c.voucher.expiration_date, now)) return { ...free, refusal: { code: 400, key: 'voucher_expired', message: '', outcome: 'not_done' } }
     const from = refusal?.key === 'voucher_not_active' ? c.voucher.start_date : refusal?.key === 'voucher_not_active_now' ? c.times?.opens_at : undefined
-    return hasCome(from, now) ? free : c
+    return !unmet && hasCome(from, now) ? free : c
   })
   return { ...wallet, codes, offers: wallet.offers.filter((o) => !hasCome(o.expiration_date, now)) }
 }

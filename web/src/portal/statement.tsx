@@ -1,34 +1,42 @@
 import { useEffect, useState } from 'react'
 import { api, ask, type Voucher } from '../api/client'
-import type { components } from '../api/schema'
+import { withNewer, withOlder, type Entries } from './entries'
 import { movement } from './movement'
 import { useText } from './text'
 import { useWords, type Format } from './words'
 
-type Entry = components['schemas']['Transaction']
+const pageOf = async (id: string, cursor?: string): Promise<Entries> => {
+  const list = await ask(api.GET('/portal/v1/codes/{voucherId}/transactions', { params: { path: { voucherId: id }, query: { limit: 50, ...(cursor && { cursor }) } } }))
+  return { entries: list.data, next: list.next_cursor }
+}
 
 /** What came onto a card and what it has paid for, the newest first. It is read anew when the balance is another. */
 export function Statement({ card: { id, gift, loyalty_card: points }, format }: { card: Voucher; format: Format }) {
   const { t } = useText()
   const words = useWords(format)
-  const [entries, setEntries] = useState<Entry[]>()
+  const [read, setRead] = useState<Entries>()
   const [failed, setFailed] = useState(false)
   const balance = (gift ?? points)?.balance
   useEffect(() => {
     let wanted = true
-    ask(api.GET('/portal/v1/codes/{voucherId}/transactions', { params: { path: { voucherId: id }, query: { limit: 50 } } })).then((list) => {
+    pageOf(id).then((first) => {
       if (!wanted) return
-      setEntries(list.data.filter((e) => e.details.balance.amount !== 0)) // a card that began empty
+      setRead((had) => withNewer(had, first))
       setFailed(false)
     }, () => wanted && setFailed(true))
     return () => void (wanted = false)
   }, [id, balance])
+  const goOn = (cursor: string) => pageOf(id, cursor).then((older) => {
+    setRead((had) => withOlder(had, cursor, older))
+    setFailed(false)
+  }, () => setFailed(true))
+  const next = read?.next
+  const entries = read?.entries.filter((e) => e.details.balance.amount !== 0) // a card that began empty
   const sum = (n: number) => (gift ? format.money(n, gift.currency) : format.count(n))
   return (
     <section>
       <h2>{t.statement}</h2>
-      {failed && <p className="dim">{t.noNetwork}</p>}
-      {entries?.length === 0 && <p className="dim">{t.noStatement}</p>}
+      {entries?.length === 0 && !next && <p className="dim">{t.noStatement}</p>}
       <table className="statement"><tbody>
         {entries?.map((e) => {
           const { balance: { amount, balance: after }, order, branch } = e.details
@@ -42,6 +50,8 @@ export function Statement({ card: { id, gift, loyalty_card: points }, format }: 
           )
         })}
       </tbody></table>
+      {failed && <p className="dim" role="status">{t.noNetwork}</p>}
+      {next && <button type="button" className="big plain" onClick={() => void goOn(next)}>{t.olderEntries}</button>}
     </section>
   )
 }

@@ -2,7 +2,7 @@ import { useState, type ReactNode } from 'react'
 import { api, ask, Refused, type ApiError } from '../api/client'
 import { AddCard } from './add-card'
 import { Chevron } from './chevron'
-import type { Code, Known, Offer, Use } from './entry'
+import type { Code, Known, Offer } from './entry'
 import { go, left, to } from './place'
 import { Points } from './points'
 import { isBarred, isWaiting, pays, pointsEndOf, sorted, stuckSumsOf, sumsOf } from './sorted'
@@ -33,10 +33,11 @@ export function WalletPage({ known, format, onChange }: Page) {
       {past.length > 0 && (
         <details className="past" open={left.unfolded} onToggle={(e) => left.unfold(e.currentTarget.open)}>
           <summary>{t.over}<span>{format.count(past.length)}</span><Chevron /></summary>
-          <ul className="mine">{past.map((c) => <Past key={c.voucher.id} code={c} uses={known.uses} format={format} />)}</ul>
+          <ul className="mine">{past.map((c) => <Past key={c.voucher.id} code={c} known={known} format={format} />)}</ul>
         </details>
       )}
       {stuck && <p className="dim">{t.moneyInPast(stuck)}</p>}
+      {known.wallet.has_more && <p className="dim">{t.olderCodes}</p>}
     </>
   )
 }
@@ -70,8 +71,8 @@ function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'kno
       <div>
         <b>{gives}</b>
         <p>{offer.display_name || offer.description || offer.name}</p>
-        <p>{[...words.conditions(offer.terms, offer.times), ...words.lasts(offer)].join(' · ')}</p>
-        {later && <p>{words.why(offer.refusal, offer.times)}</p>}
+        <p>{[...words.conditions(offer), ...words.lasts(offer), words.lastUses(offer.voucher, offer.voucher.redemption?.quantity)].filter(Boolean).join(' · ')}</p>
+        {later && <p>{words.why(offer)}</p>}
         {error && <p className="wrong" role="alert">{t.claimFailed} {error === true ? t.noNetwork : reason(t, error)}</p>}
       </div>
       {!later && <button type="button" className="big" aria-label={`${t.claim}: ${gives}`} disabled={busy} onClick={() => void claim()}>{t.claim}</button>}
@@ -85,9 +86,9 @@ function Mine({ code, among, format }: { code: Code; among: Code[]; format: Form
   const { voucher: v, refusal } = code
   const when = words.when(v, Boolean(v.gift))
   const name = words.name(code)
-  const conditions = [...(name === words.worth(v).words ? [] : words.cap(v)), ...words.conditions(code.terms, code.times)]
+  const conditions = [...(name === words.worth(v).words ? [] : words.cap(v)), ...words.conditions(code)]
   const early = refusal?.key === 'voucher_not_active' && words.begins(v) // its dates say so
-  const why = sentences(!early && words.why(refusal, code.times), v.gift && !pays(code) && (isWaiting(code) ? t.notInSumYet : t.notInSum))
+  const why = sentences(!early && words.why(code), v.gift && !pays(code) && (isWaiting(code) && !code.unmet?.some((u) => u.kind === 'birthdate') ? t.notInSumYet : t.notInSum))
   return (
     <li>
       <a {...to(`codes/${v.id}`)}>
@@ -96,7 +97,8 @@ function Mine({ code, among, format }: { code: Code; among: Code[]; format: Form
           <b>{name}{(v.gift || hasNamesake(code, among, words.name)) && <Tail code={v.code} />}</b>
           {conditions.length > 0 && <small>{conditions.join(' · ')}</small>}
           <small><span className={when.urgent ? 'soon' : undefined}>{when.text}</span></small>
-          {words.reserved(v) && <small className="soon">{words.reserved(v)}</small>}
+          {words.lastUses(v, code.uses_left) && <small>{words.lastUses(v, code.uses_left)}</small>}
+          {words.reserved(code) && <small className="soon">{words.reserved(code)}</small>}
           {why && <small>{why}</small>}
         </span>
         <Chevron />
@@ -132,7 +134,7 @@ function Tail({ code }: { code: string }) {
 }
 
 /** What is over stays, with when and where. */
-function Past({ code, uses, format }: { code: Code; uses: Use[]; format: Format }) {
+function Past({ code, known: { uses, wallet }, format }: { code: Code } & Omit<Page, 'onChange'>) {
   const { t } = useText()
   const words = useWords(format)
   const { voucher: v, refusal } = code
@@ -140,6 +142,6 @@ function Past({ code, uses, format }: { code: Code; uses: Use[]; format: Format 
   const use = uses.find((u) => u.voucher === v.id)
   const ended = refusal?.key === 'voucher_expired' && v.expiration_date && !empty ? t.endedAt(words.lastDay(v.expiration_date)) : ''
   const used = use ? [(v.gift ? t.lastUsedAt : t.usedAt)(format.day(use.at)), use.order && t.order(use.order)].filter(Boolean).join(', ') : ''
-  const title = empty ? t.emptyCard : [...new Set([words.worth(v).words, words.name(code)])].join(' · ')
-  return <li><a {...to(`codes/${v.id}`)}><span><b>{title}{v.gift && <Tail code={v.code} />}</b><small>{[ended, used].filter(Boolean).join('. ') || (empty ? words.name(code) : words.why(refusal))}</small></span><Chevron /></a></li>
+  const title = code.replaced_by ? t.replacedCard : empty ? t.emptyCard : [...new Set([words.worth(v).words, words.name(code)])].join(' · ')
+  return <li><a {...to(`codes/${v.id}`)}><span><b>{title}{v.gift && <Tail code={v.code} />}</b><small>{words.replaced(code, wallet.codes) || [ended, used].filter(Boolean).join('. ') || (empty ? words.name(code) : words.why(code))}</small></span><Chevron /></a></li>
 }

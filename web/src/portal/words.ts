@@ -1,13 +1,14 @@
-import type { ApiError, Voucher } from '../api/client'
-import { capOf, cartWords, capital, isFreeShipping, type Terms } from '../cart/words'
+import type { Voucher } from '../api/client'
+import { capOf, cartWords, capital, isFreeShipping, type Need, type Terms } from '../cart/words'
 import type { formats } from '../formats'
 import { wallAt } from '../zone'
 import { days, duration } from './days'
 import type { Code, Offer, Reward, Times } from './entry'
 import { cardSoonDays, pointsEndOf, soonDays } from './sorted'
+import { collects, type Refused } from './standing'
 import { useText } from './text'
 import { scheduleWords } from './times'
-import { asksShop, reason, sentences } from './why'
+import { asksShop, passesAt, reasons, sentences } from './why'
 
 export type Format = ReturnType<typeof formats> & { now: number }
 type When = { text: string; urgent?: boolean }
@@ -18,8 +19,8 @@ type Dates = { start_date?: string; expiration_date?: string }
 const urgentDays = 3
 const week = 7
 
-/** What a customer reads of a code or an offer. */
-export function useWords(f: Format) {
+/** What a customer reads of a code or an offer. In full, no list of goods or branches is cut short. */
+export function useWords(f: Format, inFull = false) {
   const { t, locale } = useText()
   const calendar = days(locale, f.zone, f.now)
   const cart = cartWords(t.cart, f)
@@ -79,47 +80,95 @@ export function useWords(f: Format) {
   }
 
   return {
-    ...useConditions(f),
+    ...useConditions(f, inFull),
+    ...useBalances(f),
     begins, worth, when, lasts, lastDay, pointsEnd, date: calendar.date, names: cart.names,
     /** A card without a name for customers is called by its day: that of its campaign would be the same on all. */
     name: ({ voucher: v, display_name: shown, description, reward }: Code) =>
       reward || shown || (v.gift ? t.cardOf(calendar.date(Date.parse(v.created_at))) : v.loyalty_card ? t.pointsCard : description || v.campaign || worth(v).words),
-    /** What a checkout that is not finished holds of a card. */
-    reserved: ({ gift }: Gives) => (gift?.locked_balance ? t.reserved(f.money(gift.locked_balance, gift.currency), f.money((gift.balance ?? 0) - gift.locked_balance, gift.currency)) : ''),
     /** What the figure of a discount leaves out. */
     cap: ({ discount: d }: Gives) => (capOf(d) ? [t.atMost(f.money(capOf(d), d?.currency))] : []),
     sums: (sums: [string | undefined, number][]) => sums.map(([currency, sum]) => f.money(sum, currency)).join(' + '),
   }
 }
 
-/** What a code asks of her, and why it is refused. */
-function useConditions(f: Format) {
+/** What of a card she cannot spend now, or could lose. */
+function useBalances(f: Format) {
   const { t, locale } = useText()
   const calendar = days(locale, f.zone, f.now)
-  const cart = cartWords(t.cart, f)
+  return {
+    /** What a checkout that is not finished holds of a card. */
+    reserved: ({ voucher: { gift, loyalty_card: card }, reserved_until: until }: Code) => {
+      const { balance = 0, locked_balance: held } = gift ?? card ?? {}
+      if (!held) return ''
+      const much = (n: number) => (gift ? f.money(n, gift.currency) : t.points(n))
+      const end = Date.parse(until ?? '')
+      if (!(end > f.now)) return t.reserved(much(held), much(balance - held))
+      return t.reservedUntil(much(held), calendar.until(end) === 0 ? f.clock(end) : t.dayAt(calendar.weekday(end), f.clock(end)), much(balance - held))
+    },
+    pending: ({ voucher: { loyalty_card: card }, pending = [] }: Code) => {
+      const [all, dayOf] = [card?.pending_points ?? 0, (at: string) => calendar.date(Date.parse(at))]
+      if (!pending[0]) return all ? t.pending(all) : ''
+      const day = dayOf(pending[0].comes_at)
+      const next = pending.filter((p) => dayOf(p.comes_at) === day).reduce((sum, p) => sum + p.points, 0)
+      return next === all ? t.pendingOn(all, day) : t.pendingFirst(t.pending(all), f.count(next), day)
+    },
+    /** A gift card with a last use loses its rest. */
+    lastUses: ({ gift }: Gives, left: number | null | undefined) => (gift && left ? t.restIsLost(left) : ''),
+    /** The new card is named if it is hers. */
+    replaced: ({ replaced_by: id }: Code, all: Code[]) => {
+      const next = all.find((c) => c.voucher.id === id)
+      return next ? t.replacedBy(`…${next.voucher.code.slice(-4)}`) : id ? t.replaced : ''
+    },
+  }
+}
+
+/** What a code asks of her, and why it is refused. */
+function useConditions(f: Format, inFull: boolean) {
+  const { t, locale } = useText()
+  const calendar = days(locale, f.zone, f.now)
+  const cart = cartWords(t.cart, f, undefined, inFull ? Infinity : undefined)
+
+  /** Beside the worth of a code a bare amount could be anything. */
+  const ofPurchase = (n: Need): Need => {
+    if (n.kind !== 'amount' || n.of || n.except) return n
+    const [least, most] = [f.money(n.least), f.money(n.most)]
+    return { kind: 'other', message: n.most === undefined ? t.purchaseFrom(least) : n.least ? t.purchaseBetween(least, most) : t.purchaseUpTo(most) }
+  }
 
   /** They are by the clocks of the shop. */
   const hours = ({ schedules, time_zone: zone }: Times) => {
     const differs = wallAt(f.now, zone).time !== wallAt(f.now, f.zone).time
     return [...new Set(schedules.flatMap((s) => scheduleWords(t, locale, s)))].map((one) => (differs ? t.byShopClock(one) : one))
   }
-  const opens = (at: number) => {
+  const opens = (at: number, again: boolean) => {
     const left = calendar.until(at)
-    const day = left === 0 ? t.today : left < week ? calendar.weekday(at) : calendar.date(at)
-    return t.opensAgain(calendar.beginsDay(at) ? day : t.dayAt(day, f.clock(at)))
+    const day = left === 0 ? t.today : left === 1 ? t.tomorrow : left < week ? calendar.weekday(at) : calendar.date(at)
+    return (again ? t.opensAgain : t.from)(calendar.beginsDay(at) ? day : t.dayAt(day, f.clock(at)))
+  }
+
+  /** The reasons, and what she can do: come again, or ask. */
+  const why = (c: Refused & { times?: Times }) => {
+    const at = passesAt(c, c.times?.opens_at)
+    const staysClosed = c.refusal?.key === 'voucher_not_active_now' && !c.times?.opens_at
+    const again = Boolean(c.times ?? c.unmet?.some((u) => u.kind === 'limit')) // else a rule names its first day
+    return sentences(...reasons(t, f.money, c), at ? opens(at, again) : (staysClosed || asksShop(c)) && t.askShop)
   }
 
   return {
-    conditions: (terms: Terms | undefined, times?: Times) => [...cart.conditions(terms ?? {}).map(capital), ...(times ? hours(times) : [])],
-    /** The reason, and what she can do: come again, or ask. */
-    why: (error: ApiError | undefined, times?: Times) =>
-      (error ? sentences(reason(t, error), error.key === 'voucher_not_active_now' ? (times?.opens_at ? opens(Date.parse(times.opens_at)) : t.askShop) : asksShop(error) && t.askShop) : ''),
+    why,
+    /** The message of a rule that refuses is said once, as the reason. */
+    conditions: ({ terms, times, unmet }: { terms?: Terms; times?: Times } & Refused) => {
+      const needs = (terms?.needs ?? []).filter((n) => n.kind !== 'other' || !n.message || !unmet?.some((u) => u.message === n.message))
+      return [...cart.conditions({ ...terms, needs: needs.map(ofPurchase) }).map(capital), ...(times ? hours(times) : [])]
+    },
+    /** Why a loyalty card spends nothing now. */
+    whyNotSpent: (c: Code) => (!collects(c) ? why(c) : c.refusal && c.refusal.key !== 'locked_by_session' ? sentences(t.keepsCollecting, t.toSpend(why(c))) : ''),
     pointsPay: ({ program, terms }: Code) => {
       const least = Math.max(0, ...(terms?.needs ?? []).map((n) => (n.kind === 'amount' && !n.of && !n.except ? (n.least ?? 0) : 0)))
       return least ? t.pointsPayFrom(f.money(program?.pays_amount), f.money(least)) : t.pointsPay(f.money(program?.pays_amount))
     },
     tier: ({ program }: Code) => (program?.tier ? t.tier(program.tier) : ''),
     inTier: ({ in_tier: ahead }: Reward) => (ahead ? t.inTier(f.count(ahead.to_tier), ahead.tier, t.points(ahead.points)) : ''),
-    pending: ({ voucher: { loyalty_card: card } }: Code) => (card?.pending_points ? t.pending(card.pending_points) : ''),
   }
 }

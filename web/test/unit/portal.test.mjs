@@ -5,10 +5,11 @@ import { runnerImport } from 'vite'
 
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
 const { days, duration } = await load('./src/portal/days.ts')
-const { aged, nextChange, pointsEndOf, sorted, stuckSumsOf, sumsOf } = await load('./src/portal/sorted.ts')
+const { aged, isBarred, nextChange, pointsEndOf, sorted, stuckSumsOf, sumsOf } = await load('./src/portal/sorted.ts')
 const { movement } = await load('./src/portal/movement.ts')
 const { scheduleWords } = await load('./src/portal/times.ts')
-const { asksShop, reason } = await load('./src/portal/why.ts')
+const { withNewer, withOlder } = await load('./src/portal/entries.ts')
+const { asksShop, passesAt, reason, reasons } = await load('./src/portal/why.ts')
 const { de, en } = await load('./src/text/portal.ts')
 
 test('the sum has each currency by itself, and no card that is blocked or has not begun', () => {
@@ -20,7 +21,7 @@ test('the sum has each currency by itself, and no card that is blocked or has no
 test('each refusal is said in her language, and money that a till refuses is not in the sum', () => {
   const f = (refusal, ...want) => {
     const card = { voucher: { gift: { balance: 100 } }, refusal: { message: 'English', details: 'English', shopper_message: 'Gilt nicht.', ...refusal } }
-    assert.deepEqual([reason(de, card.refusal), asksShop(card.refusal) ? 'ask' : '', sumsOf([card]).length ? 'counts' : sorted([card], 0).past.length ? 'over' : 'stays'], want)
+    assert.deepEqual([reason(de, card.refusal), asksShop(card) ? 'ask' : '', sumsOf([card]).length ? 'counts' : sorted([card], 0).past.length ? 'over' : 'stays'], want)
   }
   f({ key: 'customer_rules_violated', validation_rule_id: 'val_1' }, 'Gilt nur für bestimmte Kunden', 'ask', 'stays')
   f({ key: 'customer_rules_violated', validation_rule_id: 'val_1', details: 'Nur im Club', shopper_message: 'Nur im Club' }, 'Nur im Club', 'ask', 'stays')
@@ -28,7 +29,8 @@ test('each refusal is said in her language, and money that a till refuses is not
   f({ key: 'voucher_not_active_now' }, 'Gilt gerade nicht', '', 'stays')
   f({ key: 'quantity_exceeded', limit_scope: 'per_code' }, 'Schon benutzt', '', 'over')
   f({ key: 'quantity_exceeded', limit_scope: 'per_campaign' }, 'Das Angebot ist aufgebraucht', '', 'over')
-  f({ key: 'quantity_exceeded', limit_period: 'day' }, 'Für heute aufgebraucht', '', 'stays')
+  f({ key: 'quantity_exceeded', limit_scope: 'per_campaign', limit_period: 'day' }, 'Für heute aufgebraucht', '', 'stays')
+  f({ key: 'quantity_exceeded', limit_scope: 'per_code', limit_period: 'day' }, 'Heute schon ausgeschöpft', '', 'stays')
   f({ key: 'budget_exceeded' }, 'Das Angebot ist aufgebraucht', 'ask', 'stays')
   f({ key: 'of_a_later_version' }, de.notNow, 'ask', 'stays')
 })
@@ -68,9 +70,40 @@ test('points end by the clocks of their card, and stand under what ends soon', (
   assert.deepEqual(sorted([card], Date.parse('2026-10-26')).soon, [])
 })
 
-test('a voucher for a first order is over for who has ordered', () => {
-  const late = { voucher: {}, refusal: { key: 'customer_rules_violated', lacks: { needs: [{ kind: 'first_order' }] } } }
-  assert.deepEqual(sorted([late], 0).past, [late])
+test('each condition of a rule has words, and none stops a loyalty card from collecting', () => {
+  const f = (unmet, ...want) => {
+    const refused = { refusal: { key: 'redemption_rules_violated' }, unmet }
+    const [card, points] = [{ ...refused, voucher: { gift: { balance: 100 } } }, { ...refused, voucher: { loyalty_card: { balance: 5 } } }]
+    assert.deepEqual([reasons(de, (n) => `${n / 100} €`, card).join('; '), asksShop(card) ? 'ask' : '', sumsOf([card]).length ? 'counts' : sorted([card], 0).past.length ? 'over' : 'stays'], want)
+    assert.deepEqual([sorted([points], 0).points, isBarred(points)], [[points], false])
+  }
+  const orders = { kind: 'orders', least: 3, actual: 2 }
+  f([orders], 'Erst nach 3 Bestellungen, Sie haben 2', '', 'stays')
+  f([{ ...orders, message: 'Für Stammkunden' }], 'Für Stammkunden', '', 'stays')
+  f([{ kind: 'orders', most: 2, actual: 3 }], 'Gilt für die ersten 3 Bestellungen, und die hatten Sie schon', '', 'over')
+  f([{ kind: 'spent', least: 5000, actual: 1000 }, { kind: 'age', least: 18, actual: 17 }], 'Erst nach Einkäufen für zusammen 50 €, es fehlen 40 €; Erst ab 18 Jahren', '', 'stays')
+  f([{ kind: 'time' }, { kind: 'first_order' }], de.tooLate, '', 'over')
+  f([{ kind: 'limit', limit_scope: 'per_customer_per_campaign', limit_period: 'day' }], 'Heute schon ausgeschöpft', '', 'stays')
+  f([{ kind: 'limit', limit_scope: 'per_campaign' }], 'Das Angebot ist aufgebraucht', '', 'over')
+  f([{ kind: 'birthday' }], de.aroundBirthday, '', 'stays')
+  f([orders, { kind: 'customer' }], 'Gilt nur für bestimmte Kunden', 'ask', 'stays')
+  f([{ kind: 'channel' }], de.someChannels, 'ask', 'counts')
+})
+
+test('a day is promised only where the clock alone decides', () => {
+  const f = (unmet, want) => assert.equal(passesAt({ refusal: { key: 'redemption_rules_violated' }, unmet }), want)
+  const [limit, time] = [{ kind: 'limit', limit_period: 'day', until: new Date(9000).toISOString() }, { kind: 'time', until: new Date(5000).toISOString() }]
+  f([limit, time], 9000)
+  f([time, { kind: 'orders', least: 3, actual: 2 }], undefined)
+  f([time, { kind: 'customer' }], undefined)
+})
+
+test('a statement goes on, without a gap and without an entry twice', () => {
+  const page = (ids, next) => ({ entries: [...ids].map((id) => ({ id })), next })
+  assert.deepEqual(withOlder(page('fe', 'at e'), 'at e', page('dc', 'at c')), page('fedc', 'at c'))
+  assert.deepEqual(withOlder(page('fedc', 'at c'), 'at e', page('dc', 'at c')), page('fedc', 'at c'))
+  assert.deepEqual(withNewer(page('fedc', 'at c'), page('gf', 'at f')), page('gfedc', 'at c'))
+  assert.deepEqual(withNewer(page('fedc', 'at c'), page('ih', 'at h')), page('ih', 'at h'))
 })
 
 test('an end in the small hours counts as the day before, until that is over', () => {

@@ -1,0 +1,42 @@
+import type { Code, Unmet } from './entry'
+
+/**
+ * How a code stands, from the best to the worst. Unsure: it may depend on the order or on where she pays, and the page knows
+ * neither. Waiting: a till refuses it now, and takes it later. Barred: until the shop does something.
+ */
+const standings = ['fine', 'unsure', 'for friends', 'waiting', 'barred', 'ended'] as const
+type Standing = (typeof standings)[number]
+export type Refused = Pick<Code, 'refusal' | 'unmet'>
+
+const byKey: Record<string, Standing> = {
+  order_rules_violated: 'unsure', redemption_rules_violated: 'unsure', missing_order: 'unsure', missing_amount: 'unsure', currency_mismatch: 'unsure',
+  referrer_not_permitted_to_redeem: 'for friends',
+  voucher_not_active: 'waiting', voucher_not_active_now: 'waiting', locked_by_session: 'waiting',
+  voucher_expired: 'ended', quantity_exceeded: 'ended', gift_amount_exceeded: 'ended',
+}
+
+const byKind: Partial<Record<Unmet['kind'], Standing>> = { first_order: 'ended', ended: 'ended', customer: 'barred', channel: 'unsure', other: 'unsure' }
+
+/** What is counted of her only grows: she is too early, or too late. */
+function standingOfCondition(u: Unmet): Standing {
+  if (u.kind === 'limit') return u.limit_period ? 'waiting' : 'ended'
+  return byKind[u.kind] ?? (u.most === undefined ? 'waiting' : 'ended')
+}
+
+const worst = (all: Standing[]) => standings.findLast((one) => all.includes(one)) ?? 'fine'
+
+/** A reason that the page does not know counts as barred. */
+export function standing({ refusal, unmet = [] }: Refused): Standing {
+  if (!refusal) return 'fine'
+  if (unmet.length > 0) return worst([...unmet.map(standingOfCondition), refusal.key === 'voucher_not_active_now' ? 'waiting' : 'fine'])
+  return refusal.limit_period ? 'waiting' : (byKey[refusal.key] ?? 'barred')
+}
+
+/** The conditions that decide how it stands: she need not hear of Mondays where it is too late. */
+export const decisive = (c: Refused) => (c.unmet ?? []).filter((u) => standingOfCondition(u) === standing(c))
+
+/** What is wrong with the card itself. */
+const stopsCollecting = ['voucher_disabled', 'campaign_disabled', 'voucher_not_active', 'voucher_expired']
+
+/** Rules, limits and hours bound only what a loyalty card spends: she goes on showing it. */
+export const collects = (c: Code) => Boolean(c.voucher.loyalty_card) && !stopsCollecting.includes(c.refusal?.key ?? '')
