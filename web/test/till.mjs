@@ -154,7 +154,7 @@ await test(async () => {
   await tim.getByRole('button', { name: 'Not now' }).click()
 
   // A scan that stalls early leaves no figures in the sum, and takes none that a hand has typed: the shop knows which text is a code.
-  for (const [text, pauses, stays] of [['6034567890123456', { 2: 0.3 }, ''], ['6034567890123456', { 1: 1.5 }, ''], ['56034567890123456', { 1: 0.5 }, '5'], ['206034567890123456', { 1: 0.15, 2: 0.6, 4: 0.3 }, '20']]) {
+  for (const [text, pauses, stays] of [['6034567890123456', { 2: 0.3 }, ''], ['6034567890123456', { 1: 1.5 }, ''], ['76034567890123456', { 1: 1.5, 2: 4 }, '7'], ['56034567890123456', { 1: 0.5 }, '5'], ['206034567890123456', { 1: 0.15, 2: 0.6, 4: 0.3 }, '20']]) {
     await scan(tim, 'CARD-35')
     await tim.getByRole('heading', { name: /35\.00 on the card/ }).waitFor()
     await tim.getByLabel('Sum of the sale').focus()
@@ -215,7 +215,7 @@ await test(async () => {
 
   // Somebody new gets the code for a first order by her address, and gets it once.
   await scan(tim, 'FIRST-5')
-  await tim.getByText('For the first order.').waitFor()
+  await tim.getByText('For first orders only.').waitFor()
   await examine(tim, 'who is she')
   await tim.getByLabel('Sum of the sale').fill('30')
   await scan(tim, '4001234567890') // does not come on top of the sum
@@ -236,11 +236,11 @@ await test(async () => {
   await tim.getByRole('button', { name: /^Redeem .*10\.00$/ }).click()
   await tim.getByRole('heading', { name: 'Redeemed' }).waitFor()
   await scan(tim, 'FIRST-5')
-  await tim.getByText('For the first order.').waitFor()
+  await tim.getByText('For first orders only.').waitFor()
   // The focus goes to the sum in the middle of a scan, as when the answer to the one before comes just then: nothing stays there.
   await tim.getByLabel('Article, code or customer').focus()
   await scan(tim, 'NEW@customer.example', 0, () => tim.getByLabel('Sum of the sale').focus())
-  await tim.getByText('Not for this customer').waitFor()
+  await tim.getByText('For first orders only, and she has ordered before').waitFor()
   await tim.getByRole('button', { name: 'Next code' }).click()
 
   // By hand, without the mouse: a card pays a part.

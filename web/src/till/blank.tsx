@@ -3,6 +3,7 @@ import { api, ask, Refused, type Voucher } from '../api/client'
 import { useMidway } from '../midway'
 import { newKey } from './acts'
 import { cardTerms, type CardTerms } from './card-terms'
+import type { Draft } from './drafts'
 import { MoneyInput } from './fields'
 import { Outcome } from './rest'
 import { Result } from './result'
@@ -19,9 +20,9 @@ type Step = { at: 'amount'; refused?: Trouble } | { at: 'asking' | 'unknown' | '
 const answerMax = 15_000
 
 /** A blank gift card: it is sold for the amount that is typed. */
-export function Blank({ card, format, goesOn, sells, next }: { card: Voucher; format: Format; /** Other things are on the counter. */ goesOn: boolean; sells: (code: string | undefined) => void; next: () => void }) {
+export function Blank({ card, draft, format, goesOn, sells, next }: { card: Voucher; draft: Draft; format: Format; /** Other things are on the counter. */ goesOn: boolean; sells: (code: string | undefined) => void; next: () => void }) {
   const { t } = useText()
-  const [text, setText] = useState('')
+  const { text } = draft
   const [midway, ends] = useMidway(text)
   const [step, setStep] = useState<Step>({ at: 'amount' })
   const [terms, setTerms] = useState<CardTerms | 'unknown'>()
@@ -76,7 +77,7 @@ export function Blank({ card, format, goesOn, sells, next }: { card: Voucher; fo
         ? <Result tone="bad" sign="no" title={t.notActivated} worth={t.notActivatedWhy[error.key] ?? whyOf(t, error)} words code={code}>{t.moneyBack}</Result>
         : <Result tone="shown" title={t.blank} code={code}>{t.blankWhy}</Result>}
       <form className="sum" onSubmit={(e: FormEvent) => e.preventDefault()}>
-        <label>{t.blankAmount}<MoneyInput currency={currency} value={text} onChange={(e) => setText(e.currentTarget.value)} autoFocus {...ends} aria-invalid={!midway && sum.is !== 'empty' && !fits} aria-describedby={bounds ? 'bounds' : undefined} /></label>
+        <label>{t.blankAmount}<MoneyInput currency={currency} {...draft.input} autoFocus {...ends} aria-invalid={!midway && sum.is !== 'empty' && !fits} aria-describedby={bounds ? 'bounds' : undefined} /></label>
         {bounds && <p id="bounds" className={!midway && sum.is === 'clear' && !fits ? 'wrong' : 'hint'}>{bounds}</p>}
         {!midway && sum.is === 'unclear' && <p className="wrong" role="alert">{whyNoSum(t, format, text, currency)}</p>}
       </form>

@@ -2,8 +2,9 @@ import { useState, type FormEvent } from 'react'
 import { keyOf, ofCollection, other, unitsOf, type Article, type Collection } from '../cart/lines'
 import { useMidway } from '../midway'
 import { costOf, linesOf } from './basket'
+import type { Draft } from './drafts'
 import { MoneyInput } from './fields'
-import { isClosed, type Selling } from './sale'
+import { isClosed, priceOf, type Selling } from './sale'
 import { Sign } from './sign'
 import type { Format } from './spent'
 import { readSum, whyNoSum } from './sum'
@@ -41,7 +42,8 @@ export function Cart({ sale, collections, format, onPriced }: { sale: Selling; c
         ))}
       </ul>
       {cost === undefined ? <p className="hint">{t.cartEmpty}</p> : <p className="total" role={basket.lines.length > 0 ? 'status' : undefined /* a sum alone changes with each key */}>{t.cart.cart} <b>{format.money(cost)}</b>{basket.lines.length > 0 && <span className="unseen">, {t.cart.articles(unitsOf(lines))}. {sale.added && t.added(sale.added)}</span>}</p>}
-      {pricing ? <Price key={keyOf(pricing)} article={pricing} format={format} done={(priced) => {
+      {pricing ? <Price key={keyOf(pricing)} article={pricing} draft={sale.drafts.of(priceOf(pricing))} format={format} done={(priced) => {
+        sale.drafts.set(priceOf(pricing), '')
         if (priced) sale.add(priced)
         else sale.stopPricing()
         setOpen(false)
@@ -58,9 +60,9 @@ export function Cart({ sale, collections, format, onPriced }: { sale: Selling; c
 }
 
 /** Asks what something costs that has no price of its own. */
-function Price({ article, format, done }: { article: Article; format: Format; done: (priced?: Article) => void }) {
+function Price({ article, draft, format, done }: { article: Article; draft: Draft; format: Format; done: (priced?: Article) => void }) {
   const { t } = useText()
-  const [text, setText] = useState('')
+  const { text } = draft
   const sum = readSum(text, format.amount)
   const [midway, ends] = useMidway(text)
   const bad = !midway && sum.is === 'unclear'
@@ -70,7 +72,7 @@ function Price({ article, format, done }: { article: Article; format: Format; do
   }
   return (
     <form className="price" onSubmit={submit} onKeyDown={(e) => e.key === 'Escape' && done()}>
-      <label>{t.howMuch(article.name)}<MoneyInput currency={format.currency} value={text} onChange={(e) => setText(e.currentTarget.value)} autoFocus required {...ends} aria-invalid={bad} /></label>
+      <label>{t.howMuch(article.name)}<MoneyInput currency={format.currency} {...draft.input} autoFocus required {...ends} aria-invalid={bad} /></label>
       {bad && <p className="wrong" role="alert">{whyNoSum(t, format, text)}</p>}
       <div className="pair"><button type="submit" className="big plain">{t.addLine}</button><button type="button" className="big plain" onClick={() => done()}>{t.cancel}</button></div>
     </form>

@@ -2,6 +2,7 @@ import { api, ask, Refused, type ApiError, type Voucher } from '../api/client'
 import type { components } from '../api/schema'
 import { isFreeShipping, type Need } from '../cart/words'
 import type { Customer } from './customer'
+import { decisive, isVague, own } from './decisive'
 import { isFinal } from './trouble'
 
 type Schemas = components['schemas']
@@ -33,7 +34,7 @@ export type Answer = { /** The codes of the sale, where all were found. */ held?
   | { is: 'pin'; code: string; voucher: Voucher; wrong: boolean }
   | { is: 'points'; code: string; voucher: Voucher; rewards: Reward[]; chosen?: Reward }
   | { is: 'blank'; code: string; voucher: Voucher }
-  | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; usedAt?: string; /** The other codes, which leave nothing to pay. */ coveredBy?: Use[] }
+  | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; /** The shop's own words for it. */ said?: string | undefined; usedAt?: string; /** The other codes, which leave nothing to pay. */ coveredBy?: Use[] }
 )
 type Known = Held & { voucher: Voucher }
 
@@ -88,9 +89,6 @@ async function notNeeded(answer: Answer, known: Known[], order: Request['order']
   return others.is === 'worth' && others.worth.toPay === 0 ? { ...answer, coveredBy: others.worth.uses } : undefined
 }
 
-/** A refusal of the till's own, for which it has words. */
-const own = (key: string): ApiError => ({ code: 400, key, message: '', outcome: 'not_done' })
-
 const redeemable = ({ voucher, given }: Known) => ({ object: 'voucher' as const, id: voucher.code, ...(voucher.has_pin && given) })
 
 /** What stands against a card for its PIN. */
@@ -127,7 +125,7 @@ async function together(known: Known[], order: Request['order'], customer: Custo
   const answer = await ask(api.POST('/v1/validations', { body }))
   const verdicts = known.map((k, i) => ({ ...k, verdict: answer.redeemables.find((v) => v.id === k.voucher.code) ?? answer.redeemables[i] }))
   const stops = verdicts.find((k) => k.verdict?.status === 'INAPPLICABLE') ?? verdicts.find((k) => k.verdict?.status !== 'APPLICABLE')
-  if (stops) return (await beyondWho(stops, stops.verdict?.result.error, body)) ?? refusal(stops, stops.verdict, order !== undefined, Boolean(who))
+  if (stops) return refusal(stops, stops.verdict, body)
   const uses = verdicts.map(({ code, voucher, verdict }) => ({ code, voucher, off: order && offOf(verdict) }))
   // The server may let a code be used up for nothing. A free article is something, whatever it costs.
   const idle = uses.find(({ voucher: { discount }, off }) => (isFreeShipping(discount) ? !off : off === 0 && discount?.type !== 'UNIT'))
@@ -138,14 +136,6 @@ async function together(known: Known[], order: Request['order'], customer: Custo
   return { is: 'worth', code, voucher, worth: { uses, body, off, toPay: answer.order?.total_amount, lines: items?.map((it) => it.discount_amount ?? 0) ?? [] } }
 }
 
-/** A code lacks its customer first, and would be refused for a budget or a limit after that. */
-async function beyondWho(one: Known, error: ApiError | undefined, { order }: Request): Promise<Answer | undefined> {
-  if (error?.key !== 'missing_customer' || error.lacks?.not_yet) return undefined
-  const { checks = [] } = await ask(api.POST('/v1/explain', { body: { redeemables: [redeemable(one)], ...(order && { order }) } }))
-  const spent = checks.find((c) => c.passed === false && ['budget_exceeded', 'quantity_exceeded'].includes(c.key) && /_per_(branch|campaign)/.test(c.name))
-  return spent && { is: 'refused', code: one.code, voucher: one.voucher, error: own(spent.name.includes('_per_branch') ? 'branch_spent' : 'budget_exceeded') }
-}
-
 /** What the customer pays less. An article that the code adds was not in the cart. */
 function offOf(verdict: Verdict | undefined) {
   const order = verdict?.order
@@ -153,8 +143,14 @@ function offOf(verdict: Verdict | undefined) {
   return verdict?.result.gift?.credits ?? Math.max(0, (order?.total_applied_discount_amount ?? 0) - added)
 }
 
-async function refusal(one: Known, verdict: Verdict | undefined, hasOrder: boolean, hasCustomer: boolean): Promise<Answer> {
+const explain = (one: Known, { order, customer }: Partial<Request> = {}) => ask(api.POST('/v1/explain', { body: { redeemables: [redeemable(one)], ...(order && { order }), ...(customer && { customer }) } }))
+
+/** That a code is for first orders, which the server tells a till only while nobody is named. */
+const firstOrderOf = async (one: Known) => (await explain(one)).terms?.needs?.filter((n) => n.kind === 'first_order') ?? []
+
+async function refusal(one: Known, verdict: Verdict | undefined, body: Request): Promise<Answer> {
   const { code, voucher } = one
+  const [hasOrder, hasCustomer] = [body.order !== undefined, body.customer !== undefined]
   const error = verdict?.result.error
   if (!error) return { is: 'refused', code, voucher, error: own(verdict?.result.details?.key === 'no_effect' ? 'no_effect' : 'not_together') }
   const pin = lacksPIN(one, error)
@@ -163,17 +159,23 @@ async function refusal(one: Known, verdict: Verdict | undefined, hasOrder: boole
   const needs = error.lacks?.not_yet ? error.lacks.needs : []
   const ofCart = needs.filter((n) => n.kind !== 'customer')
   if (!hasOrder && needs.length > 0 && isFreeShipping(voucher.discount)) return { is: 'refused', code, voucher, error: own('no_shipping') } // no sum has any
-  if (!hasOrder && ofCart.length > 0) return { is: 'needs', what: 'sum', code, voucher, needs: ofCart.filter((n) => n.kind !== 'order') }
-  if (needs.length > ofCart.length || (!hasCustomer && error.key === 'customer_rules_violated')) {
-    const { terms } = await ask(api.POST('/v1/explain', { body: { redeemables: [redeemable(one)] } }))
-    return { is: 'needs', what: 'customer', code, voucher, needs: terms?.needs?.filter((n) => n.kind === 'first_order') ?? [] }
-  }
+  const asksWho = needs.length > ofCart.length || (!hasCustomer && error.key === 'customer_rules_violated')
+  const ofHer = asksWho ? await firstOrderOf(one) : []
+  if (!hasOrder && ofCart.length > 0) return { is: 'needs', what: 'sum', code, voucher, needs: [...ofCart.filter((n) => n.kind !== 'order'), ...ofHer] }
+  if (asksWho) return { is: 'needs', what: 'customer', code, voucher, needs: ofHer }
   if (ofCart.length > 0) return { is: 'lacks', code, voucher, needs: ofCart }
   // A cart that does not fit is told before a limit: then the card says itself that it is of no use.
   const { quantity, redeemed_quantity: used } = voucher.redemption ?? {}
   if (voucher.gift?.balance === 0 && error.lacks) return { is: 'refused', code, voucher, error: own('gift_amount_exceeded') }
-  if (error.key !== 'quantity_exceeded' && !(error.lacks && quantity && (used ?? 0) >= quantity)) return { is: 'refused', code, voucher, error }
+  if (error.key !== 'quantity_exceeded' && !(error.lacks && quantity && (used ?? 0) >= quantity)) return { is: 'refused', code, voucher, error, ...(await behind(one, error, body)) }
   const uses = await ask(api.GET('/v1/vouchers/{code}/redemption', { params: { path: { code } } }))
   const last = uses.redemption_entries.find((r) => r.object === 'redemption' && r.result === 'SUCCESS' && r.status !== 'ROLLED_BACK')
   return { is: 'refused', code, voucher, error, usedAt: last?.date }
+}
+
+/** What stands behind a refusal, and would stay with another cart. */
+async function behind(one: Known, error: ApiError, body: Request) {
+  if (!isVague(error)) return undefined
+  const [{ checks = [] }, first] = await Promise.all([explain(one, body), body.customer ? firstOrderOf(one) : []])
+  return decisive(checks, first.length > 0)
 }

@@ -1,20 +1,23 @@
-import { useState, type FormEvent, type ReactNode } from 'react'
+import type { FormEvent, ReactNode } from 'react'
+import type { Draft } from './drafts'
 import { Result } from './result'
 import { useText } from './text'
 
 /** A card that was typed, and has a PIN. Nothing of it is shown before that. */
-export function PIN({ code, wrong, give, leave }: { code: string; wrong: boolean; give: (pin: string) => void; leave: ReactNode }) {
+export function PIN({ code, wrong, draft, held, give, leave }: { code: string; wrong: boolean; draft: Draft; /** The rows of the sale's codes. */ held: ReactNode; give: (pin: string) => void; leave: ReactNode }) {
   const { t } = useText()
-  const [pin, setPIN] = useState('')
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    if (pin.trim() !== '') give(pin)
+    if (draft.text.trim() === '') return
+    draft.end()
+    give(draft.text)
   }
   return (
     <>
       {wrong ? <Result tone="bad" sign="no" title={t.pinWrong} code={code}>{t.pinWrongWhy}</Result> : <Result tone="plain" sign="ask" title={t.pinNeeded} code={code}>{t.pinNeededWhy}</Result>}
+      {held}
       <form className="sum" id="pin" onSubmit={submit}>
-        <label>{t.pin}<input type="password" value={pin} onChange={(e) => setPIN(e.currentTarget.value)} autoComplete="one-time-code" maxLength={16} autoFocus /></label>
+        <label>{t.pin}<input type="password" {...draft.input} autoComplete="one-time-code" maxLength={16} autoFocus /></label>
       </form>
       <div className="thumb"><button type="submit" form="pin" className="big">{t.pinGive}</button>{leave}</div>
     </>

@@ -35,6 +35,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
   const field = useRef<HTMLInputElement>(null)
   const soon = useRef(0)
   const entered = useRef(false) // the articles that are listed were asked for with Enter
+  const beforeCamera = useRef('') // what stood in the field
   const scan = useRef(sale.scan)
   scan.current = sale.scan
   const clear = () => {
@@ -42,13 +43,13 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
     if (field.current) field.current.value = ''
   }
   const take = (text: string, scanned = true, settle?: Settle) => {
-    clear()
+    clearTimeout(soon.current)
     entered.current = true
     field.current?.blur() // the next key is for what is shown
     setCamera(false)
     scan.current(text, scanned, settle)
   }
-  useEffect(() => listenToScanner(take, () => field.current, (text) => isNoSum(text, format)), [])
+  useEffect(() => listenToScanner(take, () => field.current, { isNoSum: (text) => isNoSum(text, format), drafts: sale.drafts }), [])
   useEffect(() => {
     const one = first()
     if (one) take(one.text, one.scanned)
@@ -60,7 +61,13 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
   useMisheard(sale, field)
   const typed = (e: FormEvent) => {
     e.preventDefault()
-    take(field.current?.value ?? '', false)
+    const text = field.current?.value ?? ''
+    clear()
+    take(text, false)
+  }
+  const toCamera = () => {
+    beforeCamera.current = field.current?.value ?? ''
+    setCamera(true)
   }
   const search = (text: string) => {
     clearTimeout(soon.current)
@@ -76,9 +83,9 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
     <div className="sale">
       <div className="counter">
         <form className="code" onSubmit={typed}>
-          <input ref={field} aria-label={t.field} placeholder={t.fieldShort} onChange={(e) => search(e.currentTarget.value.trim())} autoCapitalize="characters" autoComplete="off" autoCorrect="off" spellCheck={false} enterKeyHint="go" maxLength={200} />
+          <input ref={field} defaultValue={beforeCamera.current} aria-label={t.field} placeholder={t.fieldShort} onChange={(e) => search(e.currentTarget.value.trim())} autoCapitalize="characters" autoComplete="off" autoCorrect="off" spellCheck={false} enterKeyHint="go" maxLength={200} />
           <button type="submit">{t.show}</button>
-          <button type="button" aria-label={t.camera} title={t.camera} onClick={() => setCamera(true)}><Sign name="camera" size={24} /></button>
+          <button type="button" aria-label={t.camera} title={t.camera} onClick={toCamera}><Sign name="camera" size={24} /></button>
         </form>
         <p className="unseen" role="status">{sale.choices.length > 0 && t.found(t.cart.articles(sale.choices.length))}</p>
         {sale.choices.length > 0 && (

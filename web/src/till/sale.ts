@@ -1,11 +1,12 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { Refused } from '../api/client'
-import { change, exactly, named, type Article } from '../cart/lines'
+import { change, exactly, keyOf, named, type Article } from '../cart/lines'
 import { useTyping } from '../midway'
 import { askAgainAfter, attempt, forget, givingBack, keep, newKey, openActs, tookOff, undoing, type Act, type Place } from './acts'
-import { costOf, empty, isBegun, isLeftOver, isSum, linesOf, orderFor, reopened, without, withSum, type Basket, type Part } from './basket'
+import { empty, isBegun, isLeftOver, isSum, linesOf, orderFor, reopened, without, withSum, type Basket, type Part } from './basket'
 import type { Catalog } from './catalog'
 import { readCustomer, type Customer } from './customer'
+import { useDrafts } from './drafts'
 import { keepBasket, keptBasket } from './kept'
 import { afterReturn, type Last, type Return } from './last'
 import { useLeft } from './left'
@@ -57,6 +58,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const [unadded, setUnadded] = useState<Article>() // it came when the sale was a sum
   const [pricing, setPricing] = useState<Article>()
   const [choices, setChoices] = useState<Article[]>([])
+  const drafts = useDrafts()
   const keys = useTyping() // of the sum
   const turn = useRef(0) // an answer to an earlier question is not shown
   const undoneBeside = useRef(false)
@@ -78,11 +80,11 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     if (code === undefined) return setStep({ at: 'ready' })
     setStep(now.at === 'answer' && (quietly || !canAsk(b.sum)) ? { ...now, fresh: false } : { at: 'looking', code })
     if (typed) await keys.over()
-    if (mine !== turn.current || !canAsk(b.sum)) return
+    if (mine !== turn.current || (typed && !canAsk(b.sum))) return
     try {
       const answer = await look(b.codes, orderFor(b, t.cart.other), b.customer)
       if (mine !== turn.current) return
-      setStep({ at: 'answer', answer, fresh: true })
+      setStep({ at: 'answer', answer, fresh: canAsk(b.sum) || !['worth', 'needs', 'lacks'].includes(answer.is) })
       if (!quietly) play(soundOf(answer))
     } catch (e) {
       if (mine === turn.current) fail(e, code)
@@ -93,6 +95,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     const mine = ++turn.current
     const before = stepNow.current
     setPricing(undefined)
+    drafts.forget()
     setUnadded(undefined)
     setStep({ at: 'acting', act, sent: before.at === 'acting' && before.sent, asking: true, late: before.at === 'acting' && before.late })
     const outcome = await attempt(act)
@@ -163,6 +166,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     const b = open()
     if (!isLeftOver(b, Date.now())) return b
     setAside(b.codes.map((c) => c.code))
+    drafts.forget(pricing && priceOf(pricing))
     return empty
   }
 
@@ -179,12 +183,13 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     const { price } = article
     if (stepNow.current.at === 'acting') return
     setChoices([])
+    const ifTyped = (was: Article | undefined) => (was && drafts.get(priceOf(was)) ? was : undefined)
     if (keepsSum()) {
-      setPricing(undefined)
+      setPricing(ifTyped)
       setUnadded(article)
       return void show(open(), true)
     }
-    setPricing(price === undefined ? article : undefined)
+    setPricing(price === undefined ? article : ifTyped)
     if (price === undefined) return
     setAdded(by > 0 ? article.name : undefined)
     const b = current()
@@ -204,7 +209,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     let b = current()
     const had = b.codes.find((c) => c.code === code)
     if (now.at === 'answer' && ['refused', 'points'].includes(now.answer.is) && !had) b = without(b, now.answer.code)
-    if (costOf(b) === undefined && !had) b = { ...b, sum: undefined }
+    if (b.sum?.is === 'empty' && !had) b = { ...b, sum: undefined }
     const codes = had ? b.codes.map((c) => (c === had && scanned ? { code, given: { scanned } } : c)) : [...b.codes, { code, given: scanned ? { scanned } : {} }]
     return show({ ...b, codes, scannedAt: Date.now() })
   }
@@ -275,6 +280,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   /** Begins with the next customer. */
   const next = () => {
     setPricing(undefined)
+    drafts.forget()
     setChoices([])
     setAside([])
     setUnsold(undefined)
@@ -283,7 +289,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   /** Whether it was sold for the project that this till sells for now. */
   const isHere = (one: Last) => one.place?.project === place.project
   return {
-    step, basket, added, unadded, last, left, free, pricing, choices, next, scan, add, addOnTop, setChoices, isHere,
+    step, basket, added, unadded, last, left, free, pricing, drafts, choices, next, scan, add, addOnTop, setChoices, isHere,
     /** The sale is from before the page was opened, and nobody has touched it since. */
     reopened: basket === kept && kept.codes.length > 0 && step.at === 'answer',
     aside: aside.filter((code) => !basket.codes.some((c) => c.code === code)),
@@ -297,6 +303,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     /** Goes on without a code. */
     drop: (code: string) => {
       const b = without(basket, code)
+      if (b.codes.length === 0) drafts.forget(pricing && priceOf(pricing))
       void show(isBegun(b) ? b : empty, true)
     },
     again, name: (customer: Customer | undefined) => void name(customer),
@@ -356,6 +363,9 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
 }
 
 export type Selling = ReturnType<typeof useSale>
+
+/** The name of the draft for an article's price. */
+export const priceOf = (article: Article) => `price ${keyOf(article)}`
 
 /** Nothing can be changed in the sale any more. */
 export const isClosed = (step: Step) => step.at === 'done' || step.at === 'unsettled'

@@ -1,32 +1,40 @@
 // A scanner is a keyboard that types a code and presses Enter. It works wherever the focus is, leaves nothing in
 // a field, and never presses a button. keys.ts says which keys are its.
-import { knownOf, pauseMax, readKeys, stallMax, type Key, type Reading, type Readings } from './keys'
+import type { Drafts } from './drafts'
+import { knownOf, pauseMax, readKeys, type Key, type Reading, type Readings } from './keys'
 
 /** Some scanners end with two keys. */
 const restMax = 300
+/** No field takes more. */
+const keysMax = 200
+
+/** A field, or the name of its draft: that outlives the field. */
+type Field = HTMLInputElement | string
 
 /** A key, the field that it went into, and what that held. The answer to the scan before may move the focus meanwhile. */
-type Typed = Key & { field: HTMLInputElement | undefined; before: string }
+type Typed = Key & { field: Field | undefined; before: string; forMoney: boolean }
 
 /** Gives what was scanned, once knows has said which texts the shop knows, and leaves in the fields what a hand has typed before it. */
 export type Settle = (knows: (text: string) => Promise<boolean>) => Promise<Reading>
 
 /** Calls onScan with what a scanner has likely typed. What hands type outside a field goes into the field for codes. */
-export function listenToScanner(onScan: (text: string, scanned: boolean, settle: Settle) => void, codeField: () => HTMLInputElement | null, isNoSum?: (text: string) => boolean): () => void {
+export function listenToScanner(onScan: (text: string, scanned: boolean, settle: Settle) => void, codeField: () => HTMLInputElement | null, { isNoSum, drafts }: { isNoSum?: (text: string) => boolean; drafts?: Pick<Drafts, 'get' | 'set'> } = {}): () => void {
   let keys: Typed[] = []
   let ended = -Infinity
+  const textOf = (field: Field) => (typeof field === 'string' ? (drafts?.get(field) ?? '') : field.value)
+  const put = (field: Field, text: string) => (typeof field === 'string' ? drafts?.set(field, text) : write(field, text))
   const take = (line: Typed[], readings: Readings) => {
     const { likely } = readings
     const fields = [...new Set(line.flatMap((k) => k.field ?? []))].map((field) => {
-      const full = field.value
+      const full = textOf(field)
       return { field, without: ({ from }: Reading) => line.slice(from).find((k) => k.field === field)?.before ?? full }
     })
-    for (const { field, without } of fields) write(field, without(likely))
+    for (const { field, without } of fields) put(field, without(likely))
     onScan(likely.text, likely.scanned, async (knows) => {
       const known = await knownOf(readings, knows)
-      for (const { field, without } of fields.filter((f) => f.field !== codeField())) {
+      for (const { field, without } of fields) {
         const [was, is] = [without(likely), without(known)]
-        if (field.value === was) write(field, is)
+        if (textOf(field) === was) put(field, is)
         for (const k of keys) if (k.field === field && k.before === was) k.before = is // the next scan has begun
       }
       return known
@@ -35,7 +43,7 @@ export function listenToScanner(onScan: (text: string, scanned: boolean, settle:
   const onEnd = (e: KeyboardEvent) => {
     const line = keys
     keys = []
-    const readings = readKeys(line, e.timeStamp, line.at(-1)?.field?.inputMode === 'decimal' ? isNoSum : undefined)
+    const readings = readKeys(line, e.timeStamp, line.at(-1)?.forMoney ? isNoSum : undefined)
     if (!readings && e.timeStamp - ended >= restMax) return
     e.preventDefault()
     e.stopPropagation()
@@ -46,7 +54,7 @@ export function listenToScanner(onScan: (text: string, scanned: boolean, settle:
   const onKey = (e: KeyboardEvent) => {
     if ((e.ctrlKey || e.altKey || e.metaKey) && !e.getModifierState('AltGraph')) return
     const since = e.timeStamp - (keys.at(-1)?.at ?? -Infinity)
-    if (since > stallMax || e.key === 'Backspace') keys = []
+    if (e.key === 'Backspace') keys = []
     if (e.key === 'Enter' || e.key === 'Tab') return onEnd(e)
     if (e.key.length !== 1) return
     let field = e.target instanceof HTMLInputElement ? e.target : undefined
@@ -54,7 +62,7 @@ export function listenToScanner(onScan: (text: string, scanned: boolean, settle:
       field = codeField() ?? undefined
       field?.select()
     }
-    keys.push({ key: e.key, at: e.timeStamp, field, before: field && e.target === field ? field.value : '' })
+    keys = [...keys.slice(1 - keysMax), { key: e.key, at: e.timeStamp, field: field?.dataset['draft'] ?? field, before: field?.value ?? '', forMoney: field?.inputMode === 'decimal' }]
   }
   // An Enter behind new text or a tap is not the second end of the last scan.
   const onInput = (e: Event) => {

@@ -1,11 +1,13 @@
-import { useRef, useState, type FormEvent, type ReactNode } from 'react'
+import { useRef, type FormEvent, type ReactNode } from 'react'
 import type { Voucher } from '../api/client'
-import { capital, cartWords } from '../cart/words'
+import { capital, cartWords, type Need } from '../cart/words'
 import { useMidway } from '../midway'
 import { costOf, isBegun, restOf, toAsk, without } from './basket'
 import { Blank } from './blank'
+import { shopSays } from './decisive'
+import type { Draft } from './drafts'
 import { MoneyInput, useFocusSoon } from './fields'
-import type { Answer } from './look'
+import type { Answer, Use } from './look'
 import { useOnline } from './online'
 import { PIN } from './pin'
 import { Result } from './result'
@@ -26,7 +28,7 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
   const { t } = useText()
   const w = useWords(format)
   const online = useOnline()
-  const { basket } = sale
+  const { basket, drafts } = sale
   const { code } = answer
   const voucher = answer.is === 'failed' ? undefined : answer.voucher
   const goesOn = isBegun(without(basket, code))
@@ -35,7 +37,8 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
   const ask = answer.is === 'lacks' ? toAsk(basket, answer.needs) : undefined
   const field = basket.lines.length === 0 && <><Sum sale={sale} fresh={fresh} given={ask !== undefined} format={format} focus={costOf(basket) === undefined} />{voucher?.gift && <RestOfLast sale={sale} format={format} />}</>
   const all = answer.is === 'failed' ? [] : (answer.held ?? [])
-  const held = all.length > 1 && <Rows rows={all.map((u) => ({ what: w.nameOf(u.voucher), much: w.worth(u.voucher) ?? '', drop: () => sale.drop(u.code) }))} />
+  const lacksPIN = (u: Use) => u.voucher.has_pin && basket.codes.some((c) => c.code === u.code && !c.given.scanned && (!c.given.pin || answer.is === 'pin'))
+  const held = all.length > 1 && <Rows rows={all.map((u) => ({ what: w.nameOf(u.voucher), much: lacksPIN(u) ? '' : (w.worth(u.voucher) ?? ''), drop: () => sale.drop(u.code) }))} />
   /** The field for the sum keeps its place, and so its focus, whatever the answer is. */
   const screen = (result: ReactNode, below: ReactNode, sum: ReactNode = field) => <>{result}{sum}{below}</>
   const asks = !sale.typesSum && canAsk(basket.sum)
@@ -54,8 +57,7 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
         <><Bill toPay={costOf(basket)} label={t.toPayWithout} format={format} /><div className="thumb"><button type="button" className="big" onClick={() => sale.again()}>{t.askNow}</button>{leave}</div></>, basket.sum ? field : null)
     }
     case 'refused': {
-      const { error } = answer
-      const own = error?.lacks?.needs.find((n) => n.message)?.message ?? (error?.validation_rule_id && !error.lacks && error.shopper_message)
+      const own = answer.said ?? shopSays(answer.error)
       const why = isUnknown(answer) && basket.lines.length > 0 ? t.nothingLikeIt : w.refusal(answer)
       return screen(
         <>
@@ -67,21 +69,21 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
         <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code)}>{goesOn ? t.goOnWithout : t.next}</button></div>, basket.sum ? field : null)
     }
     case 'blank':
-      return <Blank key={code} card={answer.voucher} format={format} goesOn={goesOn} sells={sale.sells} next={() => sale.drop(code)} />
+      return <Blank key={code} card={answer.voucher} draft={drafts.of(`amount ${code}`)} format={format} goesOn={goesOn} sells={sale.sells} next={() => sale.drop(code)} />
     case 'pin':
-      return <PIN code={code} wrong={answer.wrong} give={sale.again} leave={leave} />
+      return <PIN code={code} wrong={answer.wrong} draft={drafts.of(`pin ${code}`)} held={held} give={sale.again} leave={leave} />
     case 'points':
       return <Points sale={sale} answer={answer} leave={leave} format={format} />
     case 'needs': {
       const result = <Result tone="plain" sign="ask" title={w.worth(answer.voucher) ?? t.code} code={code}>{answer.needs.map((n, i) => <span key={i}>{w.need(n)}.<br /></span>)}{t.notYet} {answer.what === 'sum' ? t.sumNeeded : t.customerNeeded}</Result>
-      if (answer.what === 'customer') return screen(result, <>{held}<AskWho unusable={basket.customer !== undefined} give={sale.name} leave={leave} /></>)
+      if (answer.what === 'customer') return screen(result, <>{held}<AskWho draft={drafts.of('who')} unusable={basket.customer !== undefined} give={sale.name} leave={leave} /></>)
       return screen(result, <>{held}<div className="thumb"><button type="button" className="big" onClick={() => document.querySelector<HTMLElement>('form.sum input')?.focus()}>{t.typeSum}</button>{leave}</div></>)
     }
     case 'lacks': {
       if (!ask) return screen(<Lacking answer={answer} format={format} />, <><Parts sale={sale} format={format} />{held}<Bill rows={w.inCart(answer)} toPay={costOf(basket)} label={all.length > 1 ? t.toPayWithoutAll : t.toPayNow} format={format} /><div className="thumb"><button type="button" className="big" onClick={toField}>{t.scanMore}</button>{leave}</div></>)
       const title = ask.need.of && ask.need.kind !== 'no_item' ? t.cart.onlyFor(w.names(ask.goods, 'conjunction')) : t.cart.notFor(w.names(ask.goods, 'conjunction'))
       return screen(<Result tone="plain" sign="ask" title={title} code={code}>{[answer.voucher.campaign, w.worth(answer.voucher)].filter(Boolean).join(': ')}</Result>,
-        <Part key={ask.first.id} of={w.names(ask.goods)} rest={restOf(basket)} format={format} give={(amount) => sale.setParts([...basket.parts, { goods: ask.first, amount }])} leave={leave} />)
+        <>{held}<Part key={ask.first.id} draft={drafts.of(`part ${ask.first.id}`)} of={w.names(ask.goods)} rest={restOf(basket)} format={format} give={(amount) => sale.setParts([...basket.parts, { goods: ask.first, amount }])} leave={leave} /></>)
     }
     case 'worth': {
       const { uses, off, toPay } = answer.worth
@@ -127,22 +129,26 @@ function Lacking({ answer: { code, voucher, needs: [first, ...more] }, format }:
 }
 
 /** Who has only a sum says how much of it the code is for. */
-function Part({ of, rest, format, give, leave }: { of: string; rest: number; format: Format; give: (amount: number) => void; leave: ReactNode }) {
+function Part({ draft, of, rest, format, give, leave }: { draft: Draft; of: string; rest: number; format: Format; give: (amount: number) => void; leave: ReactNode }) {
   const { t } = useText()
-  const [text, setText] = useState('')
+  const { text } = draft
   const field = useFocusSoon<HTMLInputElement>()
   const sum = readSum(text, format.amount)
   const [midway, ends] = useMidway(text)
   const wrong = sum.is === 'unclear' ? whyNoSum(t, format, text) : sum.is === 'clear' && sum.amount > rest ? t.moreThanSum(format.money(rest)) : undefined
+  const answer = (amount: number) => {
+    draft.end()
+    give(amount)
+  }
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    if (!wrong && sum.is !== 'empty') give(sum.is === 'clear' ? sum.amount : 0)
+    if (!wrong && sum.is !== 'empty') answer(sum.is === 'clear' ? sum.amount : 0)
   }
   return (
     <form className="part" onSubmit={submit}>
-      <label>{t.howMuchOf(format.money(rest), of)}<MoneyInput currency={format.currency} ref={field} value={text} onChange={(e) => setText(e.currentTarget.value)} required {...ends} aria-invalid={!midway && wrong !== undefined} /></label>
+      <label>{t.howMuchOf(format.money(rest), of)}<MoneyInput currency={format.currency} ref={field} {...draft.input} required {...ends} aria-invalid={!midway && wrong !== undefined} /></label>
       {!midway && wrong && <p className="wrong" role="alert">{wrong}</p>}
-      <div className="pair"><button type="button" className="big plain" onClick={() => give(rest)}>{t.allOfIt}</button><button type="button" className="big plain" onClick={() => give(0)}>{t.nothingOfIt}</button></div>
+      <div className="pair"><button type="button" className="big plain" onClick={() => answer(rest)}>{t.allOfIt}</button><button type="button" className="big plain" onClick={() => answer(0)}>{t.nothingOfIt}</button></div>
       <div className="thumb"><button type="submit" className="big">{t.showGives}</button>{leave}</div>
     </form>
   )
@@ -251,6 +257,7 @@ function useWords(format: Format) {
   const w = cartWords(t.cart, format)
   return {
     ...w,
+    need: (n: Need) => (n.kind === 'first_order' ? t.firstOnly : w.need(n)),
     /** What a code gives, where there is no sum to take it off. */
     worth: ({ gift, discount }: Voucher) => (gift ? t.onCard(format.money(gift.balance, gift.currency)) : w.gives(discount) || undefined),
     nameOf: (v: Voucher) => (v.gift ? `${t.giftCard} ${tail(v.code)}` : (v.campaign ?? tail(v.code))),

@@ -1,25 +1,26 @@
 import { useState, type FormEvent, type ReactNode } from 'react'
 import { readCustomer, type Customer } from './customer'
+import type { Draft } from './drafts'
 import { useFocusSoon } from './fields'
 import { Sign } from './sign'
 import { tail } from './spent'
 import { useText } from './text'
 
 /** Asks who the customer is. She need not be known: somebody new becomes a customer with the redemption. */
-export function AskWho({ unusable, give, leave }: { /** The server can tell nobody by what was said. */ unusable: boolean; give: (who: Customer) => void; leave: ReactNode }) {
+export function AskWho({ draft, unusable, give, leave }: { draft: Draft; /** The server can tell nobody by what was said. */ unusable: boolean; give: (who: Customer) => void; leave: ReactNode }) {
   const { t } = useText()
-  const [text, setText] = useState('')
   const [wrong, setWrong] = useState(unusable)
   const field = useFocusSoon<HTMLInputElement>()
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    const who = readCustomer(text.replace(/^\s*00/, '+'))
-    if (who) give(who)
-    else setWrong(true)
+    const who = readCustomer(draft.text.replace(/^\s*00/, '+'))
+    if (!who) return setWrong(true)
+    draft.end()
+    give(who)
   }
   return (
     <form className="part" onSubmit={submit}>
-      <label>{t.who}<input ref={field} value={text} onChange={(e) => setText(e.currentTarget.value)} inputMode="email" autoCapitalize="none" autoComplete="off" autoCorrect="off" spellCheck={false} maxLength={200} required aria-invalid={wrong} /></label>
+      <label>{t.who}<input ref={field} {...draft.input} inputMode="email" autoCapitalize="none" autoComplete="off" autoCorrect="off" spellCheck={false} maxLength={200} required aria-invalid={wrong} /></label>
       {wrong && <p className="wrong" role="alert">{t.whoWrong}</p>}
       <div className="thumb"><button type="submit" className="big">{t.showGives}</button>{leave}</div>
     </form>

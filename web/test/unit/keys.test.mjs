@@ -38,7 +38,7 @@ const stalls = (lengths) => codes.flatMap((code) => [...code].flatMap((_, i) => 
 test('a scan is whole wherever it stalls', async () => {
   for (const field of [inMoney, null]) {
     for (const [code, parts] of stalls([90, 220, 300, 600, 1000])) await f(parts, `|${code}`, [], field)
-    for (const [code, parts] of stalls([300, 1500, 3000])) await f(parts, `|${code}`, codes, field)
+    for (const [code, parts] of stalls([300, 1500, 3000, 4000, 60_000])) await f(parts, `|${code}`, codes, field)
   }
   await f([scanner('60'), 300, scanner('3456'), 400, scanner('7890123456')], '|6034567890123456')
 })
@@ -61,7 +61,27 @@ test('times decide about what the shop does not know', async () => {
   await f([hand('40'), 700, ...stalled(codes[0], 2, 300)], `40|${codes[0]}`)
   await f([hand('40'), 1500, ...stalled(codes[0], 1, 300)], `40|${codes[0]}`)
   await f(stalled(codes[0], 8, 1500), `|${codes[0]}`)
-  await f(stalled(codes[0], 8, 3001), '60345678|90123456', codes)
+  await f(stalled(codes[0], 8, 4000), `|${codes[0]}`)
+  await f([hand('188,95', 40), 4000, scanner('NO-SUCH')], '188,95|NO-SUCH')
+  await f([hand('129'), 150, scanner('NO-SUCH-CODE-AT-ALL')], '129|NO-SUCH-CODE-AT-ALL')
+  await f([hand('hugo@example.com'), 150, scanner('NO-SUCH')], 'hugo@example.com|NO-SUCH', [], null)
+})
+
+test('a long stall leaves nothing of a scan in the sum', async () => {
+  for (const [code, parts] of stalls([4000, 60_000])) for (const reach of [300, 2000, 5000]) await f([hand('80'), reach, ...parts], `80|${code}`, codes)
+})
+
+test('a scan is not glued to what a hand has typed just before', async () => {
+  for (const [text, field] of [['hugo.pedal@example.com', null], ['+49 151 2345678', null], ['woolly', null], ['129', inMoney], ['188,95', inMoney]]) {
+    for (const pace of [90, 160, 400]) {
+      for (const reach of [70, 160, 200, 250]) {
+        for (const code of codes) await f([hand(text, pace), reach, scanner(code)], `${text}|${code}`, codes, field)
+        for (const stall of [90, 300]) await f([hand(text, pace), reach, ...stalled(codes[1], 7, stall)], `${text}|${codes[1]}`, codes, field)
+      }
+    }
+  }
+  await f([hand('hugo@example.com'), 10, scanner(codes[1])], `hugo@example.com|${codes[1]}`, codes, null)
+  await f([scanner('GIFT-NZYN-', 70), scanner('XHMB-DXKS')], `|${codes[1]} typed`, codes, null)
 })
 
 test('of two readings that the shop knows the longer is taken: it leaves no sum that nobody typed', () => f(stalled('196385074', 1, 1500), '|196385074', ['196385074', '96385074']))
@@ -72,6 +92,7 @@ test('hands are no scanner', async () => {
   await f([hand('12', 40), 300, hand('50', 40)], 'hand')
   await f([hand('1250', 40), 300], 'hand')
   await f([hand('GIFT-NZYN')], 'hand', [], null)
+  await f([hand('hugo@example'), hand('.com', 45)], 'hand', [], null)
   await f([], 'hand')
 })
 
