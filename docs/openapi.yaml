@@ -9748,7 +9748,7 @@ components:
         order_amount: {type: integer, minimum: 1, description: 'What the orders cost before discounts, in minor units.'}
         used: {type: integer}
         locked: {type: integer, description: 'What sessions have reserved. What is left beside both is free.'}
-        used_up: {type: boolean, description: 'The rest is too little for one use: less than the amount off, or than a use has cost on average.'}
+        used_up: {type: boolean, description: 'The rest is too little for one use: less than the amount off, or else nothing.'}
         until: {type: string, format: date-time, description: 'The end of the period.'}
         branch_id: {type: string, maxLength: 255, description: 'With per_branch, the one branch that has this number in place of that for all; brn_none is what is redeemed in no branch.'}
     GenerateRequest:
@@ -9808,8 +9808,10 @@ components:
       required: [as_of, object, refusals, refused, seconds, summary]
       properties:
         summary: {$ref: '#/components/schemas/CampaignSummary'}
+        code_uses: {$ref: '#/components/schemas/Allowance', description: 'How often all codes together can be used, if each has a limit and the node has counted them.'}
         last_redeemed_at: {type: string, format: date-time, description: 'When something was redeemed last.'}
         refused: {type: integer}
+        refused_since: {type: string, format: date-time, description: 'From when on refused and refusals count.'}
         refusals: {type: array, items: {$ref: '#/components/schemas/RefusalCount'}, description: 'By key and operation.'}
         seconds: {type: array, items: {$ref: '#/components/schemas/LiveSecond'}, description: 'The last two minutes, the newest last; that one still goes on.'}
         p99_microseconds: {type: integer, description: 'The time within which 99 of 100 redemptions of all campaigns were on disk in the last ten seconds.'}
@@ -9855,7 +9857,7 @@ components:
         state: {type: string, enum: [running, scheduled, paused, draft, ended]}
         paused_at: {type: string, format: date-time, description: 'When a paused campaign was paused, as long as the audit log has that.'}
         paused_by: {$ref: '#/components/schemas/Actor'}
-        attention: {type: string, enum: [used_up, no_codes, codes_off, runs_out, refused, few_codes, ends_soon], description: 'Why a running campaign needs somebody: the first of these that holds.'}
+        attention: {type: string, enum: [used_up, limit_refuses, no_codes, codes_off, runs_out, refused, few_codes, ends_soon], description: 'Why a running campaign needs somebody: the first of these that holds.'}
         used: {type: integer, description: 'Redemptions, less those that were rolled back.'}
         uses: {$ref: '#/components/schemas/Allowance'}
         budget: {$ref: '#/components/schemas/Allowance'}
@@ -9876,6 +9878,7 @@ components:
         locked: {type: integer, description: 'What sessions have reserved.'}
         period: {type: string, enum: [day, week, month]}
         used_up: {type: boolean, description: 'The rest is too little for one use, as in LimitUsage. There is no empty_at then.'}
+        refuses: {type: boolean, description: 'It is the limit that the attention limit_refuses is about.'}
         empty_at: {type: string, format: date-time, description: 'When nothing is free at the pace of the last seven days, if that is within a year. A limit with a period has none.'}
         missing: {type: integer, description: 'By how much the limit has to grow to last until the end of the campaign, at that pace. Absent if it lasts, or if the end is too far away to say.'}
         too_early: {type: boolean, description: 'It was used too seldom, or for too short a time, to know a pace: there is no empty_at and no missing.'}
@@ -12810,7 +12813,7 @@ components:
         created_at: {type: string, format: date-time}
     RefusalCause:
       type: string
-      description: 'What stood in the way, where the key does not say it: the scope of the limit that was reached, or least_amount, least_quantity, too_much, goods_missing or goods_excluded for the first thing that the cart lacked, first_order for a customer who had ordered before, or rule for another condition of a validation rule. More may come.'
+      description: 'What stood in the way, where the key does not say it: the scope of the limit that was reached, or least_amount, least_quantity, too_much, goods_missing or goods_excluded for the first thing that the cart lacked, first_order for a customer who had ordered before, rule for another condition of a validation rule, other_holder for a code of another customer, or code_off, code_not_begun and code_ended where it is the code and not its campaign. More may come.'
     RefusalList:
       description: One page of a list.
       type: object

@@ -15,6 +15,7 @@ type Counts struct {
 	// for a customer.
 	Issued, Deleted, Disabled int64
 	Held                      int64 // that somebody has now
+	LimitsChanged             int64 // how often a code got another number of uses
 
 	Redemptions int64 // ever made
 	RolledBack  int64 // of those, wholly given back
@@ -43,9 +44,9 @@ type Counts struct {
 	First, Last int64 // instants of the first and the newest redemption; 0 without
 }
 
-func (c *Counts) list() [20]*int64 {
+func (c *Counts) list() [21]*int64 {
 	return [...]*int64{&c.Issued, &c.Deleted, &c.Disabled, &c.Held, &c.Redemptions, &c.RolledBack, &c.Rollbacks,
-		&c.Orders, &c.OrdersBack, &c.Order, &c.OrderBack, &c.Discount, &c.DiscountBack, &c.Gift, &c.GiftBack, &c.CreditsIn, &c.CreditsOut, &c.First, &c.Foreign, &c.ForeignBack}
+		&c.Orders, &c.OrdersBack, &c.Order, &c.OrderBack, &c.Discount, &c.DiscountBack, &c.Gift, &c.GiftBack, &c.CreditsIn, &c.CreditsOut, &c.First, &c.Foreign, &c.ForeignBack, &c.LimitsChanged}
 }
 
 func (c *Counts) appendTo(dst []byte) []byte {

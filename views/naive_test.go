@@ -25,6 +25,8 @@ type naiveEntry struct {
 }
 
 type naiveCode struct {
+	limitsChanged int64
+
 	ref      CodeRef
 	project  uint32
 	campaign uint32
@@ -138,6 +140,9 @@ func (n *naive) update(i int, rec shard.Record) {
 	set, cleared := shard.SpecMask(masks[0])|shard.SpecMask(masks[1])<<8, shard.SpecMask(masks[2])|shard.SpecMask(masks[3])<<8
 	if (set|cleared)&shard.SpecDisabled != 0 {
 		c.off = set&shard.SpecDisabled != 0
+	}
+	if (set|cleared)&shard.SpecLimit != 0 {
+		c.limitsChanged++
 	}
 	if (set|cleared)&shard.SpecHolder != 0 {
 		n.release(n.find(i, rec))
@@ -265,6 +270,7 @@ func (n *naive) counts(project uint32, campaign *uint32, customer coupon.ID) (c 
 			continue
 		}
 		c.Issued++
+		c.LimitsChanged += k.limitsChanged
 		for _, h := range n.held {
 			if n.codes[h.code].ref == k.ref && !h.gone {
 				c.Held++

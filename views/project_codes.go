@@ -145,7 +145,7 @@ func (p *projector) change(rec *shard.Record) error {
 	}
 }
 
-// update follows the two fields that lists or counts depend on. The record says
+// update follows the fields that lists or counts depend on. The record says
 // by masks which fields it set and which it cleared.
 func (p *projector) update(rec *shard.Record) error {
 	masks := shard.DetailOf(rec.Details, shard.TagChanged)
@@ -156,6 +156,11 @@ func (p *projector) update(rec *shard.Record) error {
 	cleared := shard.SpecMask(binary.LittleEndian.Uint16(masks[2:]))
 	if (set|cleared)&shard.SpecDisabled != 0 {
 		if err := p.toggle(rec, set&shard.SpecDisabled != 0); err != nil {
+			return err
+		}
+	}
+	if (set|cleared)&shard.SpecLimit != 0 {
+		if err := p.countCodes(rec, func(c *Counts) { c.LimitsChanged++ }); err != nil {
 			return err
 		}
 	}

@@ -236,6 +236,10 @@ type CampaignSummary struct {
 // CampaignLive is the answer of GET /v1/campaigns/{campaignId}/live: a sale as it goes. Ours.
 type CampaignLive struct {
 	Summary *CampaignSummary `json:"summary"`
+	// CodeUses is how often all codes together can be used, if each has a limit and the node has counted them.
+	CodeUses *Allowance `json:"code_uses,omitempty"`
+	// RefusedSince is from when on Refused and Refusals count.
+	RefusedSince Time `json:"refused_since,omitzero"`
 	// LastRedeemedAt is when something was redeemed last.
 	LastRedeemedAt Time           `json:"last_redeemed_at,omitzero"`
 	Refused        int64          `json:"refused"`

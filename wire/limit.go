@@ -25,7 +25,7 @@ type LimitUsage struct {
 	Used int64 `json:"used"`
 	// Locked is what sessions have reserved. The rest of the limit is free.
 	Locked int64 `json:"locked"`
-	// UsedUp says that the rest is too little for one use: less than the amount off, or than a use has cost on average.
+	// UsedUp says that the rest is too little for one use: less than the amount off, or else nothing.
 	UsedUp bool `json:"used_up,omitempty"`
 	// Until is the end of the period.
 	Until Time `json:"until,omitzero"`

@@ -13,13 +13,14 @@ const (
 
 // Why a running campaign needs somebody, the most urgent first.
 const (
-	AttentionUsedUp   = "used_up"
-	AttentionNoCodes  = "no_codes"
-	AttentionCodesOff = "codes_off"
-	AttentionRunsOut  = "runs_out"
-	AttentionRefused  = "refused"
-	AttentionFewCodes = "few_codes"
-	AttentionEndsSoon = "ends_soon"
+	AttentionUsedUp       = "used_up"
+	AttentionLimitRefuses = "limit_refuses"
+	AttentionNoCodes      = "no_codes"
+	AttentionCodesOff     = "codes_off"
+	AttentionRunsOut      = "runs_out"
+	AttentionRefused      = "refused"
+	AttentionFewCodes     = "few_codes"
+	AttentionEndsSoon     = "ends_soon"
 )
 
 // CampaignOverview is the answer of GET /v1/overview/campaigns: how campaigns are going.
@@ -79,6 +80,8 @@ type Allowance struct {
 	Period string `json:"period,omitempty"`
 	// UsedUp is as in LimitUsage. There is no EmptyAt then.
 	UsedUp bool `json:"used_up,omitempty"`
+	// Refuses marks the limit that AttentionLimitRefuses is about.
+	Refuses bool `json:"refuses,omitempty"`
 	// EmptyAt is when nothing is free at the pace of the last seven days, if that is within a year.
 	// A limit with a period has none.
 	EmptyAt Time `json:"empty_at,omitzero"`

@@ -84,4 +84,8 @@ const (
 	CauseGoodsExcluded = "goods_excluded" // it had goods that the code does not go with
 	CauseFirstOrder    = "first_order"    // the code is for first orders, and the customer had ordered before
 	CauseRule          = "rule"           // another condition of a validation rule
+	CauseOtherHolder   = "other_holder"   // the code belongs to another customer
+	CauseCodeOff       = "code_off"       // the code itself is switched off, not its campaign
+	CauseCodeNotBegun  = "code_not_begun" // it has a first day of its own
+	CauseCodeEnded     = "code_ended"     // it has an end of its own
 )

@@ -12,13 +12,14 @@ await test(async () => {
   await olga.getByRole('link', { name: 'Sledge hour' }).click()
   const free = olga.locator('.huge b').first()
   await free.and(olga.getByText('1', { exact: true })).waitFor()
-  await olga.getByRole('term').filter({ hasText: /^Since \d/ }).waitFor() // the nine came before anybody looked
+  await olga.getByRole('term').filter({ hasText: /^Used since \d/ }).waitFor() // the nine came before anybody looked
   await examine(olga, 'live')
   const { redemptions } = await redeem()
   await free.and(olga.getByText('0', { exact: true })).waitFor() // without a reload
 
   await redeem().then(() => expect('more is redeemed than there is', false), () => undefined)
   await olga.getByRole('list', { name: 'Why it was refused' }).getByRole('listitem').waitFor()
+  await olga.getByRole('term').filter({ hasText: /^Refused since / }).waitFor()
   await olga.getByText('The last seconds as a table').click()
   await olga.getByRole('columnheader', { name: 'Redeemed' }).waitFor()
   expect('the chart is empty', await olga.locator('.seconds i').evaluateAll((bars) => bars.some((bar) => bar.style.height === '100%')))
@@ -54,4 +55,26 @@ await test(async () => {
   await examine(olga, 'home')
   await olga.goto(`${address}/console/campaigns`)
   await olga.getByRole('row', { name: /Sledge hour.*The budget is used up/ }).waitFor()
+
+  // A percentage has a rest that a large order does not fit into. Its code has more uses than the campaign says.
+  const part = await asks(olga, 'POST', '/v1/campaigns', { name: 'Thaw', limits: [{ scope: 'per_campaign', discount_amount: 500 }], voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 10 }, redemption: { quantity: 1 } } })
+  await asks(olga, 'POST', `/v1/campaigns/${part.id}/vouchers/THAW`, { redemption: { quantity: 50 } })
+  const thaw = (amount) => asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'THAW' }], order: { amount } })
+  await thaw(1000)
+  await thaw(9000).then(() => expect('more is given than the budget has', false), () => undefined)
+  await asks(olga, 'GET', `/v1/campaigns/${part.id}/report`) // answers once the lists have it
+  await olga.reload()
+  await olga.getByRole('row', { name: /Thaw.*4\.00 left, too little for some orders.*1 of 50/ }).waitFor()
+  await olga.goto(`${address}/console/home`)
+  await olga.getByRole('listitem').filter({ hasText: 'Thaw turns customers away' }).getByRole('link', { name: 'Raise the budget' }).waitFor()
+
+  // All checks of a card that pays a part.
+  await asks(olga, 'POST', '/v1/vouchers/THAW-CARD', { type: 'GIFT_VOUCHER', gift: { amount: 3000 } })
+  await olga.goto(`${address}/console/try`)
+  await olga.getByRole('textbox', { name: /^Code/ }).fill('THAW-CARD')
+  await olga.getByLabel('Order amount').fill('80')
+  await olga.keyboard.press('Enter')
+  await olga.getByText('All checks').press('Enter')
+  await olga.getByRole('row', { name: /The balance pays a part/ }).waitFor()
+  expect('uses that nobody counts are shown', (await olga.getByText('This customer has uses left').count()) === 0)
 })

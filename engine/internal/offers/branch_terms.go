@@ -167,7 +167,7 @@ func (e *Offers) BranchBudgets(ctx context.Context, c core.Call, campaign string
 func (e *Offers) usageOf(c *catalog.Campaign, l *limit, subject string) wire.LimitUsage {
 	take := e.TakeOf(l, &shard.CodeView{Campaign: c.Ordinal}, subject)
 	m := e.core.Shards[0].State.LookTakes(nil, c.Ordinal, []shard.Take{take}, coupon.ID{}, coupon.Hash{})[0]
-	out := wire.LimitUsage{CampaignLimit: renderLimit(l.Limit), Used: m.Used, Locked: m.Reserved, UsedUp: e.isUsedUp(c, l.Measure, l.Most, m.Used)}
+	out := wire.LimitUsage{CampaignLimit: renderLimit(l.Limit), Used: m.Used, Locked: m.Reserved, UsedUp: isUsedUp(c, l.Measure, l.Most, m.Used)}
 	if l.within.Until != coupon.ForEver {
 		out.Until = wire.Time(l.within.Until)
 	}

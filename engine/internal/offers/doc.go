@@ -152,6 +152,7 @@
 //	report_costs.go           what discounts have cost on some days, by campaign
 //	overview.go               how all campaigns are going, and in which order; overview_week.go this week beside the last one
 //	overview_progress.go      when a campaign needs somebody; overview_pace.go when its budget runs out
+//	overview_codes.go         how often the codes of a campaign can be used in all; overview_refusing.go which limit refuses customers
 //	used_up.go                when the rest of a limit is too little for one use
 //	live.go                   a campaign as it goes, by second; live_nodes.go how fast and on which nodes
 //	stacking.go               the project's rules for several codes on one order

@@ -113,7 +113,9 @@ func explainCheck(c *shard.Check) wire.ExplainCheck {
 		count(wire.UnitTime, c.Wanted == shard.AlwaysFrom || c.Wanted == shard.AlwaysUntil)
 	case coupon.QuantityExceeded:
 		out.Actual, out.Wanted = strconv.FormatInt(c.Actual, 10)+" used", limitWords(c)
-		count(wire.UnitUses, isUnlimited(c))
+		if count(wire.UnitUses, isUnlimited(c)); isUnlimited(c) && c.Scope == shard.ScopeCustomer { // only a limit counts her uses
+			out.Actual, out.ActualNumber = "not counted", wire.Opt[int64]{}
+		}
 	case coupon.GiftAmountExceeded, coupon.PointsExceeded:
 		out.Actual = "balance " + strconv.FormatInt(c.Actual, 10)
 		out.Wanted = strconv.FormatInt(c.Wanted, 10)

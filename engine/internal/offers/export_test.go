@@ -89,3 +89,5 @@ func (e *Offers) BeginChange(ctx context.Context, c core.Call, ref string, req *
 		return e.ChangeOrder(ctx, c, ref, req, out)
 	}, err
 }
+
+const CountAtOnceMax = countAtOnceMax

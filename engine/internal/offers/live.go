@@ -159,12 +159,12 @@ func (e *Offers) liveNow(ctx context.Context, c core.Call, campaign *catalog.Cam
 	summary.Redemptions.Succeeded = redeemed
 	now, heard := e.core.Clock.UnixMilli(), l.heard.Load()
 	out := &wire.CampaignLive{Object: "campaign_live", Summary: summary, LastRedeemedAt: wire.Time(n.Last), Refusals: []wire.RefusalCount{},
-		MissingNodes: heard.missing, AsOf: wire.Time(now)}
+		CodeUses: e.limitOfCodes(campaign, &n), MissingNodes: heard.missing, AsOf: wire.Time(now)}
 	if heard.within > 0 {
 		out.P99Microseconds = wire.Some(heard.within.Microseconds())
 	}
 	if r := heard.refused; r != nil {
-		out.Refused = int64(r.Total)
+		out.Refused, out.RefusedSince = int64(r.Total), wire.Time(max(r.Since, campaign.Created))
 		for _, row := range r.Rows {
 			out.Refusals = append(out.Refusals, wire.RefusalCount{Key: row.Key, Cause: row.Cause, Operation: row.Operation.String(), Count: int64(row.N)})
 		}

@@ -47,6 +47,7 @@ type Offers struct {
 	Zones            zones
 	pool             sync.Pool // of *redemption
 	liveViews        liveViews
+	codeSums         codeSums
 	typos            typos
 	shopperLanguages map[string]*shopperLanguage
 	GiveBacks        giveBacks

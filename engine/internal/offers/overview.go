@@ -25,7 +25,7 @@ type OverviewQuery struct {
 // The orders of the overview. What needs nobody comes last.
 var (
 	statesInOrder    = []string{wire.StateRunning, wire.StateScheduled, wire.StatePaused, wire.StateDraft, wire.StateEnded}
-	attentionInOrder = []string{wire.AttentionUsedUp, wire.AttentionNoCodes, wire.AttentionCodesOff, wire.AttentionRunsOut,
+	attentionInOrder = []string{wire.AttentionUsedUp, wire.AttentionLimitRefuses, wire.AttentionNoCodes, wire.AttentionCodesOff, wire.AttentionRunsOut,
 		wire.AttentionRefused, wire.AttentionFewCodes, wire.AttentionEndsSoon, ""}
 )
 

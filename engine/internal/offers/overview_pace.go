@@ -139,12 +139,10 @@ func (s *survey) foreseeChange(ctx context.Context, stored, changed *catalog.Cam
 				}
 			}
 		}
-		a.UsedUp = s.e.isUsedUp(changed, l.Measure, a.Limit, a.Used)
+		a.UsedUp = isUsedUp(changed, l.Measure, a.Limit, a.Used)
 		r.limitedBy(l.Measure, a)
 	}
-	if hasFixedCodes(changed) {
-		s.countCodes(r, counts.Held)
-	}
+	s.countCodes(r, counts)
 	out.Uses, out.Budget = r.Uses, r.Budget
 	return s.paceAfter(r, stored)
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/refusals"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -54,9 +55,17 @@ type progress struct {
 	of      *catalog.Campaign
 	place   [4]int64
 	codes   int64
+	limits  []measured    // those that the campaign names for all of its codes
 	measure string        // of Budget
 	counted bool          // count has run
 	recent  *views.Bucket // uses and codes of the last seven days, once pace has run
+}
+
+// measured is a limit with what it counts, and the instant from which it does.
+type measured struct {
+	*wire.Allowance
+	measure string
+	from    int64
 }
 
 func (s *survey) countRefusals(ctx context.Context) (incomplete bool, err error) {
@@ -75,6 +84,14 @@ func (s *survey) countRefusals(ctx context.Context) (incomplete bool, err error)
 func (s *survey) judge(ctx context.Context, r *progress) error {
 	if err := s.count(ctx, r); err != nil {
 		return err
+	}
+	if r.isUsedUp() {
+		r.Attention = wire.AttentionUsedUp
+		return nil
+	}
+	if s.limitRefuses(ctx, r) {
+		r.Attention = wire.AttentionLimitRefuses
+		return nil
 	}
 	// A limit with a period is meant to be reached, and is free again soon.
 	limits := slices.DeleteFunc([]*wire.Allowance{r.Uses, r.Budget}, func(a *wire.Allowance) bool { return a == nil || a.Period != "" })
@@ -96,8 +113,6 @@ func (s *survey) judge(ctx context.Context, r *progress) error {
 		return a.Free()*littlePart < a.Limit || hasPace(a) && at != 0 && at < s.now+ahead
 	}
 	switch m := r.of; {
-	case slices.ContainsFunc(limits, func(a *wire.Allowance) bool { return a.UsedUp }):
-		r.Attention = wire.AttentionUsedUp
 	case hasFixedCodes(m) && r.codes == 0 && m.Voucher.Type != wire.VoucherGift: // cards are made as they are sold
 		r.Attention = wire.AttentionNoCodes
 	case r.CodesOff > 0 && (r.codes-r.CodesOff)*littlePart < r.codes:
@@ -112,6 +127,11 @@ func (s *survey) judge(ctx context.Context, r *progress) error {
 		r.Attention = wire.AttentionEndsSoon
 	}
 	return nil
+}
+
+// isUsedUp reports a limit that is used up for good.
+func (r *progress) isUsedUp() bool {
+	return slices.ContainsFunc([]*wire.Allowance{r.Uses, r.Budget}, func(a *wire.Allowance) bool { return a != nil && a.Period == "" && a.UsedUp })
 }
 
 // isMended reports a campaign that was changed, or one of its rules, and has not been refused for its most
@@ -150,13 +170,14 @@ func (s *survey) count(ctx context.Context, r *progress) error {
 	for _, l := range s.e.LimitsUsed(ctx, s.c, s.p, m) {
 		for _, measure := range limitMeasures(&l.CampaignLimit) {
 			if most, ok := measure.most.Get(); ok {
-				r.limitedBy(measure.name, &wire.Allowance{Limit: most, Used: l.Used, Locked: l.Locked, Period: l.Period, UsedUp: l.UsedUp})
+				a := &wire.Allowance{Limit: most, Used: l.Used, Locked: l.Locked, Period: l.Period, UsedUp: l.UsedUp}
+				period, _ := promo.Period(l.Period).At(int64(l.Until)-1, s.e.ZoneOf(s.p, m))
+				r.limits = append(r.limits, measured{a, measure.name, period.From})
+				r.limitedBy(measure.name, a)
 			}
 		}
 	}
-	if hasFixedCodes(m) {
-		s.countCodes(r, n.Held)
-	}
+	s.countCodes(r, &n)
 	mostly := ""                                   // a key and its cause
 	for key, times := range s.refused[m.Ordinal] { // order: a tie goes to the first key of the alphabet
 		r.Refused += times
@@ -169,25 +190,21 @@ func (s *survey) count(ctx context.Context, r *progress) error {
 }
 
 // countCodes adds the limits that a fixed number of codes is.
-func (s *survey) countCodes(r *progress, held int64) {
-	if held > 0 {
-		r.CodesLeft = wire.Some(max(0, r.codes-held))
+func (s *survey) countCodes(r *progress, n *views.Counts) {
+	if hasFixedCodes(r.of) && n.Held > 0 {
+		r.CodesLeft = wire.Some(max(0, r.codes-n.Held))
 	}
-	all := wire.Allowance{Limit: r.of.Voucher.Quantity * r.codes, Used: r.Used}
-	for _, g := range s.e.core.Shards {
-		info, _ := g.State.Campaign(r.of.Ordinal)
-		all.Locked += info.ReservedUses
-	}
-	// With more uses than that some codes have a limit of their own, and the sum says nothing.
-	if all.Limit > 0 && all.Used+all.Locked <= all.Limit {
-		all.UsedUp = all.Used == all.Limit
-		r.limitedBy(wire.MeasureRedemptions, &all)
+	if all := s.e.limitOfCodes(r.of, n); all != nil {
+		r.limitedBy(wire.MeasureRedemptions, all)
 	}
 }
 
 // limitedBy keeps the limit of uses, and the one of money, of which the smallest part is free.
 func (r *progress) limitedBy(measure string, a *wire.Allowance) {
 	free := func(a *wire.Allowance) float64 {
+		if a.UsedUp && a.Period == "" {
+			return -1 // the next period does not mend it
+		}
 		if a.UsedUp {
 			return 0
 		}

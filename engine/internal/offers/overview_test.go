@@ -153,11 +153,14 @@ func TestABudgetIsUsedUpWhenNoUseFits(t *testing.T) {
 		if a.UsedUp != want || want && a.EmptyAt != 0 || strings.HasSuffix(rows, wire.AttentionUsedUp) != (want && a.Period == "") {
 			t.Errorf("%s: %+v", rows, a)
 		}
+		prospect, err := w.Offers.Prospect(t.Context(), w.Call, "help", "")
+		if w.OK(err); prospect.Valid == want {
+			t.Errorf("%s of %s: the prospect is %+v", limit, discount, prospect)
+		}
 	}
 	const percent, amount = `{"type":"PERCENT","percent_off":10}`, `{"type":"AMOUNT","amount_off":500}`
-	f(`"discount_amount":700`, percent, false)
-	f(`"discount_amount":699`, percent, true)
-	f(`"discount_amount":699`, `{"type":"PERCENT","percent_off":10,"amount_limit":99}`, false)
+	f(`"discount_amount":601`, percent, false) // a small order fits
+	f(`"discount_amount":600`, percent, true)
 	f(`"discount_amount":1100`, amount, false)
 	f(`"discount_amount":1099`, amount, true)
 	f(`"discount_amount":499,"period":"day"`, amount, true)

@@ -1,6 +1,7 @@
 package offers
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -58,7 +59,7 @@ func (r *Redemption) note(op refusals.Operation, err error) {
 	if p != nil {
 		n.Code, n.CodeHash = p.asked.ID, p.Ref.Query.Hash.Lo
 		if v := &p.Look.View; v.Found {
-			n.Campaign, n.Voucher = v.Campaign, refusedVoucher(v)
+			n.Campaign, n.Voucher, n.Cause = v.Campaign, refusedVoucher(v), cmp.Or(n.Cause, causeInCode(p, e.Key))
 		}
 	}
 	if r.req.Order != nil {
@@ -85,6 +86,24 @@ func causeOf(e *wire.Error) string {
 	}
 	if e.ValidationRuleID != "" {
 		return wire.CauseRule
+	}
+	return ""
+}
+
+// causeInCode tells what is the matter with one code from what is the matter with its campaign, or with a rule.
+func causeInCode(p *part, key string) string {
+	if p.check.Scope != shard.ScopeCode || p.check.Outcome.Key() != key {
+		return ""
+	}
+	switch o := p.check.Outcome; {
+	case o == coupon.VoucherDisabled:
+		return wire.CauseCodeOff
+	case o == coupon.VoucherNotActive:
+		return wire.CauseCodeNotBegun
+	case o == coupon.VoucherExpired:
+		return wire.CauseCodeEnded
+	case o == coupon.NotTheHolder && p.Look.View.Holder != (coupon.ID{}):
+		return wire.CauseOtherHolder
 	}
 	return ""
 }

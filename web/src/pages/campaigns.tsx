@@ -80,6 +80,9 @@ function Chips({ counts }: { counts: components['schemas']['CampaignStates'] | u
   return <div className="chips" role="group" aria-label={t.state}>{chip(undefined, t.going.all, counts && states.reduce((sum, s) => sum + counts[s], 0))}{states.map((s) => chip(s, s === 'draft' ? t.o.draft : t[s], counts?.[s]))}</div>
 }
 
+/** Codes that work so often and no more are a limit, also while the server has no sum of them. */
+const mayBeLimited = (c: overview.Progress['campaign']) => c.type !== 'AUTO_UPDATE' && Boolean(c.voucher?.redemption?.quantity)
+
 function Table({ rows }: { rows: overview.Progress[] | undefined }) {
   const { t } = useText()
   const f = useFormat()
@@ -100,7 +103,7 @@ function Table({ rows }: { rows: overview.Progress[] | undefined }) {
             <td className="a1"><Link to="/campaigns/$id" params={{ id: p.campaign.id }} className="row">{p.campaign.name}</Link><span className="sub">{conditions.pending ? '…' : [offer(p.campaign), conditions.of(rulesOf(p.campaign))].filter(Boolean).join(', ')}</span></td>
             <td className="a2"><StateWord state={p.state} /><span className="sub">{dates(p)}</span></td>
             <td className={p.attention ? 'how urgent' : 'how'}>{going(p)}</td>
-            <td className="taken-of" data-l={g.uses}>{p.uses ? <Taken of={p.uses} write={f.count} /> : <>{f.count(p.used)}<span className="sub hide-s">{g.noLimit}</span></>}</td>
+            <td className="taken-of" data-l={g.uses}>{p.uses ? <Taken of={p.uses} write={f.count} /> : <>{f.count(p.used)}{!mayBeLimited(p.campaign) && <span className="sub hide-s">{g.noLimit}</span>}</>}</td>
             <td className={p.budget ? 'taken-of' : 'none dim'} data-l={g.budget}>{p.budget ? <Taken of={p.budget} write={f.wholeMoney} /> : '–'}</td>
             <td className="num hide-s"><ThisWeek of={p} /></td>
           </tr>

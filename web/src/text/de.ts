@@ -283,7 +283,7 @@ export const de: Text = {
     redemption_rules_violated: 'Eine Bedingung gilt nicht',
     quantity_exceeded: 'Es ist keine Einlösung mehr übrig',
     gift_amount_exceeded: 'Das Guthaben ist zu klein',
-    budget_exceeded: 'Das Budget ist verbraucht',
+    budget_exceeded: 'Vom Budget ist zu wenig übrig',
     no_effect: 'Er würde nichts wegnehmen',
     locked_by_session: 'Ein anderer Warenkorb hält ihn',
   },

@@ -284,7 +284,7 @@ export const en = {
     redemption_rules_violated: 'A condition does not hold',
     quantity_exceeded: 'No use of it is left',
     gift_amount_exceeded: 'The balance is too small',
-    budget_exceeded: 'The budget is used up',
+    budget_exceeded: 'Too little of the budget is left',
     no_effect: 'It would take nothing off',
     locked_by_session: 'Another cart holds it',
   } as Record<string, string>,

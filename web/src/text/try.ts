@@ -102,6 +102,11 @@ export const en = {
   tally: (passed: number, not: number) => `${passed} passed, ${not} did not`,
   notKnown: 'Cannot be told',
   holdsHere: 'It holds here',
+  paysPart: 'The balance pays a part',
+  asPassed: {
+    missing_customer: 'The customer is known, or none is needed', not_the_holder: 'It belongs to no other customer',
+    missing_order: 'There is an order, or none is needed', missing_amount: 'The order has an amount, or none is needed',
+  } as Record<string, string>,
   rulesHold: 'The conditions hold together',
   scopes: {
     per_campaign: 'of the campaign', per_customer_per_campaign: 'of this customer in the campaign', per_customer_per_code: 'of this customer with this code',
@@ -217,6 +222,11 @@ export const de: typeof en = {
   tally: (passed, not) => `${passed} bestanden, ${not} nicht`,
   notKnown: 'Lässt sich nicht sagen',
   holdsHere: 'Er gilt hier',
+  paysPart: 'Das Guthaben zahlt einen Teil',
+  asPassed: {
+    missing_customer: 'Der Kunde ist bekannt, oder es braucht keinen', not_the_holder: 'Er gehört keinem anderen Kunden',
+    missing_order: 'Es gibt eine Bestellung, oder es braucht keine', missing_amount: 'Die Bestellung hat einen Betrag, oder es braucht keinen',
+  },
   rulesHold: 'Die Bedingungen sind zusammen erfüllt',
   scopes: {
     per_campaign: 'der Kampagne', per_customer_per_campaign: 'dieses Kunden in der Kampagne', per_customer_per_code: 'dieses Kunden mit diesem Code',

@@ -11,9 +11,9 @@ import { day, useNear } from './near'
 
 export const freeOf = (a: Allowance) => Math.max(0, a.limit - a.used - a.locked)
 
-/** The limit that ends a campaign first: one that is gone, else by its pace, else by the part that is free. One with a period ends nothing. */
+/** The limit that ends a campaign first: one that refuses or is gone, else by its pace, else by the part that is free. One with a period ends nothing. */
 export function tightest(p: Progress) {
-  const at = (a: Allowance) => (a.period ? Number.MAX_SAFE_INTEGER : a.used_up || freeOf(a) === 0 ? 0 : a.empty_at ? Date.parse(a.empty_at) : Number.MAX_SAFE_INTEGER - 1)
+  const at = (a: Allowance) => (a.refuses ? -1 : a.period ? Number.MAX_SAFE_INTEGER : a.used_up || freeOf(a) === 0 ? 0 : a.empty_at ? Date.parse(a.empty_at) : Number.MAX_SAFE_INTEGER - 1)
   const all = [p.budget && { ...p.budget, money: true }, p.uses && { ...p.uses, money: false }].filter((a) => a !== undefined)
   return all.sort((a, b) => at(a) - at(b) || freeOf(a) / a.limit - freeOf(b) / b.limit)[0]
 }
@@ -22,7 +22,7 @@ export function tightest(p: Progress) {
 export function raised(p: Progress, next: number): Update | undefined {
   const [a, c] = [tightest(p), p.campaign]
   const measures = a?.money ? (['discount_amount', 'gift_amount', 'order_amount'] as const) : (['redemptions'] as const)
-  const [found] = (c.limits ?? []).flatMap((limit) => measures.filter((m) => limit.scope === 'per_campaign' && !limit.period && limit[m] === a?.limit).map((measure) => ({ limit, measure })))
+  const [found] = (c.limits ?? []).flatMap((limit) => measures.filter((m) => limit.scope === 'per_campaign' && !limit.period && !a?.period && limit[m] === a?.limit).map((measure) => ({ limit, measure })))
   const limits = found && { limits: (c.limits ?? []).map((l) => (l === found.limit ? { ...l, [found.measure]: next } : l)) }
   const isOfCode = a && !a.money && !a.period && hasSharedCode(c) && c.voucher?.redemption?.quantity === a.limit
   return isOfCode ? { ...limits, voucher: { type: 'DISCOUNT_VOUCHER', redemption: { quantity: next } } } : limits
@@ -50,6 +50,7 @@ export function useGoing() {
     const left = a.money ? f.money(free) : g.nUses(free)
     const empty = a.empty_at ? Date.parse(a.empty_at) : Infinity
     if (a.used_up) return a.period ? g.goneUntilNext[a.period] : a.money ? g.budgetGone : g.usesGone
+    if (a.refuses) return g.notForAll(left)
     // Only what Home names is said to end early.
     if (p.attention === 'runs_out' && empty < end && end < Date.now() + 365 * day) return (a.money ? g.budgetEnds : g.usesEnd)(near.about(empty)) + g.early(near.span(end - empty))
     if (p.attention === 'runs_out') return empty < end ? (a.money ? g.budgetEnds : g.usesEnd)(near.about(empty)) : a.money ? g.onlyLeft(left) : g.usesLeft(free)
@@ -100,6 +101,7 @@ export function useRemedy() {
     const a = tightest(p)
     if (p.attention === 'no_codes' || p.attention === 'few_codes' || !a) return { label: g.addCodes, tab: 'codes' }
     if (raised(p, a.limit)) return { label: a.money ? g.raiseBudget : g.raiseLimit, tab: 'raise' }
-    return a.money ? { label: g.raiseBudget, tab: 'settings' } : { label: g.addCodes, tab: 'codes' }
+    if (a.money || a.period) return { label: a.money ? g.raiseBudget : g.raiseLimit, tab: 'settings' }
+    return { label: p.campaign.vouchers_count === 1 && a.limit > 1 ? g.seeCodes : g.addCodes, tab: 'codes' } // one code has its own number of uses
   }
 }

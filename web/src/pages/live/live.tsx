@@ -15,6 +15,7 @@ import { useTurn } from '../offers/turn'
 import { useAsking, useBeforeTurn } from '../requests/of-campaign'
 import { budgetOf, useBudgetFigure, usesOf, type Budget } from './budget'
 import { Meter } from './meter'
+import { useNear } from './near'
 import { Bars, LastMinute, SecondsTable } from './seconds'
 import './live.css'
 
@@ -32,6 +33,7 @@ export function Live() {
   const may = useMay()
   const offer = useOffer()
   const dates = useDates()
+  const near = useNear()
   const reason = useReason()
   const asking = useAsking()
   const turn = useTurn()
@@ -42,7 +44,7 @@ export function Live() {
   const live = useQuery(campaigns.live(campaignId))
   const now = useNow()
   const s = live.data?.summary
-  const budget = budgetOf(s, campaign.data)
+  const budget = live.data && budgetOf(live.data)
   const pace = usePace(live.dataUpdatedAt, budget?.used)
   const c = campaign.data
   useDocumentTitle(`${c?.name ?? t.live} · Scrip`)
@@ -55,6 +57,7 @@ export function Live() {
   const changed = c.updated_at ?? c.created_at
   const stopped = last > changed ? last : changed
   const why = byReason(live.data.refusals)
+  const since = near.date(Date.parse(live.data.refused_since ?? c.created_at))
   return (
     <div className="live">
       <header>
@@ -70,14 +73,14 @@ export function Live() {
         <dl className="row">
           <div><dt><i />{t.used}</dt><dd>{budget ? figure(budget, budget.used) : f.count(usesOf(s))}</dd></div>
           <div><dt><i className="reserved" />{t.reserved}</dt><dd>{budget ? figure(budget, budget.reserved) : f.count(s.redemptions.total_locked)}</dd></div>
+          <div><dt>{t.refusedSince(since)}</dt><dd>{f.count(live.data.refused)}</dd></div>
           <LastMinute seconds={live.data.seconds} />
-          <div><dt>{t.refused}</dt><dd>{f.count(live.data.refused)}</dd></div>
         </dl>
         <Bars seconds={live.data.seconds} />
       </div>
       <footer className={paused ? undefined : 'selling'}>
         <div className="reasons">
-          {why.length > 0 && <span aria-hidden="true">{t.whyRefusedShort}</span>}
+          {why.length > 0 && <span aria-hidden="true">{t.whyRefusedSince(since)}</span>}
           <ul aria-label={t.whyRefused}>{why.slice(0, 5).map((r) => <li key={r.id}><b>{f.count(r.count)}</b> {reason(c, r).title}</li>)}</ul>
           <SecondsTable live={live.data} />
         </div>
@@ -111,7 +114,7 @@ function usePace(at: number, used = 0) {
 
 function Empty({ budget: { free, usedUp }, pace }: { budget: Budget; pace: number }) {
   const { t } = useText()
-  if (usedUp) return <div className="paused"><b>{t.usedUpNow}</b><span>{t.going.nowRefused}</span></div>
+  if (usedUp) return <div className="paused"><b>{free > 0 ? t.tooLittleNow : t.usedUpNow}</b><span>{t.going.nowRefused}</span></div>
   if (free === 0) return <div><b>0:00</b><span>{t.emptyNow}</span></div>
   if (pace === 0) return <div><b>–</b><span>{t.steady}</span></div>
   const seconds = Math.round(free / pace)

@@ -38,6 +38,7 @@ export function useTrouble() {
     const head = `${going(p)}.`
     switch (attention) {
       case 'used_up': return { when: g.now, urgent: true, refuses: true, head, more: [g.nowRefused, a?.used_up && freeOf(a) > 0 && t.br.tooLittle(write(freeOf(a))), lasts].filter(Boolean).join(' ') }
+      case 'limit_refuses': return { when: g.now, urgent: true, refuses: true, head, more: [a?.used_up ? g.nowRefused : g.largerRefused, lasts].filter(Boolean).join(' ') }
       case 'no_codes': return { when: g.now, head, more: g.noCodesWhy }
       case 'codes_off': return { when: g.now, urgent: true, refuses: true, head, more: g.codesOffWhy }
       case 'runs_out': return { when: a?.empty_at ? g.by(near.about(Date.parse(a.empty_at))) : g.now, urgent: true, head, more: [lasts || free, a?.former_discount && g.formerPace].filter(Boolean).join(' ') }
@@ -53,14 +54,14 @@ export function useTrouble() {
 export function useMending() {
   const requestsOf = useRequestsOf()
   return (p: Progress) => {
-    const fields = p.attention === 'ends_soon' ? ['expiration_date'] : p.attention === 'runs_out' || p.attention === 'used_up' ? ['budget', 'limits'] : []
+    const fields = p.attention === 'ends_soon' ? ['expiration_date'] : p.attention === 'runs_out' || p.attention === 'used_up' || p.attention === 'limit_refuses' ? ['budget', 'limits'] : []
     const mends = (r: requests.Request | undefined) => r !== undefined && fields.some((field) => changeOf(r, field))
     const { waiting, lost } = requestsOf(p.campaign.id)
     return { waits: waiting.find(mends), declined: mends(lost) && lost?.status === 'declined' ? lost : undefined }
   }
 }
 
-const neededAt = (p: Progress) => (p.attention === 'ends_soon' ? p.campaign.expiration_date : tightest(p)?.empty_at)
+const neededAt = (p: Progress) => (p.attention === 'ends_soon' ? p.campaign.expiration_date : p.attention === 'limit_refuses' ? undefined : tightest(p)?.empty_at)
 
 /** The end of a request, where that comes before the end at which its campaign needs it. */
 function useLapses() {

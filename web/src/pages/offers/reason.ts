@@ -39,11 +39,11 @@ export function useReason() {
     const own: Record<string, (string | false | 0 | null | undefined)[]> = {
       order_rules_violated: !cause ? [forGoods, byRules] : cause === 'goods_missing' ? [forGoods || byRules] : [byRules],
       no_effect: [forGoods],
-      customer_rules_violated: [byRules, cause && ids.length === 0 && b.noRules, !cause && c.voucher?.holder_only && b.holder],
+      customer_rules_violated: cause === 'other_holder' ? [b.holder] : [byRules, cause && ids.length === 0 && b.noRules, !cause && c.voucher?.holder_only && b.holder],
       redemption_rules_violated: [byRules, !cause && Boolean(c.branch_ids?.length) && b.branches],
       quantity_exceeded: [cause === 'per_code' && times && b.times(times), person && b.timesEach(person)],
-      voucher_expired: [c.expiration_date && Date.parse(c.expiration_date) <= Date.now() && b.ended(f.end(c.expiration_date))],
-      voucher_not_active: [c.start_date && b.begins(f.day(c.start_date))],
+      voucher_expired: cause ? [b.keys[key]] : [c.expiration_date && Date.parse(c.expiration_date) <= Date.now() && b.ended(f.end(c.expiration_date))],
+      voucher_not_active: cause ? [b.keys[key]] : [c.start_date && b.begins(f.day(c.start_date))],
     }
     return { title: key === 'quantity_exceeded' && cause === 'per_code' && (times ?? 0) > 1 ? b.allTimes : causeOf({ key, cause }), because: own[key]?.filter(Boolean).join(' ') || (!cause && b.keys[key]) || '' }
   }

@@ -40,6 +40,7 @@ function tellingOf({ checks = [], terms }: Explained) {
   const failed = checks.filter((c) => c.need && c.passed === false)
   const isBounded = checks.some((c) => (c.unit === 'uses' && c.wanted_number !== undefined) || (c.key === 'missing_customer' && c.passed === false))
   return checks.filter((c) => {
+    if (c.unit === 'uses' && c.actual_number === undefined) return false // without a limit nobody counts a customer's uses
     if (c.unit === 'uses' && c.wanted_number === undefined) return !isBounded // "unlimited" is untrue beside a limit
     if (c.key === 'missing_customer' && c.passed) return !checks.some((one) => one.key === c.key && one.passed === false)
     if (c.key === 'gift_amount_exceeded') return !terms?.discount
@@ -81,7 +82,9 @@ function useCheckWords(currency: string) {
     if (c.name.startsWith('validation_rule ')) return [t.tried.rulesHold, '', '']
     if (c.key === 'missing_customer' && within(c.name)) return [t.tried.needsCustomer, '', '']
     if (c.name === 'branch') return [t.tried.holdsHere, said(c.wanted), '']
-    if (!c.need) return [t.reasons[c.name] ?? [t.reasons[c.key] ?? t.tried.subjects.other, within(c.name)].filter(Boolean).join(': '), fact(c, 'wanted'), fact(c, 'actual')]
+    const paysPart = c.key === 'gift_amount_exceeded' && (c.wanted_number ?? 0) > (c.actual_number ?? 0)
+    const asPassed = c.passed ? (paysPart ? t.tried.paysPart : t.tried.asPassed[c.name]) : undefined
+    if (!c.need) return [asPassed ?? t.reasons[c.name] ?? [t.reasons[c.key] ?? t.tried.subjects.other, within(c.name)].filter(Boolean).join(': '), fact(c, 'wanted'), fact(c, 'actual')]
     const subject = c.name.replace(/^rule \S+: /, '')
     const sort = /^(order|product|sku)\./.test(subject) ? 'order' : subject.startsWith('customer.') ? 'customer' : /^campaign\.|\.(count|gift)/.test(subject) ? 'limit' : 'other'
     if (c.need.kind === 'other') return [t.r.subjects[subject] ?? t.tried.subjects[sort], c.need.message, '']

@@ -53,6 +53,7 @@ export function useWhy() {
     if (c && (key === 'quantity_exceeded' || key === 'budget_exceeded')) {
       const cause = scopeOf(c)
       if (cause.startsWith('per_customer') || cause === 'per_identifier') return { why: causeOf({ key, cause }), tell: t.tried.tellHadIt }
+      if (key === 'budget_exceeded' && cause === 'per_campaign') return { why: t.going.budgetGone, tell: t.tried.tellGone }
       return key === 'quantity_exceeded' && !cause && c.wanted_number === 1 ? both(t.tried.usedOnce) : { why: cause || key === 'budget_exceeded' ? causeOf({ key, cause }) : t.tried.usesGone, tell: t.tried.tellGone }
     }
     if (key === 'customer_rules_violated') return { why: t.tried.notAmong, tell: t.tried.tellNotAmong }
