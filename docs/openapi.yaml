@@ -10359,6 +10359,7 @@ components:
         inactive_count: {type: integer, description: 'How many of the codes are switched off.'}
         review: {type: array, items: {$ref: '#/components/schemas/ImportRow'}, description: 'The first 100 rows of a table of codes that have a remark or a correction, or would be rejected.'}
         differing: {$ref: '#/components/schemas/ImportDiffering'}
+        losses: {type: array, items: {$ref: '#/components/schemas/ImportLoss'}, description: 'Each column that codes of a table would come without, unless `skip` leaves these codes out.'}
         rejected_count: {type: integer}
         rejects: {type: array, items: {$ref: '#/components/schemas/ImportReject'}, description: 'Each kind of row that would not become a code, the most frequent first.'}
         refused: {type: array, items: {type: string}, description: 'Why nothing of the file would be imported, and what to say or to change. Empty for a file that would be.'}
@@ -10370,6 +10371,7 @@ components:
         line: {type: integer}
         code: {type: string}
         doubt: {type: string, description: 'Why the code may be worth something else than the list means.'}
+        loses: {type: array, items: {$ref: '#/components/schemas/ImportLost'}, description: 'All that its code would come without.'}
         remark: {type: string}
         rejected: {type: string, description: 'Why it would not become a code.'}
         as: {$ref: '#/components/schemas/VoucherCreate'}
@@ -10559,6 +10561,24 @@ components:
         name: {type: string, description: 'As the form called it.'}
         code: {type: string, description: 'The first one.'}
         differing: {$ref: '#/components/schemas/ImportDiffering'}
+        losses: {type: array, items: {$ref: '#/components/schemas/ImportLoss'}, description: 'The conditions that codes came without. Their rows have a line and a code.'}
+    ImportLost:
+      description: 'ImportLost is what a code cannot bring along.'
+      type: object
+      required: [column, reason]
+      properties:
+        column: {type: string, description: 'As `drop` and `skip` take it.'}
+        reason: {type: string}
+    ImportLoss:
+      description: 'ImportLoss has the codes that one answer is about. A code stands in each loss that it has.'
+      type: object
+      required: [codes_count, column, reason, rows]
+      properties:
+        column: {type: string, description: 'As `drop` and `skip` take it.'}
+        reason: {type: string}
+        accepted: {type: boolean, description: 'The request drops the column.'}
+        codes_count: {type: integer, description: 'How many codes come without it once all losses are accepted.'}
+        rows: {type: array, items: {$ref: '#/components/schemas/ImportRow'}, description: 'The first 1,000 of them as they then are, and rows that are `rejected` anyway. A job keeps as many as it has room for.'}
     ImportReject:
       description: 'ImportReject is one kind of row that is not created, with an example.'
       type: object

@@ -74,6 +74,7 @@
 //	study.go        finds out how it is meant, and refuses what nobody can tell
 //	study_tally.go  what would come of it; study_notes.go what is worth a remark, study_rejects.go what would fail
 //	study_differs.go  rows that say something else than their code
+//	study_losses.go   what each row would come without, and which codes an answer about that touches
 //	study_rows.go   rows that somebody should look at, and codes that stand twice
 //	study_questions.go  what is asked about it, and what the answers make of it
 //	study_foresee.go    what each answer would mean in money

@@ -84,10 +84,10 @@ func translate(header []string, rows wire.Rows, how *wire.ImportReading) (*trans
 // Read satisfies wire.Rows.
 func (t *translated) Read() ([]string, error) {
 	cells, err := t.rows.Read()
-	if err != nil {
+	if t.cells = cells; err != nil {
+		t.cells = nil
 		return nil, err
 	}
-	t.cells = cells
 	ours, refused := t.from.Row(cells)
 	if len(cells) > len(t.header) {
 		refused = "has more cells than the header row"

@@ -101,7 +101,7 @@ func (p *ImportParams) Ask(open []wire.ImportQuestion) {
 	}
 }
 
-// Fit has the job keep as much for people as it has room for. Differences go first, from the last one.
+// Fit has the job keep as much for people as it has room for. Differences go first, from the last one, then the rows of losses.
 func (p *ImportParams) Fit() {
 	if p.File != nil && p.File.Differing != nil {
 		kept := *p.File.Differing
@@ -110,7 +110,7 @@ func (p *ImportParams) Fit() {
 	for _, err := p.Encode(); err != nil && p.File != nil; _, err = p.Encode() {
 		if d := p.File.Differing; d != nil && len(d.First) > 0 {
 			d.First = d.First[:len(d.First)-1]
-		} else {
+		} else if !halveRows(p.File.Losses) {
 			p.File, p.Corrected = nil, nil
 		}
 	}

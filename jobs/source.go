@@ -64,6 +64,8 @@ type record struct {
 	corrected bool
 	doubt     string // why its code may be worth something else than the list means
 	byHand    bool   // a correction names it
+
+	loses []wire.ImportLost // all that its code would come without
 }
 
 // openSource reads the file through once: its digest must be the one that was

@@ -33,6 +33,8 @@ type Asked struct {
 	Sums func() RowCheck
 	// Exists reports a code that the project has. What is wrong with its row does not matter: an import changes no code.
 	Exists func(code string) bool
+	// LimitsEach reports a row whose code is limited for each customer, by itself or by its campaign.
+	LimitsEach func(*wire.VoucherImport) bool
 	// Corrected reports a row that stood so in an earlier list, where somebody corrected it: see ImportParams.Corrected.
 	Corrected func(row uint32) bool
 }
@@ -60,6 +62,7 @@ type Studied struct {
 	NoRoom bool
 
 	spendable []string // what the gift cards can pay, in each currency
+	unread    []string // the columns for which rows cannot be read until they are dropped
 }
 
 // Study reads a spooled file once, before there is a job: how its cells are meant, and whether
@@ -69,6 +72,9 @@ func (r *Runner) Study(ctx context.Context, name string, q *Asked) (*Studied, er
 	out, err := r.study(ctx, name, q, seen)
 	if err != nil || q.Check == nil {
 		return out, err
+	}
+	if err := r.foreseeLosses(ctx, name, asked, seen, out); err != nil {
+		return nil, err
 	}
 	return out, r.foresee(ctx, name, asked, seen, out)
 }
@@ -106,8 +112,8 @@ func (r *Runner) study(ctx context.Context, name string, q *Asked, seen headersS
 		t.report.Refused = append(t.report.Refused, fmt.Sprintf("the rows name more than %d campaigns. To let the codes stand alone, say --drop campaign", CampaignsNamedMax))
 	}
 	p.Rows, p.Named, p.There = t.report.Rows, len(t.campaigns.all) > 0, t.there
-	p.Corrected, p.File = t.corrected, &wire.ImportedFile{Code: t.firstCode, Differing: t.report.Differing}
-	out := &Studied{Params: p, Report: t.done(&p), Campaigns: t.campaigns.all, Learned: learned, CommandBytes: t.commandBytes, Customers: t.customers, Collections: s.collections, Segments: s.segments}
+	p.Corrected, p.File = t.corrected, &wire.ImportedFile{Code: t.firstCode, Differing: t.report.Differing, Losses: lossesForJob(t.report.Losses)}
+	out := &Studied{Params: p, Report: t.done(&p), Campaigns: t.campaigns.all, Learned: learned, CommandBytes: t.commandBytes, Customers: t.customers, Collections: s.collections, Segments: s.segments, unread: s.lost}
 	for kind, s := range t.money {
 		if kind.of == "gift_cards" {
 			out.LargestCard, out.OnCards = max(out.LargestCard, s.largest), out.OnCards+s.total

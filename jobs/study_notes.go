@@ -41,10 +41,14 @@ func (t *tally) note() {
 	if t.ended > 0 {
 		r.Notes = append(r.Notes, fmt.Sprintf("codes that have ended already: %d. Nobody can use them", t.ended))
 	}
+	if t.limitedCards > 0 {
+		r.Notes = append(r.Notes, fmt.Sprintf("cards with a limit of uses: %d. What is left after the last use cannot be spent", t.limitedCards))
+	}
 	if len(r.Refused) > 0 { // then it is not known what the amounts are
 		return
 	}
 	t.noteDifferences()
+	t.noteLosses()
 	if t.check == nil {
 		t.noteSums()
 	}

@@ -144,13 +144,17 @@ func (s *source) watching(t *tally, codes *wire.VoucherCSV, add func(record) err
 	how := &t.q.Reading
 	s.talk.BeginMoney()
 	s.twice = newTwice()
+	losing := s.losing(t)
 	return func(rec record) error {
+		if !rec.bare {
+			rec.loses = losing(rec.item)
+		}
 		rec.byHand, rec.corrected = codes.Corrected(), codes.Corrected() || codes.Freed()
 		if t.check != nil && rec.row <= exampleRowsMax {
 			s.watched.noteExamples()
 		}
 		if t.check != nil && rec.item != nil && !rec.bare {
-			rec.doubt = s.doubtOf(rec.item, codes)
+			rec.doubt = cmp.Or(s.doubtOf(rec.item, codes), cardDoubt(rec.item))
 		}
 		if s.from != nil || rec.bare {
 			return add(rec)
@@ -178,7 +182,7 @@ func (s *source) watching(t *tally, codes *wire.VoucherCSV, add func(record) err
 func (s *source) doubtOf(code *wire.VoucherImport, codes *wire.VoucherCSV) string {
 	switch rests := codes.RestsOn(); {
 	case s.from != nil:
-		return s.from.from.Losing()
+		return ""
 	case rests == "" || !s.talk.Remembered(rests):
 		return codes.Unread(code, s.watched.cells)
 	case rests == wire.QuestionLimit:

@@ -2,6 +2,7 @@ package jobs
 
 import (
 	"cmp"
+	"fmt"
 	"hash/maphash"
 	"slices"
 	"strings"
@@ -25,7 +26,7 @@ const (
 
 // review adds a row of a dry run to those that can be corrected. no is why it would be rejected.
 func (t *tally) review(rec *record, no string) {
-	if t.check == nil || rec.line == 0 || no == "" && rec.remark+rec.doubt == "" && !rec.corrected {
+	if t.check == nil || rec.line == 0 || no == "" && rec.remark+rec.doubt == "" && !rec.corrected && len(rec.loses) == 0 {
 		return
 	}
 	if len(t.report.Review) == reviewMax {
@@ -33,7 +34,17 @@ func (t *tally) review(rec *record, no string) {
 			return
 		}
 	}
-	row := wire.ImportRow{Line: rec.line, Code: rec.code, Remark: rec.remark, Rejected: no, Doubt: rec.doubt}
+	row := t.rowOf(rec, no)
+	row.Remark, row.Loses = rec.remark, rec.loses
+	if !slices.ContainsFunc(rec.loses, func(l wire.ImportLost) bool { return l.Reason == rec.doubt }) {
+		row.Doubt = rec.doubt
+	}
+	t.report.Review = append(t.report.Review, row)
+}
+
+// rowOf is a row with what it would become, or with why it would be rejected.
+func (t *tally) rowOf(rec *record, no string) wire.ImportRow {
+	row := wire.ImportRow{Line: rec.line, Code: rec.code, Rejected: no}
 	if rec.item != nil {
 		row.Code = rec.item.Code
 	}
@@ -42,7 +53,23 @@ func (t *tally) review(rec *record, no string) {
 		writeTerms(&row, t.q.Reading.Currency)
 		writeDays(&row, t.q.Reading.Zone)
 	}
-	t.report.Review = append(t.report.Review, row)
+	return row
+}
+
+// cardDoubt is for a card whose row limits its uses: a list of discounts and cards often has 1 for all of them. It is "" for any other code.
+func cardDoubt(v *wire.VoucherImport) string {
+	limit, limited := v.Redemption.Quantity.Get()
+	holds := v.Gift != nil && moneyLeft(v) > 0 || v.LoyaltyCard != nil && v.LoyaltyCard.Balance.Or(v.LoyaltyCard.Points.Or(0)) > 0
+	switch left := limit - v.Redemption.RedeemedQuantity.Or(0); {
+	case !limited || !holds:
+		return ""
+	case left <= 0:
+		return "the card has a limit of uses, and none is left: nobody can spend what is on it"
+	case left == 1:
+		return "the card has a limit of uses: after one purchase nobody can spend the rest"
+	default:
+		return fmt.Sprintf("the card has a limit of uses: after %d purchases nobody can spend the rest", left)
+	}
 }
 
 // makeRoom takes the last row that is not rejected out of a full review.

@@ -18,6 +18,9 @@ type tally struct {
 	once   int64 // codes that can be used once since no cell says more
 	ended  int64 // codes that nobody can use any more
 
+	limitedCards int64    // see cardDoubt
+	drops        []string // the columns that the request drops. Answers add others to the reading
+
 	firstOnce []string // the first of the codes that can be used once
 	there     []int64  // see ImportParams
 	unlisted  int64    // rows to look at for which the report has no room
@@ -42,7 +45,7 @@ type sum struct{ count, smallest, largest, total, inactive, live, spendable int6
 const firstRows = 5
 
 func newTally(q *Asked) *tally {
-	t := &tally{q: q}
+	t := &tally{q: q, drops: slices.Clone(q.Reading.Drop)}
 	t.begin()
 	return t
 }
@@ -59,7 +62,7 @@ func (t *tally) begin() {
 	t.money, t.rejects, t.once, t.ended = make(map[moneyKind]*sum), make(rejectKinds), 0, 0
 	t.commandBytes, t.customers = 0, 0
 	t.firstOnce, t.corrected, t.firstCode = nil, nil, ""
-	t.there, t.unlisted = nil, 0
+	t.there, t.unlisted, t.limitedCards = nil, 0, 0
 	if t.q.Check != nil {
 		t.check = t.q.Check()
 	}
@@ -75,11 +78,17 @@ func (t *tally) add(rec record) error {
 	}
 	if rec.bad != nil {
 		t.refuse(&rec, rec.code, rec.bad.Key, rec.bad.Error())
+		t.addLosses(&rec, rec.bad.Error())
 		return nil
 	}
 	if t.check != nil {
 		if bad := t.ask(t.check, rec.item); bad != nil {
-			t.refuse(&rec, rec.item.Code, bad.Key, inColumns(bad, t.header))
+			no := inColumns(bad, t.header)
+			t.refuse(&rec, rec.item.Code, bad.Key, no)
+			if awaitsUsers(&rec, bad) {
+				no = ""
+			}
+			t.addLosses(&rec, no)
 			return nil
 		}
 	}
@@ -93,12 +102,13 @@ func (t *tally) add(rec record) error {
 	t.review(&rec, "")
 	says := rec.item.Gift != nil || rec.item.Discount != nil
 	lacks := !says && !rec.bare && rec.item.LoyaltyCard == nil && t.q.Reading.Type+rec.item.Campaign == "" // nothing says what it gives
-	if t.sums != nil && (says || lacks) {
+	if t.sums != nil && (says || lacks || len(rec.loses) > 0) {
 		if bad := t.ask(t.sums, rec.item); bad != nil {
 			t.isThere(rec.row, rec.item.Code, bad.Key)
 			return nil
 		}
 	}
+	t.addLosses(&rec, "")
 	t.sumUp(rec.item)
 	return nil
 }
@@ -164,6 +174,9 @@ func (t *tally) sumUp(v *wire.VoucherImport) {
 	}
 	if !v.Active.Or(true) {
 		t.report.Inactive++
+	}
+	if cardDoubt(v) != "" {
+		t.limitedCards++
 	}
 	kind := cmp.Or(v.Type, how.Type)
 	switch {

@@ -109,6 +109,8 @@ type ImportedFile struct {
 	Name      string           `json:"name,omitempty"`
 	Code      string           `json:"code,omitempty"` // the first one
 	Differing *ImportDiffering `json:"differing,omitempty"`
+	// Losses are the conditions that codes came without. Their rows have a line and a code.
+	Losses []ImportLoss `json:"losses,omitempty"`
 }
 
 // AsyncResult counts what a job did: requested = done + failed once it is over.

@@ -38,7 +38,7 @@ func carriedSetterOf(name string) func(*csvRow, string) *FieldError {
 
 func csvUsedBy(row *csvRow, cell string) *FieldError {
 	users, err := ParseUsers(cell)
-	if err != nil && row.how.mayLose(usersColumn) {
+	if err != nil && row.how.mayLose(UsersColumn) {
 		return nil
 	}
 	if err == nil {

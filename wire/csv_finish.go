@@ -180,6 +180,15 @@ func (row *csvRow) finishDiscount() *FieldError {
 	return nil
 }
 
+// emptyValue says in the words of the file that a discount lacks its value; "" where something else is wrong.
+func (v *VoucherCSV) emptyValue(row *csvRow, bad *FieldError) string {
+	header := v.Header("value")
+	if v.how == nil || header == "" || bad.Field != "value" || row.value != "" {
+		return ""
+	}
+	return header + " is empty: the row names a kind of discount, and not how much"
+}
+
 // nameCurrency says the currency of a discount that is not in the one here.
 func (row *csvRow) nameCurrency(d *Discount) {
 	if d.Currency == "" && d.HasAmounts() && (row.how == nil || row.gift.Currency != row.how.Currency) {

@@ -44,9 +44,13 @@ func (u *understanding) kindOf(c *csvColumn, cell string) string {
 	return ""
 }
 
-// takesKind reads a cell about which somebody has answered. It is false for any other.
-func (row *csvRow) takesKind(c *csvColumn, cell string) bool {
-	switch means := row.how.kindOf(c, cell); means {
+// takesKind reads a cell about which somebody has answered, or that needs no question. It is false for any other.
+func (v *VoucherCSV) takesKind(row *csvRow, c *csvColumn, cell string, cells []string) bool {
+	means := row.how.kindOf(c, cell)
+	if means == "" && v.shipsFree(c, cell, cells) {
+		means = MeansShipping
+	}
+	switch means {
 	case "":
 		return false
 	case MeansSkip:
@@ -59,6 +63,28 @@ func (row *csvRow) takesKind(c *csvColumn, cell string) bool {
 	return true
 }
 
+// shipsFree reports a kind that says free shipping and nothing else, in a row without an amount: that may be a limit, or a discount besides.
+func (v *VoucherCSV) shipsFree(c *csvColumn, cell string, cells []string) bool {
+	if v.how == nil || !c.saysKind() || !strings.ContainsAny(cell, " _-") || strings.ContainsAny(cell, digits) {
+		return false
+	}
+	said := words(cell)
+	isFree := func(word string) bool { return isName(vocabulary.FreeWords, word) }
+	if len(said) != 2 || !slices.ContainsFunc(said, isFree) || !saysShipping(cell) {
+		return false
+	}
+	for i, other := range cells[:min(len(cells), len(v.columns))] {
+		if hasWord(" value discount gift_amount gift_balance ", v.columns[i].name) && strings.Trim(other, "0.,- ") != "" {
+			return false
+		}
+	}
+	return true
+}
+
+func (c *csvColumn) saysKind() bool {
+	return c.name == "voucher_type" || c.name == "type" || c.name == "discount_type" || c.name == "unit"
+}
+
 func leftOutFor(c *csvColumn, cell string) string {
 	return fmt.Sprintf("%s says %q, and by your answer such rows are left out", c.header, shown(cell))
 }
@@ -66,7 +92,7 @@ func leftOutFor(c *csvColumn, cell string) string {
 // misses notes a cell that its column has not understood.
 func (row *csvRow) misses(c *csvColumn, cell string) {
 	row.unread = row.unread || c.name == "gift_balance"
-	if hasWord(" voucher_type type discount_type unit ", c.name) && CellValue(cell) != "" && row.strange.column == nil {
+	if c.saysKind() && CellValue(cell) != "" && row.strange.column == nil {
 		row.strange = strange{c, cell}
 	}
 }
@@ -92,7 +118,7 @@ func (v *VoucherCSV) noteStrangeAsWritten(cells []string) {
 	row := csvRow{out: new(VoucherImport), zone: v.zone, how: v.how}
 	for i, cell := range cells[:min(len(cells), len(v.columns))] {
 		c := &v.columns[i]
-		if row.column = c; !hasWord(" value voucher_type type discount_type unit ", c.name) || strings.TrimSpace(cell) == "" || row.takesKind(c, cell) {
+		if row.column = c; !hasWord(" value voucher_type type discount_type unit ", c.name) || strings.TrimSpace(cell) == "" || v.takesKind(&row, c, cell, cells) {
 			continue
 		}
 		if cell = FromSheet(cell); c.set(&row, cell) != nil {

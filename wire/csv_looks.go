@@ -33,7 +33,7 @@ func (v *VoucherCSV) Unread(code *VoucherImport, cells []string) string {
 // forgetsUsers says of a limit for each customer that it begins anew.
 func forgetsUsers(code *VoucherImport) string {
 	if r := &code.Redemption; r.PerCustomer.Set && r.RedeemedQuantity.Or(0) > 0 && r.RedeemedBy != nil && len(*r.RedeemedBy) == 0 {
-		return "the list does not say who has used it, so these customers can use it again"
+		return UsersLost
 	}
 	return ""
 }

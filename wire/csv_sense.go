@@ -88,6 +88,7 @@ type CellForm struct {
 	End      bool   // it is an end in words: until 31 March 2027, 12 months
 	Weekdays bool   // it names days of the week
 	All      bool   // it says that a code is for everybody, or for everything
+	UsedOf   bool   // it may say how often a code was used and can be: 3/100
 }
 
 // FormOf looks at a cell. Digits alone may be a number and a day.
@@ -111,7 +112,7 @@ func FormOf(cell string) (form CellForm) {
 			form.Day = 0
 		}
 	}
-	form.End = saysEnd(cell)
+	form.End, form.UsedOf = saysEnd(cell), looksUsedOf(cell)
 	if strings.HasPrefix(cell, "(") && isBelowZero(cell) {
 		cell = "-" + unsigned(cell)
 	}

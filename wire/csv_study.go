@@ -18,7 +18,7 @@ const codesOfPrograms = " code vouchercode couponcode promocode cardcode cardnum
 // ReadVouchers reads codes from the rows below a header. With study, every row is read to find
 // out what how leaves open; Understood has the result. The error is a *CSVError.
 func ReadVouchers(header []string, rows Rows, how ImportReading, study bool) (*VoucherCSV, error) {
-	if strings.Join(header, ",") == RejectsHeader {
+	if strings.Replace(strings.Join(header, ","), "line,", "row,", 1) == RejectsHeader { // the console saves it with lines
 		return nil, &CSVError{Line: rows.Line(), Message: "this is a list of rows that were rejected, and no list of codes"}
 	}
 	u, err := newUnderstanding(how, study)

@@ -79,7 +79,7 @@ func withBars(said []string) string {
 // finishTargets says which products the discount of the row is for, and that nobody knows who used
 // the code where that is accepted.
 func (row *csvRow) finishTargets() *FieldError {
-	if used := &row.out.Redemption; used.RedeemedQuantity.Or(0) > 0 && used.RedeemedBy == nil && (row.byNobody || row.forEach || row.how.mayLose(usersColumn)) {
+	if used := &row.out.Redemption; used.RedeemedQuantity.Or(0) > 0 && used.RedeemedBy == nil && (row.byNobody || row.forEach || row.how.mayLose(UsersColumn)) {
 		used.RedeemedBy = &Users{}
 	}
 	if row.how != nil && (row.out.Gift != nil || row.kindSoFar() == VoucherGift) && (row.offOnce || row.applicableTo == nil) {

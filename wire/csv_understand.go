@@ -79,12 +79,15 @@ func (u *understanding) losses() (unclear []string) {
 // what stands between backticks.
 func ShellWord(name string) string { return "'" + strings.ReplaceAll(name, "'", `'\''`) + "'" }
 
-// usersColumn says who used a code. It is lost only where nobody says it.
-const usersColumn = "Redeemed By"
+// UsersColumn says who used a code. It is lost only where nobody says it.
+const UsersColumn = "Redeemed By"
+
+// UsersLost is what that means for a code that is limited for each customer.
+const UsersLost = "the list does not say who has used it, so these customers can use it again"
 
 // dropped reports a column that is not read.
 func (u *understanding) dropped(header string) bool {
-	return foldName(header) != foldName(usersColumn) && u.mayLose(header)
+	return foldName(header) != foldName(UsersColumn) && u.mayLose(header)
 }
 
 // mayLose reports a column whose content the codes may lose.

@@ -110,8 +110,25 @@ func (row *csvRow) saysUsed(cell string) bool {
 // usedOf reads how often a code was used and can be, as screens of shops show it: 3/100, 5 of 10, 2 / ∞. It is false for any
 // other cell.
 func (row *csvRow) usedOf(cell string) bool {
-	if row == nil || row.how == nil || !strings.ContainsAny(cell, digits) {
+	if row == nil || row.how == nil {
 		return false
+	}
+	used, most, is := parseUsedOf(cell)
+	if is {
+		row.most, row.out.Redemption.RedeemedQuantity = most, Some(used)
+	}
+	return is
+}
+
+// looksUsedOf is for a cell of which nobody has said so. 03/28 is a month, and 24/7 no count.
+func looksUsedOf(cell string) bool {
+	used, most, is := parseUsedOf(cell)
+	return is && (most.Null || used <= most.Value) && (used == 0 || !strings.HasPrefix(cell, "0"))
+}
+
+func parseUsedOf(cell string) (used int64, most Opt[int64], is bool) {
+	if !strings.ContainsAny(cell, digits) {
+		return 0, most, false
 	}
 	for _, sign := range slices.Concat([]string{"/", " out of "}, vocabulary.Each(vocabulary.OfWords, " ", " ")) {
 		before, after, found := strings.Cut(strings.TrimSpace(cell), sign)
@@ -120,14 +137,12 @@ func (row *csvRow) usedOf(cell string) bool {
 		if !found || !ok || !limited && !isUnlimited(after) {
 			continue
 		}
-		row.most = Cleared[int64]()
 		if limited {
-			row.most = Some(limit)
+			return used, Some(limit), true
 		}
-		row.out.Redemption.RedeemedQuantity = Some(used)
-		return true
+		return used, Cleared[int64](), true
 	}
-	return false
+	return 0, most, false
 }
 
 // usesInWords reads a limit that is no number: single use, 5 times, 1 per customer, first 50.

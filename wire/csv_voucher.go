@@ -296,7 +296,7 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 		row.fillLimit()
 	}
 	if bad := row.finish(); bad != nil {
-		return says, cmp.Or(card, bad.Error())
+		return says, cmp.Or(card, v.emptyValue(row, bad), bad.Error())
 	}
 	if bad := cmp.Or(row.finishTargets(), row.finishOffer()); bad != nil {
 		return says, bad.Error()
@@ -323,7 +323,7 @@ func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, refused [
 		}
 		filled++
 		column := &v.columns[i]
-		if row.takesKind(column, cell) {
+		if v.takesKind(row, column, cell, cells) {
 			continue
 		}
 		if column.set == nil {

@@ -123,6 +123,24 @@ type ImportReport struct {
 	Review []ImportRow `json:"review,omitempty"`
 	// Differing is absent where each row whose code is there says the same as that code.
 	Differing *ImportDiffering `json:"differing,omitempty"`
+	// Losses has each column that codes of a table would come without, unless the request leaves these codes out.
+	Losses []ImportLoss `json:"losses,omitempty"`
+}
+
+// ImportLost is what a code cannot bring along.
+type ImportLost struct {
+	Column string `json:"column"` // as ImportHints.Drop takes it
+	Reason string `json:"reason"`
+}
+
+// ImportLoss has the codes that one answer is about. A code stands in each loss that it has.
+type ImportLoss struct {
+	ImportLost
+	// Accepted says that the request drops the column.
+	Accepted bool `json:"accepted,omitempty"`
+	// Codes is how many come without it once all losses are accepted. Rows has the first of them, and rows that are rejected anyway.
+	Codes int64       `json:"codes_count"`
+	Rows  []ImportRow `json:"rows"`
 }
 
 // ImportDiffering are the rows that say something else than their code, which an import does not change.
@@ -182,6 +200,8 @@ type ImportRow struct {
 	LastDay  string `json:"last_day,omitempty"`
 	// Doubt says why the code may be worth something else than the list means.
 	Doubt string `json:"doubt,omitempty"`
+	// Loses is all that its code would come without.
+	Loses []ImportLost `json:"loses,omitempty"`
 }
 
 // ImportCampaign is a campaign that codes of a file go to.

@@ -208,6 +208,9 @@ func rowWords(row *wire.ImportRow) string {
 	if text += "  → " + worthWords(row); row.Doubt != "" {
 		text += " (" + row.Doubt + ")"
 	}
+	for _, l := range row.Loses {
+		text += fmt.Sprintf(" (without %s: %s)", l.Column, l.Reason)
+	}
 	return text
 }
 

@@ -96,7 +96,9 @@ var errNotAgreed = errors.New("nothing was imported")
 // isWorthALook reports rows that somebody may want to correct in a list that has brought no question: new ones with a remark or a doubt, or
 // rejected ones where the project remembers its answers.
 func isWorthALook(r *wire.ImportReport) bool {
-	return slices.ContainsFunc(r.Review, func(row wire.ImportRow) bool { return row.Remark+row.Doubt != "" && row.As != nil }) ||
+	return slices.ContainsFunc(r.Review, func(row wire.ImportRow) bool {
+		return (row.Remark+row.Doubt != "" || row.Loses != nil) && row.As != nil
+	}) ||
 		len(r.Answered) > 0 && slices.ContainsFunc(r.Rejects, func(no wire.ImportReject) bool {
 			return no.Reason != wire.ReasonLeftOut && no.Reason != wire.KeyDuplicateFound
 		})
@@ -109,7 +111,7 @@ func (a *app) agreesTo(r *wire.ImportReport, codes *importCmd, shown map[string]
 	for _, no := range r.Rejects {
 		reasons = append(reasons, no.Details)
 	}
-	if again, err = a.askLosses(reasons, codes); again || err != nil || len(r.Refused) > 0 {
+	if again, err = a.askLosses(reasons, r.Losses, codes); again || err != nil || len(r.Refused) > 0 {
 		return again, err
 	}
 	if len(r.Notes)+len(r.Rejects)+len(r.Review) == 0 && codes == nil {
@@ -166,13 +168,15 @@ func summaryOf(r *wire.ImportReport) []string {
 }
 
 // askLosses asks about each column that refuses a file, or some rows, until somebody accepts its loss. Of other refusals the import tells.
-func (a *app) askLosses(refused []string, codes *importCmd) (again bool, err error) {
+func (a *app) askLosses(refused []string, all []wire.ImportLoss, codes *importCmd) (again bool, err error) {
 	for _, why := range refused {
 		found := losses.FindStringSubmatch(why)
 		if found == nil || codes == nil || slices.Contains(slices.Concat(codes.Drop, codes.Skip), unquoted(found[1])) {
 			continue
 		}
-		a.say("\n%s\n      a  leave the codes out that would lose it\n      b  import them without it", oneLine(why))
+		a.say("\n%s", oneLine(why))
+		a.sayLosing(all, unquoted(found[1]))
+		a.say("      a  leave the codes out that would lose it\n      b  import them without it")
 		for line, ok := "", true; line != "a" && line != "b"; {
 			switch line, ok = a.prompt("Answer (a or b): "); {
 			case !ok:
@@ -186,6 +190,24 @@ func (a *app) askLosses(refused []string, codes *importCmd) (again bool, err err
 		again = true
 	}
 	return again, nil
+}
+
+// sayLosing lists the codes that would come without a column, with what they then give.
+func (a *app) sayLosing(all []wire.ImportLoss, column string) {
+	at := slices.IndexFunc(all, func(l wire.ImportLoss) bool { return l.Column == column })
+	if at < 0 {
+		return
+	}
+	more := all[at].Codes
+	for _, row := range all[at].Rows {
+		if row.As != nil {
+			more--
+			a.say("  %s", oneLine(rowWords(&row)))
+		}
+	}
+	if more > 0 {
+		a.say("  and %d more", more)
+	}
 }
 
 // sayResuming prints the command that goes on with what was typed, where somebody has not agreed to an import, or the file is refused.

@@ -6,7 +6,7 @@
 //   - O1 a format is one table (type system): what is recognised, how a cell is read, and what
 //     docs/moving-in.md says about it come from the same rows.
 //   - O2 the order and the case of columns, blanks, dashes and underscores in their names mean nothing.
-//   - O3 what limits, ends or locks a code there and cannot be carried over is named by Lost.
+//   - O3 what limits, ends or locks a code there and cannot be carried over is named by Lost, and for each row by Losing.
 //     It is never kept as metadata and never left out in silence.
 //   - O4 a row that would be worth something else here is refused with the reason.
 //   - O5 it has no clock: the same file gives the same rows.

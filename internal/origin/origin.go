@@ -1,6 +1,7 @@
 package origin
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -283,21 +284,9 @@ func (o *Origin) Lost() (lost []Loss) {
 func (o *Origin) Row(cells []string) (ours []string, refused string) {
 	r := &o.row
 	r.cells, r.out, r.losses = cells, [targetsEnd]string{}, r.losses[:0]
-	for i, c := range o.columns {
-		if c == nil || i >= len(cells) {
-			continue
-		}
-		if refused = r.read(c, i, strings.TrimSpace(cells[i])); refused != "" && !o.dropped[i] {
-			return nil, refused
-		}
-	}
-	if o.sys.finish != nil {
-		if refused = o.sys.finish(r); refused != "" {
-			return nil, refused
-		}
-	}
+	refused = r.readAll()
 	r.mend()
-	if refused = r.skipped(); refused != "" {
+	if refused = cmp.Or(refused, r.skipped()); refused != "" {
 		return nil, refused
 	}
 	r.count()

@@ -113,7 +113,11 @@ func (r *row) lose(name, reason string) {
 	}
 }
 
-func (r *row) loseAt(i int, reason string) { r.losses = append(r.losses, loss{i, reason}) }
+func (r *row) loseAt(i int, reason string) {
+	if !slices.ContainsFunc(r.losses, func(one loss) bool { return one.column == i }) {
+		r.losses = append(r.losses, loss{i, reason})
+	}
+}
 
 // mendedBy are the columns of ours in which a correction says what a column of theirs does not.
 var mendedBy = map[string]string{
@@ -140,12 +144,16 @@ func (r *row) mend() {
 	})
 }
 
-// Losing says what the row that was read last loses; "" for nothing.
-func (o *Origin) Losing() string {
-	if len(o.row.losses) == 0 {
-		return ""
+// Losing lists all that the row which was read last loses, whether that is accepted or not. Of a row that is refused it is what was found until then.
+func (o *Origin) Losing() (all []Loss) {
+	for _, one := range o.row.losses {
+		all = append(all, o.row.named(one))
 	}
-	return o.row.inWords(o.row.losses[0])
+	return all
+}
+
+func (r *row) named(one loss) Loss {
+	return Loss{Column: strings.TrimSpace(r.o.header[one.column]), Reason: withoutMarks(one.reason), Code: r.code()}
 }
 
 func (r *row) inWords(one loss) string {
@@ -170,7 +178,7 @@ func (r *row) count() {
 		}
 		l := &r.o.lost[one.column]
 		if l.Rows == 0 {
-			*l = Loss{Column: strings.TrimSpace(r.o.header[one.column]), Reason: withoutMarks(one.reason), Code: r.code()}
+			*l = r.named(one)
 		}
 		l.Rows++
 	}
@@ -181,6 +189,22 @@ func (r *row) code() string {
 		return strings.TrimSpace(r.o.sys.plain(r.cells[i]))
 	}
 	return ""
+}
+
+// readAll reads all cells, and what they say together. It returns why the row is refused.
+func (r *row) readAll() (refused string) {
+	for i, c := range r.o.columns {
+		if c == nil || i >= len(r.cells) {
+			continue
+		}
+		if refused = r.read(c, i, strings.TrimSpace(r.cells[i])); refused != "" && !r.o.dropped[i] {
+			return refused
+		}
+	}
+	if r.o.sys.finish == nil {
+		return ""
+	}
+	return r.o.sys.finish(r)
 }
 
 // read puts a cell where its column says. It returns why the row is refused.

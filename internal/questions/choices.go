@@ -147,6 +147,10 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		q.add(wire.MeansNote)
 		l.addFields(q, "expiration_date", "start_date")
 		q.addFilled()
+	case l.countsUses(c):
+		q.kind = wire.QuestionNumber
+		q.add(wire.MeansNote)
+		q.add("redeemed_quantity").Samples = []string{c.values[slices.IndexFunc(c.values, isUsedOf)].text}
 	case c.says(vocabulary.Limit) && c.all(isDigits) && !c.says(vocabulary.State) && !c.isMark() && c.isYesAndNo() && l.sense.Mixed:
 		l.aboutNumbers(q, kind) // a till has 1 and 0 under a limit for each customer
 	case c.isMark() || c.isYesAndNo() || c.few() && before != nil && before.Kind == wire.QuestionState:

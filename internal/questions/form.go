@@ -40,6 +40,7 @@ func isFraction(v *value) bool { return wire.FormOf(v.text).Fraction }
 func isPercent(v *value) bool  { return wire.FormOf(v.text).Percent }
 func isWeekdays(v *value) bool { return wire.FormOf(v.text).Weekdays }
 func isEnd(v *value) bool      { return wire.FormOf(v.text).End }
+func isUsedOf(v *value) bool   { return wire.FormOf(v.text).UsedOf }
 func isKind(v *value) bool     { return wire.FormOf(v.text).Kind != "" }
 func isDigits(v *value) bool   { return strings.Trim(v.key, spelling.Digits) == "" }
 

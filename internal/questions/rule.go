@@ -228,6 +228,8 @@ func (l *Codes) weigh(c *column, asks string, kind gives) weight {
 		return besides // a list that is kept by hand, with personal codes among its cards
 	case c.isHarmless():
 		return note
+	case asks == wire.QuestionNumber && l.countsUses(c):
+		return besides // as a note it makes used codes new again
 	case asks == wire.QuestionState && c.says(vocabulary.KindWords) && c.any(func(v *value) bool { return v.key == "%" }):
 		return besides // as a note it leaves open what each number is
 	case asks == wire.QuestionNumber && l.sense.Mixed && !kind.balance && c.says(vocabulary.LeftNames) && c.any(isFraction):
@@ -280,6 +282,11 @@ func (l *Codes) isAhead(v *value) bool { return wire.FormOf(v.text).Day > l.now 
 func (l *Codes) hasDays(c *column) bool {
 	return c.most(isDay) || c.any(func(v *value) bool { return l.isAhead(v) && !isNumber(v) }) && 3*(c.count(isDay)+c.count(isEnd)) >= len(c.values) ||
 		2*c.count(isEnd) > len(c.values)
+}
+
+// countsUses reports cells like 3/100, where no other column says how often codes were used.
+func (l *Codes) countsUses(c *column) bool {
+	return c.any(isUsedOf) && c.most(isUsedOf) && !l.has(" redeemed_quantity ")
 }
 
 // weighPeople lets those be whom a card was sent to: whoever has a card can spend it.

@@ -214,6 +214,8 @@ func (q *question) answerText(one *choice) string {
 		return "whose code it is. An order must name the customer just so"
 	case one.more:
 		return fields[one.Means]
+	case one.Means == "redeemed_quantity" && one.Samples != nil:
+		return "how often it was used, and how often it can be"
 	case q.kind == wire.QuestionKind:
 		return kindMeans[one.Means]
 	case q.doubt != nil && q.doubt.Rows > 0:

@@ -331,7 +331,7 @@ const OffWords = " off discount rabatt nachlass de réduction remise descuento d
 const MinusWords = " minus less save discount rabatt moins remise réduction menos descuento meno sconto korting rabat zniżka "
 
 // FreeWords: A value with one of them gives a thing: 1 free coffee.
-const FreeWords = " free gratis kostenlos gratuit gratuite offert offerte omaggio darmowa darmowy "
+const FreeWords = " free gratis kostenlos kostenloser kostenfreier gratuit gratuite offert offerte omaggio darmowa darmowy "
 
 // MostWords: They stand between per cent and the most that it takes off: 20% (max £15).
 const MostWords = " max maximum up to capped at höchstens maximal bis zu máx máximo hasta massimo "

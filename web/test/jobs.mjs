@@ -42,6 +42,25 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Create 2 codes' }).waitFor()
   await olga.getByRole('button', { name: 'Another file' }).click()
 
+  // A code that loses two things stands in both questions. One that a correction brings in later is asked about anew.
+  await choose('two.csv', 'Name,Value,Value Type,Type,Discount Class,Customer Selection,Times Used In Total,Usage Limit Per Code\n' +
+    'VIP30,-30.0,percentage,Amount Off,product,prerequisite,0,9\nPAIR,-100.0,percentage,Buy X Get Y,product,all,0,9')
+  const products = olga.getByRole('group', { name: '“Discount Class” cannot move in' })
+  await products.getByRole('button', { name: /^Say it for VIP30/ }).click()
+  expect('the form opens on something else than products', (await olga.getByLabel('What should hold?').inputValue()) === 'applicable_to')
+  await products.getByRole('button', { name: /^Take the codes without it Taken so, VIP30 gives 30.* on the whole order/ }).click()
+  await olga.getByRole('button', { name: 'Answer 1 question' }).waitFor()
+  await olga.getByRole('button', { name: /^Take the codes without it.*Customer Selection/ }).click()
+  await olga.getByRole('button', { name: 'Create 1 code', exact: true }).waitFor()
+  await olga.getByRole('button', { name: 'Correct PAIR' }).click()
+  await olga.getByLabel('What it should be').fill('2')
+  await olga.getByRole('button', { name: 'Apply' }).click()
+  await products.getByRole('button', { name: /^Take the codes without it Taken so, PAIR gives/ }).click()
+  await olga.getByRole('button', { name: 'Create 2 codes' }).click()
+  await olga.getByRole('heading', { name: 'Codes that came in without a condition' }).waitFor()
+  await olga.getByRole('listitem').filter({ hasText: 'Discount Class' }).getByText('VIP30, PAIR').waitFor()
+  await olga.goto(`${address}/console/jobs/import`)
+
   // A minimum of 3 may be money or items. She says which, and the question goes.
   await choose('least.csv', 'Name,Value,Value Type,Type,Minimum Purchase Requirements,Times Used In Total,Usage Limit Per Code\nTHREE,-15.0,percentage,Amount Off,3,0,100')
   await olga.getByRole('button', { name: /^Say it for THREE/ }).click()

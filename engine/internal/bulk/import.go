@@ -288,6 +288,10 @@ func (e *Bulk) asked(ctx context.Context, c *core.Call, req *ImportRequest, camp
 		_, err := offers.RulesOf(p).ParseNew(code)
 		return err == nil && e.exists(p, code)
 	}
+	q.LimitsEach = func(row *wire.VoucherImport) bool {
+		of := e.campaignFor(p, campaign, row)
+		return row.Redemption.PerCustomer.Or(0) > 0 || !row.Redemption.PerCustomer.Set && of != nil && of.Voucher.PerCustomer > 0
+	}
 	check := func() jobs.RowCheck { return e.rowCheck(ctx, c, p, campaign) }
 	if req.DryRun {
 		q.Check = check
@@ -309,10 +313,7 @@ func (e *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, c
 		if e.offers.IsID(code.Folded) {
 			return core.AsWire(c, offers.TakenByID(c)), nil
 		}
-		of := campaign
-		if of == nil && row.Campaign != "" {
-			of = e.campaignOfRow(p, row)
-		}
+		of := e.campaignFor(p, campaign, row)
 		says, err := e.checkRow(c, p, of, row)
 		r := e.offers.ResolveText(p, row.Code, nil)
 		var l shard.Look
@@ -346,6 +347,14 @@ func (e *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, c
 		}
 		return nil, nil
 	}
+}
+
+// campaignFor is the campaign that a row goes to: that of the import, or else its own; nil for none.
+func (e *Bulk) campaignFor(p *catalog.Project, campaign *catalog.Campaign, row *wire.VoucherImport) *catalog.Campaign {
+	if campaign == nil && row.Campaign != "" {
+		return e.campaignOfRow(p, row)
+	}
+	return campaign
 }
 
 // exists reports a code that the project has.

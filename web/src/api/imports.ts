@@ -4,7 +4,11 @@ import { api, ask } from './client'
 import type { components } from './schema'
 
 /** What somebody has said of a file beside its content. */
-export type Hints = { amounts?: 'major' | 'minor' | undefined; answers?: string[]; drop: string[]; skip: string[]; fix: string[] }
+export type Hints = {
+  amounts?: 'major' | 'minor' | undefined; answers?: string[]; drop: string[]; skip: string[]; fix: string[]
+  /** The codes that the question had named when a column was dropped. The server is not told. */
+  named?: { column: string; lines: number[]; count: number }[]
+}
 
 export const lists = ['codes', 'customers', 'products', 'orders'] as const
 export type List = (typeof lists)[number]

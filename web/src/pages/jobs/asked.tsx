@@ -9,7 +9,7 @@ import { moneyFormat } from '../../formats'
 import { Failed, Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
-import { onlyColumn, questionOf, usersColumn, waysOf, type Choice } from './questions'
+import { isUsedOf, onlyColumn, questionOf, usersColumn, waysOf, type Choice } from './questions'
 
 type Question = components['schemas']['ImportQuestion']
 
@@ -82,6 +82,7 @@ function useWorded() {
     if (q.kind === 'dates') return dayInWords(a.value ?? '', locale) || (a.value ?? '')
     if (a.means === 'note' && q.kind !== 'secret') return note(q)
     if (q.kind === 'remarks' && a.means === 'empty') return w.lookAt
+    if (isUsedOf(a)) return t.j.l.usedOf(a.samples?.[0] ?? '')
     if (a.unit) return w.onCard(written(a.unit.value))
     if (onlyColumn(q)) return w.worths[a.means] ?? field(a.means)
     if (q.kind === 'secret') return w.pins[a.means]?.[0] ?? field(a.means)
@@ -109,7 +110,7 @@ function useWorded() {
 }
 
 /** How many cells show what a question is about. A state shows all of its values. */
-export const cellsMax = 4
+const cellsMax = 4
 
 /** One question, with that about the unit of money if it is a part of it. Nothing is chosen beforehand; an answer that was given can be changed. */
 export function Asks({ q, units, answer }: { q: Question; units: Question | undefined; answer: (letters: string, unit?: string) => void }) {

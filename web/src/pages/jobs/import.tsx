@@ -12,7 +12,7 @@ import { useText } from '../../text'
 import { CampaignPick } from '../service/parts'
 import { Remembered, useWritten } from './asked'
 import { Differing } from './differing'
-import { Questions } from './open'
+import { Questions, type Correcting } from './open'
 import { commandOf, differingOf, isUnread, openCount } from './questions'
 import { Figures, Understood } from './understood'
 import './jobs.css'
@@ -36,6 +36,7 @@ export function MoveIn() {
   const navigate = useNavigate({ from: '/jobs/import' })
   const [dropped, setDropped] = useState<Pick<imports.Import, 'file' | 'id'>>()
   const [hints, setHints] = useState(none)
+  const [correcting, correct] = useState<Correcting>()
   const [list, setList] = useState(imports.lists.find((one) => one === of) ?? 'codes')
   const whole = dropped && { ...dropped, list, campaign, hints }
   const [shown, setShown] = useState<components['schemas']['ImportReport']>()
@@ -46,12 +47,13 @@ export function MoveIn() {
     setDropped({ file, id: drawn() })
     setShown(undefined)
     setHints(none)
+    correct(undefined)
     begin.reset()
   }
   // While an answer is tried, the page keeps what it showed of the same file.
   const report = dropped && (tried.isPlaceholderData ? shown : tried.data)
   const count = report ? report.rows_count - report.rejected_count : 0
-  const open = report ? openCount(report, hints.skip) : 0
+  const open = report ? openCount(report, hints) : 0
   const ready = report && !tried.isFetching && report.refused.length === 0 && open === 0 && count > 0
   const asked = report && (open > 0 || report.answered !== undefined)
   const differing = report && !isUnread(report) ? differingOf(report) : undefined
@@ -67,7 +69,7 @@ export function MoveIn() {
     begin.reset()
   }
   // An answer builds on the report, and waits for it. A correction does not.
-  const told = report && { report, hints, say: tried.isFetching ? () => undefined : say }
+  const told = report && { report, hints, correct, say: tried.isFetching ? () => undefined : say }
   const size = `${f.count(Math.ceil((dropped?.file.size ?? 0) / 1000))} kB`
   return (
     <>
@@ -88,7 +90,7 @@ export function MoveIn() {
       {report && <AddUp report={report} />}
       {tried.error && <Failed error={tried.error} again={() => void tried.refetch()} />}
       {dropped && !report && tried.isFetching && <p className="reading" role="status"><Loader size="sm" /> {t.j.reading(dropped.file.name)}</p>}
-      {told && <div className="tried" aria-busy={tried.isFetching}><Understood list={list} {...told} say={say} /></div>}
+      {told && <div className="tried" aria-busy={tried.isFetching}><Understood list={list} {...told} say={say} correcting={correcting} /></div>}
       {list === 'codes' && <div className="into"><CampaignPick label={t.j.into} placeholder={t.j.intoNone} value={campaign} onPick={(id) => { setHints({ ...hints, answers: [] }); void navigate({ search: { campaign: id } }) }} /></div>}
       {!dropped && <Remembered />}
     </>

@@ -14,7 +14,8 @@ import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
 import { Unanswered, useReason } from './asked'
 import { Differing } from './differing'
-import { isSkipped, lineOf } from './questions'
+import { CameWithout } from './losses'
+import { byLines, isSkipped, lineOf } from './questions'
 import './jobs.css'
 
 type Job = components['schemas']['AsyncAction']
@@ -64,7 +65,7 @@ export function OneJob() {
   const job = useQuery(jobs.one(id))
   const rejects = useMutation({
     ...jobs.rejects(id),
-    onSuccess: (file) => saveFile(`${id}.rejects.csv`, file as unknown as Blob),
+    onSuccess: async (file) => saveFile(`${id}.rejects.csv`, new Blob(['\ufeff', byLines(await (file as unknown as Blob).text())], { type: 'text/csv' })),
   })
   const pins = useMutation({ ...jobs.pins(id), onSuccess: (file) => saveFile(`${id}.pins.csv`, file as unknown as Blob) })
   const j = job.data
@@ -102,8 +103,9 @@ export function OneJob() {
         <div><dt>{t.j.doneCount}</dt><dd>{f.count(r?.done_count)}{r?.requested_count != null && <small>/ {f.count(r.requested_count)}</small>}</dd></div>
         <div><dt>{t.j.leftOut}</dt><dd>{f.count(r?.failed_count)}</dd></div>
       </dl>
-      {j.status === 'DONE' && r?.failed_count === 0 && <p className="dim">{t.j.allDone}</p>}
+      {j.status === 'DONE' && r?.failed_count === 0 && !j.file?.losses && <p className="dim">{t.j.allDone}</p>}
       {j.status === 'DONE' && onlySkips(j) && !r?.failed_truncated && !j.file?.differing && <p className="dim">{t.j.later.skipped}</p>}
+      {j.status === 'DONE' && !j.undone_at && j.file?.losses && <CameWithout losses={j.file.losses} />}
       {j.questions && <Unanswered questions={j.questions} />}
       {j.pins_until && may('exports') && (
         <>

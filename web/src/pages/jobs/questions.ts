@@ -1,12 +1,13 @@
-import type { Import } from '../../api/imports'
+import type { Hints, Import } from '../../api/imports'
 import type { components } from '../../api/schema'
 
 type Report = components['schemas']['ImportReport']
 type Asking = components['schemas']['ImportQuestion']
+export type Loss = components['schemas']['ImportLoss']
 
 export type Question =
   | { about: 'amounts'; answers: { value: 'major' | 'minor'; means: string }[]; details: string }
-  | { about: 'drop'; column: string; code?: string; details: string }
+  | { about: 'drop'; column: string; details: string }
   | { about: 'file'; details: string }
 
 const choice = /--amounts ([a-z]+) for (.+?)(?=,? or --|$)/g
@@ -21,8 +22,7 @@ export function questionOf(text: string): Question {
   const ways = [...text.matchAll(choice)]
   if (ways[0]) return { about: 'amounts', answers: ways.map(([, value, means = '']) => ({ value: value === 'major' ? 'major' : 'minor', means })), details: before(text, ways[0].index) }
   const lost = loss.exec(text)
-  const code = /^.+? cannot be carried over \((.+?)(?: and \d+ more)?\):/.exec(text)?.[1]
-  return lost ? { about: 'drop', column: bare(lost[1] ?? ''), ...(code && { code }), details: before(text, lost.index) } : { about: 'file', details: text }
+  return lost ? { about: 'drop', column: bare(lost[1] ?? ''), details: before(text, lost.index) } : { about: 'file', details: text }
 }
 
 /** A note that asks for the unit of money, which was only supposed: the file can be imported as it is. */
@@ -32,18 +32,53 @@ export const isAsked = (note: string) => questionOf(note).about === 'amounts'
  * What a dry run leaves to somebody to say. The server writes each reason with the words of the command
  * line that settle it. Rows may be refused alone, until somebody accepts what they would lose.
  */
-export function questionsOf(report: Report, skip: string[]): Question[] {
+export function questionsOf(report: Report, hints: Hints): Question[] {
   const all = [...report.refused.map(questionOf), ...report.notes.filter(isAsked).map(questionOf)]
   for (const { details } of report.rejects) {
     const q = questionOf(details)
-    if (q.about === 'drop' && !skip.includes(q.column) && !all.some((o) => o.about === 'drop' && o.column === q.column)) all.push(q)
+    if (q.about === 'drop' && !hints.skip.includes(q.column) && !all.some((o) => o.about === 'drop' && o.column === q.column)) all.push(q)
   }
-  return all
+  return [...all, ...outgrown(report, hints).map(({ column, reason }) => ({ about: 'drop' as const, column, details: reason }))]
 }
 
+/** The rows of a loss that become codes. */
+export const comingOf = (loss: Loss | undefined) => loss?.rows.filter((row) => row.as) ?? []
+
+const namedFor = (loss: Loss, hints: Hints) => hints.named?.find((one) => one.column === loss.column) ?? { lines: [], count: 0 }
+
+/** Those that its question had not named when it was answered. */
+export function unnamedOf(loss: Loss, hints: Hints) {
+  const named = new Set<number>(namedFor(loss, hints).lines)
+  return comingOf(loss).filter((row) => !named.has(row.line))
+}
+
+/** An answer holds for the codes that its question named. A correction, or another answer that is taken back, can bring in more: then it is asked again. */
+export const outgrown = (report: Report, hints: Hints) => report.losses?.filter((loss) => loss.accepted && (unnamedOf(loss, hints).length > 0 || loss.codes_count > namedFor(loss, hints).count)) ?? []
+
+/** The hints without an answer about a column. */
+export const withdrawing = ({ drop, skip, named = [] }: Hints, column: string) => (
+  { drop: drop.filter((c) => c !== column), skip: skip.filter((c) => c !== column), named: named.filter((one) => one.column !== column) }
+)
+
+/** The hints by which the codes of a loss come without it. */
+export function accepting(hints: Hints, column: string, loss: Loss | undefined) {
+  const rest = withdrawing(hints, column)
+  return { ...rest, drop: [...rest.drop, column], named: [...rest.named, { column, lines: comingOf(loss).map((row) => row.line), count: loss?.codes_count ?? 0 }] }
+}
+
+/** And those by which they are left out. */
+export function refusing(hints: Hints, column: string) {
+  const rest = withdrawing(hints, column)
+  return { ...rest, skip: [...rest.skip, column] }
+}
+
+/** Reports a row whose discount leaves out no product. */
+export const isForWholeOrder = ({ as, except }: components['schemas']['ImportRow']) => as?.discount !== undefined && !as.discount.applicable_to && !except && !as.discount.buy && ['PERCENT', 'AMOUNT'].includes(as.discount.type)
+
 /** How many questions keep a file from being imported. What refuses one with open questions, their answers may settle. */
-export function openCount(report: Report, skip: string[]) {
-  return report.questions?.length ?? questionsOf(report, skip).filter((q) => q.about !== 'file' && !(q.about === 'drop' && report.refused.length === 0)).length
+export function openCount(report: Report, hints: Hints) {
+  const stops = (q: Question) => q.about === 'amounts' || (q.about === 'drop' && (report.refused.length > 0 || hints.drop.includes(q.column)))
+  return report.questions?.length ?? questionsOf(report, hints).filter(stops).length
 }
 
 /** Reports that no figure of a report can be trusted yet: the unit of its money is open, or where its codes or their worth stand. */
@@ -72,6 +107,16 @@ export function lineOf(reason: string | undefined) {
   return { line: line && Number(line), rest }
 }
 
+/** A file of left-out rows with the lines by which people and the page know them, in place of their numbers below the header. It stays as it is unless each has one. */
+export function byLines(file: string) {
+  const rows = file.match(/(?:"[^"]*"|[^"\n])+/g)?.slice(1) ?? []
+  const lined = rows.flatMap((row) => {
+    const [, cells, line, rest] = /^\d+(,(?:(?:"[^"]*")+|[^,]*),\w+,"?)line (\d+): (.*)$/s.exec(row) ?? []
+    return line ? `${line}${cells}${rest}\n` : []
+  })
+  return lined.length === rows.length ? `line,code,reason,details\n${lined.join('')}` : file
+}
+
 /** The answers of a report, and one more. Other questions follow from the code and its worth, and go when those are changed. */
 export function answersWith(report: Report, q: Asking, letters: string) {
   const given = (report.answered ?? []).filter((other) => !other.remembered)
@@ -83,6 +128,9 @@ export function answersWith(report: Report, q: Asking, letters: string) {
 
 /** An answer, which may settle the unit of money, too. */
 export type Choice = components['schemas']['ImportChoice'] & { unit?: components['schemas']['ImportUnit'] }
+
+/** Reports the answer that cells like 3/100 are uses and their limit. */
+export const isUsedOf = (a: Choice) => a.means === 'redeemed_quantity' && a.samples !== undefined
 
 /** The column of a question about worth that has only one to choose from. */
 export function onlyColumn(q: Asking) {
@@ -102,7 +150,7 @@ export function unitOf(q: Asking, all: Asking[]) {
  */
 export function waysOf(q: Asking, units: Asking | undefined): Choice[] {
   const rank = (a: Choice) => (a.means === 'note' ? 2 : a.means === 'pin' || a.means === 'values' ? 0 : 1)
-  const sorted = q.kind === 'state' || q.kind === 'secret' ? q.answers.toSorted((a, b) => rank(a) - rank(b) || (b.rows ?? 0) - (a.rows ?? 0)) : q.answers
+  const sorted = q.kind === 'state' || q.kind === 'secret' || q.answers.some(isUsedOf) ? q.answers.toSorted((a, b) => rank(a) - rank(b) || (b.rows ?? 0) - (a.rows ?? 0)) : q.answers
   return sorted.flatMap((a) => {
     if (a.means !== 'gift_balance' || !onlyColumn(q)) return a
     if (units) return units.answers.map((one) => ({ ...a, unit: { answer: units.id + one.id, value: one.value ?? '' }, spendable: one.spendable ?? [] }))
@@ -111,7 +159,7 @@ export function waysOf(q: Asking, units: Asking | undefined): Choice[] {
 }
 
 const mends: [RegExp, string][] = [
-  [/one free of/, 'one_free_of'], [/an amount or a number of items/, 'minimum_order_amount'], [/nobody says what is left|correct what the card has left/, 'gift_balance'],
+  [/^the card has a limit of uses/, 'redemption_quantity'], [/one free of/, 'one_free_of'], [/an amount or a number of items/, 'minimum_order_amount'], [/nobody says what is left|correct what the card has left/, 'gift_balance'],
   [/^exclude\w*categories |not for (reduced products|items on sale)/i, 'except_collections'], [/^exclude\w*product/i, 'except'], [/^product_categories /i, 'collections'],
   [/^group_restriction /i, 'segments'], [/the customers it is for/, 'holder'], [/no other code goes with it/, 'exclusive=yes'],
   [/^product_restriction |(some|the) products|no product here|several products/i, 'applicable_to'],
@@ -119,6 +167,8 @@ const mends: [RegExp, string][] = [
 
 /** The correction that says what a row lacks, by the reason that the server gives; none where no correction can. */
 export const mendOf = (reason: string) => mends.find(([about]) => about.test(reason))?.[1]
+
+export const mendOfLoss = ({ column, reason }: components['schemas']['ImportLost']) => mendOf(`${column} ${reason}`)
 
 /** What a correction is about, as the server has it: of two about the same the later one holds. */
 function topicOf(what: string) {

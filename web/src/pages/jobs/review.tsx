@@ -9,7 +9,9 @@ import { Section } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
 import { useReason, useWritten } from './asked'
-import { fixesWith, lineOf, mendOf } from './questions'
+import { useThenGives } from './losses'
+import type { Correcting } from './open'
+import { fixesWith, lineOf, mendOf, mendOfLoss, usersColumn } from './questions'
 
 type Report = components['schemas']['ImportReport']
 type Row = components['schemas']['ImportRow']
@@ -20,15 +22,16 @@ const isWhole = (what: string) => ['off', 'on', 'skip', 'free_shipping'].include
 const formOf: Record<string, string> = { start_date: 'day', expiration_date: 'day', except: 'applicable_to', except_collections: 'collections', one_free_in_every: 'one_free_of', minimum_items: 'redeemed_quantity' }
 const ofLine = (row: Row) => `line ${row.line}:`
 const reasonOf = (row: Row) => lineOf(row.rejected).rest
+/** The correction that a row most likely needs. */
+const firstFor = (row: Row) => mendOf(reasonOf(row) ?? '') ?? row.loses?.map(mendOfLoss).find(Boolean) ?? mendOf(row.doubt ?? '') ?? 'off'
 /** One name with a comma must not look like two. */
 const listed = (names: (string | undefined)[]) => names.map((name) => (name?.includes(',') ? `"${name}"` : name)).join(', ')
 
 /** The rows that have a remark or would be left out, each with what it will be and the way to correct it. */
-export function Review({ report, fixes, say }: { report: Report; fixes: string[]; say: (fixes: string[]) => void }) {
+export function Review({ report, fixes, say, open, setOpen }: { report: Report; fixes: string[]; say: (fixes: string[]) => void; open: Correcting; setOpen: (row: Correcting) => void }) {
   const { t } = useText()
   const w = t.j.l
   const said = useSaid()
-  const [open, setOpen] = useState<number>()
   const [another, setAnother] = useState('')
   const worded = (fix: string) => {
     const what = fix.slice(fix.indexOf(':') + 1)
@@ -44,7 +47,7 @@ export function Review({ report, fixes, say }: { report: Report; fixes: string[]
   const named = another.trim().toLowerCase() === w.line(line).toLowerCase() ? `line ${line}` : another.trim()
   const take = (what: string, rows: string[]) => {
     setAnother('')
-    document.getElementById(`correct-${open}`)?.focus() // the form goes away
+    document.getElementById(`correct-${open?.line}`)?.focus() // the form goes away
     setOpen(undefined)
     say(fixesWith(fixes, rows, what))
   }
@@ -55,19 +58,19 @@ export function Review({ report, fixes, say }: { report: Report; fixes: string[]
         {report.review?.map((row) => (
           <li key={row.line}>
             <div><span className="mono">{row.code}</span><span className="sub">{w.line(row.line)}</span></div>
-            <div>{row.remark && <q>{row.remark}</q>}{row.doubt && <p className="loses">{said(row.doubt)}</p>}</div>
+            <div>{row.remark && <q>{row.remark}</q>}{row.doubt && <p className="loses">{said(row.doubt)}</p>}{row.loses?.map((l) => <p key={l.column} className="loses sentence">{l.column === usersColumn ? said(l.reason) : `${t.j.lose(l.column)}: ${said(l.reason)}`}</p>)}</div>
             <div>
               {!row.as && report.questions?.some((q) => q.rows) ? <span className="dim">{t.j.later.waits}</span> : <Becomes row={row} />}
               {fixes.filter((fix) => fix.startsWith(ofLine(row))).map((fix) => back(fix, worded(fix)))}
             </div>
-            <Button id={`correct-${row.line}`} variant="subtle" aria-label={w.correctOf(row.code || w.line(row.line))} aria-expanded={open === row.line} onClick={() => setOpen(open === row.line ? undefined : row.line)}>{w.correct}</Button>
-            {open === row.line && <Correct focused first={mendOf(reasonOf(row) ?? '') ?? mendOf(row.doubt ?? '') ?? 'off'} wrong={report.columns.find((c) => reasonOf(row)?.startsWith(`${c.name} is `))?.name} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
+            <Button id={`correct-${row.line}`} variant="subtle" aria-label={w.correctOf(row.code || w.line(row.line))} aria-expanded={open?.line === row.line} onClick={() => setOpen(open?.line === row.line ? undefined : { line: row.line })}>{w.correct}</Button>
+            {open?.line === row.line && <Correct key={open.first} focused={open} first={open.first ?? firstFor(row)} wrong={report.columns.find((c) => reasonOf(row)?.startsWith(`${c.name} is `))?.name} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
           </li>
         ))}
       </ul>
       <div className="another">
         <TextInput label={w.another} placeholder={w.anotherHelp} value={another} onChange={(e) => setAnother(e.currentTarget.value)} />
-        {another.trim() && <Correct focused={false} first="off" report={report} others={0} take={(what) => take(what, [`${named}:`])} />}
+        {another.trim() && <Correct first="off" report={report} others={0} take={(what) => take(what, [`${named}:`])} />}
         <div>{fixes.filter((fix) => !report.review?.some((row) => fix.startsWith(ofLine(row)))).map((fix) => back(fix, `${fix.slice(0, fix.indexOf(':'))}: ${worded(fix)}`))}</div>
       </div>
     </Section>
@@ -81,6 +84,7 @@ function Becomes({ row }: { row: Row }) {
   const { t, language } = useText()
   const f = useFormat()
   const gives = useGives()
+  const then = useThenGives()
   const written = useWritten()
   const reason = useReason()
   const w = t.j.l
@@ -93,16 +97,16 @@ function Becomes({ row }: { row: Row }) {
   ]
   const terms = [
     v.discount?.unit_type !== shippingUnit && v.discount?.unit_type, ...only.map((some) => some && w.only(listed(some))),
-    v.discount && (quantity === null ? w.noLimit : w.usesLeft(quantity - used)), each && w.each(each), row.least && w.least(written(row.least)), row.first_order && w.fixes['first_order=yes'],
+    (v.discount ?? v.redemption?.quantity) && (quantity === null ? w.noLimit : w.usesLeft(quantity - used)), each && w.each(each), row.least && w.least(written(row.least)), row.first_order && w.fixes['first_order=yes'],
     v.discount?.aggregated_quantity_limit && (v.discount.buy?.repeat ?? 1) === 1 && w.onceAnOrder, ...(['except', 'with', 'without'] as const).map((how) => row[how] && w[how](listed(row[how]))),
     v.discount?.percent_off !== 100 && v.discount?.buy?.quantity && (v.discount.aggregated_quantity_limit ? w.cheapest : w.leastItems)(v.discount.buy.quantity), row.segments && w.only(listed(row.segments)),
     row.only && w.nothingBut(listed(row.only)), 'campaign' in v && v.campaign === exclusiveCampaign && w.fixes['exclusive=yes'],
     v.start_date && w.from(f.day(v.start_date)), v.expiration_date && w.until(f.lastDay(v.expiration_date)),
   ]
-  return <div>{gives(v as Parameters<typeof gives>[0])} {v.active === false && <span className="state warn">{w.off}</span>}<span className="sub">{terms.filter(Boolean).join(' · ')}</span></div>
+  return <div>{row.loses ? then(row) : gives(v as Parameters<typeof gives>[0])} {v.active === false && <span className="state warn">{w.off}</span>}<span className="sub">{terms.filter(Boolean).join(' · ')}</span></div>
 }
 
-function Correct({ report, first, wrong, focused, others, take }: { report: Report; first: string; /** The column whose cell cannot be read. */ wrong?: string | undefined; focused: boolean; others: number; take: (what: string, all: boolean) => void }) {
+function Correct({ report, first, wrong, focused, others, take }: { report: Report; first: string; /** The column whose cell cannot be read. */ wrong?: string | undefined; /** Each time it is another one, the form takes the focus. */ focused?: Correcting; others: number; take: (what: string, all: boolean) => void }) {
   const { t } = useText()
   const w = t.j.l
   const [what, setWhat] = useState(wrong && first === 'off' ? 'other' : first)

@@ -7,7 +7,7 @@ import { useSaid } from '../../said'
 import { useText } from '../../text'
 import { useHint, useReason, useWritten } from './asked'
 import { isDifference } from './differing'
-import type { Shown } from './open'
+import type { Correcting, Shown } from './open'
 import { differingOf, isAsked, isSkipped, isUnread } from './questions'
 import { Review } from './review'
 
@@ -36,18 +36,18 @@ export function Figures({ list, report: r, open }: { list: List; report: Report;
 }
 
 /** How a dry run has read a file. While its figures cannot be trusted, only the columns are told. */
-export function Understood({ list, report: r, hints, say }: Shown & { list: List }) {
+export function Understood({ list, report: r, hints, say, correct, correcting }: Shown & { list: List; correcting: Correcting }) {
   const { t } = useText()
   const hint = useHint()
   const f = useFormat()
   const written = useWritten()
-  const notes = r.notes.filter((note) => !isAsked(note) && !isDifference(note) && !note.startsWith('money is read as it is written')) // as anybody expects
+  const notes = r.notes.filter((note) => !isAsked(note) && !isDifference(note) && !note.startsWith('codes that come without ') && !note.startsWith('money is read as it is written')) // as anybody expects, or as the questions say
   const help = r.rejects.every(isSkipped) && !differingOf(r) ? t.j.later.skipped : list === 'codes' ? t.j.rejectHelp : t.j.l.rejectHelp
   const columns = <Columns report={r} kept={list === 'codes' ? t.j.keptAs : t.j.l.keptAs} />
   if (isUnread(r)) return columns
   return (
     <>
-      {(r.review || hints.fix.length > 0 || (r.answered && !r.questions && r.first.length > 0)) && <Review report={r} fixes={hints.fix} say={(fix) => say({ fix })} />}
+      {(r.review || hints.fix.length > 0 || (r.answered && !r.questions && r.first.length > 0)) && <Review report={r} fixes={hints.fix} say={(fix) => say({ fix })} open={correcting} setOpen={correct} />}
       <div className="cols">
         <div>
           {columns}
@@ -89,6 +89,7 @@ function Columns({ report, kept }: { report: Report; kept: string }) {
   const switches = (report.answered ?? []).filter((q) => q.answers.some((a) => q.answer?.includes(a.id) && ['values', 'filled', 'empty'].includes(a.means))).map((q) => q.column)
   const examples = columns.some((c) => c.example)
   const unread = isUnread(report)
+  const later = report.questions?.some((q) => q.kind === 'worth' || q.kind === 'column') // the questions about other columns follow its answer
   if (columns.length === 0) return null
   return (
     <Section title={columns.length < report.columns.length ? t.j.l.otherColumns : t.j.columns}>
@@ -100,7 +101,7 @@ function Columns({ report, kept }: { report: Report; kept: string }) {
               <td className="wide">{c.name}</td>
               {examples && <td className="mono dim wide">{c.example}</td>}
               <td className="wide">
-                {!c.field ? <span className="dim">{t.j.nothing}</span> : c.field.startsWith('metadata.') ? (switches.includes(c.name) ? t.j.fields['active'] : kept) : (t.j.fields[c.field] ?? t.j.l.fields[c.field] ?? t.j.q.means[c.field] ?? said(c.field))}
+                {!c.field ? <span className="dim">{t.j.nothing}</span> : c.field.startsWith('metadata.') ? (switches.includes(c.name) ? t.j.fields['active'] : later && !c.name.startsWith('metadata.') ? <span className="dim">{t.j.l.unsettled}</span> : kept) : (t.j.fields[c.field] ?? t.j.l.fields[c.field] ?? t.j.q.means[c.field] ?? said(c.field))}
                 {c.form && !(unread && c.form.startsWith('money')) && <span className="sub sentence">{hint(c.form)}</span>}
               </td>
             </tr>

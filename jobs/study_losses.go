@@ -1,0 +1,200 @@
+package jobs
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/origin"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A row may lose several conditions, and one answer holds for all rows that lose the same. So a row knows all of its losses, and
+// each loss all of its rows: else a code would come without a condition that nobody was shown for it.
+
+const (
+	// losingMax is how many codes a loss lists, and losingRejectedMax how many rows that are rejected anyway. Who has more changes the file.
+	losingMax         = 1000
+	losingRejectedMax = 20
+	// losingNotedMax is how many a note names.
+	losingNotedMax = 20
+	// lossReadingsMax bounds the readings of foreseeLosses. A column can hide those behind it, and a reader knows three kinds of them.
+	lossReadingsMax = 3
+)
+
+// notRead is the reason of a loss in a column that no known system has. It quotes no cell, since a job keeps it.
+const notRead = "it may limit the code, and is not read"
+
+// losing returns what lists the losses of the row that was read last. item is nil for a row that cannot be read.
+func (s *source) losing(t *tally) func(item *wire.VoucherImport) []wire.ImportLost {
+	sense, dropped := s.droppedColumns(t)
+	return func(item *wire.VoucherImport) (all []wire.ImportLost) {
+		cells := s.watched.cells
+		if s.from != nil {
+			if cells = s.from.cells; cells == nil {
+				return nil
+			}
+			for _, l := range s.from.from.Losing() {
+				all = append(all, wire.ImportLost{Column: l.Column, Reason: l.Reason})
+			}
+		}
+		for _, c := range dropped {
+			if c.cell < len(cells) && strings.TrimSpace(cells[c.cell]) != "" && sense.Refuses(c.read, cells[c.cell]) {
+				all = append(all, wire.ImportLost{Column: c.name, Reason: notRead})
+			}
+		}
+		if item != nil && t.losesUsers(item) {
+			all = append(all, wire.ImportLost{Column: wire.UsersColumn, Reason: wire.UsersLost})
+		}
+		return all
+	}
+}
+
+// droppedColumn is one that the reader of codes would have refused. cell is its place in the file, and read that for the reader.
+type droppedColumn struct {
+	name       string
+	cell, read int
+}
+
+// droppedColumns finds those of the request, and how they would have been read.
+func (s *source) droppedColumns(t *tally) (sense *wire.HeaderSense, all []droppedColumn) {
+	if len(t.drops) == 0 {
+		return nil, nil
+	}
+	how, header := t.q.Reading, s.watched.header
+	if how.Drop = nil; s.from != nil {
+		header = s.from.from.Columns()
+	}
+	sense, err := wire.SenseOf(header, how)
+	if err != nil {
+		return nil, nil // it is about the time zone, for which no row is read
+	}
+	for cell, name := range s.watched.header {
+		read := slices.IndexFunc(header, func(other string) bool { return strings.TrimSpace(other) == strings.TrimSpace(name) })
+		if read >= 0 && t.dropsColumn(name) && (s.from == nil || s.from.from.Means(cell) == "") {
+			all = append(all, droppedColumn{strings.TrimSpace(name), cell, read})
+		}
+	}
+	return sense, all
+}
+
+func (t *tally) dropsColumn(name string) bool {
+	return slices.ContainsFunc(t.drops, func(drop string) bool { return origin.SameName(drop, name) })
+}
+
+// losesUsers reports a used code with a limit for each customer, of which nobody says who has used it.
+func (t *tally) losesUsers(v *wire.VoucherImport) bool {
+	by := v.Redemption.RedeemedBy
+	unknown := by == nil || len(*by) == 0 && t.dropsColumn(wire.UsersColumn)
+	return unknown && v.Redemption.RedeemedQuantity.Or(0) > 0 && t.q.LimitsEach != nil && t.q.LimitsEach(v)
+}
+
+// awaitsUsers reports a row that is rejected only until somebody accepts this loss. The other questions are about it, too.
+func awaitsUsers(rec *record, bad *wire.Error) bool {
+	return bad.Field == "redemption.redeemed_by" && rec.item.Redemption.RedeemedBy == nil
+}
+
+// addLosses adds a row to each of its losses. no is why it is rejected, whatever is accepted.
+func (t *tally) addLosses(rec *record, no string) {
+	isSkipped := func(l wire.ImportLost) bool { return t.q.Reading.Skips(l.Column) && !t.dropsColumn(l.Column) }
+	if at := slices.IndexFunc(rec.loses, isSkipped); at >= 0 && no == "" {
+		no = rec.loses[at].Reason
+	}
+	for _, lost := range rec.loses {
+		if isSkipped(lost) {
+			continue
+		}
+		l := t.loss(lost)
+		listed := min(l.Codes, losingMax)
+		if no == "" {
+			l.Codes++
+		}
+		if no == "" && listed == losingMax || no != "" && int64(len(l.Rows))-listed == losingRejectedMax {
+			continue
+		}
+		row := t.rowOf(rec, no)
+		if row.As != nil { // they may be long, and do not say what it gives
+			row.As.Metadata, row.As.AdditionalInfo, row.As.Redemption.RedeemedBy = nil, "", nil
+		}
+		l.Rows = append(l.Rows, row)
+	}
+}
+
+func (t *tally) loss(lost wire.ImportLost) *wire.ImportLoss {
+	r := &t.report
+	at := slices.IndexFunc(r.Losses, func(l wire.ImportLoss) bool { return l.Column == lost.Column })
+	if at < 0 {
+		at, r.Losses = len(r.Losses), append(r.Losses, wire.ImportLoss{ImportLost: lost, Accepted: t.dropsColumn(lost.Column)})
+	}
+	return &r.Losses[at]
+}
+
+// foreseeLosses lists the losses of a dry run in which some rows cannot be read before a column is dropped: it reads the file
+// without these columns. asked is the request as it came.
+func (r *Runner) foreseeLosses(ctx context.Context, name string, asked Asked, seen headersSeen, found *Studied) error {
+	if len(found.Report.Questions) > 0 {
+		return nil // their answers say what these columns are
+	}
+	said := asked.Reading.ImportHints
+	for unread, n := found.unread, 0; len(unread) > 0 && n < lossReadingsMax; n++ {
+		asked.Reading.Drop = slices.Concat(asked.Reading.Drop, unread)
+		q := asked
+		without, err := r.study(ctx, name, &q, seen)
+		if err != nil {
+			return err
+		}
+		found.Report.Losses, unread = without.Report.Losses, without.unread
+	}
+	for i := range found.Report.Losses {
+		l := &found.Report.Losses[i]
+		l.Accepted = said.Drops(l.Column)
+	}
+	return nil
+}
+
+// lossesForJob are those with which codes come in, with no more of a row than its line and its code.
+func lossesForJob(all []wire.ImportLoss) (kept []wire.ImportLoss) {
+	for _, l := range all {
+		if !l.Accepted || l.Codes == 0 {
+			continue
+		}
+		rows := l.Rows
+		l.Rows = nil
+		for _, row := range rows {
+			if row.As != nil {
+				l.Rows = append(l.Rows, wire.ImportRow{Line: row.Line, Code: row.Code})
+			}
+		}
+		kept = append(kept, l)
+	}
+	return kept
+}
+
+// halveRows shortens the longest list. It is false once all are empty.
+func halveRows(all []wire.ImportLoss) bool {
+	var longest *wire.ImportLoss
+	for i := range all {
+		if l := &all[i]; len(l.Rows) > 0 && (longest == nil || len(l.Rows) > len(longest.Rows)) {
+			longest = l
+		}
+	}
+	if longest != nil {
+		longest.Rows = longest.Rows[:len(longest.Rows)/2]
+	}
+	return longest != nil
+}
+
+// noteLosses says them in sentences, for who reads the notes alone.
+func (t *tally) noteLosses() {
+	for _, l := range lossesForJob(t.report.Losses) {
+		var codes []string
+		for _, row := range l.Rows[:min(len(l.Rows), losingNotedMax)] {
+			codes = append(codes, row.Code)
+		}
+		if l.Codes > losingNotedMax {
+			codes = append(codes, "…")
+		}
+		t.report.Notes = append(t.report.Notes, fmt.Sprintf("codes that come without %s: %d (%s)", l.Column, l.Codes, strings.Join(codes, ", ")))
+	}
+}
