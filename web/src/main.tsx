@@ -8,6 +8,7 @@ import { createRoot } from 'react-dom/client'
 import { readAnew } from './api/anew'
 import { projectPath, toLastProject } from './api/client'
 import { queries } from './api/queries'
+import { leaveAfterPress } from './leaving'
 import { Account } from './pages/account'
 import { Campaigns } from './pages/campaigns'
 import { First } from './pages/first'
@@ -102,6 +103,7 @@ declare module '@tanstack/react-router' {
 }
 
 readAnew()
+leaveAfterPress()
 const begins = guardPresses()
 queries.getMutationCache().subscribe((e) => e.type === 'added' && Boolean(e.mutation.meta?.outdates.length) && begins(e.mutation)) // a question changes nothing
 

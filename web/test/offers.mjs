@@ -234,7 +234,7 @@ await test(async () => {
   await (await opened(mia)).getByRole('button', { name: 'Stay' }).click()
   await mia.getByRole('dialog').waitFor({ state: 'detached' })
   await press('Save')
-  await mia.getByText(/off on Dynamo lamp and Winter tyre, for each piece/).waitFor()
+  await mia.getByText(/off Dynamo lamp and Winter tyre, for each piece\.$/).waitFor()
   await takes('two', 6000)
 
   // A budget below what is spent is warned of, and promises nothing.
@@ -247,6 +247,7 @@ await test(async () => {
   // Its uses are gone: she raises them. She reads the code that she has typed, and adds codes.
   await asks(olga, 'GET', `/v1/campaigns/${pedal.split('/').pop()}/report`) // answers once the lists have it
   await mia.goto(pedal)
+  await mia.locator('.sums').getByRole('link', { name: 'PEDAL-2031' }).waitFor()
   await press('Raise the limit')
   await (await opened(mia)).getByRole('textbox').fill('200')
   await press('Save')
@@ -317,14 +318,40 @@ await test(async () => {
   await press('Next')
   await mia.getByLabel('What does it take off?').fill('5 USD')
   await press('Next')
+
+  // What is said of a field that is left moves nothing while the pointer is down: neither an error, nor a longer sentence.
+  await mia.getByRole('radio', { name: 'It begins on a day' }).check()
+  for (const [keys, answer, said] of [['1010', 'When you stop it', 'That is no day of the calendar.'], ['10102020', 'It ends on a day', 'The first day is past.']]) {
+    const radio = mia.getByRole('radio', { name: answer })
+    await mia.getByLabel('First day', { exact: true }).focus()
+    await mia.keyboard.type(keys)
+    await radio.hover()
+    const { y } = await radio.boundingBox()
+    await mia.mouse.down()
+    expect(`“${answer}” moves under the pointer`, (await radio.boundingBox()).y === y)
+    await mia.mouse.up()
+    await mia.getByText(said).waitFor()
+    expect(`the click on “${answer}” is lost`, await radio.isChecked())
+  }
+  await mia.getByLabel('Last day', { exact: true }).fill('2020-11-11')
+  await press('Next')
+  await mia.getByText('This end is past already.').waitFor()
   await mia.getByRole('radio', { name: 'When you stop it' }).check()
   await press('Next')
-  await mia.getByRole('radio', { name: 'Yes, it stops' }).check()
+  await mia.getByText('Is there a budget?').waitFor()
   const winter = new URL(mia.url()).searchParams.get('draft')
   const resume = async () => {
     await mia.goto(`${address}/console/campaigns/${winter}`)
     await mia.getByRole('link', { name: 'Go on with the draft' }).click()
   }
+  await mia.evaluate(() => sessionStorage.clear()) // as on another day: a question that was open is still open
+  await resume()
+  await mia.getByRole('radio', { name: 'Yes, it stops' }).check()
+  await press('Next')
+  await mia.getByText('Write an amount.').waitFor()
+  await stays(4, budget, '3')
+  await mia.getByText(/more than the whole budget of \S*3\.00/).waitFor()
+  await budget.clear()
   await resume()
   await stays(4, budget, '3000')
   await press('Next')
@@ -339,7 +366,7 @@ await test(async () => {
   await mia.reload()
   await stays(5, theCode, 'WINTER-26')
   await press('Next')
-  for (const made of ['WINTER-26', /budget \S*3,000\.00/]) await mia.locator('.planned').getByText(made).waitFor()
+  for (const made of ['WINTER-26', /budget \S*3,000\.00/, 'The first day is past.']) await mia.locator('.planned').getByText(made).waitFor()
 
   // A long name without a blank widens no page.
   const long = await asks(olga, 'POST', '/v1/campaigns', { name: 'W'.repeat(190), voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 5 } } })

@@ -18,7 +18,7 @@ await test(async () => {
   await olga.getByRole('row', { name: new RegExp(`^Until .* ${week.this_week.redeemed_count} \\d+$`) }).waitFor()
   await examine(olga, 'home')
   await needs.getByRole('link', { name: 'See the refusals' }).press('Enter')
-  await olga.getByText(/^15% off on Safety, for first orders\./).waitFor()
+  await olga.getByText(/^15% off Safety, for first orders\./).waitFor()
   await olga.getByText('It holds only for first orders.').waitFor()
   await olga.getByText('It is for first orders only').first().waitFor()
   await olga.getByRole('heading', { name: 'None since then' }).waitFor()

@@ -1,4 +1,5 @@
 import { changesOf, codesOf, createOf, draftKey, kinds, type Amount, type Create, type Form } from '../pages/offers/form'
+import { reopened, unansweredIn } from '../pages/offers/unanswered'
 import { read as readCampaign } from './campaigns'
 import { atOnce, change, quiet } from './change'
 import { api, ask, Refused, type Campaign } from './client'
@@ -8,15 +9,21 @@ export type Saved = { id: string; body: Create; rules: string[]; tier: string | 
 
 const path = (campaignId: string) => ({ params: { path: { campaignId } } })
 
-// How many codes there are going to be, and the text of a shared one, are no part of a campaign: they stand
-// in the metadata of the draft until it starts, for colleagues, too.
-type Extra = Pick<Form, 'kind' | 'count' | 'text'>
+// How many codes there are going to be, the text of a shared one, and which questions are open are no part of a
+// campaign: they stand in the metadata of the draft until it starts, for colleagues, too.
+type Extra = Pick<Form, 'kind' | 'count' | 'text'> & { unanswered: string }
 const unsavedName = 'scrip-draft'
 
-export function extraOf(c: Campaign): Partial<Extra> {
-  const { kind, count, text } = ((c.metadata as Record<string, unknown> | undefined)?.[draftKey] ?? {}) as Record<string, unknown>
+function extraOf(c: Campaign): Partial<Extra> {
+  const { kind, count, text, unanswered } = ((c.metadata as Record<string, unknown> | undefined)?.[draftKey] ?? {}) as Record<string, unknown>
   const known = kinds.find((k) => k === kind)
-  return { ...(known && { kind: known }), ...(typeof count === 'string' && { count }), ...(typeof text === 'string' && { text }) }
+  return { ...(known && { kind: known }), ...(typeof count === 'string' && { count }), ...(typeof text === 'string' && { text }), unanswered: typeof unanswered === 'string' ? unanswered : '' }
+}
+
+/** The form of a draft with what is noted at it. */
+export function withNoted(form: Form, c: Campaign): Form {
+  const { unanswered = '', ...more } = extraOf(c)
+  return reopened({ ...form, ...more }, unanswered)
 }
 
 function read(storage: Storage, name: string): object {
@@ -64,11 +71,11 @@ async function note(id: string, extra: Extra | null): Promise<void> {
 type Asked = { form: Form; saved: Saved | undefined; zone: string; amount: Amount }
 
 const rulesIn = (form: Form) => (form.who === 'some' ? form.rules : [])
-const extraIn = ({ kind, count, text }: Form): Extra => ({ kind, count, text })
+const extraIn = (form: Form, amount: Amount): Extra => ({ kind: form.kind, count: form.count, text: form.text, unanswered: unansweredIn(form, amount) })
 
 /** Whether the draft has all that the form says. A step that was left without Next has not got there. */
 export const isSaved = ({ form, saved, zone, amount }: Asked) =>
-  JSON.stringify([createOf(form, zone, amount), rulesIn(form), extraIn(form)]) === JSON.stringify([saved?.body, saved?.rules, saved?.extra])
+  JSON.stringify([createOf(form, zone, amount), rulesIn(form), extraIn(form, amount)]) === JSON.stringify([saved?.body, saved?.rules, saved?.extra])
 
 /** Saves the form as a draft: only what was changed. Another kind of campaign is another draft. */
 async function saveDraft({ form, saved, zone, amount }: Asked): Promise<Saved> {
@@ -84,7 +91,7 @@ async function saveDraft({ form, saved, zone, amount }: Asked): Promise<Saved> {
     now = savedOf(made, body, rules.slice(0, 1))
   }
   const newRules = JSON.stringify(rules) === JSON.stringify(now.rules) ? undefined : rules
-  const extra = extraIn(form)
+  const extra = extraIn(form, amount)
   const changes = changesOf(now.body, body, newRules)
   if (JSON.stringify(extra) !== JSON.stringify(now.extra)) await note(now.id, extra)
   if (Object.keys(changes).length > 0) await ask(api.PUT('/v1/campaigns/{campaignId}', { ...path(now.id), body: changes }))

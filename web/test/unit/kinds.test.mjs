@@ -6,11 +6,12 @@ import { runnerImport } from 'vite'
 const { usesAs } = (await runnerImport('./src/pages/offers/form.ts', { logLevel: 'error' })).module
 
 test('an answer about uses does not go over to a kind of which it means something else', () => {
-  const f = (uses, kind, want) => assert.equal(usesAs(kind, { uses }), want)
+  const f = (uses, kind, want, was = 'shared') => assert.equal(usesAs(kind, { uses, kind: was }), want)
   f('ever', 'each', 'once')
   f('many', 'each', 'once')
   f('', 'each', '')
-  f('once', 'shared', '')
+  f('once', 'shared', '', 'each')
+  f('many', 'shared', '', 'each')
   f('once', 'promotion', '')
   f('ever', 'promotion', 'ever')
 })

@@ -26,6 +26,7 @@ import { Settings } from './edit'
 import { isPlain } from './form'
 import { History, LastChanges } from './history'
 import { Codes, HandedOut, Redemptions, Refused, WhyRefused } from './lists'
+import { useSharedCode } from './own-code'
 import { Raise } from './raise'
 import { DayByDay } from './report'
 import { cityOf } from './sentence'
@@ -249,6 +250,7 @@ function Terms({ c, uses, codes }: { c: Shown; uses: Usage[]; codes: number | un
   const f = useFormat()
   const near = useNear()
   const since = useCountsSince(c)
+  const { shared, error } = useSharedCode(c)
   const limits = c.voucher?.redemption
   const person = limits?.per_customer ?? c.limits?.find((l) => l.scope === 'per_customer_per_campaign' && !l.period)?.redemptions
   const d = termsOf(c).discount
@@ -262,8 +264,10 @@ function Terms({ c, uses, codes }: { c: Shown; uses: Usage[]; codes: number | un
         <div><dt>{t.usesCustomer}</dt><dd>{person == null ? t.unlimited : t.uses(person)}</dd></div>
         {c.start_date && <div><dt>{t.starts}</dt><dd>{near.start(c.start_date)}</dd></div>}
         <div><dt>{t.ends}</dt><dd>{c.expiration_date ? near.end(c.expiration_date, true) : t.noEnd}</dd></div>
-        {c.voucher && <div><dt>{t.codesMade}</dt><dd>{f.count(codes)}</dd></div>}
+        {c.voucher && !shared && <div><dt>{t.codesMade}</dt><dd>{f.count(codes)}</dd></div>}
+        {shared && <div><dt>{t.code}</dt><dd className="code"><Link to="/codes/$id" params={{ id: shared.id }} className="mono">{shared.code}</Link></dd></div>}
       </dl>
+      {error && <Failed error={error} />}
     </Section>
   )
 }

@@ -36,6 +36,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
   const [wrong, setWrong] = useState<Problems>({})
   const body = useFocusWrong(wrong)
   const common = useCommonRules()
+  const begun = campaign.creation_status !== 'DRAFT'
   const used = useWasUsed(campaign)
   const [checked, setChecked] = useState<Update>()
   const [theirs, setTheirs] = useState<Campaign>()
@@ -63,7 +64,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
     put.reset()
   }
   const check = async (typed: Form) => {
-    const found = Object.assign({}, ...[2, 3, 4].map((step) => problemsOf(step, typed, t, f))) as Problems
+    const found = Object.assign({}, ...[2, 3, 4].map((step) => problemsOf(step, typed, t, f, begun))) as Problems
     setWrong(found)
     const form = Object.keys(found).length === 0 && (await common.settled(typed))
     if (!form) return
@@ -90,7 +91,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
         <div className="fields">
           <NameForCustomers {...step} />
           {campaign.campaign_type !== 'PROMOTION' && <GivesStep {...step} />}
-          <WhoStep {...step} />
+          <WhoStep {...step} begun={begun} />
           <Spent value={spent}><LimitsStep {...step} /></Spent>
           {used && form.kind !== 'cards' && <p className="dim">{t.going.limitsCount}</p>}
         </div>
@@ -109,7 +110,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
             {put.isIdle && <Unsaved />}
             {found.data && <Touches found={found.data} gone={gone !== ''} />}
             {found.data && !gone && <Outlook found={found.data} />}
-            <Preflight found={found} gone={gone !== ''} begun={campaign.creation_status !== 'DRAFT'} shared={campaign.vouchers_count === 1} onAlone={() => void check({ ...form, exclusive: true })} />
+            <Preflight found={found} gone={gone !== ''} begun={begun} shared={campaign.vouchers_count === 1} onAlone={() => void check({ ...form, exclusive: true })} />
             {gone && <p className="pad urgent">{gone}</p>}
             <Outdates campaigns={[campaign.id]} error={put.error} />
             <footer className="finish"><Button loading={put.isPending} disabled={!found.data} onClick={() => save(checked)}>{t.save}</Button></footer>

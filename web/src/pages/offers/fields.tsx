@@ -22,6 +22,9 @@ export function Choice<V extends string>({ label, value, options, error, onChang
   )
 }
 
+/** What hardly anybody means, below its field. It is there while it is empty, so that it is heard when it comes. */
+export const Doubt = ({ children }: { children: string }) => <p className={children ? 'sub doubt' : 'hidden'} aria-live="polite">{children}</p>
+
 /** The ref of a form whose first wrong field, or first open question, gets the focus. */
 export function useFocusWrong(wrong: object) {
   const form = useRef<HTMLFormElement>(null)

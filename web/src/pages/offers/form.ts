@@ -98,7 +98,7 @@ export function mostOf(form: Form, amount: Amount) {
 }
 
 /** The limit of uses of the whole campaign. */
-export const readInAll = (form: Form) => (form.kind === 'cards' ? undefined : readCount(form.kind !== 'promotion' ? form.inAll : form.uses === 'many' ? form.usesMany : ''))
+export const readInAll = (form: Form) => (form.kind === 'cards' ? undefined : readCount(form.kind !== 'promotion' ? form.inAll : form.uses === 'many' ? form.usesMany : form.uses === 'once' ? '1' : ''))
 
 /** The least order that is typed, and no rule yet. */
 export const leastOf = (form: Form) => (form.who === 'some' ? form.least.trim() : '')
@@ -266,7 +266,7 @@ export function formOf(c: Campaign, { zone, typed, field, point }: Formats): For
 }
 
 /** How often a code works, once the form is of another kind. What was said of all uses together does not hold for each code, nor the other way round. */
-export function usesAs(kind: Kind, { uses }: Pick<Form, 'uses'>): Form['uses'] {
+export function usesAs(kind: Kind, { uses, kind: was }: Pick<Form, 'uses' | 'kind'>): Form['uses'] {
   if (kind === 'each') return uses && 'once'
-  return uses === 'once' && kind !== 'cards' ? '' : uses
+  return (was === 'each' || uses === 'once') && kind !== 'cards' ? '' : uses
 }

@@ -3,6 +3,7 @@ import { use, useState } from 'react'
 import { useFormat } from '../../format'
 import { useAtRest } from '../../midway'
 import { useText } from '../../text'
+import { useDoubts } from './doubts'
 import { mostOf, readBudget } from './form'
 import { useLimitWords } from './limit-words'
 import { Spent } from './spent'
@@ -22,10 +23,12 @@ export function Covers({ form }: Pick<StepProps, 'form'>) {
   const f = useFormat()
   const [budget, most] = [readBudget(form, f.amount), mostOf(form, f.amount)]
   const spent = use(Spent)
+  const doubt = useDoubts(form).budget
   const covers = spent > 0 ? t.plan.leftCovers : t.o.covers
-  const said = !budget ? '' : budget <= spent ? t.plan.nothingLeft : most ? covers(Math.floor((budget - spent) / most), f.money(most)) : ''
+  const said = !budget ? '' : budget <= spent ? t.plan.nothingLeft : doubt || (most ? covers(Math.floor((budget - spent) / most), f.money(most)) : '')
   const whole = useAtRest(`${form.budget} ${most}`)
-  return <p className="sub" aria-live="polite">{said && (whole ? said : '\u00a0')}</p> // the line keeps its room
+  // What waits has its room already: it may come while a pointer is down.
+  return <p className={doubt ? 'sub doubt' : 'sub'} aria-live="polite" data-room={whole ? undefined : said}>{whole && said}</p>
 }
 
 /** The limits that the form keeps and does not ask about. */

@@ -1,8 +1,10 @@
 import { useQuery } from '@tanstack/react-query'
 import * as audit from '../../api/audit'
 import type { Campaign } from '../../api/client'
+import * as codes from '../../api/codes'
 import { useMay, useSession } from '../../session'
 import { draftKey } from './form'
+import { hasSharedCode } from './terms'
 
 /**
  * Makes whole the code for everybody that the viewer has typed into the wizard. It is taken from her own
@@ -15,4 +17,13 @@ export function useOwnCode(c: Campaign) {
   const last = changes?.find((one) => one.field === `metadata.${draftKey}.text`)
   const typed = String(last?.after ?? last?.before ?? '').trim()
   return (shown: string) => (hidden && typed && typed.toUpperCase().endsWith(shown.replace('…', '').toUpperCase()) ? typed : shown)
+}
+
+/** The code for everybody of a campaign, if the viewer may read all of it. */
+export function useSharedCode(c: Campaign) {
+  const whole = useOwnCode(c)
+  const enabled = useMay()('codes') && hasSharedCode(c)
+  const found = useQuery({ ...codes.list({ limit: 1, campaign_id: c.id }), enabled })
+  const one = enabled ? found.data?.vouchers[0] : undefined
+  return { error: found.error, shared: one && !whole(one.code).includes('…') ? { id: one.id, code: whole(one.code) } : undefined }
 }

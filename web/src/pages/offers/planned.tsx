@@ -1,5 +1,6 @@
 import { Section } from '../../parts'
 import { useText } from '../../text'
+import { useDoubts } from './doubts'
 import type { Form } from './form'
 import { OtherLimits } from './limit-fields'
 import { useAnswers } from './sentence'
@@ -14,6 +15,8 @@ export function Planned({ form, go }: { form: Form; go: (step: number) => void }
   const names = [...new Set([form.shownAs, ...Object.values(form.shownIn)].map((name) => name.trim()).filter(Boolean))]
   const kept = [places, (rest.validity_timeframe ?? rest.validity_day_of_week ?? rest.validity_hours) && t.plan.someTimes, rest.voucher?.holder_only && t.plan.holderOnly].filter(Boolean).join(', ')
   const below = [names.length > 0 && t.plan.customersRead(names.map(t.going.quoted).join(', ')), '', kept]
+  const { start, budget, letters } = useDoubts(form)
+  const doubts = ['', '', start, budget, letters]
   return (
     <Section title={t.o.understood}>
       <dl className="planned">
@@ -24,6 +27,7 @@ export function Planned({ form, go }: { form: Form; go: (step: number) => void }
               {form.kind === 'shared' && i === answers.length - 1 ? <b className="mono">{answer}</b> : <p>{answer}</p>}
               {below[i] && <p className="dim">{below[i]}</p>}
               {i === 3 && <OtherLimits form={form} />}
+              {doubts[i] && <p className="doubt">{doubts[i]}</p>}
             </dd>
             <dd><button type="button" aria-label={`${t.plan.change}: ${t.o.stepNames[i]}`} onClick={() => go(i + 1)}>{t.plan.change}</button></dd>
           </div>

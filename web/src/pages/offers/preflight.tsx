@@ -45,8 +45,8 @@ function Verdicts({ found, shared, gone }: { found: Found; shared: boolean; gone
   const money = (n: number) => f.money(n, cost.currency)
   const many = new Intl.NumberFormat(locale, { notation: 'compact', compactDisplay: 'long', maximumSignificantDigits: 3, useGrouping: 'always' })
   const { uses_count: uses, each_amount: each } = cost
-  const without = uses && each && Number.isSafeInteger(uses * each) ? t.o.withoutBudget(f.count(uses), money(each), money(uses * each)) : ''
-  const why = cost.most_amount === undefined ? (each ? t.o.noBoundUses(money(each)) : t.o.noBoundEach) : cost.bound === 'budget' ? `${t.o.boundBudget} ${without}` : t.o.boundUses(f.count(uses), money(each ?? 0))
+  const without = uses && each && Number.isSafeInteger(uses * each) ? t.o.withoutBudget(uses, money(each), money(uses * each)) : ''
+  const why = cost.most_amount === undefined ? (each ? t.o.noBoundUses(money(each)) : t.o.noBoundEach) : cost.bound === 'budget' ? `${t.o.boundBudget} ${without}` : t.o.boundUses(uses ?? 0, money(each ?? 0))
   return (
     <div className="verdicts">
       <div>

@@ -46,7 +46,7 @@ export function Raise({ of, read, close }: { of: Progress; read: () => Promise<P
   if (!a || !raised(p, a.limit)) return null
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    if (!next) return setWrong(a.money ? f.notMoney(typed, t.o.badMoney, t.otherMoney) : g.badUses)
+    if (!next) return setWrong(!a.money ? g.badUses : typed.trim() ? f.notMoney(typed, t.o.badMoney, t.otherMoney) : t.o.needsAmount)
     if (next <= a.limit) return setWrong(g.notMore(write(a.limit)))
     return put.mutate({ ...raised(p, next), ...copyOf(c) })
   }

@@ -13,7 +13,8 @@ import { languages } from '../../text/speech'
 import { UnitInput } from '../../unit-input'
 import { NewCollection } from '../products/collections'
 import { Conditions } from './conditions'
-import { Choice, When } from './fields'
+import { useDoubts } from './doubts'
+import { Choice, Doubt, When } from './fields'
 import { grows, kinds, perIn, readOff, readPrefix, usesAs, type Form } from './form'
 import { Covers, OtherLimits, UsesInAll } from './limit-fields'
 import { hasBlank, type Problems } from './problems'
@@ -112,13 +113,14 @@ function Products({ form, wrong, set }: StepProps) {
   )
 }
 
-export function WhoStep({ form, wrong, set }: StepProps) {
+export function WhoStep({ form, wrong, set, begun = false }: StepProps & { begun?: boolean }) {
   const { t } = useText()
+  const doubts = useDoubts(form)
   return (
     <>
-      <Choice label={t.o.whoGets} value={form.who} onChange={(who) => set({ who })} options={[{ value: 'all', label: t.o.whoAll }, { value: 'some', label: t.o.whoSome, more: <Conditions form={form} wrong={wrong} set={set} /> }]} />
-      <Choice label={t.o.begins} value={form.begins} onChange={(begins) => set({ begins })}
-        options={[{ value: 'now', label: t.o.beginsNow }, { value: 'at', label: t.o.beginsAt, more: <When day={t.o.firstDay} clock={t.o.firstClock} value={form.start} error={wrong.start} onChange={(start) => set({ start })} /> }]} />
+      <Choice label={t.o.whoGets} value={form.who} error={wrong.who} onChange={(who) => set({ who })} options={[{ value: 'all', label: t.o.whoAll }, { value: 'some', label: t.o.whoSome, more: <Conditions form={form} wrong={wrong} set={set} /> }]} />
+      <Choice label={t.o.begins} value={form.begins} error={wrong.begins} onChange={(begins) => set({ begins })}
+        options={[{ value: 'now', label: t.o.beginsNow }, { value: 'at', label: t.o.beginsAt, more: <><When day={t.o.firstDay} clock={t.o.firstClock} value={form.start} error={wrong.start} onChange={(start) => set({ start })} />{!begun && <Doubt>{doubts.start}</Doubt>}</> }]} />
       <Choice label={t.o.endsWhen} value={form.ends} error={wrong.ends} onChange={(ends) => set({ ends })}
         options={[{ value: 'at', label: t.o.endsAt, more: <When day={t.o.lastDay} clock={t.o.lastClock} value={form.end} error={wrong.end} onChange={(end) => set({ end })} /> }, { value: 'never', label: t.o.endsNever }]} />
     </>
@@ -128,6 +130,7 @@ export function WhoStep({ form, wrong, set }: StepProps) {
 export function LimitsStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
   const f = useFormat()
+  const [once] = useState(form.kind === 'each' || form.uses === 'once') // a number of 1 comes back as that
   if (form.kind === 'cards') return <p className="dim">{t.o.cardsNoLimits}</p>
   const count = (field: 'usesMany' | 'personSome', label: string) => (
     <UnitInput aria-label={label} value={form[field]} error={wrong[field]} inputMode="numeric" unit={t.o.times} onChange={(e) => set({ [field]: e.currentTarget.value })} />
@@ -135,7 +138,7 @@ export function LimitsStep({ form, wrong, set }: StepProps) {
   return (
     <>
       <Choice label={form.kind === 'each' ? t.o.usesEach : t.o.usesAll} value={form.uses} error={wrong.uses} onChange={(uses) => set({ uses })} options={[
-        ...(form.kind === 'each' ? [{ value: 'once' as const, label: t.o.once }] : []),
+        ...(once ? [{ value: 'once' as const, label: t.o.once }] : []),
         { value: 'many', label: t.o.many, more: count('usesMany', t.o.many) },
         { value: 'ever', label: t.o.ever },
       ]} />
@@ -154,13 +157,17 @@ export function LimitsStep({ form, wrong, set }: StepProps) {
 
 export function CodesStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
+  const doubt = <Doubt>{useDoubts(form).letters}</Doubt>
   if (form.kind === 'promotion') return <p className="dim">{t.o.noCodesNeeded}</p>
-  if (form.kind === 'shared') return <SharedCodeInput label={t.o.codeText} description={t.o.codeTextHelp} value={form.text} error={wrong.text} onChange={(e) => set({ text: e.currentTarget.value })} />
+  if (form.kind === 'shared') return <div><SharedCodeInput label={t.o.codeText} description={t.o.codeTextHelp} value={form.text} error={wrong.text} onChange={(e) => set({ text: e.currentTarget.value })} />{doubt}</div>
   const prefix = readPrefix(form.prefix)
   return (
     <>
       <TextInput label={t.o.codeCount} description={t.o.codeCountHelp} value={form.count} error={wrong.count} inputMode="numeric" onChange={(e) => set({ count: e.currentTarget.value })} />
-      <TextInput label={t.o.prefix} description={t.o.prefixHelp(prefix ? `${prefix}7KQ2MPTF4W` : '7KQ2MPTF4WXA')} value={form.prefix} error={hasBlank(prefix) && t.o.prefixHasBlank} maxLength={20} autoComplete="off" spellCheck={false} onChange={(e) => set({ prefix: e.currentTarget.value.replace(/#/g, '') })} />
+      <div>
+        <TextInput label={t.o.prefix} description={t.o.prefixHelp(prefix ? `${prefix}7KQ2MPTF4W` : '7KQ2MPTF4WXA')} value={form.prefix} error={hasBlank(prefix) && t.o.prefixHasBlank} maxLength={20} autoComplete="off" spellCheck={false} onChange={(e) => set({ prefix: e.currentTarget.value.replace(/#/g, '') })} />
+        {doubt}
+      </div>
     </>
   )
 }

@@ -49,7 +49,8 @@ export function useOffer() {
     const per = perOf(d)
     const off = gives({ discount: { ...d, amount_limit: 0, aggregated_amount_limit: 0, ...(per && { effect: 'APPLY_TO_ORDER' }) } })
     const [each, all] = [d.amount_limit, d.aggregated_amount_limit].map((most) => most && f.money(most, d.currency))
-    return [goods ? t.going.onGoods(off, goods) : off, per && t.o.s.per[per], each && t.atMost(each), all && t.o.s.cap(all)].filter(Boolean).join(', ')
+    const worth = d.type === 'AMOUNT' ? f.money(d.amount_off ?? 0, d.currency) : f.percent(d.percent_off ?? 0)
+    return [!goods ? off : off === t.off(worth) ? t.o.s.off(worth, goods) : t.going.onGoods(off, goods), per && t.o.s.per[per], each && t.atMost(each), all && t.o.s.cap(all)].filter(Boolean).join(', ')
   }
 }
 

@@ -7,7 +7,7 @@ import { useEffect, useState } from 'react'
 import { one } from '../../api/campaigns'
 import { saying } from '../../api/change'
 import { Refused, type Campaign } from '../../api/client'
-import { extraOf, isSaved, save, savedOf, start, underWay, unsaved, type Saved } from '../../api/drafts'
+import { isSaved, save, savedOf, start, underWay, unsaved, withNoted, type Saved } from '../../api/drafts'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead, stateOf, StateWord } from '../../parts'
 import { useText } from '../../text'
@@ -46,7 +46,7 @@ export function NewCampaign() {
     return <Wizard first={{ ...blank, ...kept }} stored={undefined} offered={Boolean(kept.name) && !handed} />
   }
   const there = formOf(c, f)
-  if (draft) return <Wizard first={{ ...there, ...extraOf(c), ...underWay.read(c) }} stored={savedOf(c, createOf({ ...there, ...extraOf(c) }, f.zone, f.amount), there.rules)} offered={false} />
+  if (draft) return <Wizard first={{ ...withNoted(there, c), ...underWay.read(c) }} stored={savedOf(c, createOf(withNoted(there, c), f.zone, f.amount), there.rules)} offered={false} />
   return <Wizard first={copyForm(c, there, t.o.copyOf(there.name))} stored={undefined} offered={false} />
 }
 
