@@ -66,7 +66,7 @@ const consoleMax = 15 * time.Minute
 func awaitOneDay() {
 	const longest = 6 * time.Minute // that a file takes on a busy machine
 	if left := time.Until(time.Now().Truncate(24 * time.Hour).Add(24 * time.Hour)); left < longest {
-		time.Sleep(left)
+		time.Sleep(left) // sleep: waits for a time of day
 	}
 }
 

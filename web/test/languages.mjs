@@ -12,8 +12,9 @@ await test(async () => {
   await olga.getByRole('link', { name: 'Settings' }).waitFor() // what the file lacks is English
   expect('the page says its language', (await olga.locator('html').getAttribute('lang')) === 'fr')
 
+  const noon = new Date().setUTCHours(12) // an end in the small hours counts for the day before
   const customer = await asks(olga, 'POST', '/v1/customers', { source_id: 'anne', name: 'Anne' })
-  await asks(olga, 'POST', '/v1/vouchers/BIENTOT', { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 10 }, expiration_date: new Date(Date.now() + 48 * 3_600_000).toISOString() })
+  await asks(olga, 'POST', '/v1/vouchers/BIENTOT', { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 10 }, expiration_date: new Date(noon + 48 * 3_600_000).toISOString() })
   await asks(olga, 'POST', '/v1/publications', { voucher: 'BIENTOT', customer: { id: customer.id } })
   const anne = await person({ locale: 'fr-CA' })
   await anne.goto(address + (await asks(olga, 'POST', `/v1/customers/${customer.id}/portal-link`)).path)
