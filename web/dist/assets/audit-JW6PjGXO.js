@@ -1,1 +1,0 @@
-import{Or as e}from"./index-LtZ0w2WB.js";import{L as t,R as n}from"./words-DyYcJ7MM.js";var r={page:e=>[`audit`,e]},i=i=>{let{by:a,event:o,resource:s,cursor:c}=i,l={limit:50,...a&&{by:a},...o&&{event:o},...s&&{resource:s},...c&&{cursor:c}};return e({queryKey:r.page(i),queryFn:({signal:e})=>n(t.GET(`/staff/v1/audit`,{signal:e,params:{query:l}}))})};export{i as t};

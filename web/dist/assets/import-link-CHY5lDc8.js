@@ -1,1 +1,0 @@
-import{Br as e,Rn as t,br as n,tr as r}from"./index-LtZ0w2WB.js";import{Y as i}from"./words-DyYcJ7MM.js";var a=i();function o({of:i}){let{t:o}=r();return t()(`codes`,`change`)&&a.jsx(e,{variant:`default`,renderRoot:e=>a.jsx(n,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

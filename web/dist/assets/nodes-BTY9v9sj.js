@@ -1,1 +1,0 @@
-import{Or as e}from"./index-LtZ0w2WB.js";import{L as t,R as n}from"./words-DyYcJ7MM.js";var r=e({queryKey:{all:[`nodes`]}.all,queryFn:({signal:e})=>n(t.GET(`/staff/v1/nodes`,{signal:e})),refetchInterval:5e3}),i=e=>!e.reached||!e.ready||!!e.refuses||!!e.disk_low;export{i as n,r as t};

@@ -1,0 +1,1 @@
+import{pr as e}from"./index-Bw98-LsQ.js";var t=t=>e.ensureQueryData(t);export{t};

@@ -1,1 +1,0 @@
-import{dr as e}from"./index-LtZ0w2WB.js";var t=t=>e.ensureQueryData(t);export{t};

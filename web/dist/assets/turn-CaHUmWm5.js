@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-Ce4nBeii.js";import{$n as t,_r as n,tr as r}from"./index-LtZ0w2WB.js";function i(){let{t:i}=r();return(r,a)=>n(e(r.id,a),e=>(e.active?t(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
