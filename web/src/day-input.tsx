@@ -1,27 +1,28 @@
 import { TextInput, type TextInputProps } from '@mantine/core'
-import { useState } from 'react'
+import { useMemo, useState } from 'react'
 import { useDayField } from './day-field'
-import { dayInWords, isDay } from './days'
+import { dayInWords, isDay, isMonthFirst } from './days'
 import { useText } from './text'
 
 type Take = (day: string, again: boolean) => void
-type Props = Omit<TextInputProps, 'type' | 'value' | 'onChange'> & { value: string; onDay: Take; /** As in useDayField. */ onMidway?: (midway: boolean) => void }
+type Props = Omit<TextInputProps, 'type' | 'value' | 'onChange' | 'description'> & { value: string; description?: string; onDay: Take; /** As in useDayField. */ onMidway?: (midway: boolean) => void }
 
 /**
  * A field for a day, such as 2026-11-30, or '' for none. The day stands below it in words, since a browser makes another day of one that is
  * typed in another order: 14122026 is 12 December where the month is first. The keys do not tell that: 05122026 is right in both orders.
  */
-export function DayInput({ value, onDay, onMidway, error, ...rest }: Props) {
+export function DayInput({ value, onDay, onMidway, error, description, ...rest }: Props) {
   const { t, locale } = useText()
   const { field, half, midway, rewritten } = useDayField(value, onDay, onMidway)
   const words = dayInWords(field.value, locale)
+  const order = useMemo(() => (isMonthFirst() && !isMonthFirst(locale) ? t.monthFirst : undefined), [t, locale])
   const below = (
     <>
       <span className="hidden" aria-live="polite">{midway && t.dayMidwaySaid}</span>
       {midway ? <span className="day-midway">{words ? t.dayMidway : t.noDayYet}</span> : words && <span className="sub day-words">{words}</span>}
     </>
   )
-  return <TextInput {...rest} {...field} error={!midway && (half ? t.halfDay : !rewritten && error)} inputContainer={(input) => <>{input}{below}</>} />
+  return <TextInput {...rest} description={[description, order].filter(Boolean).join(' · ') || undefined} {...field} error={!midway && (half ? t.halfDay : !rewritten && error)} inputContainer={(input) => <>{input}{below}</>} />
 }
 
 /**

@@ -96,6 +96,8 @@ export const de: Text = {
   dayMidway: 'Enter zeigt diesen Tag.',
   dayMidwaySaid: 'Die Zahlen folgen, wenn das Jahr getippt ist, oder mit Enter.',
   noDayYet: 'Das ist noch kein Tag.',
+  monthFirst: 'Monat zuerst',
+  mailsStay: 'Mails an Sie bleiben in der bisherigen Sprache.',
   fileSaved: 'Die Datei ist gespeichert.',
   halfDay: 'Das ist kein Tag des Kalenders. Füllen Sie jeden Teil in der Reihenfolge des Feldes aus, das Jahr mit vier Ziffern.',
   request: 'Anfrage',

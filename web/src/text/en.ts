@@ -95,6 +95,8 @@ export const en = {
   dayMidway: 'Enter shows this day.',
   dayMidwaySaid: 'The figures follow when the year is typed, or with Enter.',
   noDayYet: 'That is no day yet.',
+  monthFirst: 'month first',
+  mailsStay: 'Mails to you stay in the language that they had.',
   fileSaved: 'The file is saved.',
   halfDay: 'That is no day of the calendar. Fill in each of its parts in the order that the field shows, and the year with four digits.',
   request: 'Request',
