@@ -41,12 +41,12 @@ export function SignedIn({ children }: { children: ReactNode }) {
 
 /** Tells the server in which language she uses the console. What another browser of hers tells later stands, until this one opens anew. */
 function TellsLanguage() {
-  const { language } = useText()
+  const { t, language } = useText()
   const told = useRef(useSession().member.language)
-  const { mutate } = useMutation({ ...session.speaks, scope: { id: 'language' }, retry: 2 }) // one after the other: the last choice stands
+  const { mutate, error } = useMutation({ ...session.speaks, scope: { id: 'language' }, retry: 2 }) // one after the other: the last choice stands
   useEffect(() => {
     if (told.current !== language) mutate(language)
     told.current = language
   }, [language, mutate])
-  return null
+  return error && <Failed error={error} kept={t.mailsStay} again={() => mutate(language)} />
 }

@@ -1,5 +1,5 @@
 // A language that a shop has added by a file (languages/fr.json), on all three pages.
-import { address, asks, expect, owner, person, test } from './browser.mjs'
+import { address, asks, expect, owner, person, provoked, test } from './browser.mjs'
 
 await test(async () => {
   const olga = await owner()
@@ -11,6 +11,13 @@ await test(async () => {
   await olga.getByText('Heures de UTC').waitFor()
   await olga.getByRole('link', { name: 'Settings' }).waitFor() // what the file lacks is English
   expect('the page says its language', (await olga.locator('html').getAttribute('lang')) === 'fr')
+
+  // A choice that the server has not heard of is not kept quiet.
+  await olga.route('**/staff/v1/language', (route) => route.fulfill({ status: 503, json: { code: 503, key: 'unavailable', message: 'Unavailable', outcome: 'not_done' } }))
+  await olga.getByRole('button', { name: /Olga/ }).click()
+  await olga.getByRole('menuitem', { name: 'English' }).click()
+  await olga.getByText('Mails to you stay in the language that they had.').waitFor()
+  for (let tries = 0; tries < 3; tries++) provoked(503)
 
   const noon = new Date().setUTCHours(12) // an end in the small hours counts for the day before
   const customer = await asks(olga, 'POST', '/v1/customers', { source_id: 'anne', name: 'Anne' })
