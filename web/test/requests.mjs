@@ -96,7 +96,7 @@ await test(async () => {
   await olga.getByText('You asked, so you cannot release it.').waitFor()
   await olga.getByText(/39,995\.00/).waitFor() // what is free afterwards
   await olga.getByText(/30\.00$/).waitFor() // the most that the file can cost
-  expect('another decider is named for each request', (await olga.getByText('Ravi can answer, too').count()) === 3)
+  expect('who can answer all of them, too, is named once', (await olga.getByText('Ravi can answer, too').count()) === 1)
   await shot(olga, 'requests')
   await examine(olga, 'requests')
   // What came of a decision takes the focus: a key that is pressed just then goes there.

@@ -38,6 +38,8 @@ export function Requests() {
   // What cannot wait comes first. A campaign is changed before it goes on.
   const rank = (r: Request) => deadlineOf(r)?.at ?? Number.MAX_SAFE_INTEGER - Number(!(goesOn(r) && rivalsOf(r, all).length > 0))
   const forMe = waiting.filter((r) => r.may_decide).reverse().sort((a, b) => rank(a) - rank(b))
+  // Who else can answer is said once, unless one of them has asked.
+  const alsoAll = forMe.length > 0 && others.length > 0 && !forMe.some((r) => others.some((d) => d.id === r.asked_by.id))
   const tell = (came: Outcome) => {
     setOutcome(came)
     if (came.error) void list.refetch() // it may have ended by that
@@ -45,11 +47,11 @@ export function Requests() {
   const groups = [[others.length > 0 ? t.rq.yours(people.oneOf(others)) : t.rq.yoursAlone, waiting.filter((r) => r.mine)], [t.rq.ofOthers, waiting.filter((r) => !r.mine && !r.may_decide)], [t.rq.earlier, all.filter((r) => r.status !== 'waiting' && !(r.status === 'stale' && isAskedAgain(r, all)))]] as const
   return (
     <>
-      <PageHead title={forMe.length > 0 ? t.rq.title(forMe.length) : t.requests} lead={t.rq.lead} />
+      <PageHead title={forMe.length > 0 ? t.rq.title(forMe.length) : t.requests} lead={alsoAll ? t.rq.others(people.oneOf(others)) : t.rq.lead} />
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {outcome && <div ref={told} tabIndex={-1}><Came {...outcome} /></div>}
       {list.data && all.length === 0 && <Blank title={t.rq.none}><p>{t.rq.noneWhy}</p></Blank>}
-      {forMe.length > 0 && <ul className="requests">{forMe.map((r, i) => <ToDecide key={r.id} request={r} also={others.filter((d) => d.id !== r.asked_by.id)} rivals={rivalsOf(r, all)} deadline={deadlineOf(r)?.words} first={i === 0} tell={tell} />)}</ul>}
+      {forMe.length > 0 && <ul className="requests">{forMe.map((r, i) => <ToDecide key={r.id} request={r} also={alsoAll ? [] : others.filter((d) => d.id !== r.asked_by.id)} rivals={rivalsOf(r, all)} deadline={deadlineOf(r)?.words} first={i === 0} tell={tell} />)}</ul>}
       {groups.map(([title, some]) => some.length > 0 && <Section key={title} title={title}><ul className="asked">{some.map((r) => <Row key={r.id} request={r} />)}</ul></Section>)}
     </>
   )
