@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
+import { useState, type ReactNode } from 'react'
 import { preflight } from '../../api/campaigns'
 import type { components } from '../../api/schema'
 import { CartEditor } from '../../cart/editor'
@@ -24,13 +24,14 @@ export function usePreflight(campaignId: string | undefined, asked: Asked) {
 }
 
 /** What would come of a campaign. shared: its one code is no secret. onAlone lets it go with no other discount. gone: its limits leave nothing. */
-export function Preflight({ found, shared, begun = false, gone = false, onAlone }: { found: ReturnType<typeof usePreflight>; shared: boolean; begun?: boolean; gone?: boolean; onAlone: () => void }) {
+export function Preflight({ found, shared, begun = false, gone = false, onAlone, children }: { found: ReturnType<typeof usePreflight>; shared: boolean; begun?: boolean; gone?: boolean; onAlone: () => void; /** It stands below the figures. */ children?: ReactNode }) {
   const { t } = useText()
   const [alone, setAlone] = useState<Found>() // what was found when that was asked for: its warning is outdated
-  if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
+  if (found.error) return <><Failed error={found.error} again={() => void found.refetch()} />{children}</>
   return (
     <>
       {found.data ? <Verdicts found={found.data} shared={shared} gone={gone} /> : <div className="verdicts waiting" aria-busy="true" />}
+      {children}
       {found.data && <Zones begun={begun} start={found.data.start_date} end={found.data.expiration_date} />}
       <p className={alone ? 'pad' : 'hidden'} aria-live="polite">{alone && t.plan.aloneNow}</p>
       {found.data && <Carts found={found.data} asked={found.asked} onAlone={found.data === alone ? undefined : () => { setAlone(found.data); onAlone() }} />}

@@ -176,8 +176,7 @@ function Wizard({ first, stored, offered }: Props) {
         </nav>
         <form ref={body} tabIndex={-1} aria-labelledby="step" noValidate onSubmit={(e) => { e.preventDefault(); if (at < last) void go(at + 1) }}>
           {at === 1 && !saved && <Templates name={again ? '' : form.name} take={take} copy={(c) => { const there = formOf(c, f); take(copyForm(c, there, t.o.copyOf(there.name))) }} />}
-          {at === last && <Planned form={form} go={(step) => void go(step)} />}
-          {Fields ? <div className="fields"><Fields form={form} wrong={wrong} set={set} /></div> : <Preflight found={preflight} shared={form.kind === 'shared'} onAlone={alone} />}
+          {Fields ? <div className="fields"><Fields form={form} wrong={wrong} set={set} /></div> : <Preflight found={preflight} shared={form.kind === 'shared'} onAlone={alone}><Planned form={form} go={(step) => void go(step)} /></Preflight>}
           {keep.error && !wrong.name && <Failed error={keep.error} />}
           {common.error && <Failed error={common.error} />}
           {begin.error && <Failed error={begin.error} kept={t.plan.draftKept} />}
