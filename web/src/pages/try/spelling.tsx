@@ -1,9 +1,21 @@
 import type { Misspelt } from '../../api/try'
 import { useText } from '../../text'
 
-/** Belongs to the verdict, which is about the codes as they are written, and not as they were typed. */
-export function Spelling({ misspelt }: { misspelt: Misspelt[] }) {
+type Props = { misspelt: Misspelt[] }
+
+function Written({ misspelt }: Props) {
   const { t } = useText()
-  if (misspelt.length === 0) return null
-  return <p className="misspelt"><b>{t.tried.misspelt}</b> {misspelt.map(({ typed, written }) => (written ? t.tried.writtenSo(typed, written) : t.tried.writtenOtherwise(typed))).join(' ')}</p>
+  return misspelt.map(({ typed, written }) => (written ? t.tried.writtenSo(typed, written) : t.tried.writtenOtherwise(typed))).join(' ')
+}
+
+/** Belongs to the verdict, which is about the codes as they are written, and not as they were typed. */
+export function Spelling({ misspelt }: Props) {
+  const { t } = useText()
+  return misspelt.length > 0 && <p className="misspelt"><b>{t.tried.misspelt}</b> <Written misspelt={misspelt} /></p>
+}
+
+/** The same as one of the things that are missing. */
+export function MissingSpelling({ misspelt }: Props) {
+  const { t } = useText()
+  return misspelt.length > 0 && <li><b>{t.tried.rightSpelling}</b><div className="dim misspelt">{t.tried.misspelt} <Written misspelt={misspelt} /></div></li>
 }

@@ -10,7 +10,7 @@ import { useText } from '../../text'
 import { useReplacement } from '../service/replaced'
 import { Checks } from './checks'
 import { Remedies } from './remedies'
-import { Spelling } from './spelling'
+import { MissingSpelling, Spelling } from './spelling'
 import { decisive, restOfBudget, useWhy } from './why'
 
 type Props = { answer: Tried & { is: 'answer' }; currency: string }
@@ -66,9 +66,9 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
 /** One sentence is the verdict. */
 export function Headline(props: Props) {
   const { t } = useText()
-  const { tone, title, sentence } = useVerdict(props)
+  const { tone, title, sentence, needs } = useVerdict(props)
   const { caller, stranger, misspelt } = props.answer
-  return <div className={`answer ${(stranger || misspelt.length > 0) && tone === 'ok' ? 'warn' : tone}`}><div><h2>{title}</h2><p>{sentence}</p>{caller ? <p>{t.tried.triedFor(caller.name)}</p> : stranger && <p><b>{t.tried.stranger(stranger)}</b></p>}<Spelling misspelt={misspelt} /></div></div>
+  return <div className={`answer ${(stranger || misspelt.length > 0) && tone === 'ok' ? 'warn' : tone}`}><div><h2>{title}</h2><p>{sentence} {caller && <span>{t.tried.triedFor(caller.name)}</span>}</p>{!caller && stranger && <p><b>{t.tried.stranger(stranger)}</b></p>}{!needs && <Spelling misspelt={misspelt} />}</div></div>
 }
 
 /** What is missing, then what one can do. */
@@ -85,7 +85,7 @@ export function Details({ lines, ...props }: Props & { lines: Line[] }) {
   ]
   return (
     <>
-      {needs && <Section title={t.tried.missing}><ul className="facts">{needs.map((n, i) => <Missing key={i} need={n} currency={currency} />)}</ul></Section>}
+      {needs && <Section title={t.tried.missing}><ul className="facts">{needs.map((n, i) => <Missing key={i} need={n} currency={currency} />)}<MissingSpelling misspelt={misspelt} /></ul></Section>}
       {!stops && taken.length > 0 && <Section title={t.tried.takes}><ul className="facts">{taken.map(([name, much], i) => <li key={i}>{name}<span className="num">{f.money(-much, currency)}</span></li>)}</ul></Section>}
       {!needs && conditions.length > 0 && (stops || codes.length === 1) && <Section title={t.tried.isFor}><ul className="facts"><li>{conditions.join(' · ')}</li></ul></Section>}
       {stops && <Remedies caller={caller} sentence={tell && [tell, ...new Set(spelling)].join(' ')} makesUp={stops.key !== 'not_found' && !replaced} beside={terms?.campaign} />}
