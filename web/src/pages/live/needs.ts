@@ -37,7 +37,7 @@ export function useTrouble() {
     const lasts = a?.missing && !asked ? (a.money ? g.lastsWith : g.lastsWithUses)(write(raiseOf(a.missing))) : ''
     const head = `${going(p)}.`
     switch (attention) {
-      case 'used_up': return { when: g.now, urgent: true, refuses: true, head, more: [g.nowRefused, a?.used_up && freeOf(a) > 0 && t.br.tooLittle(write(freeOf(a))), lasts].filter(Boolean).join(' ') }
+      case 'used_up': return { when: g.now, urgent: true, refuses: true, head, more: [g.nowRefused, !asked && a?.used_up && freeOf(a) > 0 && t.br.tooLittle(write(freeOf(a))), lasts].filter(Boolean).join(' ') }
       case 'limit_refuses': return { when: g.now, urgent: true, refuses: true, head, more: [a?.used_up ? g.nowRefused : g.largerRefused, lasts].filter(Boolean).join(' ') }
       case 'no_codes': return { when: g.now, head, more: g.noCodesWhy }
       case 'codes_off': return { when: g.now, urgent: true, refuses: true, head, more: g.codesOffWhy }
@@ -75,6 +75,7 @@ function useLapses() {
 
 /** By when some requests have to be decided, where a campaign needs them. */
 export function useDeadlines(waiting: requests.Request[]) {
+  const { t } = useText()
   const trouble = useTrouble()
   const mending = useMending()
   const lapses = useLapses()
@@ -84,7 +85,7 @@ export function useDeadlines(waiting: requests.Request[]) {
     const p = all.find((one) => mending(one).waits?.id === r.id)
     if (!p?.attention) return undefined
     const end = neededAt(p)
-    return lapses(r, end) ?? { at: end ? Date.parse(end) : 0, words: trouble(p, p.attention).when }
+    return lapses(r, end) ?? { at: end ? Date.parse(end) : 0, words: p.attention === 'used_up' ? t.going.nowRefused : trouble(p, p.attention).when }
   }
 }
 
@@ -97,7 +98,7 @@ export function useRequestNeed() {
   const people = usePeople()
   const deciders = useQuery(requests.all).data?.deciders ?? []
   const g = t.going
-  return (r: requests.Request): Need => {
+  return (r: requests.Request): Need & { asks: string } => {
     const { before, after } = changeOf(r, 'budget') ?? {}
     const more = r.kind === 'budget' && typeof before === 'number' && typeof after === 'number' && after > before ? f.money(after - before, r.currency) : ''
     const asker = r.asked_by.type === 'key' ? g.theKey(nameOf(r.asked_by)) : nameOf(r.asked_by)
@@ -106,7 +107,7 @@ export function useRequestNeed() {
     return {
       key: r.id, to: '/requests', when: g.since(near.moment(Date.parse(r.created_at))),
       what: more && r.may_decide ? g.releaseMore(r.about.name ?? '') : subject(r).join(' ').trim(),
-      why: r.reason && !r.mine ? `${asks} ${g.quoted(r.reason)}` : asks,
+      asks, why: r.reason && !r.mine ? `${asks} ${g.quoted(r.reason)}` : asks,
       who: r.may_decide ? (others ? g.youOr(others) : g.you) : others || g.admins,
       label: !r.may_decide ? g.seeRequests : r.kind === 'file' ? g.lookAndGive : g.lookAndRelease,
     }

@@ -165,7 +165,7 @@ function Attention({ campaign, open }: { campaign: string; open: (tab: string) =
   const { label, tab } = remedy(p)
   const action = waits ? <Button component={Link} to="/requests" variant={waits.may_decide ? 'filled' : 'default'}>{asked(waits).label}</Button>
     : (tab === 'refused' ? may('redemptions') : may('offers', 'change')) && <Button onClick={() => open(tab)}>{label}</Button>
-  return <Note tone="warn" action={action}><b>{head}</b> {more} {waits && asked(waits).why}</Note>
+  return <Note tone="warn" action={action}><b>{head}</b> {more} {waits && asked(waits).asks}</Note>
 }
 
 /** The dialog begins with fresh figures, and stays if a colleague mends the campaign meanwhile. */

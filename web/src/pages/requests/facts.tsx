@@ -191,13 +191,12 @@ function Left({ request: r, campaign }: { request: Request; campaign: string }) 
   const pace = empty ? free(before) / (Date.parse(empty) - now) : missing && end ? (free(before) + missing) / (Date.parse(end) - now) : 0
   const lasts = (of: unknown) => {
     const at = now + free(of) / pace
-    return end && at >= Date.parse(end) ? t.rq.itsEnd(f.end(end)) : at - now < foreseen ? near.about(at) : t.rq.overAYear
+    return end && at >= Date.parse(end) ? t.rq.itsEnd(near.end(end)) : at - now < foreseen ? t.rq.untilAbout(near.about(at)) : t.rq.overAYear
   }
   return (
     <>
       <Line name={t.rq.free}><Becomes from={money(before)} to={money(after)} /></Line>
       {pace > 0 && <Line name={t.rq.lasts}><Becomes from={usedUp ? t.rq.usedUp : lasts(before)} to={lasts(after)} /></Line>}
-      {usedUp && <Line name={t.rq.meanwhile}>{t.going.nowRefused}</Line>}
     </>
   )
 }
