@@ -11574,6 +11574,13 @@ components:
         campaign_id: {type: string, description: 'That of the code that it gives.'}
         terms: {$ref: '#/components/schemas/Terms'}
         in_tier: {$ref: '#/components/schemas/WalletTierPrice', description: 'There if she reaches a tier with another price before she has enough.'}
+        voucher: {$ref: '#/components/schemas/CampaignVoucher', description: 'The discount code or gift card that it gives.'}
+        start_date: {type: string, format: date-time, description: 'Of its code.'}
+        expiration_date: {type: string, format: date-time, description: 'Of its code.'}
+        activity_duration_after_publishing: {type: string, description: 'An ISO 8601 duration, as P7D: how long its code lasts once she has it.'}
+        times: {$ref: '#/components/schemas/WalletTimes'}
+        refusal: {$ref: '#/components/schemas/Error', description: 'Why its code would be refused now, whatever is bought.'}
+        unmet: {type: array, items: {$ref: '#/components/schemas/UnmetCondition'}, description: 'What stands behind the refusal, where rules or limits do.'}
     WalletTierPrice:
       description: 'WalletTierPrice is what a reward costs in a tier that a member has yet to reach.'
       type: object
@@ -11912,6 +11919,17 @@ components:
         expiration_date: {type: string, format: date-time}
         branches: {type: array, items: {type: string}, description: 'The names of those in which it holds. Absent: everywhere.'}
         collections: {type: array, items: {$ref: '#/components/schemas/CollectionNames'}, description: 'On the page of a customer: what is in those that for and needs name.'}
+        limits: {type: array, items: {$ref: '#/components/schemas/TermsLimit'}, description: 'On the page of a customer: those of the campaign and of its rules.'}
+    TermsLimit:
+      description: 'A limit as a customer reads it.'
+      type: object
+      required: [scope, measure]
+      properties:
+        scope: {type: string, description: 'With per_campaign and per_branch the numbers are absent, unless they are below what is on her card.'}
+        measure: {type: string, enum: [redemptions, discount_amount, gift_amount, order_amount]}
+        period: {type: string, description: 'day, week or month. Absent: for all time.'}
+        most: {type: integer, format: int64}
+        left: {type: integer, format: int64, description: 'There once something of it is taken.'}
     CollectionNames:
       description: 'The first goods of a collection that lists them, by their names, and how many more it has.'
       type: object

@@ -117,14 +117,47 @@ func (c *condition) outOfBounds(kind string, actual int64, should verdict) wire.
 	return out
 }
 
-// AsksMoreOfOrder reports a condition on the order for which Needs has neither a shape nor a message.
-func (r *Rules) AsksMoreOfOrder(q *RuleRequest) (more bool) {
+// AsksMore reports a condition that can refuse her, and of which neither Needs, Times, FirmLimits nor Unmet say anything.
+func (r *Rules) AsksMore(q *RuleRequest) (more bool) {
 	r.logic.musts(isMet, func(l *logic, should verdict) {
-		if r.asks(l, subject.ofOrder) && r.verdict(l, q) != should {
-			more = more || slices.ContainsFunc(r.needs(l, q, should), func(n wire.Need) bool { return n.Kind == wire.NeedOther && n.Message == "" })
+		switch {
+		case more:
+		case r.verdict(l, q) != should:
+			more = r.asks(l, subject.ofOrder) &&
+				slices.ContainsFunc(r.needs(l, q, should), func(n wire.Need) bool { return n.Kind == wire.NeedOther && n.Message == "" })
+		default: // it is met here and now, but perhaps not at the till or tomorrow
+			more = l.join != isCondition || !r.conditions[l.leaf].isToldOrLasts(q, should)
 		}
 	})
 	return more
+}
+
+// isToldOrLasts reports, of a condition that is as it should be, that she reads of it or that it stays so.
+func (c *condition) isToldOrLasts(q *RuleRequest, should verdict) bool {
+	switch {
+	case c.subject == takenLimit, c.subject == customerHolds, c.message.For(q.Languages) != "":
+		return true
+	case c.subject == customerPast && c.property == pastFirst: // it is a need, or she has ordered
+		return true
+	case c.subject == customerPast, c.subject == customerAge: // these only grow
+		var span wire.Need
+		return bound(&span, c.tests, 0, false) && (should == isMet && !span.Most.Set || should == isNotMet && !span.Least.Set)
+	case c.subject == redemptionTime:
+		return (should == isMet || len(c.clock) == 1) && !slices.ContainsFunc(c.clock, func(t clockTest) bool {
+			return c.property != clockWeekday && (t.not == (should == isMet) || len(t.during) > 1)
+		})
+	}
+	return false
+}
+
+// FirmLimits are the places, among Limits, of those that hold whatever else is met.
+func (r *Rules) FirmLimits() (places []int) {
+	r.logic.musts(isMet, func(l *logic, _ verdict) {
+		if l.join == isCondition && r.conditions[l.leaf].subject == takenLimit {
+			places = append(places, r.conditions[l.leaf].limit)
+		}
+	})
+	return places
 }
 
 // eachClock calls visit for the conditions on the time that all have to come out as they should.

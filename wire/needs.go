@@ -56,6 +56,19 @@ type Terms struct {
 	Branches []string `json:"branches,omitempty"`
 	// Collections say, on a customer's page, what is in those that For and Needs name.
 	Collections []CollectionNames `json:"collections,omitempty"`
+	// Limits are, on a customer's page, those of the campaign and of its rules.
+	Limits []TermsLimit `json:"limits,omitempty"`
+}
+
+// TermsLimit is a limit as a customer reads it.
+type TermsLimit struct {
+	Scope   string `json:"scope"`
+	Measure string `json:"measure" enum:"redemptions,discount_amount,gift_amount,order_amount"`
+	Period  string `json:"period,omitempty"`
+	// Most and Left of a campaign or a branch are the shop's own business, unless they are below what is on her card.
+	Most Opt[int64] `json:"most,omitzero"`
+	// Left is there once something of it is taken.
+	Left Opt[int64] `json:"left,omitzero"`
 }
 
 // CollectionNames are the first goods of a collection that lists them, by their names, and how many More it has.

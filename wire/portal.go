@@ -184,6 +184,14 @@ type WalletReward struct {
 	Terms      *Terms `json:"terms,omitempty"`
 	// InTier is there if she reaches a tier with another price before she has enough.
 	InTier *WalletTierPrice `json:"in_tier,omitempty"`
+	// The rest is what its code would say if she had it now, as of a WalletOffer.
+	Voucher                         *CampaignVoucher `json:"voucher,omitempty"`
+	StartDate                       Time             `json:"start_date,omitzero"`
+	ExpirationDate                  Time             `json:"expiration_date,omitzero"`
+	ActivityDurationAfterPublishing string           `json:"activity_duration_after_publishing,omitempty"`
+	Times                           *WalletTimes     `json:"times,omitempty"`
+	Refusal                         *Error           `json:"refusal,omitempty"`
+	Unmet                           []UnmetCondition `json:"unmet,omitempty"`
 }
 
 // WalletTierPrice is what a reward costs in a tier that a member has yet to reach.

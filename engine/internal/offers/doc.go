@@ -68,6 +68,7 @@
 //	qualify.go                which offers and codes a customer can use on an order, and which is the best deal
 //	qualify_offers.go         which offers a qualification looks at, and what it says of each
 //	wallet.go                 why a code on the page of a customer is refused, at which times it holds, and how often
+//	wallet_limits.go          what she reads of limits before they are reached
 //	offered.go                all that a campaign can give; which promotions apply to an order
 //	needs.go                  what a code is for, and what a request lacks for it
 //	preflight_carts.go        sample carts of the products of a project

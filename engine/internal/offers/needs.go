@@ -97,8 +97,8 @@ func (r *Redemption) termsOf(p *part) *wire.Terms {
 	return out
 }
 
-// TermsForShopper are those of the offer that was just tried, as far as they are about an order; nil for none. What else a rule
-// asks is told when it stands in the way: UnmetForShopper.
+// TermsForShopper are those of the offer that was just tried; nil for none. What has no shape is one need of the kind NeedOther.
+// What stands in the way now is told by UnmetForShopper.
 func (r *Redemption) TermsForShopper() *wire.Terms {
 	all := r.termsOf(&r.Parts[0])
 	if all == nil {
@@ -107,16 +107,14 @@ func (r *Redemption) TermsForShopper() *wire.Terms {
 	needs := slices.DeleteFunc(all.Needs, func(n wire.Need) bool {
 		return n.Kind == wire.NeedCustomer || n.Kind == wire.NeedOrder || n.Kind == wire.NeedOther && n.Message == ""
 	})
-	for q, rules := range r.readableRules(&r.Parts[0]) {
-		if rules.AsksMoreOfOrder(q) {
-			needs = append(needs, wire.Need{Kind: wire.NeedOther})
-			break
-		}
+	limits, untold := r.limitsForShopper(&r.Parts[0])
+	if untold || r.asksMore(&r.Parts[0]) {
+		needs = append(needs, wire.Need{Kind: wire.NeedOther})
 	}
-	if len(needs)+len(all.For)+len(all.NotFor)+len(all.Branches) == 0 {
+	if len(needs)+len(all.For)+len(all.NotFor)+len(all.Branches)+len(limits) == 0 {
 		return nil
 	}
-	out := &wire.Terms{For: all.For, NotFor: all.NotFor, Needs: needs, Branches: all.Branches}
+	out := &wire.Terms{For: all.For, NotFor: all.NotFor, Needs: needs, Branches: all.Branches, Limits: limits}
 	named := slices.Clone(all.For)
 	for _, n := range needs {
 		named = append(named, n.Of...)

@@ -98,17 +98,11 @@ func (e *Offers) offerOf(c *catalog.Campaign) Offer {
 		Campaign: c.Ordinal, created: c.Created}
 }
 
-// TermsOfCampaign is TermsForShopper for a discount code that a campaign could give. It tries that code in place of the last offer.
-func (r *Redemption) TermsOfCampaign(ctx context.Context, id string) (*wire.Terms, error) {
-	c, ok := r.View.CampaignByRef(r.project.Ordinal, id)
-	if !ok || c.Voucher.Type != wire.VoucherDiscount {
-		return nil, nil
-	}
+// TryCampaign tries a code that a campaign could give, in place of the last offer.
+func (r *Redemption) TryCampaign(ctx context.Context, c *catalog.Campaign) error {
 	one := r.E.offerOf(c)
-	if _, err := r.Try(ctx, &one); err != nil {
-		return nil, err
-	}
-	return r.TermsForShopper(), nil
+	_, err := r.Try(ctx, &one)
+	return err
 }
 
 // BeginOffers does what is the same for all offers. Afterwards all that is read is as new as the

@@ -53,13 +53,17 @@ func (r *Redemption) UnmetForShopper(refusal *wire.Error) (all []wire.UnmetCondi
 	if refusal == nil || refusal.Key == wire.KeyLockedBySession {
 		return nil
 	}
+	early := p.check.Outcome == coupon.VoucherNotActive
 	if refusal.LimitPeriod != "" {
 		all = append(all, wire.UnmetCondition{Kind: wire.UnmetLimit, LimitScope: refusal.LimitScope, LimitPeriod: refusal.LimitPeriod})
-	} else if o := p.check.Outcome; o != coupon.VoucherNotActiveNow && o != coupon.RedemptionRules && o != coupon.CustomerRules && !aboutOrder(o) {
+	} else if o := p.check.Outcome; !early && o != coupon.VoucherNotActiveNow && o != coupon.RedemptionRules && o != coupon.CustomerRules && !aboutOrder(o) {
 		return nil
 	}
 	for q, rules := range r.readableRules(p) {
 		all = append(all, rules.Unmet(q)...)
+	}
+	if early { // today's hours and limits say nothing of its first day
+		all = slices.DeleteFunc(all, func(u wire.UnmetCondition) bool { return u.Kind == wire.UnmetTime || u.LimitPeriod != "" })
 	}
 	for i := range all {
 		switch one := &all[i]; {
@@ -88,6 +92,16 @@ func (r *Redemption) readableRules(p *part) iter.Seq2[*promo.RuleRequest, *promo
 			}
 		}
 	}
+}
+
+// asksMore reports a rule of which her page has no words. The end that a rule sets is not shown as that of a loyalty card.
+func (r *Redemption) asksMore(p *part) bool {
+	for q, rules := range r.readableRules(p) {
+		if rules.AsksMore(q) {
+			return true
+		}
+	}
+	return p.Look.View.InPoints() && r.EndForShopper(0) != 0
 }
 
 // opensByRules is nextOpen with the times that rules name.

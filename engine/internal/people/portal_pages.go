@@ -60,7 +60,7 @@ func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 		if err != nil {
 			return nil, err
 		}
-		if err := tellTermsOfRewards(ctx, r, code.Program); err != nil {
+		if err := tellOfRewards(ctx, r, code.Program); err != nil {
 			return nil, err
 		}
 		out.Codes = append(out.Codes, code)
@@ -68,14 +68,27 @@ func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 	return out, nil
 }
 
-// tellTermsOfRewards lets her read the conditions of a code before she spends points on it.
-func tellTermsOfRewards(ctx context.Context, r *offers.Redemption, program *wire.WalletProgram) (err error) {
-	for i := 0; program != nil && i < len(program.Rewards) && err == nil; i++ {
-		if reward := &program.Rewards[i]; reward.CampaignID != "" {
-			reward.Terms, err = r.TermsOfCampaign(ctx, reward.CampaignID)
+// tellOfRewards lets her read all that a code would say before she spends points on it.
+func tellOfRewards(ctx context.Context, r *offers.Redemption, program *wire.WalletProgram) error {
+	for i := 0; program != nil && i < len(program.Rewards); i++ {
+		out := &program.Rewards[i]
+		c, ok := r.View.CampaignByRef(r.C.Caller.Project, out.CampaignID)
+		if !ok {
+			continue
 		}
+		out.StartDate, out.ExpirationDate, out.ActivityDurationAfterPublishing = wire.Time(c.Start), wire.Time(c.End), c.PublishedFor
+		if c.Voucher.Type != wire.VoucherDiscount && c.Voucher.Type != wire.VoucherGift { // a loyalty card collects, whatever a rule says
+			continue
+		}
+		if err := r.TryCampaign(ctx, c); err != nil {
+			return err
+		}
+		out.Voucher, out.Refusal = r.E.RenderCampaignVoucher(c), r.RefusalOfAnyOrder()
+		out.Voucher.CodeConfig = nil // it would help her to guess codes
+		out.Terms, out.Times, out.Unmet = r.TermsForShopper(), r.TimesForShopper(), r.UnmetForShopper(out.Refusal)
+		out.ExpirationDate = r.EndForShopper(out.ExpirationDate)
 	}
-	return err
+	return nil
 }
 
 func walletOffer(q *offers.Qualification, o *offers.Offer, refusal *wire.Error) wire.WalletOffer {

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { Code } from './entry'
 import { Rewards } from './points'
 import { isBarred, isOver, pays, pointsEndSoon } from './sorted'
-import { collects } from './standing'
+import { collects, offered } from './standing'
 import { Statement } from './statement'
 import { useText } from './text'
 import { reasons, sentences } from './why'
@@ -61,7 +61,7 @@ function Ticket({ code }: { code: Code }) {
   const copy = () => void navigator.clipboard.writeText(v.code).then(() => setCopied(true), () => undefined) // the code is there to read
   return (
     <>
-      {(refusal ? collects(code) : !program?.rewards.some((r) => !r.missing)) && <p className="dim">{t.showIt}</p>}
+      {(refusal ? collects(code) : !offered(program).some((r) => !r.missing)) && <p className="dim">{t.showIt}</p>}
       <div className="ticket">
         {qr && <img src={picture(qr)} alt="" />}
         {barcode && <img className="bars" src={picture(barcode)} alt="" />}

@@ -2,7 +2,7 @@ import { Chevron } from './chevron'
 import type { Code, Reward } from './entry'
 import { to } from './place'
 import { isUsable } from './sorted'
-import { collects } from './standing'
+import { collects, isUseless, offered } from './standing'
 import { useText } from './text'
 import { useWords, type Format } from './words'
 
@@ -21,21 +21,24 @@ export function Points({ code, format }: Seen) {
   const { voucher: v, refusal } = code
   const program = isUsable(code) ? code.program : undefined
   const why = words.begins(v) && refusal?.key === 'voucher_not_active' ? words.when(v).text : words.whyNotSpent(code)
-  const enough = program?.rewards.filter((r) => !r.missing) ?? []
-  const next = program?.rewards.filter((r) => r.missing && !waitsForReserved(code, r)).toSorted((a, b) => missingFor(a) - missingFor(b))[0]
+  const enough = offered(program).filter((r) => !r.missing).toReversed().toSorted((a, b) => Number(Boolean(a.refusal)) - Number(Boolean(b.refusal)))
+  const next = offered(program).filter((r) => r.missing && !waitsForReserved(code, r)).toSorted((a, b) => missingFor(a) - missingFor(b))[0]
   const has = next ? next.points - next.missing : 0
   const conditions = words.conditions(code)
-  const withTerms = (r: Reward) => ({ name: r.terms ? `${r.name} (${words.conditions(r).join(' · ')})` : r.name })
+  const withTerms = (r: Reward) => {
+    const terms = [...words.ofReward(r), words.whyBesideDates(r, r)].filter(Boolean).join(' · ')
+    return terms ? `${r.name} (${terms})` : r.name
+  }
   return (
     <a className="points" {...to(`codes/${v.id}`)}>
       <b>{[words.worth(v).words, words.tier(code)].filter(Boolean).join(' · ')}</b>
       <Chevron />
       {words.reserved(code) && <small className="soon">{words.reserved(code)}</small>}
       {why && <small className={collects(code) ? undefined : 'soon'}>{why}</small>}
-      {enough.length > 0 && <small className="enough">{t.enoughFor(words.names(enough.toReversed().map(withTerms)))}</small>}
+      {enough.length > 0 && <small className="enough">{t.enoughFor(words.names(enough.map((r) => ({ name: withTerms(r) }))))}</small>}
       {Boolean(program?.pays_amount) && <small className="enough">{words.pointsPay(code)}</small>}
       {conditions.length > 0 && <small>{t.toSpend(conditions.join(' · '))}</small>}
-      {next && <small>{next.in_tier ? `${words.inTier(next)}: ${next.name}` : t.atPoints(format.count(next.points), next.name)}</small>}
+      {next && <small>{next.in_tier ? `${words.inTier(next)}: ${withTerms(next)}` : t.atPoints(format.count(next.points), withTerms(next))}</small>}
       {next && <progress aria-hidden="true" max={has + missingFor(next)} value={has} />}
       {words.pending(code) && <small>{words.pending(code)}</small>}
       {words.pointsEnd(code) && <small>{words.pointsEnd(code)}</small>}
@@ -56,15 +59,19 @@ export function Rewards({ code, format }: Seen) {
       <h2>{t.rewards}</h2>
       {held ? <p className="dim">{t.countedFree(t.points(balance - held))}</p> : null}
       <ul className="rewards">
-        {program.rewards.map((r, i) => (
+        {[...offered(program), ...program.rewards.filter(isUseless)].map((r, i) => (
           <li key={i}>
-            <span><b>{r.name}</b><small>{[words.inTier(r) || t.points(r.points), ...words.conditions(r)].join(' · ')}</small></span>
-            {r.missing ? <span className="dim">{waitsForReserved(code, r) ? t.whenFree : t.pointsMissing(format.count(missingFor(r)))}</span> : <span className="enough">{usable && t.enough}</span>}
+            <span>
+              <b className={isUseless(r) ? 'void' : undefined}>{r.name}</b>
+              <small>{[words.inTier(r) || t.points(r.points), ...words.ofReward(r)].join(' · ')}</small>
+              {words.whyBesideDates(r, r) && <small className="soon">{words.whyBesideDates(r, r)}</small>}
+            </span>
+            {isUseless(r) ? <span /> : r.missing ? <span className="dim">{waitsForReserved(code, r) ? t.whenFree : t.pointsMissing(format.count(missingFor(r)))}</span> : <span className="enough">{usable && t.enough}</span>}
           </li>
         ))}
       </ul>
       {usable && program.pays_amount ? <p><b>{words.pointsPay(code)}</b></p> : program.rewards.length === 0 && program.pays_amount === undefined && <p className="dim">{t.noRewards}</p>}
-      {usable && program.rewards.some((r) => !r.missing) && <p>{t.askAtTheTill}</p>}
+      {usable && offered(program).some((r) => !r.missing) && <p>{t.askAtTheTill}</p>}
     </section>
   )
 }

@@ -28,12 +28,22 @@ const worst = (all: Standing[]) => standings.findLast((one) => all.includes(one)
 /** A reason that the page does not know counts as barred. */
 export function standing({ refusal, unmet = [] }: Refused): Standing {
   if (!refusal) return 'fine'
-  if (unmet.length > 0) return worst([...unmet.map(standingOfCondition), refusal.key === 'voucher_not_active_now' ? 'waiting' : 'fine'])
+  if (unmet.length > 0) return worst([...unmet.map(standingOfCondition), refusal.key.startsWith('voucher_not_active') ? 'waiting' : 'fine'])
   return refusal.limit_period ? 'waiting' : (byKey[refusal.key] ?? 'barred')
 }
 
 /** The conditions that decide how it stands: she need not hear of Mondays where it is too late. */
 export const decisive = (c: Refused) => (c.unmet ?? []).filter((u) => standingOfCondition(u) === standing(c))
+
+/** Nothing but its first day is waited for. */
+export const isEarly = (c: Refused) => c.refusal?.key === 'voucher_not_active' && decisive(c).length === 0
+
+/** No waiting and no order would make a till take the code of this reward or offer. */
+export const isUseless = (r: Refused & Pick<Code, 'times'>) =>
+  ['barred', 'ended'].includes(standing(r)) || (r.refusal?.key === 'voucher_not_active_now' && !r.times?.opens_at) || decisive(r).some((u) => u.kind === 'limit' && !u.until)
+
+/** The rewards that the page may urge on her. */
+export const offered = (program: Code['program']) => program?.rewards.filter((r) => !isUseless(r)) ?? []
 
 /** What is wrong with the card itself. */
 const stopsCollecting = ['voucher_disabled', 'campaign_disabled', 'voucher_not_active', 'voucher_expired']

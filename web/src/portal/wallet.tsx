@@ -6,6 +6,7 @@ import type { Code, Known, Offer } from './entry'
 import { go, left, to } from './place'
 import { Points } from './points'
 import { isBarred, isWaiting, pays, pointsEndOf, sorted, stuckSumsOf, sumsOf } from './sorted'
+import { isUseless } from './standing'
 import { useText } from './text'
 import { reason, sentences } from './why'
 import { useWords, type Format } from './words'
@@ -64,7 +65,7 @@ function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'kno
       setBusy(false)
     }
   }
-  const later = offer.refusal && !words.begins(offer)
+  const later = offer.refusal && (!words.begins(offer) || isUseless(offer))
   const gives = words.worth(offer.voucher).words
   return (
     <div className={later ? 'offer later' : 'offer'}>
@@ -83,12 +84,11 @@ function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'kno
 function Mine({ code, among, format }: { code: Code; among: Code[]; format: Format }) {
   const { t } = useText()
   const words = useWords(format)
-  const { voucher: v, refusal } = code
+  const { voucher: v } = code
   const when = words.when(v, Boolean(v.gift))
   const name = words.name(code)
   const conditions = [...(name === words.worth(v).words ? [] : words.cap(v)), ...words.conditions(code)]
-  const early = refusal?.key === 'voucher_not_active' && words.begins(v) // its dates say so
-  const why = sentences(!early && words.why(code), v.gift && !pays(code) && (isWaiting(code) && !code.unmet?.some((u) => u.kind === 'birthdate') ? t.notInSumYet : t.notInSum))
+  const why = sentences(words.whyBesideDates(code, v), v.gift && !pays(code) && (isWaiting(code) && !code.unmet?.some((u) => u.kind === 'birthdate') ? t.notInSumYet : t.notInSum))
   return (
     <li>
       <a {...to(`codes/${v.id}`)}>

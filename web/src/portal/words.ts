@@ -4,8 +4,9 @@ import type { formats } from '../formats'
 import { wallAt } from '../zone'
 import { days, duration } from './days'
 import type { Code, Offer, Reward, Times } from './entry'
+import { limitWords } from './limits'
 import { cardSoonDays, pointsEndOf, soonDays } from './sorted'
-import { collects, type Refused } from './standing'
+import { collects, isEarly, type Refused } from './standing'
 import { useText } from './text'
 import { scheduleWords } from './times'
 import { asksShop, passesAt, reasons, sentences } from './why'
@@ -24,6 +25,7 @@ export function useWords(f: Format, inFull = false) {
   const { t, locale } = useText()
   const calendar = days(locale, f.zone, f.now)
   const cart = cartWords(t.cart, f)
+  const [asked, balances] = [useConditions(f, inFull), useBalances(f)]
   const begins = (o: Dates) => Boolean(o.start_date && Date.parse(o.start_date) > f.now)
 
   /** In a figure and in words. */
@@ -65,7 +67,7 @@ export function useWords(f: Format, inFull = false) {
   }
 
   /** How long the code of an offer will last: its days may count from her tap. */
-  const lasts = (o: Offer): string[] => {
+  const lasts = (o: Dates & Pick<Offer, 'activity_duration_after_publishing'>): string[] => {
     if (!o.activity_duration_after_publishing) return [when(o).text]
     const { expiration_date: end, ...open } = o
     const span = t.lastsFromClaim(duration(locale, o.activity_duration_after_publishing))
@@ -79,15 +81,25 @@ export function useWords(f: Format, inFull = false) {
     return calendar.endsDay(end) ? t.pointsEnd(points, calendar.date(end - 1)) : t.pointsEndAt(points, upTo(calendar.date(end), end))
   }
 
+  /** What the figure of a discount leaves out. */
+  const cap = ({ discount: d }: Gives) => (capOf(d) ? [t.atMost(f.money(capOf(d), d?.currency))] : [])
+
+  /** All that the code of a reward would say, but why it is refused. */
+  const ofReward = (r: Reward): string[] => {
+    const dated = begins(r) || r.expiration_date || r.activity_duration_after_publishing
+    const gives = r.voucher ?? {}
+    return [...cap(gives), ...asked.conditions(r), ...(dated ? lasts(r) : []), balances.lastUses(gives, r.voucher?.redemption?.quantity)].filter(Boolean)
+  }
+
   return {
-    ...useConditions(f, inFull),
-    ...useBalances(f),
-    begins, worth, when, lasts, lastDay, pointsEnd, date: calendar.date, names: cart.names,
+    ...asked,
+    ...balances,
+    /** Why it is refused, unless its dates say all. */
+    whyBesideDates: (c: Refused & { times?: Times }, dates: Dates) => (isEarly(c) && begins(dates) ? '' : asked.why(c)),
+    cap, ofReward, begins, worth, when, lasts, lastDay, pointsEnd, date: calendar.date, names: cart.names,
     /** A card without a name for customers is called by its day: that of its campaign would be the same on all. */
     name: ({ voucher: v, display_name: shown, description, reward }: Code) =>
       reward || shown || (v.gift ? t.cardOf(calendar.date(Date.parse(v.created_at))) : v.loyalty_card ? t.pointsCard : description || v.campaign || worth(v).words),
-    /** What the figure of a discount leaves out. */
-    cap: ({ discount: d }: Gives) => (capOf(d) ? [t.atMost(f.money(capOf(d), d?.currency))] : []),
     sums: (sums: [string | undefined, number][]) => sums.map(([currency, sum]) => f.money(sum, currency)).join(' + '),
   }
 }
@@ -158,9 +170,10 @@ function useConditions(f: Format, inFull: boolean) {
   return {
     why,
     /** The message of a rule that refuses is said once, as the reason. */
-    conditions: ({ terms, times, unmet }: { terms?: Terms; times?: Times } & Refused) => {
+    conditions: ({ terms, times, unmet, voucher }: { terms?: Terms; times?: Times; voucher?: Gives } & Refused) => {
       const needs = (terms?.needs ?? []).filter((n) => n.kind !== 'other' || !n.message || !unmet?.some((u) => u.message === n.message))
-      return [...cart.conditions({ ...terms, needs: needs.map(ofPurchase) }).map(capital), ...(times ? hours(times) : [])]
+      const limits = (terms?.limits ?? []).map((l) => limitWords(t, (n) => f.money(n, l.measure === 'gift_amount' ? voucher?.gift?.currency : undefined), l))
+      return [...new Set([...cart.conditions({ ...terms, needs: needs.map(ofPurchase) }).map(capital), ...limits, ...(times ? hours(times) : [])])]
     },
     /** Why a loyalty card spends nothing now. */
     whyNotSpent: (c: Code) => (!collects(c) ? why(c) : c.refusal && c.refusal.key !== 'locked_by_session' ? sentences(t.keepsCollecting, t.toSpend(why(c))) : ''),

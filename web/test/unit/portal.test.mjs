@@ -6,6 +6,8 @@ import { runnerImport } from 'vite'
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
 const { days, duration } = await load('./src/portal/days.ts')
 const { aged, isBarred, nextChange, pointsEndOf, sorted, stuckSumsOf, sumsOf } = await load('./src/portal/sorted.ts')
+const { limitWords } = await load('./src/portal/limits.ts')
+const { isEarly, offered } = await load('./src/portal/standing.ts')
 const { movement } = await load('./src/portal/movement.ts')
 const { scheduleWords } = await load('./src/portal/times.ts')
 const { withNewer, withOlder } = await load('./src/portal/entries.ts')
@@ -88,6 +90,34 @@ test('each condition of a rule has words, and none stops a loyalty card from col
   f([{ kind: 'birthday' }], de.aroundBirthday, '', 'stays')
   f([orders, { kind: 'customer' }], 'Gilt nur für bestimmte Kunden', 'ask', 'stays')
   f([{ kind: 'channel' }], de.someChannels, 'ask', 'counts')
+})
+
+test('a reward whose code she can never use is not offered', () => {
+  const f = (key, unmet, ...want) => {
+    const reward = { refusal: { key }, unmet }
+    assert.deepEqual([offered({ rewards: [reward] }).length === 1, isEarly(reward)], want)
+  }
+  f('customer_rules_violated', [{ kind: 'first_order' }], false, false)
+  f('customer_rules_violated', [{ kind: 'customer' }], false, false)
+  f('customer_rules_violated', [{ kind: 'orders', least: 3, actual: 1 }], true, false)
+  f('budget_exceeded', undefined, false, false)
+  f('budget_exceeded', [{ kind: 'limit', limit_period: 'day', until: '2027-01-01T00:00:00Z' }], true, false)
+  f('budget_exceeded', [{ kind: 'limit', limit_period: 'day' }], false, false)
+  f('voucher_not_active_now', undefined, false, false)
+  f('voucher_not_active', undefined, true, true)
+  f('voucher_not_active', [{ kind: 'channel' }], true, true)
+  f('voucher_not_active', [{ kind: 'first_order' }], false, false)
+})
+
+test('each limit has words before it is reached', () => {
+  const f = (scope, measure, more, want) => assert.equal(limitWords(de, (n) => `${n / 100} €`, { scope, measure, ...more }), want)
+  f('per_code', 'gift_amount', { period: 'day', most: 3000, left: 500 }, 'Zahlt höchstens 30 € pro Tag (jetzt noch 5 €)')
+  f('per_campaign', 'gift_amount', { period: 'day', most: 3000 }, 'Zahlt höchstens 30 € pro Tag, zusammen mit den Karten anderer Kunden')
+  f('per_customer_per_campaign', 'redemptions', { most: 1 }, 'Höchstens einmal insgesamt, Ihre anderen Codes dieses Angebots mitgezählt')
+  f('per_customer_per_code', 'discount_amount', { period: 'week', most: 900 }, 'Höchstens 9 € Rabatt pro Woche')
+  f('per_code', 'order_amount', { period: 'month', most: 900 }, 'Für Einkäufe von höchstens 9 € pro Monat')
+  f('per_branch', 'redemptions', {}, de.sharedLimit.ever)
+  f('per_code', 'redemptions', { period: 'of_a_later_version', most: 1 }, de.cart.otherCondition)
 })
 
 test('a day is promised only where the clock alone decides', () => {

@@ -1,0 +1,62 @@
+package offers
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// What a customer's own page says of limits before they are reached.
+
+// limitsForShopper are the limits of a code's campaign and of its rules. untold: one more cannot be put into words.
+func (r *Redemption) limitsForShopper(p *part) (all []wire.TermsLimit, untold bool) {
+	v := &p.Look.View
+	add := func(l wire.TermsLimit) {
+		switch {
+		case l.Measure == wire.MeasureGiftAmount && v.InPoints():
+			untold = true
+		case l.Measure == wire.MeasureGiftAmount && !v.IsGift, l.Measure == wire.MeasureDiscountAmount && v.IsGift && !v.InPoints(): // it takes nothing of these
+		case !slices.Contains(all, l):
+			all = append(all, l)
+		}
+	}
+	for i, l := range p.limits {
+		if l.Most != boundless && l.Scope != wire.ScopePerIdentifier && l.Scope != wire.ScopePerBranch {
+			add(p.limitForShopper(i, l.Most))
+		}
+	}
+	for _, l := range p.limitsOf(true) { // the page knows neither her device nor where she will pay
+		if untold = untold || l.Scope == wire.ScopePerIdentifier; l.Scope == wire.ScopePerBranch {
+			add(wire.TermsLimit{Scope: l.Scope, Measure: l.Measure, Period: l.Period})
+		}
+	}
+	for _, one := range p.rules {
+		if one.rules == nil {
+			continue
+		}
+		for _, k := range one.rules.FirmLimits() {
+			if l := one.rules.Limits()[k]; one.takes[k] < 0 || l.Scope == wire.ScopePerIdentifier {
+				untold = true
+			} else {
+				add(p.limitForShopper(one.takes[k], l.Most))
+			}
+		}
+	}
+	return all, untold
+}
+
+// limitForShopper is one of the limits that a code counts on, with the number that the campaign or a rule gives it.
+func (p *part) limitForShopper(at int, most int64) wire.TermsLimit {
+	l := p.limits[at]
+	out := wire.TermsLimit{Scope: l.Scope, Measure: l.Measure, Period: l.Period}
+	isTold := func(n int64) bool {
+		return l.Scope != wire.ScopePerCampaign || l.Measure == wire.MeasureGiftAmount && n < p.Look.View.Balance
+	}
+	if isTold(most) {
+		out.Most = wire.Some(most)
+	}
+	if left := max(0, most-p.meters[at].Used-p.meters[at].Reserved); left < most && isTold(left) {
+		out.Left = wire.Some(left)
+	}
+	return out
+}
