@@ -105,7 +105,8 @@ await test(async () => {
   await later.getByText('273 points').click()
   await later.getByRole('listitem').filter({ hasText: /A coffee.*You have enough/ }).waitFor()
   // A reward says its conditions, one that is paused is not promised, and points that can pay say how much.
-  for (const [name, more] of [['Five off', { validation_rules: [rule.id] }], ['Paused', {}]]) {
+  const first = await asks(olga, 'POST', '/v1/validation-rules', { name: 'First', rules: { 1: { name: 'customer.first_order', conditions: { $is: [true] } } } })
+  for (const [name, more] of [['Five off', { validation_rules: [rule.id] }], ['Paused', {}], ['Newcomer', { validation_rules: [first.id] }], ['In spring', { start_date: noonIn(60) }]]) {
     const gives = await asks(olga, 'POST', '/v1/campaigns', { name, type: 'AUTO_UPDATE', voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 } }, ...more })
     const reward = await asks(olga, 'POST', '/v1/rewards', { name, parameters: { campaign: { id: gives.id } } })
     await asks(olga, 'POST', `/v1/loyalties/${club.id}/rewards`, [{ reward: reward.id, parameters: { loyalty: { points: 50 } } }])
@@ -115,6 +116,8 @@ await test(async () => {
   await asks(olga, 'POST', `/v1/loyalties/${club.id}/rewards`, [{ reward: coin.id }])
   await later.reload()
   await later.getByRole('listitem').filter({ hasText: /Five off50 points · For purchases from \S*60\.00/ }).waitFor()
+  await later.getByRole('listitem').filter({ hasText: /Newcomer.*you have ordered before$/ }).waitFor()
+  await later.getByRole('listitem').filter({ hasText: /In spring50 points · Valid from/ }).waitFor()
   await later.getByText(/Your points can pay \S*5\.46/).waitFor()
   expect('a reward that cannot be had is promised', (await later.getByText('Paused').count()) === 0)
   await later.getByText('show this card at the till').waitFor()
@@ -126,7 +129,7 @@ await test(async () => {
   await later.goto(`${address}/my/`)
   const points = later.getByRole('link', { name: /^273 points · Tier Silver/ })
   await points.getByText(/can pay \S*5\.46 of an order of \S*60\.00 or more/).waitFor()
-  await points.getByText('187 more to Gold, then 450 points: A mug').waitFor()
+  await points.getByText('450 points in tier Gold (187 more to get there): A mug').waitFor()
   // Points that an open order holds are not lost.
   await asks(olga, 'POST', '/v1/validations', { redeemables: [{ object: 'voucher', id: member.code, reward: { points: 200 } }], order: { amount: 6000 }, customer: { source_id: 'ann' }, session: { type: 'LOCK', key: 'open' } })
   await later.reload()

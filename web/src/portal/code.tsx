@@ -4,6 +4,7 @@ import { Rewards } from './points'
 import { isBarred, isOver, pays, pointsEndSoon } from './sorted'
 import { collects, offered } from './standing'
 import { Statement } from './statement'
+import { tailOf } from './tail'
 import { useText } from './text'
 import { reasons, sentences } from './why'
 import { useWords, type Format } from './words'
@@ -32,7 +33,7 @@ export function CodePage({ code, among, format }: Seen) {
     <>
       {added && <p className="added" role="status">{t.added}</p>}
       <div className="head">
-        <h1 tabIndex={-1}>{card ? <><small>{name}{v.gift && ` · …${v.code.slice(-4)}`}</small> <span className={stuck ? 'large void' : 'large'}>{v.gift ? worth.figure : worth.words}</span></> : worth.words}</h1>
+        <h1 tabIndex={-1}>{card ? <><small>{name}{v.gift && ` · ${tailOf(code, among)}`}</small> <span className={stuck ? 'large void' : 'large'}>{v.gift ? worth.figure : worth.words}</span></> : worth.words}</h1>
         {[...new Set([name, code.description])].map((line) => line && line !== (card ? name : worth.words) && <p key={line}>{line}</p>)}
         <ul className="terms">
           {words.tier(code) && <li><b>{words.tier(code)}</b></li>}

@@ -76,8 +76,11 @@ export const sumsOf = (codes: Code[]) => byCurrency(codes.filter(pays))
 /** What is on her cards that a till would refuse now. */
 export const stuckSumsOf = (codes: Code[]) => byCurrency(codes.filter((c) => !pays(c)))
 
-function byCurrency(codes: Code[]): Sums {
+/** What open orders hold of the sum. */
+export const heldSumsOf = (codes: Code[]) => byCurrency(codes.filter(pays), (c) => c.voucher.gift?.locked_balance ?? 0)
+
+function byCurrency(codes: Code[], amountOf = balanceOf): Sums {
   const sums = new Map<string | undefined, number>()
-  for (const c of codes.filter(balanceOf)) sums.set(c.voucher.gift?.currency, (sums.get(c.voucher.gift?.currency) ?? 0) + balanceOf(c))
+  for (const c of codes.filter(amountOf)) sums.set(c.voucher.gift?.currency, (sums.get(c.voucher.gift?.currency) ?? 0) + amountOf(c))
   return [...sums]
 }

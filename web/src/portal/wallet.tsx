@@ -5,8 +5,9 @@ import { Chevron } from './chevron'
 import type { Code, Known, Offer } from './entry'
 import { go, left, to } from './place'
 import { Points } from './points'
-import { isBarred, isWaiting, pays, pointsEndOf, sorted, stuckSumsOf, sumsOf } from './sorted'
+import { heldSumsOf, isBarred, isWaiting, pays, pointsEndOf, sorted, stuckSumsOf, sumsOf } from './sorted'
 import { isUseless } from './standing'
+import { tailOf } from './tail'
 import { useText } from './text'
 import { reason, sentences } from './why'
 import { useWords, type Format } from './words'
@@ -19,16 +20,16 @@ export function WalletPage({ known, format, onChange }: Page) {
   const words = useWords(format)
   const { offers, codes } = known.wallet
   const { cards, soon, others, points, past } = sorted(codes, format.now)
-  const stuck = words.sums(stuckSumsOf(past))
-  const rows = (list: Code[]) => <ul className="mine">{list.map((c) => (c.voucher.loyalty_card ? <PointsThatEnd key={c.voucher.id} code={c} format={format} /> : <Mine key={c.voucher.id} code={c} among={list} format={format} />))}</ul>
+  const [stuck, held] = [words.sums(stuckSumsOf(past)), words.sums(heldSumsOf(cards))]
+  const rows = (list: Code[]) => <ul className="mine">{list.map((c) => (c.voucher.loyalty_card ? <PointsThatEnd key={c.voucher.id} code={c} among={codes} format={format} /> : <Mine key={c.voucher.id} code={c} among={codes} format={format} />))}</ul>
   return (
     <>
       <h1 tabIndex={-1}>{t.title}</h1>
-      {cards.length > 0 && <Part title={t.money} beside={words.sums(sumsOf(cards))}>{rows(cards)}</Part>}
+      {cards.length > 0 && <Part title={t.money} beside={words.sums(sumsOf(cards))}>{held && <p className="dim held">{t.heldOfSum(held)}</p>}{rows(cards)}</Part>}
       {soon.length > 0 && <Part title={t.endsSoon}>{rows(soon)}</Part>}
       {others.length > 0 && <Part title={cards.length + soon.length > 0 ? t.moreOfYours : t.yours}>{rows(others)}</Part>}
       {offers.length > 0 && <Part title={t.toClaim}>{offers.map((o) => <ToClaim key={o.campaign_id} offer={o} format={format} onChange={onChange} />)}</Part>}
-      {points.map((c) => <Part key={c.voucher.id} title={<span>{words.name(c)}{hasNamesake(c, points, words.name) && <Tail code={c.voucher.code} />}</span>}><Points code={c} format={format} /></Part>)}
+      {points.map((c) => <Part key={c.voucher.id} title={<span>{words.name(c)}<Tail code={c} among={codes} name={words.name} /></span>}><Points code={c} format={format} /></Part>)}
       {codes.length === past.length && offers.length === 0 && <Part title={past.length > 0 ? t.nothingNow : t.nothing}><p className="dim">{t.nothingWhy}</p></Part>}
       <AddCard onChange={onChange} />
       {past.length > 0 && (
@@ -37,7 +38,7 @@ export function WalletPage({ known, format, onChange }: Page) {
           <ul className="mine">{past.map((c) => <Past key={c.voucher.id} code={c} known={known} format={format} />)}</ul>
         </details>
       )}
-      {stuck && <p className="dim">{t.moneyInPast(stuck)}</p>}
+      {stuck && <p className="dim">{t.moneyInPast(stuck, words.names(past.filter((c) => c.voucher.gift?.balance).map((c) => ({ name: tailOf(c, codes) })), 'conjunction'))}</p>}
       {known.wallet.has_more && <p className="dim">{t.olderCodes}</p>}
     </>
   )
@@ -94,7 +95,7 @@ function Mine({ code, among, format }: { code: Code; among: Code[]; format: Form
       <a {...to(`codes/${v.id}`)}>
         <span className={isBarred(code) ? 'figure void' : 'figure'}>{words.worth(v).figure}</span>
         <span>
-          <b>{name}{(v.gift || hasNamesake(code, among, words.name)) && <Tail code={v.code} />}</b>
+          <b>{name}<Tail code={code} among={among} name={words.name} /></b>
           {conditions.length > 0 && <small>{conditions.join(' · ')}</small>}
           <small><span className={when.urgent ? 'soon' : undefined}>{when.text}</span></small>
           {words.lastUses(v, code.uses_left) && <small>{words.lastUses(v, code.uses_left)}</small>}
@@ -108,7 +109,7 @@ function Mine({ code, among, format }: { code: Code; among: Code[]; format: Form
 }
 
 /** The points that are lost next, or all of a card that ends before them. */
-function PointsThatEnd({ code, format }: { code: Code; format: Format }) {
+function PointsThatEnd({ code, among, format }: { code: Code; among: Code[]; format: Format }) {
   const { t } = useText()
   const words = useWords(format)
   const { voucher: v } = code
@@ -119,18 +120,18 @@ function PointsThatEnd({ code, format }: { code: Code; format: Format }) {
     <li>
       <a {...to(`codes/${v.id}`)}>
         <span className="figure">{format.count(points)}</span>
-        <span><b>{t.pointsOf(points, words.name(code))}</b><small><span className="soon">{words.when(own ? { expiration_date: new Date(end).toISOString() } : v, true).text}</span></small></span>
+        <span><b>{t.pointsOf(points, words.name(code))}<Tail code={code} among={among} name={words.name} /></b><small><span className="soon">{words.when(own ? { expiration_date: new Date(end).toISOString() } : v, true).text}</span></small></span>
         <Chevron />
       </a>
     </li>
   )
 }
 
-const hasNamesake = (code: Code, among: Code[], name: (c: Code) => string) => among.some((other) => other !== code && name(other) === name(code))
-
-/** Tells one from another of the same name. */
-function Tail({ code }: { code: string }) {
-  return <>&nbsp;· <span className="tail">…{code.slice(-4)}</span></>
+/** Tells a gift card from her others, and any code from another of the same name. */
+function Tail({ code, among, name }: { code: Code; among: Code[]; name: (c: Code) => string }) {
+  const own = name(code)
+  const needed = code.voucher.gift || among.some((other) => other !== code && name(other) === own)
+  return needed && <>&nbsp;· <span className="tail">{tailOf(code, among)}</span></>
 }
 
 /** What is over stays, with when and where. */
@@ -143,5 +144,5 @@ function Past({ code, known: { uses, wallet }, format }: { code: Code } & Omit<P
   const ended = refusal?.key === 'voucher_expired' && v.expiration_date && !empty ? t.endedAt(words.lastDay(v.expiration_date)) : ''
   const used = use ? [(v.gift ? t.lastUsedAt : t.usedAt)(format.day(use.at)), use.order && t.order(use.order)].filter(Boolean).join(', ') : ''
   const title = code.replaced_by ? t.replacedCard : empty ? t.emptyCard : [...new Set([words.worth(v).words, words.name(code)])].join(' · ')
-  return <li><a {...to(`codes/${v.id}`)}><span><b>{title}{v.gift && <Tail code={v.code} />}</b><small>{words.replaced(code, wallet.codes) || [ended, used].filter(Boolean).join('. ') || (empty ? words.name(code) : words.why(code))}</small></span><Chevron /></a></li>
+  return <li><a {...to(`codes/${v.id}`)}><span><b>{title}<Tail code={code} among={wallet.codes} name={words.name} /></b><small>{words.replaced(code, wallet.codes) || [ended, used].filter(Boolean).join('. ') || (empty ? words.name(code) : words.why(code))}</small></span><Chevron /></a></li>
 }

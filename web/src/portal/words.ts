@@ -7,6 +7,7 @@ import type { Code, Offer, Reward, Times } from './entry'
 import { limitWords } from './limits'
 import { cardSoonDays, pointsEndOf, soonDays } from './sorted'
 import { collects, isEarly, type Refused } from './standing'
+import { tailOf } from './tail'
 import { useText } from './text'
 import { scheduleWords } from './times'
 import { asksShop, passesAt, reasons, sentences } from './why'
@@ -130,7 +131,7 @@ function useBalances(f: Format) {
     /** The new card is named if it is hers. */
     replaced: ({ replaced_by: id }: Code, all: Code[]) => {
       const next = all.find((c) => c.voucher.id === id)
-      return next ? t.replacedBy(`…${next.voucher.code.slice(-4)}`) : id ? t.replaced : ''
+      return next ? t.replacedBy(tailOf(next, all)) : id ? t.replaced : ''
     },
   }
 }

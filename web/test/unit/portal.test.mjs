@@ -5,9 +5,10 @@ import { runnerImport } from 'vite'
 
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
 const { days, duration } = await load('./src/portal/days.ts')
-const { aged, isBarred, nextChange, pointsEndOf, sorted, stuckSumsOf, sumsOf } = await load('./src/portal/sorted.ts')
+const { aged, heldSumsOf, isBarred, nextChange, pointsEndOf, sorted, stuckSumsOf, sumsOf } = await load('./src/portal/sorted.ts')
 const { limitWords } = await load('./src/portal/limits.ts')
 const { isEarly, offered } = await load('./src/portal/standing.ts')
+const { tailOf } = await load('./src/portal/tail.ts')
 const { movement } = await load('./src/portal/movement.ts')
 const { scheduleWords } = await load('./src/portal/times.ts')
 const { withNewer, withOlder } = await load('./src/portal/entries.ts')
@@ -118,6 +119,17 @@ test('each limit has words before it is reached', () => {
   f('per_code', 'order_amount', { period: 'month', most: 900 }, 'Für Einkäufe von höchstens 9 € pro Monat')
   f('per_branch', 'redemptions', {}, de.sharedLimit.ever)
   f('per_code', 'redemptions', { period: 'of_a_later_version', most: 1 }, de.cart.otherCondition)
+})
+
+test('no two codes have the same end', () => {
+  const f = (texts, ...want) => assert.deepEqual(texts.map((code) => ({ voucher: { code } })).map((c, _, all) => tailOf(c, all)), want)
+  f(['GIFT-K7QM-N4P5', 'XMAS-2026-N4P5', 'GIFT-K7QM-Q6R7'], '…M-N4P5', '…6-N4P5', '…Q6R7')
+  f(['N4P5', 'XAN4P5'], '…N4P5', '…AN4P5')
+})
+
+test('what orders hold is said only of the cards in the sum', () => {
+  const card = (key) => ({ voucher: { gift: { balance: 6000, locked_balance: 4500, currency: 'EUR' } }, ...(key && { refusal: { key } }) })
+  assert.deepEqual(heldSumsOf([card(), card('voucher_disabled')]), [['EUR', 4500]])
 })
 
 test('a day is promised only where the clock alone decides', () => {
