@@ -145,7 +145,7 @@ await test(async () => {
     expect('a card that is refused promises something', !/Enough|can pay|Gold/.test(await points.innerText()))
   }
   await points.click()
-  await later.getByRole('listitem').filter({ hasText: /A mug187 more to Gold, then 450 points187 more/ }).waitFor()
+  await later.getByRole('listitem').filter({ hasText: /A mug450 points in tier Gold \(187 more to get there\)187 more/ }).waitFor()
   expect('she is sent to the till in vain', !/enough|can pay|say which/.test(await later.locator('main').innerText()))
   await later.locator('.ticket').getByText(member.code).waitFor()
   // A long statement goes on.

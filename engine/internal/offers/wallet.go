@@ -62,6 +62,11 @@ func (r *Redemption) UnmetForShopper(refusal *wire.Error) (all []wire.UnmetCondi
 	for q, rules := range r.readableRules(p) {
 		all = append(all, rules.Unmet(q)...)
 	}
+	for _, spent := range r.spentForGood(p) {
+		if !slices.ContainsFunc(all, func(u wire.UnmetCondition) bool { return u.Kind == spent.Kind && u.LimitPeriod == "" }) {
+			all = append(all, spent)
+		}
+	}
 	if early { // today's hours and limits say nothing of its first day
 		all = slices.DeleteFunc(all, func(u wire.UnmetCondition) bool { return u.Kind == wire.UnmetTime || u.LimitPeriod != "" })
 	}

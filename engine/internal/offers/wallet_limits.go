@@ -55,8 +55,19 @@ func (p *part) limitForShopper(at int, most int64) wire.TermsLimit {
 	if isTold(most) {
 		out.Most = wire.Some(most)
 	}
-	if left := max(0, most-p.meters[at].Used-p.meters[at].Reserved); left < most && isTold(left) {
+	if left := max(0, most-p.meters[at].Used); left == 0 || left < most && isTold(left) {
 		out.Left = wire.Some(left)
 	}
 	return out
+}
+
+// spentForGood are the limits that are reached and do not begin again. A refusal for something that passes would hide them.
+func (r *Redemption) spentForGood(p *part) (all []wire.UnmetCondition) {
+	limits, _ := r.limitsForShopper(p)
+	for _, l := range limits {
+		if l.Period == "" && l.Left.Set && l.Left.Value == 0 {
+			all = append(all, wire.UnmetCondition{Kind: wire.UnmetLimit, LimitScope: l.Scope})
+		}
+	}
+	return all
 }

@@ -47,6 +47,8 @@ func TestHerPageShowsNoRestrictedCardAsFree(t *testing.T) {
 	f(condition("1", "redemption.date", "$before", `"2099-01-01"`), `null`)
 	f(condition("1", "customer.orders.count", "$more_than", "0"), `null`)
 
+	_, err := w.Offers.PutBranch(w.Context(), w.Call, "", basetest.Decode[wire.BranchPut](w, `{"name":"Harbour"}`))
+	w.OK(err)
 	w.Campaign(`{"name":"Own","limits":[{"scope":"per_code","period":"month","gift_amount":9000},{"scope":"per_branch","redemptions":9}],
 		"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
 	w.Add("Own", "OWN", `{"holder_id":"ann"}`)
@@ -86,6 +88,9 @@ func TestARewardSaysWhatItsCodeWould(t *testing.T) {
 	later := fmt.Sprintf(`,"start_date":%q,"expiration_date":%q`, start.Format(time.RFC3339), start.Add(time.Hour).Format(time.RFC3339))
 	f(w.TenPercent("First", first, "").ID, "customer_rules_violated", `[{"kind":"first_order"}]`)
 	f(w.TenPercent("Both", first+later, "").ID, "voucher_not_active", `[{"kind":"first_order"}]`)
+	_, err = w.Offers.UpdateCampaign(w.Context(), w.Call, budget, basetest.Decode[wire.CampaignUpdate](w, "{"+later[1:]+"}"))
+	w.OK(err)
+	f(budget, "voucher_not_active", `[{"kind":"limit","limit_scope":"per_campaign"}]`)
 	card := f(w.Campaign(`{"name":"Card"`+later+`,"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`).ID, "voucher_not_active", `null`)
 	if int64(card.StartDate) != start.UnixMilli() || int64(card.ExpirationDate) != start.Add(time.Hour).UnixMilli() {
 		t.Errorf("its dates are %s", w.asJSON(card))
