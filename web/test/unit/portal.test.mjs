@@ -4,7 +4,8 @@ import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
-const { days, duration } = await load('./src/portal/days.ts')
+const { days } = await load('./src/portal/days.ts')
+const { duration } = await load('./src/duration.ts')
 const { aged, heldSumsOf, isBarred, nextChange, pointsEndOf, sorted, stuckSumsOf, sumsOf } = await load('./src/portal/sorted.ts')
 const { limitWords } = await load('./src/portal/limits.ts')
 const { isEarly, offered } = await load('./src/portal/standing.ts')

@@ -10,7 +10,7 @@ import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
 import { useOffer } from '../offers/terms'
 import { isHandedOut, useOffers, type Known, type Offer } from './may-get'
-import { useProspect, useWarnings } from './prospect'
+import { useProspect, useWarnings, type Prospect } from './prospect'
 
 /** Gives a customer a code of a campaign, and shows it to who has to read it out. */
 export function HandOut({ customer, offer, quiet }: { customer: Known; /** It is chosen at first. */ offer?: Offer | undefined; quiet?: boolean }) {
@@ -32,14 +32,15 @@ function Give({ customer, offer, close }: { customer: Known; offer: Offer | unde
   const [typed, setTyped] = useState(offer?.campaign.name ?? '')
   const [text] = useDebouncedValue(typed, 200)
   const { offers, error, loads } = useOffers(customer, text === picked?.campaign.name ? '' : text)
-  const chosen = typed === picked?.campaign.name ? (offers.find((o) => o.campaign.id === picked.campaign.id) ?? picked) : undefined // only what the field says
   const give = useMutation(publications.give(customer.id, key))
+  const fresh = give.isPending ? [] : offers // they soon tell of the very code that is being given
+  const chosen = typed === picked?.campaign.name ? (fresh.find((o) => o.campaign.id === picked.campaign.id) ?? picked) : undefined // only what the field says
   const submit = (e: FormEvent) => {
     e.preventDefault()
     if (chosen && isHandedOut(chosen)) give.mutate(chosen.campaign.id)
   }
   if (give.data?.voucher) return <Given v={give.data.voucher} again={give.data.replayed} close={close} />
-  const shown = [...(loads ? [] : offers.filter((o) => o !== chosen)), ...(chosen ? [chosen] : [])]
+  const shown = [...(loads ? [] : offers.filter((o) => o.campaign.id !== chosen?.campaign.id)), ...(chosen ? [chosen] : [])]
   const options = (...states: Offer['state'][]) => shown.filter((o) => states.includes(o.state)).map(({ campaign: c }) => ({ value: c.id, label: c.name })).sort((a, b) => a.label.localeCompare(b.label))
   const pick = (id: string | null) => {
     const one = shown.find((o) => o.campaign.id === id)
@@ -52,7 +53,7 @@ function Give({ customer, offer, close }: { customer: Known; offer: Offer | unde
       <p>{t.desk.handOutLead}</p>
       <Select label={t.desk.pickCampaign} searchable required data-autofocus allowDeselect={false} value={picked?.campaign.id ?? null} onChange={pick} onOptionSubmit={pick} searchValue={typed} onSearchChange={setTyped}
         filter={({ options: all }) => all} data={[...options('open', 'again'), ...groups]} nothingFoundMessage={loads ? '…' : typed.trim() ? t.rq.noneOfName : t.rq.mayGetNone} />
-      {chosen && <Note tone={chosen.notes.length > 0 ? 'warn' : 'plain'}><b>{offerOf(chosen.campaign)}</b><Said conditions={chosen.prospect.conditions} notes={chosen.notes} /></Note>}
+      {chosen && <Note tone={chosen.notes.length > 0 ? 'warn' : 'plain'}><b>{offerOf(chosen.campaign)}</b><Said prospect={chosen.prospect} notes={chosen.notes} /></Note>}
       {(give.error ?? error) && <Failed error={give.error ?? error} />}
       <div className="acts end">
         <Button variant="default" onClick={close}>{t.cancel}</Button>
@@ -73,7 +74,7 @@ function Given({ v, again, close }: { v: Voucher; again: boolean | undefined; cl
   return (
     <>
       <Note tone={again || warnings.length > 0 ? 'warn' : 'ok'}>
-        <div id={result} aria-busy={loads}><b>{again ? t.rq.sameAgain : t.desk.handedOut}</b><p className="big mono">{v.code}</p><p>{[v.campaign, gives(v)].filter(Boolean).join(': ')}</p><Said conditions={prospect?.conditions ?? []} notes={warnings} /></div>
+        <div id={result} aria-busy={loads}><b>{again ? t.rq.sameAgain : t.desk.handedOut}</b><p className="big mono">{v.code}</p><p>{[v.campaign, gives(v)].filter(Boolean).join(': ')}</p><Said prospect={prospect} notes={warnings} /></div>
       </Note>
       {error && <Failed error={error} />}
       <div className="acts end"><Button ref={focus} data-autofocus aria-describedby={result} onClick={close}>{t.desk.done}</Button></div>
@@ -81,6 +82,6 @@ function Given({ v, again, close }: { v: Voucher; again: boolean | undefined; cl
   )
 }
 
-const Said = ({ conditions, notes }: { conditions: string[]; notes: string[] }) => [conditions.join(' · '), ...notes].filter(Boolean).map((one) => <p key={one}>{one}</p>)
+const Said = ({ prospect, notes }: { prospect: Prospect | undefined; notes: string[] }) => [prospect?.conditions.join(' · '), prospect?.ends.join(' '), ...notes].filter(Boolean).map((one) => <p key={one}>{one}</p>)
 
 const focus = (at: HTMLElement | null) => at?.focus()

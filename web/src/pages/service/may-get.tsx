@@ -101,8 +101,8 @@ export function MayGet({ customer }: { customer: Known }) {
       {error && <Failed error={error} />}
       {!loads && !error && open.length === 0 && <p className="dim pad">{t.rq.mayGetNone}</p>}
       <table className="stack"><tbody aria-busy={loads}>
-        {open.slice(0, shownMost).map(({ campaign: c, prospect: { conditions }, notes }) => (
-          <tr key={c.id}><td className="a1">{c.name}{notes.length > 0 && <span className="sub">{notes.join(' ')}</span>}</td><td className="a5">{offer(c)}{conditions.length > 0 && <span className="sub">{conditions.join(' · ')}</span>}</td></tr>
+        {open.slice(0, shownMost).map(({ campaign: c, prospect: { conditions, ends }, notes }) => (
+          <tr key={c.id}><td className="a1">{c.name}{notes.length > 0 && <span className="sub">{notes.join(' ')}</span>}</td><td className="a5">{offer(c)}{conditions.length > 0 && <span className="sub">{conditions.join(' · ')}</span>}{ends.length > 0 && <span className="sub">{ends.join(' ')}</span>}</td></tr>
         ))}
       </tbody></table>
     </Section>

@@ -3,6 +3,7 @@ import type { Campaign, Voucher } from '../../api/client'
 import * as codes from '../../api/codes'
 import type { Explained } from '../../api/try'
 import { cartWords } from '../../cart/words'
+import { duration } from '../../duration'
 import { useFormat } from '../../format'
 import { useMay } from '../../session'
 import { useText } from '../../text'
@@ -16,9 +17,11 @@ export type Prospect = {
   waits: string[]
   /** What it asks of a sale: "From €150.00". */
   conditions: string[]
+  /** How long it works, if not for ever. */
+  ends: string[]
 }
 
-type Schedule = Pick<Campaign, 'validity_day_of_week' | 'validity_hours' | 'validity_timeframe'>
+type Schedule = Pick<Campaign, 'validity_day_of_week' | 'validity_hours' | 'validity_timeframe' | 'activity_duration_after_publishing'>
 
 const [notBegun, closed] = ['voucher_not_active', 'voucher_not_active_now']
 
@@ -36,10 +39,12 @@ export function useProspectWords() {
     const checks = said.checks ?? []
     const reasons = [...new Set(checks.map((c) => c.key))].filter((key) => key !== notBegun && key !== closed)
     const begins = checks.find((c) => c.key === notBegun)?.wanted_number
+    const [span, end] = [schedule.activity_duration_after_publishing, said.terms?.expiration_date]
     return {
       refusals: reasons.map((key) => whyOf({ ...said, key, checks: checks.filter((c) => c.key === key) }, true).why),
       waits: begins ? [t.rq.begins(f.time(new Date(begins).toISOString()))] : checks.some((c) => c.key === closed) ? [t.rq.notNow] : [],
       conditions: [...w.conditions(said.terms ?? {}), ...times(schedule)],
+      ends: span ? [t.rq.lastsFor(duration(locale, span)), ...(end ? [t.rq.atTheLatest(f.end(end))] : [])] : end && Date.parse(end) > Date.now() ? [t.tried.until(f.end(end))] : [],
     }
   }
 }

@@ -54,7 +54,7 @@ function AnotherCode({ caller, beside }: { caller: Caller; beside: string | unde
   const [loads, error] = [all.loads || earned.isLoading, all.error ?? earned.error]
   const offers = all.offers.filter((o) => earned.data?.includes(o.campaign.id) === false)
   const [fits] = offers.filter((o) => o.state === 'open' && o.campaign.name !== beside && fitsAnyCart(o)).toSorted((a, b) => a.notes.length - b.notes.length)
-  const text = loads ? '…' : fits ? [t.tried.anotherFits(`“${fits.campaign.name}”`, gives(fits.campaign.voucher)), ...fits.notes].join(' ') : !error && t.tried.anotherWhy
+  const text = loads ? '…' : fits ? [t.tried.anotherFits(`“${fits.campaign.name}”`, gives(fits.campaign.voucher)), ...fits.prospect.ends, ...fits.notes].join(' ') : !error && t.tried.anotherWhy
   return <Way title={t.tried.another} text={text}>{error && <Failed error={error} />}<HandOut customer={caller} offer={loads ? undefined : fits} quiet /></Way>
 }
 
