@@ -99,7 +99,7 @@ export const de: Text = {
   monthFirst: 'Monat zuerst',
   mailsStay: 'Mails an Sie bleiben in der bisherigen Sprache.',
   fileSaved: 'Die Datei ist gespeichert.',
-  halfDay: 'Das ist kein Tag des Kalenders. Füllen Sie jeden Teil in der Reihenfolge des Feldes aus, das Jahr mit vier Ziffern.',
+  halfDay: 'Das ist kein Tag des Kalenders. Tippen Sie nur Ziffern, in der Reihenfolge des Feldes: je zwei für Tag und Monat, vier für das Jahr.',
   request: 'Anfrage',
   again: 'Noch einmal',
   nothingChanged: 'Es wurde nichts geändert.',

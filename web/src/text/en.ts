@@ -98,7 +98,7 @@ export const en = {
   monthFirst: 'month first',
   mailsStay: 'Mails to you stay in the language that they had.',
   fileSaved: 'The file is saved.',
-  halfDay: 'That is no day of the calendar. Fill in each of its parts in the order that the field shows, and the year with four digits.',
+  halfDay: 'That is no day of the calendar. Type only figures, in the order that the field shows: two each for day and month, four for the year.',
   request: 'Request',
   again: 'Try again',
   nothingChanged: 'Nothing was changed.',

@@ -57,6 +57,8 @@ function copyForm(c: Campaign, there: Form, name: string): Form {
   return { ...there, name, ...(begun && { begins: 'now' as const, start: blank.start }), ...(over && { ends: '' as const, end: blank.end }), ...(c.vouchers_count === 1 && there.kind === 'each' && { kind: 'shared' as const }) }
 }
 
+const isTaken = (e: unknown) => e instanceof Refused && e.answer?.key === 'duplicate_found'
+
 type Props = { first: Form; stored: Saved | undefined; offered: boolean }
 
 function Wizard({ first, stored, offered }: Props) {
@@ -104,7 +106,7 @@ function Wizard({ first, stored, offered }: Props) {
       unsaved.forget()
     },
     onError: async (e) => {
-      if (!(e instanceof Refused) || e.answer?.key !== 'duplicate_found') return
+      if (!isTaken(e)) return
       await navigate({ search: { step: 1, draft, from: '' } })
       setWrong({ name: t.o.nameTaken })
     },
@@ -112,6 +114,11 @@ function Wizard({ first, stored, offered }: Props) {
   const begin = useMutation({
     ...saying(start, () => (stateOf({ start_date: createOf(form, f.zone, f.amount).start_date ?? '' }) === 'scheduled' ? t.plan.scheduled : t.plan.started)(form.name.trim())),
     onSuccess: (_, { id }) => navigate({ to: '/campaigns/$id', params: { id } }),
+    onError: async (e) => {
+      if (form.kind !== 'shared' || !isTaken(e)) return
+      await navigate({ search: { step: last - 1, draft, from: '' } })
+      setWrong({ text: t.plan.codeTaken })
+    },
   })
   // Who comes to a step begins with its first field, and else with the step itself.
   useEffect(() => {
@@ -136,7 +143,8 @@ function Wizard({ first, stored, offered }: Props) {
     body.current?.focus({ preventScroll: true }) // its button goes
   }
   // The last step checks and starts what is saved, also for who comes to it by an address.
-  const behind = at === last && !isSaved({ form, saved, zone: f.zone, amount: f.amount })
+  const unkept = !isSaved({ form, saved, zone: f.zone, amount: f.amount })
+  const behind = at === last && unkept
   useEffect(() => {
     if (behind && saved && !keep.isPending && !keep.isError) keep.mutate({ form, saved, zone: f.zone, amount: f.amount })
   })
@@ -172,14 +180,14 @@ function Wizard({ first, stored, offered }: Props) {
             })}
           </ol>
           <p className="stepnow" id="step" aria-live="polite">{t.o.stepOf(at, last)}: {t.o.stepNames[at - 1]}</p>
-          <p className="saved" role="status">{saved ? t.o.savedAt(time.format(saved.at)) : form.name && t.o.keptHere}</p>
+          <p className="saved" role="status"><span>{saved ? t.o.savedAt(time.format(saved.at)) : form.name && t.o.keptHere}</span>{saved && unkept && form !== first && at < last && <span className="sub">{t.plan.notInDraft}</span>}</p>
         </nav>
         <form ref={body} tabIndex={-1} aria-labelledby="step" noValidate onSubmit={(e) => { e.preventDefault(); if (at < last) void go(at + 1) }}>
           {at === 1 && !saved && <Templates name={again ? '' : form.name} take={take} copy={(c) => { const there = formOf(c, f); take(copyForm(c, there, t.o.copyOf(there.name))) }} />}
           {Fields ? <div className="fields"><Fields form={form} wrong={wrong} set={set} /></div> : <Preflight found={preflight} shared={form.kind === 'shared'} onAlone={alone}><Planned form={form} go={(step) => void go(step)} /></Preflight>}
           {keep.error && !wrong.name && <Failed error={keep.error} />}
           {common.error && <Failed error={common.error} />}
-          {begin.error && <Failed error={begin.error} kept={t.plan.draftKept} />}
+          {begin.error && !(form.kind === 'shared' && isTaken(begin.error)) && <Failed error={begin.error} kept={t.plan.draftKept} />}
           <footer className="finish">
             {at > 1 && <Button variant="default" onClick={() => void go(at - 1)}>{t.o.back}</Button>}
             <span className="gap" />
