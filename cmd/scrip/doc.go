@@ -82,6 +82,7 @@
 //	import.go              codes from a file; import_try.go --dry-run, import_undo.go takes one back
 //	import_fixes.go        goes through its single rows, and takes corrections
 //	import_questions.go    asks about a list at the terminal, or prints the command that answers
+//	import_losses.go       asks whether codes come without a condition
 //	import_rows.go         other files, for customers.go and products.go
 //	history.go             files of orders and redemptions from before the shop moved here
 //	rejects.go             the list of rows that failed

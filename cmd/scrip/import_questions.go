@@ -167,49 +167,6 @@ func summaryOf(r *wire.ImportReport) []string {
 	return lines
 }
 
-// askLosses asks about each column that refuses a file, or some rows, until somebody accepts its loss. Of other refusals the import tells.
-func (a *app) askLosses(refused []string, all []wire.ImportLoss, codes *importCmd) (again bool, err error) {
-	for _, why := range refused {
-		found := losses.FindStringSubmatch(why)
-		if found == nil || codes == nil || slices.Contains(slices.Concat(codes.Drop, codes.Skip), unquoted(found[1])) {
-			continue
-		}
-		a.say("\n%s", oneLine(why))
-		a.sayLosing(all, unquoted(found[1]))
-		a.say("      a  leave the codes out that would lose it\n      b  import them without it")
-		for line, ok := "", true; line != "a" && line != "b"; {
-			switch line, ok = a.prompt("Answer (a or b): "); {
-			case !ok:
-				return false, errUnanswered
-			case line == "a":
-				codes.Skip = append(codes.Skip, unquoted(found[1]))
-			case line == "b":
-				codes.Drop = append(codes.Drop, unquoted(found[1]))
-			}
-		}
-		again = true
-	}
-	return again, nil
-}
-
-// sayLosing lists the codes that would come without a column, with what they then give.
-func (a *app) sayLosing(all []wire.ImportLoss, column string) {
-	at := slices.IndexFunc(all, func(l wire.ImportLoss) bool { return l.Column == column })
-	if at < 0 {
-		return
-	}
-	more := all[at].Codes
-	for _, row := range all[at].Rows {
-		if row.As != nil {
-			more--
-			a.say("  %s", oneLine(rowWords(&row)))
-		}
-	}
-	if more > 0 {
-		a.say("  and %d more", more)
-	}
-}
-
 // sayResuming prints the command that goes on with what was typed, where somebody has not agreed to an import, or the file is refused.
 func (a *app) sayResuming(why error, command, answers string) {
 	if !errors.Is(why, errNotAgreed) && !errors.Is(why, errUnanswered) && !(a.asks() && isRefusedFile(why)) || answers == "" && !strings.Contains(command, " --fix ") {
