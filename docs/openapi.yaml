@@ -9749,6 +9749,7 @@ components:
         used: {type: integer}
         locked: {type: integer, description: 'What sessions have reserved. What is left beside both is free.'}
         used_up: {type: boolean, description: 'The rest is too little for one use: less than the amount off, or else nothing.'}
+        all_reserved: {type: boolean, description: 'It is not used up, but what sessions leave of it is too little for one use.'}
         until: {type: string, format: date-time, description: 'The end of the period.'}
         branch_id: {type: string, maxLength: 255, description: 'With per_branch, the one branch that has this number in place of that for all; brn_none is what is redeemed in no branch.'}
     GenerateRequest:
@@ -9878,6 +9879,7 @@ components:
         locked: {type: integer, description: 'What sessions have reserved.'}
         period: {type: string, enum: [day, week, month]}
         used_up: {type: boolean, description: 'The rest is too little for one use, as in LimitUsage. There is no empty_at then.'}
+        all_reserved: {type: boolean, description: 'Sessions leave too little for one use, as in LimitUsage.'}
         refuses: {type: boolean, description: 'It is the limit that the attention limit_refuses is about.'}
         empty_at: {type: string, format: date-time, description: 'When nothing is free at the pace of the last seven days, if that is within a year. A limit with a period has none.'}
         missing: {type: integer, description: 'By how much the limit has to grow to last until the end of the campaign, at that pace. Absent if it lasts, or if the end is too far away to say.'}
@@ -12851,7 +12853,7 @@ components:
         created_at: {type: string, format: date-time}
     RefusalCause:
       type: string
-      description: 'What stood in the way, where the key does not say it: the scope of the limit that was reached, or least_amount, least_quantity, too_much, goods_missing or goods_excluded for the first thing that the cart lacked, first_order for a customer who had ordered before, rule for another condition of a validation rule, other_holder for a code of another customer, or code_off, code_not_begun and code_ended where it is the code and not its campaign. More may come.'
+      description: 'What stood in the way, where the key does not say it: the scope of the limit that was reached or whose rest was reserved, paused for a campaign that was paused, or least_amount, least_quantity, too_much, goods_missing or goods_excluded for the first thing that the cart lacked, first_order for a customer who had ordered before, rule for another condition of a validation rule, other_holder for a code of another customer, or code_off, code_not_begun and code_ended where it is the code and not its campaign. More may come.'
     RefusalList:
       description: One page of a list.
       type: object

@@ -91,7 +91,7 @@ func scopeNumber(scope string) uint8 {
 var causes = [...]string{"", wire.ScopePerCode, wire.ScopePerCustomerPerCode, wire.ScopePerCustomerPerCampaign,
 	wire.ScopePerCampaign, wire.ScopePerIdentifier, wire.ScopeSessionsPerCustomer, wire.ScopePerBranch,
 	wire.CauseLeastAmount, wire.CauseLeastQuantity, wire.CauseTooMuch, wire.CauseGoodsMissing, wire.CauseGoodsExcluded, wire.CauseRule, wire.CauseFirstOrder,
-	wire.CauseOtherHolder, wire.CauseCodeOff, wire.CauseCodeNotBegun, wire.CauseCodeEnded}
+	wire.CauseOtherHolder, wire.CauseCodeOff, wire.CauseCodeNotBegun, wire.CauseCodeEnded, wire.CausePaused}
 
 // causeNumber returns 0, which is none, for what is not known.
 func causeNumber(cause string) uint8 { return uint8(max(0, slices.Index(causes[:], cause))) }

@@ -27,6 +27,8 @@ type LimitUsage struct {
 	Locked int64 `json:"locked"`
 	// UsedUp says that the rest is too little for one use: less than the amount off, or else nothing.
 	UsedUp bool `json:"used_up,omitempty"`
+	// AllReserved says that it is not used up, but what sessions leave of it is too little for one use.
+	AllReserved bool `json:"all_reserved,omitempty"`
 	// Until is the end of the period.
 	Until Time `json:"until,omitzero"`
 }

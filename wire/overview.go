@@ -80,6 +80,8 @@ type Allowance struct {
 	Period string `json:"period,omitempty"`
 	// UsedUp is as in LimitUsage. There is no EmptyAt then.
 	UsedUp bool `json:"used_up,omitempty"`
+	// AllReserved is as in LimitUsage.
+	AllReserved bool `json:"all_reserved,omitempty"`
 	// Refuses marks the limit that AttentionLimitRefuses is about.
 	Refuses bool `json:"refuses,omitempty"`
 	// EmptyAt is when nothing is free at the pace of the last seven days, if that is within a year.

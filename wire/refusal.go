@@ -75,7 +75,7 @@ type RefusalCount struct {
 	Count     int64  `json:"count"`
 }
 
-// Causes tell refusals of one key apart. A limit that is reached has its scope for a cause.
+// Causes tell refusals of one key apart. A limit that is reached, or whose rest is reserved, has its scope for a cause.
 const (
 	CauseLeastAmount   = "least_amount"   // the cart was worth too little
 	CauseLeastQuantity = "least_quantity" // it had too few articles
@@ -88,4 +88,5 @@ const (
 	CauseCodeOff       = "code_off"       // the code itself is switched off, not its campaign
 	CauseCodeNotBegun  = "code_not_begun" // it has a first day of its own
 	CauseCodeEnded     = "code_ended"     // it has an end of its own
+	CausePaused        = "paused"         // its campaign is paused
 )

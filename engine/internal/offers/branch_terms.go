@@ -168,6 +168,7 @@ func (e *Offers) usageOf(c *catalog.Campaign, l *limit, subject string) wire.Lim
 	take := e.TakeOf(l, &shard.CodeView{Campaign: c.Ordinal}, subject)
 	m := e.core.Shards[0].State.LookTakes(nil, c.Ordinal, []shard.Take{take}, coupon.ID{}, coupon.Hash{})[0]
 	out := wire.LimitUsage{CampaignLimit: renderLimit(l.Limit), Used: m.Used, Locked: m.Reserved, UsedUp: isUsedUp(c, l.Measure, l.Most, m.Used)}
+	out.AllReserved = !out.UsedUp && isUsedUp(c, l.Measure, l.Most, m.Used+m.Reserved)
 	if l.within.Until != coupon.ForEver {
 		out.Until = wire.Time(l.within.Until)
 	}

@@ -67,7 +67,9 @@ func (e *Offers) limitOfCodes(m *catalog.Campaign, n *views.Counts) *wire.Allowa
 	if limit == 0 || used > limit {
 		return nil
 	}
-	return &wire.Allowance{Limit: limit, Used: used, Locked: locked, UsedUp: used == limit}
+	// Of many codes, each is in the cart of who has got it: that turns nobody away.
+	allReserved := codes == 1 && used < limit && used+locked >= limit
+	return &wire.Allowance{Limit: limit, Used: used, Locked: locked, UsedUp: used == limit, AllReserved: allReserved}
 }
 
 func (e *Offers) usesNow(m *catalog.Campaign) (used, locked int64) {

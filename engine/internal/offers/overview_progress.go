@@ -89,7 +89,7 @@ func (s *survey) judge(ctx context.Context, r *progress) error {
 		r.Attention = wire.AttentionUsedUp
 		return nil
 	}
-	if s.limitRefuses(ctx, r) {
+	if s.reservationsRefuse(ctx, r) || s.limitRefuses(ctx, r) {
 		r.Attention = wire.AttentionLimitRefuses
 		return nil
 	}
@@ -170,7 +170,7 @@ func (s *survey) count(ctx context.Context, r *progress) error {
 	for _, l := range s.e.LimitsUsed(ctx, s.c, s.p, m) {
 		for _, measure := range limitMeasures(&l.CampaignLimit) {
 			if most, ok := measure.most.Get(); ok {
-				a := &wire.Allowance{Limit: most, Used: l.Used, Locked: l.Locked, Period: l.Period, UsedUp: l.UsedUp}
+				a := &wire.Allowance{Limit: most, Used: l.Used, Locked: l.Locked, Period: l.Period, UsedUp: l.UsedUp, AllReserved: l.AllReserved}
 				period, _ := promo.Period(l.Period).At(int64(l.Until)-1, s.e.ZoneOf(s.p, m))
 				r.limits = append(r.limits, measured{a, measure.name, period.From})
 				r.limitedBy(measure.name, a)
@@ -205,7 +205,7 @@ func (r *progress) limitedBy(measure string, a *wire.Allowance) {
 		if a.UsedUp && a.Period == "" {
 			return -1 // the next period does not mend it
 		}
-		if a.UsedUp {
+		if a.UsedUp || a.AllReserved {
 			return 0
 		}
 		return float64(a.Free()) / float64(a.Limit)

@@ -31,14 +31,45 @@ func (s *survey) limitRefuses(ctx context.Context, r *progress) bool {
 		if least == nil || key == wire.KeyQuantityExceeded && !least.UsedUp || !s.refusedSince(ctx, r, key, from) {
 			continue
 		}
-		if least.Refuses = true; key == wire.KeyQuantityExceeded {
-			r.Uses = least.Allowance
-		} else {
-			r.Budget, r.measure = least.Allowance, least.measure
-		}
+		r.refusedBy(least)
 		return true
 	}
 	return false
+}
+
+// reservationsRefuse reports a limit of which open carts leave too little: for any use, or for an order of the last minutes.
+// One with a period is meant to be reached, and counts only when it has refused somebody.
+func (s *survey) reservationsRefuse(ctx context.Context, r *progress) bool {
+	var least *measured
+	limits := append(slices.Clip(r.limits), measured{Allowance: r.Uses, measure: wire.MeasureRedemptions}) // it may be that of a code
+	for i := range limits {
+		switch l := &limits[i]; {
+		case l.Allowance == nil || l.Locked == 0:
+		case l.AllReserved && l.Period == "":
+			r.refusedBy(l)
+			return true
+		case (l.AllReserved || l.measure != wire.MeasureRedemptions) && (least == nil || l.Free() < least.Free()):
+			least = l
+		}
+	}
+	if least == nil || s.refused[r.of.Ordinal][wire.KeyLockedBySession+" "+wire.ScopePerCampaign] == 0 ||
+		!s.refusedSince(ctx, r, wire.KeyLockedBySession, max(r.of.Updated, least.from, s.now-reservedMillis)) {
+		return false
+	}
+	r.refusedBy(least)
+	return true
+}
+
+// reservedMillis is how long a refusal says something of the carts that are open: about the time of a checkout.
+const reservedMillis = 15 * minuteMillis
+
+// refusedBy has the row show a limit as the one that refuses.
+func (r *progress) refusedBy(l *measured) {
+	if l.Refuses = true; l.measure == wire.MeasureRedemptions {
+		r.Uses = l.Allowance
+	} else {
+		r.Budget, r.measure = l.Allowance, l.measure
+	}
 }
 
 // refusedSince reports a refusal by a limit of the campaign from an instant on. Where that is not known, it needs somebody.

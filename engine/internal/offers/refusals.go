@@ -77,7 +77,7 @@ func (r *Redemption) asksOn(why *wire.Error) bool {
 // causeOf says what stood in the way, as far as the key does not: the limit, or the first thing that the cart lacked.
 func causeOf(e *wire.Error) string {
 	switch {
-	case e.Key == wire.KeyQuantityExceeded || e.Key == wire.KeyBudgetExceeded || e.LimitScope == wire.ScopeSessionsPerCustomer:
+	case e.Key == wire.KeyQuantityExceeded || e.Key == wire.KeyBudgetExceeded || e.Key == wire.KeyLockedBySession:
 		return e.LimitScope
 	case e.Lacks != nil && (e.Key == wire.KeyOrderRulesViolated || e.Key == wire.KeyNoEffect):
 		if cause := causeOfNeed(&e.Lacks.Needs[0]); cause != "" {
@@ -92,10 +92,11 @@ func causeOf(e *wire.Error) string {
 
 // causeInCode tells what is the matter with one code from what is the matter with its campaign, or with a rule.
 func causeInCode(p *part, key string) string {
-	if p.check.Scope != shard.ScopeCode || p.check.Outcome.Key() != key {
-		return ""
-	}
 	switch o := p.check.Outcome; {
+	case o.Key() != key:
+	case o == coupon.VoucherDisabled && p.campaign != nil && !p.campaign.Active && !p.campaign.Draft:
+		return wire.CausePaused
+	case p.check.Scope != shard.ScopeCode:
 	case o == coupon.VoucherDisabled:
 		return wire.CauseCodeOff
 	case o == coupon.VoucherNotActive:

@@ -41,6 +41,8 @@ const (
 	sayFewPoints
 	sayNoEffect
 	sayLocked
+	sayOfferReserved
+	sayOwnCheckout
 	sayEnterPIN
 	sayWrongPIN
 	sayPINWait
@@ -61,6 +63,12 @@ var sentenceOfKey = map[string]sentence{
 	coupon.PINRequired.Key(): sayEnterPIN, wire.KeyWrongPIN: sayWrongPIN, coupon.PINWait.Key(): sayPINWait,
 	wire.SkipLimit: sayNotTogether, wire.SkipCategoryLimit: sayNotTogether, wire.SkipExclusiveLimit: sayNotTogether,
 	wire.SkipExclusiveCategoryLimit: sayNotTogether, wire.SkipExclusion: sayNotTogether, wire.SkipAfterRefusal: sayOtherFirst,
+}
+
+// sentenceOfReserved has the limits of which checkouts with other codes may have reserved the rest.
+var sentenceOfReserved = map[string]sentence{
+	wire.ScopePerCampaign: sayOfferReserved, wire.ScopePerBranch: sayOfferReserved, wire.ScopePerIdentifier: sayOfferReserved,
+	wire.ScopePerCustomerPerCampaign: sayOwnCheckout, wire.ScopeSessionsPerCustomer: sayOwnCheckout,
 }
 
 // forShopper is the sentence for a code that was just refused, with what the look has seen.
@@ -94,6 +102,8 @@ func (e *Offers) shopperSentence(c *core.Call, refusal *wire.Error) string {
 func sentenceOf(e *wire.Error) sentence {
 	said := sentenceOfKey[e.Key]
 	switch {
+	case said == sayLocked:
+		return cmp.Or(sentenceOfReserved[e.LimitScope], said)
 	case said != sayUsedUp:
 		return said
 	case e.LimitPeriod != "":
