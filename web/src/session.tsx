@@ -1,6 +1,7 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { createContext, useContext, useEffect, useRef, type ReactNode } from 'react'
 import { Refused, type Session } from './api/client'
+import { every } from './api/overview'
 import * as projects from './api/projects'
 import * as session from './api/session'
 import { Failed } from './parts'
@@ -36,7 +37,13 @@ export function SignedIn({ children }: { children: ReactNode }) {
   if (error instanceof Refused && error.status === 401) return <SignIn wasIn={data !== undefined} />
   if (error) return <main className="door"><Failed error={error} again={() => void refetch()} /></main>
   if (!data) return null
-  return <Who value={data}><TellsLanguage key={data.member.id} />{children}</Who>
+  return <Who value={data}><TellsLanguage key={data.member.id} /><FollowsProject />{children}</Who>
+}
+
+/** A colleague may change the time zone while the console is open. */
+function FollowsProject() {
+  useQuery({ ...projects.current, refetchInterval: every, refetchOnWindowFocus: 'always' })
+  return null
 }
 
 /** Tells the server in which language she uses the console. What another browser of hers tells later stands, until this one opens anew. */

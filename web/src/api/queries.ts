@@ -1,11 +1,13 @@
 import { MutationCache, QueryCache, QueryClient } from '@tanstack/react-query'
 import { Refused } from './client'
+import * as projects from './projects'
 import * as session from './session'
 
 /** What the pages have read. A refusal stays one; only a server that does not answer is asked again. */
 export const queries: QueryClient = new QueryClient({
   queryCache: new QueryCache({ onError: ended }),
   mutationCache: new MutationCache({
+    onMutate: (asked, { meta }) => (meta?.outdates.length && hasDate(asked) ? inPresentZone() : undefined),
     onError: ended,
     onSuccess: async (answer, _asked, _result, { meta }) => {
       if (!meta) return
@@ -16,6 +18,16 @@ export const queries: QueryClient = new QueryClient({
   }),
   defaultOptions: { queries: { retry: (n, e) => n < 2 && (!(e instanceof Refused) || e.status === 0 || e.status === 503) } },
 })
+
+const hasDate = (asked: unknown) => /"\d{4}-\d\d-\d\d["T]/.test(JSON.stringify(asked ?? null))
+
+/** A date is typed by the clocks of the project. If a colleague has just set other ones, the pages show them, and nothing is stored. */
+async function inPresentZone() {
+  const shown = queries.getQueryData(projects.current.queryKey)
+  if (!shown) return
+  const present = await queries.fetchQuery({ ...projects.current, staleTime: 0, retry: false })
+  if (present.time_zone !== shown.time_zone) throw new Refused({ code: 409, key: 'time_zone_changed', message: '', outcome: 'not_done' }, 409)
+}
 
 /** Whose session has ended sees the way in, whatever she was doing. */
 function ended(error: unknown) {

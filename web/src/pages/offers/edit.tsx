@@ -14,6 +14,7 @@ import { useCommonRules } from './conditions'
 import { useWasUsed } from './counts-since'
 import { useFocusWrong } from './fields'
 import { changesOf, createOf, formOf, isPlain, type Form, type Update } from './form'
+import { useOtherZone } from './other-zone'
 import { Outlook } from './outlook'
 import { Preflight, usePreflight } from './preflight'
 import { problemsOf, type Problems } from './problems'
@@ -40,6 +41,10 @@ export function Settings({ campaign }: { campaign: Campaign }) {
   const used = useWasUsed(campaign)
   const [checked, setChecked] = useState<Update>()
   const [theirs, setTheirs] = useState<Campaign>()
+  useOtherZone(before, (moved) => {
+    setForm(moved)
+    setChecked(undefined)
+  })
   const found = usePreflight(checked && campaign.id, checked ? { changes: checked } : {})
   const { spent, gone } = useSpent(campaign, form)
   const readAnew = async () => setTheirs(await campaigns.read(campaign.id))
