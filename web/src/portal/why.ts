@@ -1,4 +1,5 @@
 import type { ApiError } from '../api/client'
+import { isRestReserved } from '../reserved'
 import type { en } from '../text/portal'
 import type { Unmet } from './entry'
 import { decisive, standing, type Refused } from './standing'
@@ -10,6 +11,7 @@ type Money = (minor: number) => string
 export function reason(t: Text, error: ApiError): string {
   // Both are the same where whoever made the rule has written a message.
   if (error.validation_rule_id && error.details && error.details === error.shopper_message) return error.details
+  if (isRestReserved(error.key, error.limit_scope)) return t.reasons['rest_reserved'] ?? t.notNow
   if (error.key === 'quantity_exceeded' || (error.limit_period && error.key !== 'locked_by_session')) return usedUp(t, error)
   return t.reasons[error.key] ?? (standing({ refusal: error }) === 'unsure' ? t.hasCondition : t.notNow)
 }

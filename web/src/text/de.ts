@@ -287,7 +287,7 @@ export const de: Text = {
     gift_amount_exceeded: 'Das Guthaben ist zu klein',
     budget_exceeded: 'Vom Budget ist zu wenig übrig',
     no_effect: 'Er würde nichts wegnehmen',
-    locked_by_session: 'Ein anderer Warenkorb hält ihn',
+    locked_by_session: 'Offene Warenkörbe haben den Rest reserviert',
   },
   events: {
     'voucher.created': 'Angelegt',

@@ -288,7 +288,7 @@ export const en = {
     gift_amount_exceeded: 'The balance is too small',
     budget_exceeded: 'Too little of the budget is left',
     no_effect: 'It would take nothing off',
-    locked_by_session: 'Another cart holds it',
+    locked_by_session: 'Open carts have reserved what is left',
   } as Record<string, string>,
   events: {
     'voucher.created': 'Made',

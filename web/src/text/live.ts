@@ -1,3 +1,5 @@
+import { plural } from './plural'
+
 export const en = {
   now: 'Now',
   home: 'Home',
@@ -25,9 +27,11 @@ export const en = {
   byFiveSeconds: 'Used in each five seconds',
   byFiveSecondsSince: (time: string) => `Used in each five seconds since ${time}`,
   within99: (ms: string) => `99 of 100 redemptions were on disk within ${ms} ms.`,
+  secondsToEmpty: plural('en', { one: 'second until empty', other: 'seconds until empty' }),
   minutesToEmpty: 'minutes until empty',
   hoursToEmpty: 'hours until empty',
   steady: 'nothing goes just now',
+  steadyRefused: (times: string) => `nothing goes just now, ${times} refused in the last minute`,
   whyRefusedSince: (day: string) => `Why refused since ${day}:`,
   bySecond: 'The last seconds as a table',
   emptyNow: 'Empty',
@@ -68,9 +72,11 @@ export const de: typeof en = {
   byFiveSeconds: 'Benutzt in je fünf Sekunden',
   byFiveSecondsSince: (time) => `Benutzt in je fünf Sekunden seit ${time}`,
   within99: (ms) => `99 von 100 Einlösungen waren binnen ${ms} ms gespeichert.`,
+  secondsToEmpty: plural('de', { one: 'Sekunde bis leer', other: 'Sekunden bis leer' }),
   minutesToEmpty: 'Minuten bis leer',
   hoursToEmpty: 'Stunden bis leer',
   steady: 'gerade geht nichts weg',
+  steadyRefused: (times) => `gerade geht nichts weg, ${times} in der letzten Minute abgelehnt`,
   whyRefusedSince: (day) => `Warum seit ${day} abgelehnt:`,
   bySecond: 'Die letzten Sekunden als Tabelle',
   emptyNow: 'Leer',

@@ -1,6 +1,7 @@
 // A refusal names the first condition that fails. A cashier needs the one that no change of the sale can mend.
 import type { ApiError } from '../api/client'
 import type { components } from '../api/schema'
+import { isRestReserved } from '../reserved'
 
 type Check = components['schemas']['ExplainCheck']
 
@@ -39,6 +40,7 @@ const brokenConditions = (checks: Check[]) => checks.filter((c, i) => c.need && 
 function errorOf({ name, key, wanted }: Check): ApiError {
   if (name === 'branch') return { ...own(key), field: 'branch', details: wanted }
   if (name === 'not_the_holder') return own('anothers')
+  if (isRestReserved(key, /per_\w+?(?=_day$|_week$|_month$|$)/.exec(name)?.[0])) return own('rest_reserved')
   if (name.includes('_per_branch')) return own('branch_spent')
   return own(name.includes('_per_campaign') && !name.includes('_per_customer') ? 'budget_exceeded' : key)
 }

@@ -1,4 +1,5 @@
 import type { ApiError } from '../api/client'
+import { isRestReserved } from '../reserved'
 import type { en } from '../text/till'
 import { ofBranch } from './branch'
 
@@ -18,6 +19,7 @@ export function inWords(t: Texts, { status, answer }: Trouble): [title: string, 
 /** Why the server has refused. */
 export function whyOf(t: Texts, error: ApiError | undefined): string | undefined {
   if (error?.key === 'resource_not_found' && error.resource_type === 'customer') return t.customerGone
+  if (isRestReserved(error?.key, error?.limit_scope)) return t.reasons['rest_reserved']
   if (error?.limit_scope === 'per_branch') return t.reasons['branch_spent']
   return ofBranch(error, t.day) ?? t.reasons[error?.key ?? ''] ?? t.errors[error?.key ?? ''] ?? error?.message
 }

@@ -36,7 +36,7 @@ export function useTightPlaces(campaigns: Campaign[]) {
       const l = b.limits.toSorted((x, y) => Number(y.used_up ?? false) - Number(x.used_up ?? false) || freeOf(x) / mostOf(x) - freeOf(y) / mostOf(y))[0]
       if (!l) return []
       const free = freeOf(l)
-      const tooLittle = Boolean(l.used_up) // a till asks first, and redeems nothing that would be listed
+      const tooLittle = Boolean(l.used_up || l.all_reserved) // a till asks first, and redeems nothing that would be listed
       const hasRefused = turnedAway(b.branch_id, l)
       const gone = free === 0 || tooLittle || hasRefused
       if (!gone && free * littlePart >= mostOf(l)) return []

@@ -50,7 +50,7 @@ export function useGoing() {
     const left = a.money ? f.money(free) : g.nUses(free)
     const empty = a.empty_at ? Date.parse(a.empty_at) : Infinity
     if (a.used_up) return a.period ? g.goneUntilNext[a.period] : a.money ? g.budgetGone : g.usesGone
-    if (a.refuses) return g.notForAll(left)
+    if (a.refuses) return a.locked > 0 ? g.inCarts(a.money ? f.money(a.locked) : g.nUses(a.locked), left) : g.notForAll(left)
     // Only what Home names is said to end early.
     if (p.attention === 'runs_out' && empty < end && end < Date.now() + 365 * day) return (a.money ? g.budgetEnds : g.usesEnd)(near.about(empty)) + g.early(near.span(end - empty))
     if (p.attention === 'runs_out') return empty < end ? (a.money ? g.budgetEnds : g.usesEnd)(near.about(empty)) : a.money ? g.onlyLeft(left) : g.usesLeft(free)

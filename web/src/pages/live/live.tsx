@@ -66,7 +66,7 @@ export function Live() {
       </header>
       <section className="huge" style={{ '--digits': Math.max(3, (budget ? figure(budget, budget.whole) : f.count(usesOf(s))).length) } as CSSProperties}>
         {budget ? <div><b>{figure(budget, budget.free)}</b><span>{t.freeOf(figure(budget, budget.whole))}</span></div> : <div><b>{f.count(usesOf(s))}</b><span>{t.usedSoFar}</span></div>}
-        {paused ? <div className="paused"><b>{t.paused}</b><span>{t.pausedSince(f.seconds(stopped))}</span></div> : budget && <Empty budget={budget} pace={pace} />}
+        {paused ? <div className="paused"><b>{t.paused}</b><span>{t.pausedSince(f.seconds(stopped))}</span></div> : budget && <Empty budget={budget} pace={pace} refused={live.data.seconds.slice(-60).reduce((sum, one) => sum + one.refused, 0)} />}
       </section>
       {budget && <Meter spent={budget.used / budget.whole} reserved={budget.reserved / budget.whole} label={`${t.used} ${figure(budget, budget.used)}, ${t.reserved} ${figure(budget, budget.reserved)}, ${t.free} ${figure(budget, budget.free)}`} />}
       <div className="below">
@@ -112,12 +112,16 @@ function usePace(at: number, used = 0) {
   return first && seconds > 0 ? Math.max(0, used - first.used) / seconds : 0
 }
 
-function Empty({ budget: { free, usedUp }, pace }: { budget: Budget; pace: number }) {
+/** refused is of the last minute. */
+function Empty({ budget: { free, usedUp, allReserved }, pace, refused }: { budget: Budget; pace: number; refused: number }) {
   const { t } = useText()
+  const f = useFormat()
   if (usedUp) return <div className="paused"><b>{free > 0 ? t.tooLittleNow : t.usedUpNow}</b><span>{t.going.nowRefused}</span></div>
+  if (allReserved) return <div className="paused"><b>{t.reserved}</b><span>{t.going.tooLittleReserved}</span></div>
   if (free === 0) return <div><b>0:00</b><span>{t.emptyNow}</span></div>
-  if (pace === 0) return <div><b>–</b><span>{t.steady}</span></div>
+  if (pace === 0) return <div><b>–</b><span>{refused > 0 ? t.steadyRefused(f.count(refused)) : t.steady}</span></div>
   const seconds = Math.round(free / pace)
+  if (seconds < 60) return <div><b>{seconds}</b><span>{t.secondsToEmpty(seconds)}</span></div>
   const two = (n: number) => String(n).padStart(2, '0')
   const [h, m] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60]
   return <div><b>{h > 99 ? '>99' : h > 0 ? `${h}:${two(m)}` : `${m}:${two(seconds % 60)}`}</b><span>{h > 0 ? t.hoursToEmpty : t.minutesToEmpty}</span></div>

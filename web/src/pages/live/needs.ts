@@ -38,7 +38,7 @@ export function useTrouble() {
     const head = `${going(p)}.`
     switch (attention) {
       case 'used_up': return { when: g.now, urgent: true, refuses: true, head, more: [g.nowRefused, !asked && a?.used_up && freeOf(a) > 0 && t.br.tooLittle(write(freeOf(a))), lasts].filter(Boolean).join(' ') }
-      case 'limit_refuses': return { when: g.now, urgent: true, refuses: true, head, more: [a?.used_up ? g.nowRefused : g.largerRefused, lasts].filter(Boolean).join(' ') }
+      case 'limit_refuses': return { when: g.now, urgent: true, refuses: true, head, more: [a?.used_up || a?.all_reserved ? g.nowRefused : g.largerRefused, lasts].filter(Boolean).join(' ') }
       case 'no_codes': return { when: g.now, head, more: g.noCodesWhy }
       case 'codes_off': return { when: g.now, urgent: true, refuses: true, head, more: g.codesOffWhy }
       case 'runs_out': return { when: a?.empty_at ? g.by(near.about(Date.parse(a.empty_at))) : g.now, urgent: true, head, more: [lasts || free, a?.former_discount && g.formerPace].filter(Boolean).join(' ') }
@@ -146,7 +146,10 @@ export function useCampaignNeed() {
   }
 }
 
-/** Campaigns that somebody else has lately paused, and for which nothing is asked. */
+/** Who has paused a campaign herself needs no reminder for long. */
+const ownPauseToldFor = 3600_000
+
+/** Campaigns that somebody has lately paused, and for which nothing is asked. */
 function usePausedNeeds() {
   const { t } = useText()
   const near = useNear()
@@ -156,9 +159,9 @@ function usePausedNeeds() {
   const requestsOf = useRequestsOf()
   const paused = useQuery({ ...progressOf({ state: 'paused', limit: 50 }), enabled: useMay()('offers', 'change') })
   const needs = (paused.data?.data ?? []).flatMap(({ campaign: c, paused_at: at, paused_by: by }): Need[] => {
-    if (!at || !by?.id || by.id === member.id || paused.dataUpdatedAt - Date.parse(at) > toldFor || requestsOf(c.id).waiting.some(starts)) return []
+    if (!at || !by?.id || paused.dataUpdatedAt - Date.parse(at) > (by.id === member.id ? ownPauseToldFor : toldFor) || requestsOf(c.id).waiting.some(starts)) return []
     const name = colleague(by.id) || by.name
-    return [{ key: `paused ${c.id}`, when: t.going.since(near.moment(Date.parse(at))), what: name ? t.going.pausedBy(name, c.name) : t.going.wasPaused(c.name), why: `${t.going.pausedHow}.`, who, label: t.going.see, to: `/campaigns/${c.id}` }]
+    return [{ key: `paused ${c.id}`, when: t.going.since(near.moment(Date.parse(at))), what: by.id === member.id ? t.going.youPaused(c.name) : name ? t.going.pausedBy(name, c.name) : t.going.wasPaused(c.name), why: `${t.going.pausedHow}.`, who, label: t.going.see, to: `/campaigns/${c.id}` }]
   })
   return { needs, paused }
 }

@@ -240,6 +240,7 @@ function Budget({ limit: l, since }: { limit: Usage; since: string }) {
         <div><dt><i className="key free" />{t.o.free}</dt><dd className="strong">{f.money(Math.max(0, most - l.used - l.locked))}</dd></div>
       </dl>
       {l.used_up && l.used < most && <p className="sub urgent">{t.br.tooLittle(f.money(most - l.used))}</p>}
+      {l.all_reserved && <p className="sub urgent">{t.going.tooLittleReserved}</p>}
       {since && <p className="sub">{since}</p>}
     </Section>
   )

@@ -1,5 +1,6 @@
 import type { Campaign } from '../../api/client'
 import { useFormat } from '../../format'
+import { isRestReserved } from '../../reserved'
 import { useText } from '../../text'
 import { rulesOf, termsOf, useConditions, useGoodsNames } from './terms'
 
@@ -19,7 +20,8 @@ export function byReason(counts: (Why & { count: number })[]) {
 export function useWhyRefused() {
   const { t } = useText()
   const b = t.going.because
-  return ({ key, cause = '' }: Why) => (key === 'budget_exceeded' ? b.budgets : b.causes)[cause] ?? (key === 'quantity_exceeded' ? b.someLimit : (t.refusals[key] ?? t.errors[key] ?? t.going.otherReason))
+  const causes: Record<string, Record<string, string | undefined>> = { budget_exceeded: b.budgets, locked_by_session: { ...b.reserved, sessions_per_customer: b.causes['sessions_per_customer'] } }
+  return ({ key, cause = '' }: Why) => (causes[key] ?? b.causes)[cause] ?? (key === 'quantity_exceeded' ? b.someLimit : (t.refusals[key] ?? t.errors[key] ?? t.going.otherReason))
 }
 
 /** The same with what its campaign says to that today, which may not be what it said then. */
@@ -39,6 +41,7 @@ export function useReason() {
     const own: Record<string, (string | false | 0 | null | undefined)[]> = {
       order_rules_violated: !cause ? [forGoods, byRules] : cause === 'goods_missing' ? [forGoods || byRules] : [byRules],
       no_effect: [forGoods],
+      locked_by_session: [isRestReserved(key, cause) && b.comesBack],
       customer_rules_violated: cause === 'other_holder' ? [b.holder] : [byRules, cause && ids.length === 0 && b.noRules, !cause && c.voucher?.holder_only && b.holder],
       redemption_rules_violated: [byRules, !cause && Boolean(c.branch_ids?.length) && b.branches],
       quantity_exceeded: [cause === 'per_code' && times && b.times(times), person && b.timesEach(person)],

@@ -6,6 +6,7 @@ import { useSaid } from '../../said'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
 import type { Explained } from '../../api/try'
+import { lacksRest } from './why'
 
 type Check = components['schemas']['ExplainCheck']
 
@@ -82,6 +83,7 @@ function useCheckWords(currency: string) {
     if (c.name.startsWith('validation_rule ')) return [t.tried.rulesHold, '', '']
     if (c.key === 'missing_customer' && within(c.name)) return [t.tried.needsCustomer, '', '']
     if (c.name === 'branch') return [t.tried.holdsHere, said(c.wanted), '']
+    if (lacksRest(c)) return [`${t.tried.cartsLeaveEnough}: ${within(c.name)}`, fact(c, 'wanted'), c.unit === 'amount' && t.tried.usedOrReserved(f.money(c.actual_number, currency))]
     const paysPart = c.key === 'gift_amount_exceeded' && (c.wanted_number ?? 0) > (c.actual_number ?? 0)
     const asPassed = c.passed ? (paysPart ? t.tried.paysPart : t.tried.asPassed[c.name]) : undefined
     if (!c.need) return [asPassed ?? t.reasons[c.name] ?? [t.reasons[c.key] ?? t.tried.subjects.other, within(c.name)].filter(Boolean).join(': '), fact(c, 'wanted'), fact(c, 'actual')]

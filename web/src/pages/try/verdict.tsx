@@ -11,7 +11,7 @@ import { useReplacement } from '../service/replaced'
 import { Checks } from './checks'
 import { Remedies } from './remedies'
 import { MissingSpelling, Spelling } from './spelling'
-import { decisive, restOfBudget, useWhy } from './why'
+import { decisive, lacksRest, restOfBudget, useWhy } from './why'
 
 type Props = { answer: Tried & { is: 'answer' }; currency: string }
 
@@ -58,9 +58,11 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
   if (several && !refuses(stops)) return said('warn', t.tried.notTogether(stops.code), [t.tried.notTogetherWhy])
   if (stops.key === 'not_found' && stops.code.length === endChars) return said('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [t.tried.onlyItsEnd])
   if (stops.key === 'not_found') return said('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [about, t.tried.readAgain], t.tried.tellUnknown)
-  const rest = restOfBudget(decisive(stops, named))
+  const check = decisive(stops, named)
+  if (check && lacksRest(check)) return said('warn', `${t.refusedAnswer}: ${whyOf(stops, named).why}`, [t.tried.codeIsFree, about], whyOf(stops, named).tell)
+  const rest = restOfBudget(check)
   const { why, tell } = replaced && stops === codes[0] ? { why: t.lost.wasLost, tell: t.lost.tell } : rest > 0 ? { why: t.tried.tooLittleLeft(f.money(rest, currency)), tell: t.tried.tellTooLittle } : whyOf(stops, named)
-  return said('bad', `${t.refusedAnswer}: ${why}`, [about], (decisive(stops, named)?.key ?? stops.key) === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : t.tried.tellRefused(tell))
+  return said('bad', `${t.refusedAnswer}: ${why}`, [about], (check?.key ?? stops.key) === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : t.tried.tellRefused(tell))
 }
 
 /** One sentence is the verdict. */

@@ -1,5 +1,6 @@
 import type { Explained } from '../../api/try'
 import { useFormat } from '../../format'
+import { isRestReserved } from '../../reserved'
 import { useText } from '../../text'
 import { useWhyRefused } from '../offers/reason'
 
@@ -17,7 +18,7 @@ export function decisive({ key, checks = [] }: Explained, named: boolean): Check
   const first = asGuest && key === 'customer_rules_violated' ? 'missing_customer' : key
   const meant = ofCart.includes(first ?? '') ? (failed.find((c) => !ofCart.includes(c.key))?.key ?? first) : first
   const alike = failed.filter((c) => c.key === meant)
-  return alike.find((c) => c.name === 'not_the_holder') ?? alike.find((c) => c.need) ?? alike[0]
+  return alike.find((c) => c.name === 'not_the_holder') ?? alike.find((c) => c.key === 'locked_by_session' && !lacksRest(c)) ?? alike.find((c) => c.need) ?? alike[0]
 }
 
 /** What is left of a budget that has refused: a smaller order may fit into it. */
@@ -28,6 +29,9 @@ function scopeOf({ name }: Check) {
   const named = /_(per_\w+?)(?:_(?:day|week|month))?$/.exec(name)?.[1]
   return named ?? (name.endsWith('_by_customer') ? 'per_customer_per_code' : '')
 }
+
+/** Reports a check that fails because open carts have reserved the rest of a budget or limit. */
+export const lacksRest = (c: Check) => isRestReserved(c.key, scopeOf(c))
 
 /** Why a code is refused: to the viewer, and in tell as its customer is told. */
 export function useWhy() {
@@ -50,12 +54,17 @@ export function useWhy() {
     if (key === 'gift_amount_exceeded' && c?.actual_number === 0) return both(t.tried.cardEmpty)
     if (c?.need?.kind === 'first_order') return both(t.tried.firstOnly)
     if (c?.need?.message) return both(c.need.message.replace(/\.$/, ''))
+    if (c && lacksRest(c)) {
+      const whose = t.tried.scopes[scopeOf(c)] ?? ''
+      return { why: (c.unit === 'amount' ? t.tried.budgetReserved : t.tried.usesReserved)(whose), tell: scopeOf(c).startsWith('per_customer') ? t.tried.tellOwnCart : t.tried.tellReserved }
+    }
     if (c && (key === 'quantity_exceeded' || key === 'budget_exceeded')) {
       const cause = scopeOf(c)
       if (cause.startsWith('per_customer') || cause === 'per_identifier') return { why: causeOf({ key, cause }), tell: t.tried.tellHadIt }
       if (key === 'budget_exceeded' && cause === 'per_campaign') return { why: t.going.budgetGone, tell: t.tried.tellGone }
       return key === 'quantity_exceeded' && !cause && c.wanted_number === 1 ? both(t.tried.usedOnce) : { why: cause || key === 'budget_exceeded' ? causeOf({ key, cause }) : t.tried.usesGone, tell: t.tried.tellGone }
     }
+    if (c && key === 'locked_by_session') return both(t.tried.inOtherCart)
     if (key === 'customer_rules_violated') return { why: t.tried.notAmong, tell: t.tried.tellNotAmong }
     return both(t.refusals[key] ?? t.tried.subjects.other)
   }
