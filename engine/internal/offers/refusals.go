@@ -68,10 +68,10 @@ func (r *Redemption) note(op refusals.Operation, err error) {
 	r.E.RefusalLog.Note(n)
 }
 
-// asksOn reports what is no refusal for somebody at a till: she is asked for the sum or for the customer, and goes on.
+// asksOn reports what is no refusal for somebody at a till: she is asked for the sum, for more of the cart or for the customer, and goes on.
 func (r *Redemption) asksOn(why *wire.Error) bool {
 	asked := []string{wire.KeyMissingCustomer, wire.KeyMissingOrder, wire.KeyMissingAmount}
-	return r.C.Caller.Staff != 0 && (slices.Contains(asked, why.Key) || r.req.Order == nil && why.Lacks != nil && why.Lacks.NotYet)
+	return r.C.Caller.Staff != 0 && (slices.Contains(asked, why.Key) || why.Lacks != nil && why.Lacks.NotYet)
 }
 
 // causeOf says what stood in the way, as far as the key does not: the limit, or the first thing that the cart lacked.
