@@ -169,6 +169,15 @@ await test(async () => {
     await tim.getByRole('heading', { name: 'Scan a code' }).waitFor()
   }
 
+  // An unknown card that comes in pieces is not called bad, and leaves the sum as it was.
+  await scan(tim, 'CARD-35')
+  await tim.getByLabel('Sum of the sale').fill('12')
+  await scan(tim, '6034-7712-9981-2205', { 1: 0.3, 4: 0.3, 9: 0.3, 12: 0.3, 18: 0.3 })
+  await tim.getByRole('alert').getByText('The scan was cut off').waitFor()
+  await tim.getByRole('button', { name: /^Redeem .*12\.00$/ }).waitFor()
+  await examine(tim, 'cut off')
+  await tim.getByRole('button', { name: 'Not now' }).click()
+
   // Codes that come before the sum all stay, also through a reload, and one is typed as it is read out.
   await scan(tim, 'TWICE-5')
   await tim.getByRole('heading', { name: 'Valid' }).waitFor()
@@ -239,7 +248,8 @@ await test(async () => {
   await tim.getByText('For first orders only.').waitFor()
   // The focus goes to the sum in the middle of a scan, as when the answer to the one before comes just then: nothing stays there.
   await tim.getByLabel('Article, code or customer').focus()
-  await scan(tim, 'NEW@customer.example', 0, () => tim.getByLabel('Sum of the sale').focus())
+  await scan(tim, 'NEW@customer.example', { 1: 0.09, 2: 0.4 }, () => tim.getByLabel('Sum of the sale').focus())
+  await tim.getByText('Is new@customer.example her address?').waitFor()
   await tim.getByText('For first orders only, and she has ordered before').waitFor()
   await tim.getByRole('button', { name: 'Next code' }).click()
 

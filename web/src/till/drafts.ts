@@ -1,6 +1,9 @@
 // A scan takes a question off the screen until its own answer has come. So what is typed and not yet entered belongs to the sale, not to a field.
 import { useRef, useState, type ChangeEvent } from 'react'
 
+/** What the field for the sum is called, like a draft. Its text is the basket's. */
+export const sumDraft = 'sum'
+
 /** Texts by the name of their question. They are stored nowhere: one may be a PIN. */
 export function useDrafts() {
   const [shown, setShown] = useState<Record<string, string>>({})

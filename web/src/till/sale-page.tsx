@@ -6,6 +6,8 @@ import { costOf, isBegun } from './basket'
 import { Camera } from './camera'
 import { Cart } from './cart'
 import { useCatalog } from './catalog'
+import { Doubts } from './doubts'
+import { sumDraft } from './drafts'
 import { focusAfter } from './fields'
 import type { Entered } from './new-till'
 import { useOnline } from './online'
@@ -17,7 +19,7 @@ import { listenToScanner, type Settle } from './scanner'
 import { Bill, Shown } from './shown'
 import { Sign } from './sign'
 import { tail, useCardsLeft, useSpent, type Format } from './spent'
-import { isNoSum } from './sum'
+import { isNoSum, readSum } from './sum'
 import { useText } from './text'
 import { Undo, Undone } from './undo'
 import { Who } from './who'
@@ -49,7 +51,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
     setCamera(false)
     scan.current(text, scanned, settle)
   }
-  useEffect(() => listenToScanner(take, () => field.current, { isNoSum: (text) => isNoSum(text, format), drafts: sale.drafts }), [])
+  useEffect(() => listenToScanner(take, () => field.current, { isNoSum: (text) => isNoSum(text, format), drafts: withSumOf(sale, format) }), [])
   useEffect(() => {
     const one = first()
     if (one) take(one.text, one.scanned)
@@ -108,6 +110,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
       <RestsAfterTaps className="verdict">
         {sale.reopened && <p className="aside" aria-live="assertive">{t.stillOpen(sale.basket.codes.map((c) => tail(c.code)).join(', '))} <button type="button" onClick={sale.next}>{t.newSale}</button></p>}
         {sale.aside.length > 0 && <p className="aside" role="status">{t.setAside(sale.aside.map(tail).join(', '))}</p>}
+        <Doubts doubt={sale.doubt} customer={sale.basket.customer} />
         <Unadded sale={sale} format={format} />
         {sale.unsold && <p className="aside" role="status">{t.stillBlank(tail(sale.unsold))}</p>}
         <Screen sale={sale} format={format} toField={toField} />
@@ -116,6 +119,17 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
       </RestsAfterTaps>
     </div>
   )
+}
+
+/** The texts that a scan may get into. The sum, too, outlives its field. */
+function withSumOf({ drafts, sumNow, typeSum }: Selling, format: Format) {
+  return {
+    get: (name: string) => (name === sumDraft ? sumNow() : drafts.get(name)),
+    set: (name: string, text: string) => {
+      if (name !== sumDraft) drafts.set(name, text)
+      else if (text !== sumNow()) typeSum(readSum(text, format.amount))
+    },
+  }
 }
 
 /** An article that may be in the sum already. */

@@ -6,6 +6,7 @@ import { askAgainAfter, attempt, forget, givingBack, keep, newKey, openActs, too
 import { empty, isBegun, isLeftOver, isSum, linesOf, orderFor, reopened, without, withSum, type Basket, type Part } from './basket'
 import type { Catalog } from './catalog'
 import { readCustomer, type Customer } from './customer'
+import { useDoubts } from './doubts'
 import { useDrafts } from './drafts'
 import { keepBasket, keptBasket } from './kept'
 import { afterReturn, type Last, type Return } from './last'
@@ -59,6 +60,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const [pricing, setPricing] = useState<Article>()
   const [choices, setChoices] = useState<Article[]>([])
   const drafts = useDrafts()
+  const doubts = useDoubts()
   const keys = useTyping() // of the sum
   const turn = useRef(0) // an answer to an earlier question is not shown
   const undoneBeside = useRef(false)
@@ -96,6 +98,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     const before = stepNow.current
     setPricing(undefined)
     drafts.forget()
+    doubts.forget()
     setUnadded(undefined)
     setStep({ at: 'acting', act, sent: before.at === 'acting' && before.sent, asking: true, late: before.at === 'acting' && before.late })
     const outcome = await attempt(act)
@@ -214,7 +217,10 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     return show({ ...b, codes, scannedAt: Date.now() })
   }
 
-  const name = (customer: Customer | undefined) => show({ ...current(), customer, scannedAt: Date.now() })
+  const name = (customer: Customer | undefined) => {
+    drafts.set('who', '')
+    return show({ ...current(), customer, scannedAt: Date.now() })
+  }
 
   const read = async (text: string, scanned: boolean) => {
     const customer = readCustomer(text)
@@ -233,10 +239,8 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     await show(open(), true)
   }
 
-  /** Reports the very text of a code, an article or a customer. An e-mail address would be one with any start. */
+  /** Reports the very text of a code or an article. Neither question counts as a guess. */
   const knows = async (text: string) => {
-    const customer = readCustomer(text)
-    if (customer && !('email' in customer)) return true
     const [code, found] = await Promise.all([meantBy(text), catalog.find(text)])
     return code?.toUpperCase() === text.toUpperCase() || exactly(found, text) !== undefined
   }
@@ -251,8 +255,11 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     if (now.at === 'answer') setStep({ ...now, fresh: false })
     scans.current.waiting++
     scans.current.done = scans.current.done.then(async () => {
-      const one = (await settle?.(knows)) ?? { text, scanned }
-      await read(one.text.trim(), one.scanned)
+      doubts.note({})
+      const one = await settle?.(knows, doubts.note)
+      if (!one?.doubt.cut) return read(one?.text.trim() ?? text, one?.scanned ?? scanned)
+      play('refused')
+      await show(open(), true)
     }).catch((e: unknown) => {
       setBasket(open())
       fail(e, text, { scanned })
@@ -281,6 +288,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const next = () => {
     setPricing(undefined)
     drafts.forget()
+    doubts.forget()
     setChoices([])
     setAside([])
     setUnsold(undefined)
@@ -289,6 +297,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   /** Whether it was sold for the project that this till sells for now. */
   const isHere = (one: Last) => one.place?.project === place.project
   return {
+    doubt: doubts.doubt, sumNow: () => basketNow.current.sum?.text ?? '',
     step, basket, added, unadded, last, left, free, pricing, drafts, choices, next, scan, add, addOnTop, setChoices, isHere,
     /** The sale is from before the page was opened, and nobody has touched it since. */
     reopened: basket === kept && kept.codes.length > 0 && step.at === 'answer',
@@ -304,6 +313,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     drop: (code: string) => {
       const b = without(basket, code)
       if (b.codes.length === 0) drafts.forget(pricing && priceOf(pricing))
+      if (!isBegun(b)) doubts.forget()
       void show(isBegun(b) ? b : empty, true)
     },
     again, name: (customer: Customer | undefined) => void name(customer),

@@ -1,7 +1,7 @@
 // A scanner is a keyboard that types a code and presses Enter. It works wherever the focus is, leaves nothing in
 // a field, and never presses a button. keys.ts says which keys are its.
 import type { Drafts } from './drafts'
-import { knownOf, pauseMax, readKeys, type Key, type Reading, type Readings } from './keys'
+import { knownOf, pauseMax, readKeys, type Doubt, type Key, type Reading, type Readings } from './keys'
 
 /** Some scanners end with two keys. */
 const restMax = 300
@@ -12,10 +12,10 @@ const keysMax = 200
 type Field = HTMLInputElement | string
 
 /** A key, the field that it went into, and what that held. The answer to the scan before may move the focus meanwhile. */
-type Typed = Key & { field: Field | undefined; before: string; forMoney: boolean }
+type Typed = Key & { field: Field | undefined; before: string }
 
-/** Gives what was scanned, once knows has said which texts the shop knows, and leaves in the fields what a hand has typed before it. */
-export type Settle = (knows: (text: string) => Promise<boolean>) => Promise<Reading>
+/** Gives what was scanned, once knows has said which texts the shop knows, and leaves in the fields what a hand has typed before it. tell hears what stays in doubt. */
+export type Settle = (knows: (text: string) => Promise<boolean>, tell: (doubt: Doubt) => void) => Promise<Reading & { doubt: Doubt }>
 
 /** Calls onScan with what a scanner has likely typed. What hands type outside a field goes into the field for codes. */
 export function listenToScanner(onScan: (text: string, scanned: boolean, settle: Settle) => void, codeField: () => HTMLInputElement | null, { isNoSum, drafts }: { isNoSum?: (text: string) => boolean; drafts?: Pick<Drafts, 'get' | 'set'> } = {}): () => void {
@@ -30,20 +30,30 @@ export function listenToScanner(onScan: (text: string, scanned: boolean, settle:
       return { field, without: ({ from }: Reading) => line.slice(from).find((k) => k.field === field)?.before ?? full }
     })
     for (const { field, without } of fields) put(field, without(likely))
-    onScan(likely.text, likely.scanned, async (knows) => {
-      const known = await knownOf(readings, knows)
-      for (const { field, without } of fields) {
-        const [was, is] = [without(likely), without(known)]
-        if (textOf(field) === was) put(field, is)
-        for (const k of keys) if (k.field === field && k.before === was) k.before = is // the next scan has begun
-      }
+    onScan(likely.text, likely.scanned, async (knows, tell) => {
+      const known = await knownOf(readings, knows).catch((e: unknown) => {
+        tell({ fields: readings.doubt.fields })
+        throw e
+      })
+      const mended = fields.map(({ field, without }) => mend(field, without(likely), without(known)))
+      tell(mended.every(Boolean) ? known.doubt : { ...known.doubt, fields: true })
       return known
     })
+  }
+  /** Changes how a field begins, and reports whether it could. More may have come since, by hand or of the next scan. */
+  const mend = (field: Field, was: string, is: string) => {
+    if (was === is) return true
+    if (!textOf(field).startsWith(was)) return false
+    put(field, is + textOf(field).slice(was.length))
+    for (const k of keys) if (k.field === field && k.before.startsWith(was)) k.before = is + k.before.slice(was.length)
+    return true
   }
   const onEnd = (e: KeyboardEvent) => {
     const line = keys
     keys = []
-    const readings = readKeys(line, e.timeStamp, line.at(-1)?.forMoney ? isNoSum : undefined)
+    const last = line.at(-1)
+    // In the field for codes an Enter shows what was typed, and a Tab would not.
+    const readings = readKeys(line, e.timeStamp, (text, brisk) => (last?.forMoney ? isNoSum?.(text) === true : brisk && e.key === 'Tab' && last?.field === codeField() && !text.includes(' ')))
     if (!readings && e.timeStamp - ended >= restMax) return
     e.preventDefault()
     e.stopPropagation()

@@ -5,7 +5,7 @@ import { useMidway } from '../midway'
 import { costOf, isBegun, restOf, toAsk, without } from './basket'
 import { Blank } from './blank'
 import { shopSays } from './decisive'
-import type { Draft } from './drafts'
+import { sumDraft, type Draft } from './drafts'
 import { MoneyInput, useFocusSoon } from './fields'
 import type { Answer, Use } from './look'
 import { useOnline } from './online'
@@ -207,7 +207,7 @@ function Sum({ sale, fresh, given, format, focus }: Seen & { fresh: boolean; giv
       <label>
         {t.sum}
         {given && sum?.is === 'clear' && <span className="said" aria-hidden="true"><b>{format.money(sum.amount)}</b> <u>{t.changePart}</u></span>}
-        <MoneyInput currency={format.currency} ref={field} value={text} onChange={(e) => sale.typeSum(readSum(e.currentTarget.value, format.amount))} autoFocus={focus} {...ends} aria-invalid={bad} aria-describedby={bad ? 'sum-bad' : undefined} />
+        <MoneyInput currency={format.currency} ref={field} data-draft={sumDraft} value={text} onChange={(e) => sale.typeSum(readSum(e.currentTarget.value, format.amount))} autoFocus={focus} {...ends} aria-invalid={bad} aria-describedby={bad ? 'sum-bad' : undefined} />
       </label>
       {bad && <p id="sum-bad" className="wrong" role="alert">{whyNoSum(t, format, text)}</p>}
     </form>

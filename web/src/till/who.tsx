@@ -14,9 +14,9 @@ export function AskWho({ draft, unusable, give, leave }: { draft: Draft; /** The
   const submit = (e: FormEvent) => {
     e.preventDefault()
     const who = readCustomer(draft.text.replace(/^\s*00/, '+'))
-    if (!who) return setWrong(true)
-    draft.end()
-    give(who)
+    if (who) return give(who)
+    setWrong(true)
+    field.current?.select() // what comes next is not joined to it
   }
   return (
     <form className="part" onSubmit={submit}>

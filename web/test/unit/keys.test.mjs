@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
-const { knownOf, readKeys } = await load('./src/till/keys.ts')
+const { knownOf, readingsMax, readKeys } = await load('./src/till/keys.ts')
 const { isNoSum } = await load('./src/till/sum.ts')
 const { formats } = await load('./src/formats.ts')
 
@@ -15,22 +15,29 @@ const hand = (text, pace = 150) => ({ text, pace })
 const scanner = (text, pace = 8) => ({ text, pace })
 const stalled = (code, at, stall) => [scanner(code.slice(0, at)), stall, scanner(code.slice(at))]
 
-/** What is read of texts, pauses in milliseconds and an Enter: the keys that stay, a bar and the scan, or "typed" behind that. */
-async function read(parts, known = [], field = inMoney) {
+/** What is made of texts, pauses in milliseconds and an Enter: the keys that stay, the scan and its doubt. */
+async function settle(parts, known, field, isSlowScan = field ?? (() => false)) {
   const keys = []
   let [at, gap] = [0, 0]
   for (const part of parts) {
     if (typeof part === 'number') gap = part
     for (const key of part.text ?? '') {
       at += gap
-      keys.push({ key, at })
+      keys.push({ key, at, forMoney: field !== null })
       gap = part.pace
     }
   }
-  const readings = readKeys(keys, at + gap, field ?? undefined)
-  if (!readings) return 'hand'
-  const { from, text, scanned } = await knownOf(readings, async (one) => known.includes(one))
-  return `${keys.slice(0, from).map((k) => k.key).join('')}|${text}${scanned ? '' : ' typed'}`
+  const readings = readKeys(keys, at + gap, isSlowScan)
+  if (!readings) return undefined
+  assert.ok(readings.all.length <= readingsMax)
+  const one = await knownOf(readings, async (text) => known.includes(text))
+  return { ...one, stays: keys.slice(0, one.from).map((k) => k.key).join('') }
+}
+
+/** The keys that stay, a bar and the scan, or "typed" behind that. */
+async function read(parts, known = [], field = inMoney) {
+  const one = await settle(parts, known, field)
+  return one ? `${one.stays}|${one.text}${one.scanned ? '' : ' typed'}` : 'hand'
 }
 const f = async (parts, want, known, field) => assert.equal(await read(parts, known, field), want, JSON.stringify(parts))
 const stalls = (lengths) => codes.flatMap((code) => [...code].flatMap((_, i) => lengths.map((stall) => [code, stalled(code, i + 1, stall)])))
@@ -101,4 +108,56 @@ test('a slow scanner in a field for money counts as typed', async () => {
   await f([hand('50'), 1500, scanner(codes[1], 70)], `50|${codes[1]} typed`)
   await f([hand('50'), 500, scanner(codes[1], 70)], `50|${codes[1]} typed`, codes)
   await f([scanner('BOOTS-', 70), 300, scanner('9HWD')], '|BOOTS-9HWD typed')
+})
+
+const broken = (text, stall, pace) => text.split('|').flatMap((piece) => [stall, scanner(piece, pace)]).slice(1)
+
+test('a scan in many pieces is whole', async () => {
+  await f(broken('G|IFT|-NZYN|-XH|MB-DXK|S', 300), `|${codes[1]}`, codes, null)
+  await f(broken('G|IFT-NZYN-XHMB-DXK|S', 700), `|${codes[1]}`, codes, null)
+  await f([hand('12'), 2000, ...broken('6|034|5678|90|12345|6', 300)], `12|${codes[0]}`, codes)
+  await f(broken('be|ll', 150), '|bell', ['bell'], null)
+  await f(broken('n|e|u.kunde@example.com', 90), '|neu.kunde@example.com', [], null)
+  await f(broken('vi|erte@example.com', 400), '|vierte@example.com', [], null)
+  await f(broken('+|4|91512345678', 300), '|+491512345678', [], null)
+  await f([hand('+49 30 1234'), 300, scanner('96385074')], '+49 30 1234|96385074', codes, null)
+})
+
+test('a scan in one piece raises no doubt, and one behind a lost Enter is not taken', async () => {
+  const said = async (parts, known = []) => Object.entries((await settle(parts, known, null)).doubt).flatMap(([name, is]) => (is ? [name] : [])).join()
+  assert.equal(await said([scanner('NO-SUCH')]), '')
+  assert.equal(await said([scanner('neu@example.com')]), '')
+  assert.equal(await said([hand('40'), 2000, scanner('NET-5')], codes), '')
+  assert.equal(await said(broken('NO-|SUCH', 300)), 'cut')
+  assert.equal(await said(broken('bell|neu@example.com', 1100)), 'cut')
+})
+
+test('a slow scanner is told from a hand by its pace', async () => {
+  const brisk = (_, is) => is
+  assert.equal((await settle(broken('G|IFT-NZYN-XHMB-DXKS', 700, 80), codes, null, brisk)).text, codes[1])
+  assert.equal(await settle([hand(codes[1])], codes, null, brisk), undefined)
+})
+
+test('whatever the stalls, a scan is read rightly or the cashier is told', async () => {
+  let seed = 1
+  const below = (n) => (seed = (seed * 48_271) % 2_147_483_647) % n // MINSTD of Park and Miller
+  const oneOf = (...all) => all[below(all.length)]
+  const strangers = ['6034-7712-9981-2205', '7034567890123457', 'NO-SUCH-CODE', 'neu.kunde@example.com', '42vierte@example.com']
+  for (let i = 0; i < 4000; i++) {
+    const [text, field, pace] = [oneOf(...codes, ...strangers), oneOf(inMoney, null), oneOf(2, 8, 30)]
+    const typed = field ? oneOf('', '5', '12', '188,95') : oneOf('', 'wool', 'hugo.pedal@example.com')
+    const pieces = [...text]
+    // Up to seven stalls, and at most one for each four keys.
+    for (let n = below(Math.min(7, Math.floor(text.length / 4)) + 1); n > 0; n--) pieces[below(text.length)] += '|'
+    const scan = pieces.join('').split(/\|+/).flatMap((piece) => [oneOf(70 + below(200), 200 + below(1000), below(60_000) + 70), scanner(piece, pace)]).slice(1)
+    const parts = [hand(typed, 90 + below(400)), 250 + below(4000), ...scan]
+    const got = await settle(parts, codes, field)
+    const why = JSON.stringify({ parts, money: field !== null, got })
+    assert.ok(got, why)
+    const { stays, doubt } = got
+    if (codes.includes(text)) assert.ok(got.text === text && stays === typed && !doubt.cut, why)
+    assert.ok(got.text === text || doubt.cut || doubt.fields || doubt.address === got.text, why)
+    assert.ok(stays === typed || doubt.fields || (!field && (doubt.cut || doubt.address)), why)
+    if (got.text.includes('@') && got.text !== text) assert.ok(doubt.cut || doubt.address === got.text, why)
+  }
 })
