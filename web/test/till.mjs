@@ -252,6 +252,15 @@ await test(async () => {
   await tim.getByText('Is new@customer.example her address?').waitFor()
   await tim.getByText('For first orders only, and she has ordered before').waitFor()
   await tim.getByRole('button', { name: 'Next code' }).click()
+  await scan(tim, 'FIRST-5')
+  await tim.getByLabel('Sum of the sale').fill('30')
+  await scan(tim, 'new@customer.example')
+  await tim.getByRole('button', { name: 'Next code' }).click() // keeps the sum
+  await tim.getByRole('heading', { name: 'Scan a code' }).waitFor()
+  await scan(tim, 'FROM-20')
+  await tim.getByRole('status').filter({ hasText: /^To pay\D*25\.00$/ }).waitFor()
+  await tim.getByRole('button', { name: 'Leave the code out' }).click()
+  await tim.getByRole('button', { name: 'Empty the cart' }).click()
 
   // By hand, without the mouse: a card pays a part.
   await tim.keyboard.type('CARD-35')

@@ -14,7 +14,7 @@ export type Basket = {
   customer?: Customer | undefined
   /** When the last code or customer came. */
   scannedAt?: number
-  /** It is of a sale that was undone: its sum stays without a code, too. */
+  /** It is of a sale that was undone, or whose code was refused: its sum stays without a code, too. */
   undone?: boolean
   /** The parts of the sum that stood in the field before. */
   earlier?: { text: string | undefined; parts: Part[] } | undefined
@@ -34,7 +34,7 @@ export function withSum(b: Basket, sum: Sum): Basket {
   return earlier?.text === sum.text ? { ...b, sum, parts: earlier.parts, earlier: undefined } : { ...b, sum, parts: [], earlier }
 }
 
-/** What is on the counter when a sale is undone: its goods, and none of its codes. */
+/** What is on the counter when a sale is undone or its only code refused: its goods, and none of its codes. */
 export const reopened = (b: Basket): Basket => ({ ...b, lines: b.lines.filter((l) => l.quantity > 0), codes: [], undone: costOf(b) !== undefined })
 
 /** Whether a sale is begun. A sum was typed for the codes alone, and goes with the last one. */

@@ -309,9 +309,9 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       setUnsold((was) => (was === code ? undefined : was))
     },
     stopPricing: () => setPricing(undefined),
-    /** Goes on without a code. */
-    drop: (code: string) => {
-      const b = without(basket, code)
+    /** Goes on without a code. If another is to come in place of the only one, the sum waits for that. */
+    drop: (code: string, anotherComes = false) => {
+      const b = anotherComes ? reopened(basket) : without(basket, code)
       if (b.codes.length === 0) drafts.forget(pricing && priceOf(pricing))
       if (!isBegun(b)) doubts.forget()
       void show(isBegun(b) ? b : empty, true)

@@ -66,7 +66,7 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
             ? <Result tone="plain" title={t.notNeeded} worth={voucher && w.worth(voucher)} words code={code}>{t.coveredBy(answer.coveredBy.map((u) => w.nameOf(u.voucher)).join(', '))} {t.nothingTaken}</Result>
             : <Result tone="bad" sign="no" title={t.refused} worth={why} words code={code} whole={isUnknown(answer)}>{own && <>{own}<br /></>}{t.nothingTaken}</Result>}
         </>,
-        <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code)}>{goesOn ? t.goOnWithout : t.next}</button></div>, basket.sum ? field : null)
+        <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code, !goesOn)}>{goesOn ? t.goOnWithout : t.next}</button></div>, basket.sum ? field : null)
     }
     case 'blank':
       return <Blank key={code} card={answer.voucher} draft={drafts.of(`amount ${code}`)} format={format} goesOn={goesOn} sells={sale.sells} next={() => sale.drop(code)} />
