@@ -167,7 +167,7 @@ func (s *sheetWriter) end() {
 	switch {
 	case !s.header && s.codes && strings.EqualFold(text, "code"):
 		s.code = s.column
-	case s.header && s.column == s.code && text == plain && (changed(plain) || noCode(plain) != ""):
+	case s.header && s.column == s.code && text == plain && plain != "" && (changed(plain) || noCode(plain) != ""):
 		text = "'" + text // the code 12.50 is not 12.5
 	}
 	if quoted || strings.ContainsAny(text, "\",\n\r") {

@@ -68,3 +68,12 @@ func TestSheetWriter(t *testing.T) {
 		}
 	}
 }
+
+// Without this a row that has no code has an apostrophe as its code.
+func TestAnEmptyCodeStaysEmpty(t *testing.T) {
+	const file = "row,code,reason\n1,,none\n"
+	var out strings.Builder
+	if _, err := NewSheetWriter(&out).Write([]byte(file)); err != nil || out.String() != byteOrderMark+file {
+		t.Errorf("%q, %v", out.String(), err)
+	}
+}
