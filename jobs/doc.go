@@ -76,6 +76,7 @@
 //	study_differs.go  rows that say something else than their code
 //	study_losses.go   what each row would come without, and which codes an answer about that touches
 //	study_rows.go   rows that somebody should look at, and codes that stand twice
+//	study_left_out.go  other rows of a code that somebody leaves out
 //	study_questions.go  what is asked about it, and what the answers make of it
 //	study_foresee.go    what each answer would mean in money
 //	origin_rows.go  files of other shop systems

@@ -46,6 +46,8 @@ type source struct {
 	lost    []string // the columns for which it was refused
 	watched watched
 	twice   *twice
+	leftOut *leftOut
+	twins   []int                  // the lines whose codes stand in a row that a correction leaves out, too
 	exists  func(code string) bool // Asked.Exists
 }
 

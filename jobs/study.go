@@ -28,8 +28,8 @@ type Asked struct {
 	// Check begins a reading of the file. What it returns says why a row would not become a code. It
 	// is nil for a file that is imported: then the notes say what the answer of a dry run has in fields.
 	Check func() RowCheck
-	// Sums begins a reading of a file that is imported, as Check does, and is asked for rows that say money: the notes
-	// leave out those that are refused.
+	// Sums begins a reading of a file that is imported, as Check does, and is asked for rows that say money, or whose code
+	// is there: the notes leave out those that are refused.
 	Sums func() RowCheck
 	// Exists reports a code that the project has. What is wrong with its row does not matter: an import changes no code.
 	Exists func(code string) bool
@@ -297,7 +297,7 @@ func (s *source) table(how *wire.ImportReading, study bool, read func(*table.Tab
 		if s.header = codes.Header; s.from != nil {
 			codes.Digits(s.from.from.Digits())
 			s.from.from.Corrected(func(code, columns string) bool { // a code that is there loses nothing: an import does not change it
-				return codes.Corrects(code, rows.Line(), columns) || s.exists != nil && s.exists(code)
+				return codes.Corrects(code, rows.Line(), columns) || slices.Contains(how.Outdated, rows.Line()) || s.exists != nil && s.exists(code)
 			})
 			s.header = func(column string) string { return s.from.from.Header(codes.Header(column)) }
 		}

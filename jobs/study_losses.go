@@ -83,6 +83,11 @@ func (t *tally) dropsColumn(name string) bool {
 	return slices.ContainsFunc(t.drops, func(drop string) bool { return origin.SameName(drop, name) })
 }
 
+// skips reports a loss for which a code is left out.
+func (t *tally) skips(l wire.ImportLost) bool {
+	return t.q.Reading.Skips(l.Column) && !t.dropsColumn(l.Column)
+}
+
 // losesUsers reports a used code with a limit for each customer, of which nobody says who has used it.
 func (t *tally) losesUsers(v *wire.VoucherImport) bool {
 	by := v.Redemption.RedeemedBy
@@ -97,12 +102,11 @@ func awaitsUsers(rec *record, bad *wire.Error) bool {
 
 // addLosses adds a row to each of its losses. no is why it is rejected, whatever is accepted.
 func (t *tally) addLosses(rec *record, no string) {
-	isSkipped := func(l wire.ImportLost) bool { return t.q.Reading.Skips(l.Column) && !t.dropsColumn(l.Column) }
-	if at := slices.IndexFunc(rec.loses, isSkipped); at >= 0 && no == "" {
+	if at := slices.IndexFunc(rec.loses, t.skips); at >= 0 && no == "" {
 		no = rec.loses[at].Reason
 	}
 	for _, lost := range rec.loses {
-		if isSkipped(lost) {
+		if t.skips(lost) {
 			continue
 		}
 		l := t.loss(lost)

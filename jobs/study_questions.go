@@ -24,15 +24,20 @@ func (s *source) studyAsking(p *ImportParams, t *tally, add func(record) error, 
 		return nil, err
 	}
 	leftOut := s.talk.Read(p.Reading)
-	for {
+	for searched := false; ; {
 		before := *p.Reading
-		if err = s.studyTable(p, t, add); refusalOf(err) != "" {
-			t.report.Refused, err = append(t.report.Refused, refusalOf(err)), nil
-		}
-		if err != nil {
+		if err = t.refuseFor(s.studyTable(p, t, add)); err != nil {
 			return nil, err
 		}
-		if s.from != nil || !s.talk.Doubts(s.doubts, &before) {
+		again := s.from == nil && s.talk.Doubts(s.doubts, &before)
+		if !again && !searched {
+			lines, err := s.findTwins(t, pace)
+			again, searched = err == nil && len(lines)+len(s.twins) > 0, true
+			if before.Outdated = slices.Concat(before.Outdated, lines); t.refuseFor(err) != nil {
+				return nil, err
+			}
+		}
+		if !again {
 			break
 		}
 		*p.Reading = before
@@ -44,6 +49,18 @@ func (s *source) studyAsking(p *ImportParams, t *tally, add func(record) error, 
 	TellQuestions(s.talk, &t.report)
 	s.watched.tellExamples(&t.report)
 	return s.talk.Learned(), nil
+}
+
+// refuseFor has the report say once what is wrong with the file as a whole. It returns any other error.
+func (t *tally) refuseFor(err error) error {
+	why := refusalOf(err)
+	if why == "" {
+		return err
+	}
+	if !slices.Contains(t.report.Refused, why) {
+		t.report.Refused = append(t.report.Refused, why)
+	}
+	return nil
 }
 
 // TellQuestions adds to a report what was asked and answered, after the last question. It refuses answers that belong to none.
@@ -143,7 +160,7 @@ func (w *watched) Read() (_ []string, err error) {
 func (s *source) watching(t *tally, codes *wire.VoucherCSV, add func(record) error) func(record) error {
 	how := &t.q.Reading
 	s.talk.BeginMoney()
-	s.twice = newTwice()
+	s.twice, s.leftOut = newTwice(), newLeftOut()
 	losing := s.losing(t)
 	return func(rec record) error {
 		if !rec.bare {
@@ -155,6 +172,9 @@ func (s *source) watching(t *tally, codes *wire.VoucherCSV, add func(record) err
 		}
 		if t.check != nil && rec.item != nil && !rec.bare {
 			rec.doubt = cmp.Or(s.doubtOf(rec.item, codes), cardDoubt(rec.item))
+		}
+		if s.noteLeftOut(t, codes, &rec); slices.Contains(s.twins, rec.line) {
+			rec.doubt = struckTwin
 		}
 		if s.from != nil || rec.bare {
 			return add(rec)
@@ -168,11 +188,7 @@ func (s *source) watching(t *tally, codes *wire.VoucherCSV, add func(record) err
 		if rec.item.Gift != nil {
 			s.talk.AddMoney(s.watched.cells, moneyLeft(rec.item), cmp.Or(rec.item.Gift.Currency, how.Currency))
 		}
-		code := rec.item.Code
-		if !t.q.Cased {
-			code = strings.ToUpper(code)
-		}
-		s.twice.add(code, &rec, s.watched.cells, how.Currency)
+		s.twice.add(t.q.compared(rec.item.Code), &rec, s.watched.cells, how.Currency)
 		return add(rec)
 	}
 }

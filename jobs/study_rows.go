@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"hash/maphash"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -139,7 +140,9 @@ type twice struct {
 type rowSeen struct {
 	line  int
 	cells uint64
-	worth int64 // of a gift card; -1 for another code
+	worth int64 // of a gift card, or the money that a discount takes off; -1 for another code
+
+	percent wire.Percent
 }
 
 func newTwice() *twice {
@@ -157,7 +160,9 @@ func (t *twice) add(code string, rec *record, cells []string, currency string) {
 		row.cells = 31*row.cells + maphash.String(t.seed, cell)
 	}
 	if rec.item.Gift != nil {
-		row.worth = moneyLeft(rec.item)
+		row.worth, currency = moneyLeft(rec.item), cmp.Or(rec.item.Gift.Currency, currency)
+	} else if d := rec.item.Discount; d != nil {
+		row.worth, row.percent, currency = d.AmountOff.Or(-1), d.PercentOff.Or(0), cmp.Or(d.Currency, currency)
 	}
 	if t.rows[key] = row; !met || len(t.same[key]) > outdatedMax {
 		return
@@ -171,8 +176,10 @@ func (t *twice) add(code string, rec *record, cells []string, currency string) {
 	t.open = append(t.open, key)
 	for _, one := range [...]rowSeen{before, row} {
 		v := wire.ImportValue{Rows: 1, Line: one.line, Code: strings.Clone(rec.item.Code)}
-		if one.worth >= 0 && rec.item.Gift != nil {
-			v.Value = wire.Money(one.worth, cmp.Or(rec.item.Gift.Currency, currency))
+		if one.worth >= 0 {
+			v.Value = wire.Money(one.worth, currency)
+		} else if one.percent > 0 {
+			v.Value = strconv.FormatFloat(float64(one.percent)/100, 'f', -1, 64) + "%"
 		}
 		if len(t.shown) < twiceShownMax {
 			t.shown = append(t.shown, v)

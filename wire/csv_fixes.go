@@ -243,12 +243,23 @@ func (v *VoucherCSV) applyFixes(row *csvRow) (failed string) {
 // leftOutByHand says why a row is not read at all; "" for one that is.
 func (v *VoucherCSV) leftOutByHand() string {
 	switch {
-	case slices.ContainsFunc(v.fixes.now, func(f *fix) bool { return f.does == FixSkip }):
+	case v.Struck():
 		return "is left out by your correction"
 	case v.how != nil && slices.Contains(v.how.Outdated, v.rows.Line()):
 		return "has a code that stands in another row, too, and by your answer this row is left out"
 	}
 	return ""
+}
+
+// Struck reports that a correction leaves out the row which was read last.
+func (v *VoucherCSV) Struck() bool {
+	return slices.ContainsFunc(v.fixes.now, func(f *fix) bool { return f.does == FixSkip })
+}
+
+// Declined reports that the row which was refused last is one of those whose codes an answer leaves out.
+func (v *VoucherCSV) Declined() bool {
+	lacks := v.says.gap == gapOfMoney || v.says.gap == gapOfKind
+	return v.says.leftOut || lacks && v.how != nil && v.how.NoBalance == MeansSkip
 }
 
 // Corrected reports that the row which was read last has corrections.

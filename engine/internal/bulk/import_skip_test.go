@@ -25,3 +25,32 @@ func TestCodesThatWouldLoseAConditionAreLeftOut(t *testing.T) {
 		"BOOTS20,-20.0,percentage,Amount Off,product,0,100,Active,2026-03-01 00:00:00 +0100,\n", "Discount Class")
 	f("Code,Discount,Product\nTEA15,15%,\nBOOTS20,20%,boots\n", "Product")
 }
+
+// Without this a code that somebody has left out comes in by its other row, and without its limits.
+func TestACodeIsLeftOutWithAllItsRows(t *testing.T) {
+	f := func(header, out, twin, other string, how wire.ImportHints) {
+		t.Helper()
+		for _, rows := range [...]string{out + twin, twin + out} {
+			w, file := newWorld(t, 1), header+rows+other
+			if how.Skip == nil {
+				how.Answers = w.answerAll(file, map[string]string{wire.QuestionBalance: wire.MeansSkip})
+			}
+			w.hasAll(w.drySaying(file, how), `"codes_count":1,`, `"refused":[]`, "stands in another row")
+			if got := w.importedAs("", FormatCSV, file, how); !strings.HasPrefix(got, "1 created\n") || strings.Contains(got, "OTHER") {
+				t.Errorf("%s: %s", file, got)
+			}
+		}
+	}
+	const shop = "Name,Value,Value Type,Type,Discount Class,Times Used In Total,Applies Once Per Customer,Usage Limit Per Code\n"
+	const off = ",-10.0,percentage,Amount Off,"
+	f(shop, "MOIN"+off+"order,140,1,\n", "moin"+off+"order,0,,\n", "OTHER"+off+"order,0,,\n", wire.ImportHints{Skip: []string{wire.UsersColumn}})
+	f(shop, "MOIN"+off+"product,0,,\n", "moin"+off+"order,0,,\n", "OTHER"+off+"order,0,,\n", wire.ImportHints{Skip: []string{"Discount Class"}})
+	f("Code,Discount,Limit,Product\n", "MOIN,10%,5,boots\n", "moin,12%,5,\n", "OTHER,10%,5,\n", wire.ImportHints{Skip: []string{"Product"}})
+	f("Card number,Gift amount,Balance\n", "MOIN-1,$20.00,\n", "moin-1,$20.00,$5.00\n", "OTHER-1,$20.00,$5.00\n", wire.ImportHints{})
+
+	w := newWorld(t, 1)
+	const twice = "Code,Discount,Limit\nMOIN,10%,5\nmoin,12%,5\n"
+	w.hasAll(w.dryWith(twice).Questions, `"value":"10%"`, `"value":"12%"`)
+	w.hasAll(w.dryWith(twice, "line 2:skip"), `"codes_count":1,`, "it comes in by this one")
+	w.hasAll(w.dryWith(twice, "MOIN:skip"), `"codes_count":0,`)
+}

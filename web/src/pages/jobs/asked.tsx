@@ -185,7 +185,7 @@ function Cells({ q, column, values }: { q: Question; column: string | undefined;
       {values.map((v) => (
         <dd key={`${v.line} ${v.value}`}>
           {q.rows ? <span className="mono">{v.code}</span> : <span className={v.value ? 'mono' : 'dim'}>{v.value || t.j.q.empty}</span>}
-          <span className="dim">{q.rows ? written(v.value) : `${v.rows > 1 ? `${f.count(v.rows)} ×` : ''}${v.new ? ` ${t.j.q.fresh}` : ''}`}</span>
+          <span className="dim">{q.kind === 'twice' ? [v.line && t.j.l.line(v.line), written(v.value)].filter(Boolean).join(': ') : q.rows ? written(v.value) : `${v.rows > 1 ? `${f.count(v.rows)} ×` : ''}${v.new ? ` ${t.j.q.fresh}` : ''}`}</span>
         </dd>
       ))}
     </dl>

@@ -12,6 +12,8 @@ export const files: Record<string, string> = {
   'names no days of the week: write them like Tuesday, Mon-Fri, weekends or not Saturday': 'nennt keine Wochentage: Schreiben Sie sie wie Dienstag, Mo-Fr, Wochenende oder ohne Samstag',
   'names no hours of one day: write them like 15:00-17:30, and past midnight like 22:00-24:00, 00:00-02:00': 'nennt keine Uhrzeiten eines Tages: Schreiben Sie sie wie 15:00-17:30, und über Mitternacht wie 22:00-24:00, 00:00-02:00',
   'more rows to look at than are listed: {}. Read their remarks in the file': 'Weitere Zeilen zum Ansehen, die hier nicht stehen: {1}. Lesen Sie ihre Bemerkungen in der Datei',
+  'a correction leaves out another row of this code: it comes in by this one': 'eine Korrektur lässt eine andere Zeile dieses Codes weg: Er kommt durch diese herein',
+  'more than {} rows repeat a code that is left out: take them out of the file': 'Mehr als {1} Zeilen wiederholen einen weggelassenen Code: Nehmen Sie sie aus der Datei',
   'is left out by your correction': 'wird nach Ihrer Korrektur weggelassen',
   'has a code that stands in another row, too, and by your answer this row is left out': 'hat einen Code, der auch in einer anderen Zeile steht, und wird nach Ihrer Antwort weggelassen',
 

@@ -1,0 +1,101 @@
+package jobs
+
+import (
+	"fmt"
+	"hash/maphash"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/table"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// An answer leaves out codes, and finds them by what their rows say. Another row of such a code, before or behind it, is left out
+// with it: else the code would come in on that row's terms. A correction of a line leaves out that row alone, since people choose
+// between two rows by it. Then the other one is pointed out.
+
+// struckTwin is said of the row by which a code comes in all the same.
+const struckTwin = "a correction leaves out another row of this code: it comes in by this one"
+
+// leftOut are the codes of one reading that somebody has left out, by their hashes.
+type leftOut struct {
+	seed             maphash.Seed
+	declined, struck map[uint64]bool // by an answer, and by a correction
+}
+
+func newLeftOut() *leftOut {
+	return &leftOut{seed: maphash.MakeSeed(), declined: map[uint64]bool{}, struck: map[uint64]bool{}}
+}
+
+// compared is a code as the project compares it.
+func (q *Asked) compared(code string) string {
+	if q.Cased {
+		return code
+	}
+	return strings.ToUpper(code)
+}
+
+func (l *leftOut) key(q *Asked, cell string) uint64 {
+	return maphash.String(l.seed, q.compared(strings.TrimSpace(wire.FromSheet(strings.TrimSpace(cell)))))
+}
+
+// noteLeftOut adds the row that was read last. A code that is there stays, whatever is left out.
+func (s *source) noteLeftOut(t *tally, codes *wire.VoucherCSV, rec *record) {
+	code, into := rec.code, s.leftOut.declined
+	if rec.item != nil {
+		code = rec.item.Code
+	}
+	switch {
+	case codes.Struck() && t.check != nil:
+		into = s.leftOut.struck
+	case codes.Struck(), !slices.ContainsFunc(rec.loses, t.skips) && (rec.bad == nil || !codes.Declined() && !s.fillsSkipped(t)):
+		return
+	}
+	if code != "" && (s.exists == nil || !s.exists(code)) {
+		into[s.leftOut.key(t.q, code)] = true
+	}
+}
+
+// fillsSkipped reports that the row which was read last has something in a column whose codes are left out, and which no known system has.
+func (s *source) fillsSkipped(t *tally) bool {
+	cells, header := s.watched.cells, s.watched.header
+	if s.from != nil {
+		cells = s.from.cells
+	}
+	for i, cell := range cells[:min(len(cells), len(header))] {
+		if strings.TrimSpace(cell) != "" && t.skips(wire.ImportLost{Column: header[i]}) && (s.from == nil || s.from.from.Means(i) == "") {
+			return true
+		}
+	}
+	return false
+}
+
+// findTwins reads the table for the rows by which a code that is left out would come in. It returns the lines that go with an answer,
+// and keeps the others in s.twins.
+func (s *source) findTwins(t *tally, pace func(record) error) (lines []int, err error) {
+	l := s.leftOut
+	if l == nil || len(l.declined)+len(l.struck) == 0 {
+		return nil, nil
+	}
+	err = s.table(&t.q.Reading, false, func(_ *table.Table, codes *wire.VoucherCSV) error {
+		losing := s.losing(t)
+		return s.eachRow(codes, func(rec record) error {
+			if rec.bad != nil {
+				return pace(rec)
+			}
+			isIn := func(set map[uint64]bool) bool {
+				return set[l.key(t.q, rec.item.Code)] || rec.item.Written != "" && set[l.key(t.q, rec.item.Written)]
+			}
+			if isIn(l.declined) && !slices.ContainsFunc(losing(rec.item), t.skips) {
+				lines = append(lines, rec.line)
+			} else if isIn(l.struck) && len(s.twins) < reviewMax {
+				s.twins = append(s.twins, rec.line)
+			}
+			if len(lines)+len(t.q.Reading.Outdated) > outdatedMax && len(lines) > 0 {
+				return &table.FileError{Message: fmt.Sprintf("more than %d rows repeat a code that is left out: take them out of the file", outdatedMax)}
+			}
+			return pace(rec)
+		})
+	})
+	return lines, err
+}
