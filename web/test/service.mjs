@@ -122,6 +122,16 @@ await test(async () => {
   const { origins } = await asks(olga, 'GET', '/v1/liability')
   expect('a card for goodwill is owed as one for sale', origins.some((r) => r.origin === 'GOODWILL' && r.added_goodwill === 700 && r.closing === 700))
 
+  // All keys, and Enter, come before the field is there.
+  await olga.getByRole('dialog').waitFor({ state: 'detached' })
+  await olga.evaluate(async (keys) => {
+    for (const key of keys) {
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key, code: key === '/' ? 'Slash' : '', bubbles: true, cancelable: true }))
+      await Promise.resolve()
+    }
+  }, [...'/SUMMER15', 'Enter'])
+  await olga.getByRole('heading', { level: 1, name: /^SUMMER15(?!-)/ }).waitFor()
+
   await find(sam, 'b 20101', /Order B-20101/)
   await sam.getByRole('heading', { name: 'B-20101' }).waitFor()
   await examine(sam, 'order')

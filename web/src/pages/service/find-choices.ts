@@ -23,6 +23,8 @@ const relatedMost = 2
 const partLeast = 3
 
 const words = (...all: (string | null | undefined | false)[]) => all.filter(Boolean).join(' · ')
+/** It was found by all of its code, number or address. */
+const isWhole = (o: Found) => o.by !== 'name' && o.by !== 'last_four'
 const isIn = (code: string, text: string) => code.toLowerCase().includes(text.replace(/\s+/g, '-').toLowerCase())
 
 /** What a text leads to, the most certain first, and what one can do next. settled: nothing more is looked for. */
@@ -33,7 +35,7 @@ export function useChoices(text: string, pages: Page[]) {
   const { sees_codes } = useSession()
   const exact = useQuery(find.found(text))
   const hits = text && !exact.isPlaceholderData ? exact.data?.data : undefined
-  const looksOn = hits !== undefined && text.length >= partLeast && hits.every((o) => o.by === 'name' || o.by === 'last_four')
+  const looksOn = hits !== undefined && text.length >= partLeast && !hits.some(isWhole)
   const named = useQuery({ ...find.named(text), enabled: looksOn && may('customers') })
   const inPart = useQuery({ ...find.inPart(text), enabled: looksOn && sees_codes && may('codes') })
   const numbered = useQuery({ ...find.numbered(text), enabled: looksOn && /\d/.test(text) && may('redemptions') })
@@ -50,7 +52,10 @@ export function useChoices(text: string, pages: Page[]) {
   const things = useOrderAmounts(once).map(useThing(text, holderOf)).map((one, i, all) => // two cards may end alike
     (once[i]?.object === 'voucher' && all.some((other) => other !== one && other.title === one.title) ? { ...one, title: `${one.title} #${once[i].id?.slice(-4)}` } : one))
   const has = (name: string) => name.toLowerCase().includes(text.toLowerCase())
-  const results = [...things, ...pages.filter((p) => hits && has(p.name)).map((p): Choice => ({ key: p.to, group: t.desk.findPages, Sign: IconArrowRight, title: p.name, go: () => navigate({ to: p.to }) }))]
+  const listed = [...things, ...pages.filter((p) => hits && has(p.name)).map((p): Choice => ({ key: p.to, group: t.desk.findPages, Sign: IconArrowRight, title: p.name, go: () => navigate({ to: p.to }) }))]
+  const isExact = (c: Choice, o: Found | undefined) => c.title.toLowerCase() === text.toLowerCase() || (o !== undefined && !o.related && isWhole(o))
+  const exactly = listed.filter((c, i) => isExact(c, once[i]))
+  const results = [...new Set([...exactly, ...listed])]
 
   const deed = (Sign: Icon, title: string, go: () => unknown, more?: string): Choice => ({ key: title, group: t.desk.findDo, Sign, title, more, go })
   const code = found.find((o) => o.object === 'voucher' && !find.isDeleted(o) && (o.by === 'code' || sees_codes))

@@ -1,17 +1,50 @@
 import { CloseButton, Modal } from '@mantine/core'
 import { useDebouncedValue, useDisclosure, useHotkeys } from '@mantine/hooks'
 import { IconSearch } from '@tabler/icons-react'
-import { useEffect, useId, useState, type KeyboardEvent } from 'react'
+import { useEffect, useId, useLayoutEffect, useState, type Dispatch, type KeyboardEvent, type SetStateAction } from 'react'
 import { Failed } from '../../parts'
 import { useSession } from '../../session'
 import { useText } from '../../text'
 import { useChoices, type Choice, type Page } from './find-choices'
 import './find.css'
 
+/** What somebody has typed. entered: Enter was pressed, and waits for what the text finds. */
+type Typing = { typed: string; entered?: boolean }
+
+/** The field gets the focus some frames after the box is opened. Keys that come sooner are meant for it. */
+function useEarlyKeys(open: boolean, setTyping: Dispatch<SetStateAction<Typing>>) {
+  useLayoutEffect(() => {
+    if (!open) return
+    const take = (e: Event, change: (before: Typing) => Typing) => {
+      if (e.target instanceof Element && e.target.closest('.finder')) return
+      e.preventDefault()
+      e.stopPropagation()
+      setTyping(change)
+    }
+    const add = (e: Event, text: string) => take(e, ({ typed }) => ({ typed: (typed + text).slice(0, typedMost) }))
+    const pressed = (e: globalThis.KeyboardEvent) => {
+      if (e.key === 'Enter') take(e, ({ typed }) => ({ typed, entered: true }))
+      else if (e.key === 'Backspace') take(e, ({ typed }) => ({ typed: typed.slice(0, -1) }))
+      else if (e.key.length === 1 && !e.metaKey && (!e.ctrlKey || e.altKey)) add(e, e.key) // AltGr is Ctrl and Alt
+    }
+    const pasted = (e: ClipboardEvent) => add(e, e.clipboardData?.getData('text') ?? '')
+    window.addEventListener('keydown', pressed, true)
+    window.addEventListener('paste', pasted, true)
+    return () => {
+      window.removeEventListener('keydown', pressed, true)
+      window.removeEventListener('paste', pasted, true)
+    }
+  }, [open, setTyping])
+}
+
+const typedMost = 120
+
 /** One box for everything that somebody has in hand: "/" or Ctrl+K opens it on every page. */
 export function Find({ pages, small }: { pages: Page[]; small?: boolean }) {
   const { t } = useText()
-  const [open, box] = useDisclosure(false)
+  const [typing, setTyping] = useState<Typing>({ typed: '' })
+  const [open, box] = useDisclosure(false, { onOpen: () => setTyping({ typed: '' }) })
+  useEarlyKeys(open, setTyping)
   useHotkeys(small ? [] : [['/', box.open]])
   useHotkeys(small ? [] : [['mod+K', box.open]], []) // in a field, too
   return (
@@ -21,18 +54,18 @@ export function Find({ pages, small }: { pages: Page[]; small?: boolean }) {
       </button>
       <Modal.Root opened={open} onClose={box.close} size="lg" radius="md">
         <Modal.Overlay />
-        <Modal.Content aria-label={t.desk.find}>{open && <Box pages={pages} close={box.close} />}</Modal.Content>
+        <Modal.Content aria-label={t.desk.find}>{open && <Box pages={pages} typing={typing} setTyping={setTyping} close={box.close} />}</Modal.Content>
       </Modal.Root>
     </>
   )
 }
 
-function Box({ pages, close }: { pages: Page[]; close: () => void }) {
+function Box({ pages, typing: { typed, entered }, setTyping, close }: { pages: Page[]; typing: Typing; setTyping: (typing: Typing) => void; close: () => void }) {
   const { t } = useText()
   const { sees_codes } = useSession()
-  const [typed, setTyped] = useState('')
   const meant = typed.trim().replace(/(?<=\w)[.,;!?]+$/, '') // it may be copied from a sentence
-  const [text] = useDebouncedValue(meant, 150)
+  const [rested] = useDebouncedValue(meant, 150)
+  const text = entered ? meant : rested
   const [at, setAt] = useState(0)
   const id = useId()
   const { results, deeds, settled, failed } = useChoices(text, pages)
@@ -44,10 +77,16 @@ function Box({ pages, close }: { pages: Page[]; close: () => void }) {
     close()
     c.go()
   }
+  // The best result may be the last to come.
+  const due = entered && (settled || !text || (failed && results.length > 0)) ? all[0] : undefined
+  useEffect(() => {
+    if (due) take(due)
+  })
   const keys = (e: KeyboardEvent) => {
     const by = { ArrowDown: 1, ArrowUp: -1 }[e.key]
     if (by && all.length > 0) setAt((current + by + all.length) % all.length)
-    else if (e.key === 'Enter' && text === meant && all[current] && (settled || results.length > 0 || !text)) take(all[current])
+    else if (e.key === 'Enter' && text === meant && current > 0 && all[current]) take(all[current])
+    else if (e.key === 'Enter' && !e.nativeEvent.isComposing) setTyping({ typed, entered: true })
     else return
     e.preventDefault()
   }
@@ -56,8 +95,8 @@ function Box({ pages, close }: { pages: Page[]; close: () => void }) {
     <div className="finder">
       <div className="line">
         <IconSearch size={20} stroke={1.6} aria-hidden="true" />
-        <input data-autofocus value={typed} onKeyDown={keys} aria-label={t.desk.findHelp} placeholder={t.desk.findWhat} maxLength={120} autoComplete="off" spellCheck={false}
-          onChange={(e) => { setTyped(e.currentTarget.value); setAt(0) }}
+        <input data-autofocus value={typed} onKeyDown={keys} aria-label={t.desk.findHelp} placeholder={t.desk.findWhat} maxLength={typedMost} autoComplete="off" spellCheck={false}
+          onChange={(e) => { setTyping({ typed: e.currentTarget.value }); setAt(0) }} onFocus={(e) => e.currentTarget.setSelectionRange(typedMost, typedMost)}
           role="combobox" aria-expanded={all.length > 0} aria-controls={id} aria-autocomplete="list" aria-activedescendant={all.length > 0 ? `${id}-${current}` : undefined} />
         <CloseButton aria-label={t.close} onClick={close} />
       </div>
