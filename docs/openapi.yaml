@@ -10552,9 +10552,9 @@ components:
       required: [code, row, stays, what]
       properties:
         code: {type: string}
-        what: {type: string, enum: [balance, active, last_day, limit, used, gives, conditions]}
+        what: {type: string, enum: [balance, active, first_day, last_day, limit, per_customer, used, gives, conditions, campaign, holder, holder_only, schedule]}
         row: {type: string, description: 'What the row says, as people write it: 12.50 EUR, 10% off, 2027-01-31.'}
-        stays: {type: string, description: 'What the code has.'}
+        stays: {type: string, description: 'What the code has, by itself or by its campaign; ∞ for none.'}
         voucher_id: {type: string, description: 'Absent for a code that is not there yet: it stays as an earlier row of the file has it.'}
     ImportedFile:
       description: 'ImportedFile is what a job keeps of its file of codes.'

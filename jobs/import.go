@@ -3,6 +3,7 @@ package jobs
 import (
 	"context"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -156,9 +157,12 @@ func inLine(line int, reason string) string {
 	return wire.FixOfLine(line) + " " + reason
 }
 
+// lineBefore finds what inLine has written.
+var lineBefore = regexp.MustCompile(`^line \d+: `)
+
 func (w *work) fail(r Reject) error {
 	if w.file != nil && slices.Contains(w.file.There, r.Row) {
-		r.Reason, r.Details = wire.KeyDuplicateFound, ThereAlready
+		r.Reason, r.Details = wire.KeyDuplicateFound, lineBefore.FindString(r.Details)+ThereAlready
 	}
 	fresh, err := w.rejects.add(r)
 	if fresh {

@@ -77,7 +77,7 @@ func (t *tally) noteDifferences() {
 	}
 	r.Notes = append(r.Notes, fmt.Sprintf("rows that differ from the code that is there, or from an earlier row: %d. An import changes no code", r.Differing.Rows))
 	for _, d := range r.Differing.First {
-		what := strings.NewReplacer("_", " ", wire.DiffersLimit, "uses in all", wire.DiffersUsed, "times used").Replace(d.What)
+		what := strings.NewReplacer("_", " ", wire.DiffersLimit, "uses in all", wire.DiffersUsed, "times used", wire.DiffersPerCustomer, "uses for each customer").Replace(d.What)
 		r.Notes = append(r.Notes, fmt.Sprintf("%s: %s: %s in this row, and it stays %s", d.Code, what, d.Row, d.Stays))
 	}
 }

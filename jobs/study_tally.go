@@ -102,7 +102,7 @@ func (t *tally) add(rec record) error {
 	t.review(&rec, "")
 	says := rec.item.Gift != nil || rec.item.Discount != nil
 	lacks := !says && !rec.bare && rec.item.LoyaltyCard == nil && t.q.Reading.Type+rec.item.Campaign == "" // nothing says what it gives
-	if t.sums != nil && (says || lacks || len(rec.loses) > 0) {
+	if t.sums != nil && (says || lacks || len(rec.loses) > 0 || !rec.bare && t.q.Exists != nil && t.q.Exists(rec.item.Code)) {
 		if bad := t.ask(t.sums, rec.item); bad != nil {
 			t.isThere(rec.row, rec.item.Code, bad.Key)
 			return nil

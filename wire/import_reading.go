@@ -160,6 +160,14 @@ const (
 	DiffersGives   = "gives"
 	// DiffersConditions has the names of validation rules.
 	DiffersConditions = "conditions"
+
+	DiffersFirstDay    = "first_day"
+	DiffersPerCustomer = "per_customer"
+	DiffersCampaign    = "campaign"
+	DiffersHolderOnly  = "holder_only"
+	// DiffersHolder and DiffersSchedule say only whether the code has another one, or none.
+	DiffersHolder   = "holder"
+	DiffersSchedule = "schedule"
 )
 
 // ImportDifference is one thing in which a row is not as its code.

@@ -320,9 +320,9 @@ func (e *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, c
 		r.Look(&l)
 		isThere := l.View.Found && !l.View.Deleted
 		var differs []wire.ImportDifference
-		if isThere && (err == nil || says != standing{}) {
+		if isThere {
 			id := e.offers.VoucherID(l.View.Slot, l.View.Ordinal)
-			differs = append(says.differences(standingOfCode(&l.View), e.wordsOf(p, of), id), e.otherConditions(ctx, c, p, row.Conditions, &l.View, id)...)
+			differs = append(says.differences(e.standingOfCode(p, &l.View), e.wordsOf(p, of), id), e.otherConditions(ctx, c, p, row, &l.View, id)...)
 		}
 		if err != nil {
 			return core.AsWire(c, err), differs
@@ -343,7 +343,7 @@ func (e *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, c
 			before[r.Query.Hash] = struct{}{}
 		}
 		if len(said) < standingsMax {
-			said[r.Query.Hash] = says
+			said[r.Query.Hash] = says.in(of)
 		}
 		return nil, nil
 	}

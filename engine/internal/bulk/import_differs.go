@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -22,27 +23,40 @@ import (
 
 // An import changes no code that is there. Who brings a later export has to hear where it says something else.
 
-// standing is what a code is worth, as far as two rows or a row and a code are compared.
+// standing is the terms of a code, as far as two rows or a row and a code are compared. Of a row, what it does not state is zero.
 type standing struct {
-	balance, until, used int64
-	limit                int64  // of uses; 0 for none of its own
-	discount             string // as it is stored; "" for none of its own
+	balance, from, until int64
+	limit, perCustomer   int64 // of uses; shard.Unlimited for none
+	used                 wire.Opt[int64]
+	discount, schedule   string // as they are stored
+	campaign             string
+	holder               holder
 	currency             uint16
 	card, off            bool
+	holderOnly           bool
+}
+
+// holder is a customer, or the name of one who is not known yet.
+type holder struct {
+	id   coupon.ID
+	name coupon.Hash
 }
 
 // standingsMax bounds memory: a row is compared with the first ones of its file.
 const standingsMax = 100_000
 
-func standingOfRow(row *wire.VoucherImport, spec *shard.Spec) standing {
-	s := standing{used: row.Redemption.RedeemedQuantity.Or(0), discount: string(spec.Discount), off: spec.Mask&shard.SpecDisabled != 0}
-	if spec.Mask&shard.SpecUntil != 0 {
-		s.until = spec.Until
+// standingOfRow takes what it can of a row that is refused, too. spec is as far as it was compiled.
+func standingOfRow(c *core.Call, row *wire.VoucherImport, spec *shard.Spec) standing {
+	r := &row.Redemption
+	s := standing{from: spec.From, until: spec.Until, limit: r.Quantity.Or(0), perCustomer: r.PerCustomer.Or(0), used: r.RedeemedQuantity,
+		discount: string(spec.Discount), campaign: row.Campaign, off: !row.Active.Or(true), holderOnly: row.HolderOnly.Or(false)}
+	if r.Quantity.Null {
+		s.limit = shard.Unlimited
 	}
-	if row.Redemption.Quantity.Set && spec.Mask&shard.SpecLimit != 0 {
-		s.limit = spec.Limit
+	if schedule, err := offers.CompileSchedule(c, &row.Schedule); err == nil { // else checkRowRule says why
+		s.schedule = string(schedule)
 	}
-	if row.Gift != nil && spec.Mask&shard.SpecGift != 0 {
+	if (row.Gift != nil || row.LoyaltyCard != nil) && spec.Mask&shard.SpecGift != 0 {
 		if s.card, s.balance, s.currency = true, spec.Gift, spec.Currency; spec.Opening != nil {
 			s.balance = spec.Opening.Balance
 		}
@@ -50,76 +64,154 @@ func standingOfRow(row *wire.VoucherImport, spec *shard.Spec) standing {
 	return s
 }
 
-func standingOfCode(v *shard.CodeView) standing {
-	s := standing{used: v.Used, discount: string(v.Discount), off: v.Disabled, card: v.IsGift, balance: v.Balance, currency: v.Currency}
-	if v.Mask&shard.SpecUntil != 0 {
-		s.until = v.Until
+// standingOfCode has the terms that hold for a code, its own or not.
+func (e *Bulk) standingOfCode(p *catalog.Project, code *shard.CodeView) standing {
+	v := e.core.Catalog.View()
+	own := func(field shard.SpecMask, value int64) int64 {
+		if code.Mask&field == 0 {
+			return 0
+		}
+		return value
 	}
-	if v.Mask&shard.SpecLimit != 0 {
-		s.limit = v.Limit
+	return standing{from: own(shard.SpecFrom, code.From), until: own(shard.SpecUntil, code.Until), limit: own(shard.SpecLimit, code.Limit),
+		perCustomer: own(shard.SpecPerCustomer, code.PerCustomer), used: wire.Some(code.Used), discount: string(code.Discount),
+		schedule: string(e.offers.ScheduleOfCode(v, p, code)), holder: holder{id: code.Holder}, holderOnly: code.Mask&shard.SpecHolderOnly != 0,
+		off: code.Disabled, card: code.IsGift, balance: code.Balance, currency: code.Currency}.in(v.Campaign(code.Campaign))
+}
+
+// in fills what a code does not say itself by its campaign, which may be nil.
+func (s standing) in(m *catalog.Campaign) standing {
+	if m == nil {
+		m = &catalog.Campaign{Voucher: catalog.VoucherSpec{Quantity: 1}}
+		if s.card {
+			m.Voucher.Quantity = shard.Unlimited
+		}
 	}
+	s.from, s.until = cmp.Or(s.from, m.Start, shard.AlwaysFrom), cmp.Or(s.until, m.End, shard.AlwaysUntil)
+	s.limit, s.perCustomer = cmp.Or(s.limit, m.Voucher.Quantity), cmp.Or(s.perCustomer, m.Voucher.PerCustomer, shard.Unlimited)
+	s.discount, s.schedule = cmp.Or(s.discount, string(m.Voucher.Discount)), cmp.Or(s.schedule, string(m.Schedule))
+	s.campaign, s.holderOnly = m.Name, s.holderOnly || m.Voucher.HolderOnly
 	return s
 }
 
-// differences says in what a row is not as the code that stays. What the row leaves open is not compared, and of the products
-// that a discount is for only their number: lists do not call them as a code does.
+// differences says in what a row is not as the code that stays. What the row leaves open is not compared.
 func (row standing) differences(stays standing, w words, id string) (all []wire.ImportDifference) {
-	compare := func(what string, said, kept any) {
-		if said != kept {
+	compare := func(what string, stated bool, said, kept any) {
+		if stated && said != kept {
 			all = append(all, wire.ImportDifference{What: what, Row: fmt.Sprint(said), Stays: fmt.Sprint(kept), VoucherID: id})
 		}
 	}
 	if row.card && stays.card {
-		compare(wire.DiffersBalance, row.money(), stays.money())
+		compare(wire.DiffersBalance, true, row.money(), stays.money())
 	} else if row.card || row.discount != "" && (stays.card || stays.discount != "" && row.discount != stays.discount) {
 		said, kept := w.gives(row), w.gives(stays)
 		if !strings.Contains(said, ", ") { // the row says nothing of a cap or of products
 			kept, _, _ = strings.Cut(kept, ", ")
 		}
-		compare(wire.DiffersGives, said, kept)
+		if said == kept && onOtherTerms(row.discount, stays.discount) {
+			said += ", on other terms"
+		}
+		compare(wire.DiffersGives, true, said, kept)
 	}
-	compare(wire.DiffersActive, !row.off, !stays.off)
-	if row.until != 0 && stays.until != 0 && row.until != stays.until {
-		compare(wire.DiffersLastDay, w.lastDay(row.until), w.lastDay(stays.until))
+	compare(wire.DiffersActive, true, !row.off, !stays.off)
+	if row.from != 0 && row.from != stays.from {
+		compare(wire.DiffersFirstDay, true, w.firstDay(row.from), w.firstDay(stays.from))
 	}
-	if row.limit != 0 && stays.limit != 0 {
-		compare(wire.DiffersLimit, row.uses(), stays.uses())
+	if row.until != 0 && row.until != stays.until {
+		compare(wire.DiffersLastDay, true, w.lastDay(row.until), w.lastDay(stays.until))
 	}
-	if row.used != 0 {
-		compare(wire.DiffersUsed, row.used, stays.used)
-	}
+	compare(wire.DiffersLimit, row.limit != 0, uses(row.limit), uses(stays.limit))
+	compare(wire.DiffersPerCustomer, row.perCustomer != 0, uses(row.perCustomer), uses(stays.perCustomer))
+	compare(wire.DiffersUsed, row.used.Set, row.used.Or(0), stays.used.Or(0))
+	compare(wire.DiffersCampaign, row.campaign != "", row.campaign, cmp.Or(stays.campaign, none))
+	compare(wire.DiffersHolderOnly, row.holderOnly, true, stays.holderOnly)
+	compare(wire.DiffersHolder, row.holder != holder{} && row.holder != stays.holder, "one", another(stays.holder != holder{}))
+	compare(wire.DiffersSchedule, row.schedule != "" && row.schedule != stays.schedule, "one", another(stays.schedule != ""))
 	return all
 }
 
+// none stands for a term that a code does not have.
+const none = "∞"
+
+// another stands for what is not spelled out: a job keeps no names of people.
+func another(has bool) string {
+	if has {
+		return "another"
+	}
+	return none
+}
+
+// onOtherTerms reports two discounts that words.gives calls alike, of which the first states what the second does not have.
+func onOtherTerms(row, stays string) bool {
+	said, _, err := promo.DecodeDiscount([]byte(row))
+	kept, _, keptErr := promo.DecodeDiscount([]byte(stays))
+	if err != nil || keptErr != nil {
+		return true // they are not the same, and nobody can say more
+	}
+	alike := len(said.ApplicableTo) == len(kept.ApplicableTo) // else the effect follows from products of which the row says nothing
+	return alike && said.Effect != kept.Effect || said.UnitOff != kept.UnitOff || said.UnitType != kept.UnitType ||
+		said.Buy.Quantity != 0 && said.Buy.Quantity != kept.Buy.Quantity ||
+		said.AggregatedQuantityLimit != 0 && said.AggregatedQuantityLimit != kept.AggregatedQuantityLimit ||
+		slices.ContainsFunc(said.ApplicableTo, func(one promo.Target) bool { return !mayHave(kept.ApplicableTo, one) })
+}
+
+// mayHave reports a target among others. One with an id and one with a source id may be the same.
+func mayHave(all []promo.Target, one promo.Target) bool {
+	return slices.ContainsFunc(all, func(t promo.Target) bool {
+		if t.SourceID != "" && one.SourceID != "" {
+			return t.SourceID == one.SourceID
+		}
+		return t.ID == "" || one.ID == "" || t.ID == one.ID
+	})
+}
+
 // otherConditions says so where a row asks something of an order that no rule of its code does.
-func (e *Bulk) otherConditions(ctx context.Context, c *core.Call, p *catalog.Project, said *wire.Conditions, code *shard.CodeView, id string) []wire.ImportDifference {
-	if said.Empty() {
+func (e *Bulk) otherConditions(ctx context.Context, c *core.Call, p *catalog.Project, row *wire.VoucherImport, code *shard.CodeView, id string) []wire.ImportDifference {
+	if row.Conditions.Empty() && len(row.ValidationRules) == 0 {
 		return nil
 	}
-	var definition []byte
-	rule, err := ruleOf(said, p)
-	if err == nil {
-		definition, err = e.offers.DefineRule(ctx, c, rule)
-	}
+	name, definition := e.ruleOfRow(ctx, c, p, row)
 	var names []string
 	for _, has := range e.offers.RulesOfCode(e.core.Catalog.View(), p, code) {
 		// What cannot be defined before its import, as a collection that it makes, is told by its name.
-		if err == nil && bytes.Equal(has.Definition, definition) || err != nil && has.Name == rule.Name {
+		if definition != nil && bytes.Equal(has.Definition, definition) || definition == nil && has.Name == name {
 			return nil
 		}
 		names = append(names, has.Name)
 	}
-	return []wire.ImportDifference{{What: wire.DiffersConditions, Row: rule.Name, Stays: cmp.Or(strings.Join(names, "; "), "∞"), VoucherID: id}}
+	return []wire.ImportDifference{{What: wire.DiffersConditions, Row: name, Stays: cmp.Or(strings.Join(names, "; "), none), VoucherID: id}}
 }
 
-func (s standing) uses() any {
-	if s.limit == shard.Unlimited {
-		return "∞"
+// ruleOfRow is the rule that a row names, or that its conditions ask for. One that cannot be defined has only its name.
+func (e *Bulk) ruleOfRow(ctx context.Context, c *core.Call, p *catalog.Project, row *wire.VoucherImport) (name string, definition []byte) {
+	if row.Conditions.Empty() {
+		if rule, ok := e.core.Catalog.View().ValidationRuleByID(p.Ordinal, row.ValidationRules[0]); ok {
+			return rule.Name, rule.Definition
+		}
+		return row.ValidationRules[0], nil
 	}
-	return s.limit
+	rule, err := ruleOf(row.Conditions, p)
+	if err == nil {
+		if definition, err = e.offers.DefineRule(ctx, c, rule); err == nil {
+			return rule.Name, definition
+		}
+	}
+	return rule.Name, nil
 }
 
-func (s standing) money() string { return wire.Money(s.balance, coupon.Currency(s.currency).String()) }
+func uses(limit int64) any {
+	if limit == shard.Unlimited {
+		return none
+	}
+	return limit
+}
+
+func (s standing) money() string {
+	if s.currency == coupon.Points.Numeric() {
+		return fmt.Sprintf("%d points", s.balance)
+	}
+	return wire.Money(s.balance, coupon.Currency(s.currency).String())
+}
 
 // words writes days and discounts as the people of a project read them.
 type words struct {
@@ -131,10 +223,18 @@ func (e *Bulk) wordsOf(p *catalog.Project, campaign *catalog.Campaign) words {
 	return words{e.offers.ZoneOf(p, cmp.Or(campaign, &catalog.Campaign{})), p.Currency}
 }
 
+// firstDay has the time, too, of a start within a day.
+func (w words) firstDay(from int64) string {
+	if from == shard.AlwaysFrom {
+		return none
+	}
+	return strings.TrimSuffix(time.UnixMilli(from).In(w.zone).Format("2006-01-02 15:04"), " 00:00")
+}
+
 // lastDay has the time, too, of an end within a day. Many systems end a day with its last second.
 func (w words) lastDay(until int64) string {
 	if until == shard.AlwaysUntil {
-		return "∞"
+		return none
 	}
 	last := time.UnixMilli(until - 1).In(w.zone)
 	if last.Hour() == 23 && last.Minute() == 59 {

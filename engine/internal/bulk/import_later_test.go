@@ -53,6 +53,49 @@ func TestALaterExportOfAShopSaysWhatDiffers(t *testing.T) {
 	w.hasAll(w.dryWith(strings.NewReplacer("37", "52", "-20", "-25", ",9,", ",11,").Replace(file)), `"row":"52"`, `"row":"25.00 USD off"`, `"row":"11"`, `!"row":"10% off"`)
 }
 
+// Without this a code that has ended in the old system goes on here, since it had no end to compare with.
+func TestALaterListSaysEachTermThatItStates(t *testing.T) {
+	w := newWorld(t, 1)
+	w.TenPercent("offers", "", "")
+	w.importedAs("offers", FormatCSV, "Code\nOURS\n", wire.ImportHints{})
+	w.importedAs("", FormatJSON, `[{"code":"PLAIN","discount":{"type":"AMOUNT","amount_off":500}},{"code":"POINTS","loyalty_card":{"points":7}},
+		{"code":"TEA","holder_id":"ann","discount":{"type":"PERCENT","percent_off":5,"effect":"APPLY_TO_ITEMS","applicable_to":[{"source_id":"tea"}]}}]`, wire.ImportHints{})
+	f := func(campaign, row, want string) {
+		t.Helper()
+		req := &ImportRequest{Campaign: campaign, Format: FormatJSON, DryRun: true}
+		_, r, err := w.ImportFile(w.Context(), w.Call, req, strings.NewReader("["+row+"]"))
+		w.OK(err)
+		w.hasAll(r.Differing, want)
+		req.DryRun = false
+		job, _, err := w.ImportFile(w.Context(), w.Call, req, strings.NewReader("["+row+"]"))
+		w.OK(err)
+		w.awaitJobs()
+		done, err := w.AsyncAction(w.Context(), w.Call, job.AsyncActionID)
+		w.OK(err)
+		w.hasAll(done.File, want)
+	}
+	f("", `{"code":"PLAIN","expiration_date":"2001-01-31"}`, `"last_day","row":"2001-01-31","stays":"∞"`)
+	f("", `{"code":"PLAIN","start_date":"2099-01-31"}`, `"first_day","row":"2099-01-31","stays":"∞"`)
+	f("", `{"code":"PLAIN","redemption":{"quantity":null}}`, `"limit","row":"∞","stays":"1"`)
+	f("", `{"code":"PLAIN","redemption":{"per_customer":2}}`, `"per_customer","row":"2","stays":"∞"`)
+	f("", `{"code":"PLAIN","holder_id":"ann"}`, `"holder","row":"one","stays":"∞"`)
+	f("", `{"code":"PLAIN","holder_only":true}`, `"holder_only"`)
+	f("", `{"code":"PLAIN","validity_day_of_week":[1]}`, `"schedule"`)
+	f("", `{"code":"PLAIN","campaign":"offers"}`, `"campaign","row":"offers","stays":"∞"`)
+	f("", `{"code":"PLAIN","discount":{"type":"AMOUNT","amount_off":500,"effect":"APPLY_TO_ITEMS"}}`, "5.00 USD off, on other terms")
+	f("", `{"code":"PLAIN","discount":{"type":"AMOUNT","amount_off":500},"redemption":{"quantity":1}}`, "!what")
+	f("", `{"code":"POINTS","loyalty_card":{"points":9}}`, `"row":"9 points","stays":"7 points"`)
+	f("", `{"code":"TEA","holder_id":"bob"}`, `"stays":"another"`)
+	f("", `{"code":"TEA","holder_id":"ann"}`, "!what")
+	f("", `{"code":"TEA","discount":{"type":"PERCENT","percent_off":5,"effect":"APPLY_TO_ITEMS","applicable_to":[{"source_id":"cup"}]}}`, "on other terms")
+	f("", `{"code":"OURS","discount":{"type":"PERCENT","percent_off":20}}`, `"row":"20% off","stays":"10% off"`)
+	f("", `{"code":"OURS","discount":{"type":"PERCENT","percent_off":10}}`, "!what")
+	f("offers", `{"code":"OURS","expiration_date":"2001-01-31"}`, `"last_day"`)
+	if got := w.importedAs("", FormatCSV, "Code,Discount,Limit\nPLAIN,150%,1\n", wire.ImportHints{}); !strings.Contains(got, "line 2: The code is there already") {
+		t.Errorf("the row has no line: %s", got)
+	}
+}
+
 // Without this a higher least order of a later list is missed, and leaves a rule that no code follows.
 func TestALaterListSaysOtherConditions(t *testing.T) {
 	w := newWorld(t, 1)

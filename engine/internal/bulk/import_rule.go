@@ -1,6 +1,7 @@
 package bulk
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -16,17 +17,21 @@ import (
 // checkRow refuses a row of an import for what its creation would refuse, and makes nothing. Also of a refused row it says what can be compared.
 func (e *Bulk) checkRow(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, row *wire.VoucherImport) (standing, error) {
 	spec, err := e.offers.CompileSpec(c, p, campaign, row)
-	if err != nil {
-		return standing{}, err
+	says := standingOfRow(c, row, &spec)
+	if row.Campaign != "" && campaign != nil {
+		says.campaign = campaign.Name // the row may have its id
 	}
-	says := standingOfRow(row, &spec)
-	if _, err := offers.EarlierUses(c, campaign, row, &spec); err != nil {
-		return says, err
+	if err == nil {
+		_, err = offers.EarlierUses(c, campaign, row, &spec)
 	}
 	if row.HasHolder() {
-		if _, err := e.offers.FindNamed(c, p, row.HolderID, row.Holder); err != nil {
-			return says, err
+		who, unknown := e.offers.FindNamed(c, p, row.HolderID, row.Holder)
+		if err, says.holder.id = cmp.Or(err, unknown), who.ID; who.ID == (coupon.ID{}) {
+			says.holder.name = who.Source
 		}
+	}
+	if err != nil {
+		return says, err
 	}
 	return says, e.checkRowRule(c, row)
 }

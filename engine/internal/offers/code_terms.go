@@ -91,6 +91,16 @@ func (e *Offers) RulesOfCode(v catalog.View, p *catalog.Project, code *shard.Cod
 	return slices.DeleteFunc(rules, func(r *catalog.ValidationRule) bool { return r == nil })
 }
 
+// ScheduleOfCode is the schedule of a code itself, as it is stored; nil for none.
+func (e *Offers) ScheduleOfCode(v catalog.View, p *catalog.Project, code *shard.CodeView) json.RawMessage {
+	if d := e.TermsOf(v, p, code.Code); d != nil {
+		if t, ok := e.terms.of(d); ok {
+			return t.Schedule
+		}
+	}
+	return nil
+}
+
 // changeTerms writes the terms of a code. edit runs again when somebody else changed them
 // meanwhile. Terms that say nothing any more are deleted. When it returns, each redemption
 // follows them (P7).

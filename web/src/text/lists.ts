@@ -118,7 +118,7 @@ export const en = {
   } as Record<string, string>,
   forms: {
     with_products: 'Their ids in your orders, with commas between them. One is enough', without_products: 'Their ids in your orders, with commas between them',
-    day: 'As 2027-02-28', money: 'As 20.00', redemption_quantity: 'A number, or unlimited', redeemed_quantity: 'A number', value: 'As 10% or 5.00 EUR', applicable_to: 'The ids that they have in your orders, with commas between them', other: 'Nothing empties it',
+    day: 'As 2027-02-28', money: 'As 20.00', redemption_quantity: 'A number, or unlimited', redeemed_quantity: 'A number', value: 'As 10% or 5.00 EUR', applicable_to: 'Their names, or the ids that they have in your orders, with commas between them', other: 'Nothing empties it',
     collections: 'Their names, with commas between them. The import makes a collection of each that Scrip does not have', free_item: 'The product, by the id that it has in your orders',
     one_free_of: 'Of how many items in one order the cheapest is free: 2 for 2x1, 6 for buy 5 get the 6th. For the second at half price: 2 50%', segments: 'Its name. The import makes a segment of it, if Scrip has none', validity_day_of_week: 'As Tuesday, Mon-Fri or weekends', validity_hours: 'As 15:00-17:30',
     holder: 'The e-mail address, the phone with +, or the id that the customer has in your orders',
@@ -253,7 +253,7 @@ export const de: typeof en = {
   },
   forms: {
     with_products: 'Ihre Kennungen in Ihren Bestellungen, mit Kommas dazwischen. Eines genügt', without_products: 'Ihre Kennungen in Ihren Bestellungen, mit Kommas dazwischen',
-    day: 'Etwa 28.02.2027', money: 'Etwa 20,00', redemption_quantity: 'Eine Zahl oder unbegrenzt', redeemed_quantity: 'Eine Zahl', value: 'Etwa 10% oder 5,00 EUR', applicable_to: 'Ihre Kennungen in Ihren Bestellungen, mit Kommas dazwischen', other: 'Ohne Eingabe wird sie geleert',
+    day: 'Etwa 28.02.2027', money: 'Etwa 20,00', redemption_quantity: 'Eine Zahl oder unbegrenzt', redeemed_quantity: 'Eine Zahl', value: 'Etwa 10% oder 5,00 EUR', applicable_to: 'Ihre Namen oder ihre Kennungen in Ihren Bestellungen, mit Kommas dazwischen', other: 'Ohne Eingabe wird sie geleert',
     collections: 'Ihre Namen, mit Kommas dazwischen. Der Import legt für jede, die Scrip nicht hat, eine Sammlung an', free_item: 'Das Produkt, nach seiner Kennung in Ihren Bestellungen',
     one_free_of: 'Von wie vielen Artikeln einer Bestellung der günstigste gratis ist: 2 für „2 für 1“. Für den zweiten zum halben Preis: 2 50%', segments: 'Ihr Name. Der Import legt dafür ein Segment an, wenn Scrip keines hat', validity_day_of_week: 'Etwa Dienstag, Mo-Fr oder Wochenende', validity_hours: 'Etwa 15:00-17:30',
     holder: 'Die E-Mail-Adresse, das Telefon mit + oder die Kennung der Person in Ihren Bestellungen',

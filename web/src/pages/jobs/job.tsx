@@ -22,6 +22,8 @@ type Job = components['schemas']['AsyncAction']
 
 /** Of more rows the file with their reasons is too long to be read for a page. */
 const reasonsMax = 10_000
+/** A code of so many characters stays in one line, also on a phone. */
+const unbrokenMax = 24
 
 /** Reports an import that has left out no row that needs correcting, of the first ones that a job keeps. */
 const onlySkips = (j: Job) => j.type.includes('IMPORT') && j.result !== undefined && j.result.failed.length > 0 && j.result.failed.every(isSkipped)
@@ -118,7 +120,7 @@ export function OneJob() {
         <Section title={t.j.notDone} aside={r.failed_truncated && t.j.notDoneFirst}>
           <table className="stack">
             <thead><tr><th className="num">{lines ? t.j.l.lineOfFile : t.j.row}</th><th>{t.code}</th><th>{t.j.why}</th></tr></thead>
-            <tbody>{left?.map((one, i) => <tr key={i}><td className="num a2">{one.at ? f.count(one.at) : ''}</td><td className="mono a1">{one.code}</td><td className="a5">{one.why}</td></tr>)}</tbody>
+            <tbody>{left?.map((one, i) => <tr key={i}><td className="num a2">{one.at ? f.count(one.at) : ''}</td><td className={(one.code?.length ?? 0) <= unbrokenMax ? 'mono a1 nowrap' : 'mono a1'}>{one.code}</td><td className="a5">{one.why}</td></tr>)}</tbody>
           </table>
           {may('exports') && <footer className="more"><Button variant="default" loading={rejects.isPending} onClick={() => rejects.mutate()}>{t.j.rejects}</Button></footer>}
           {rejects.error && <Failed error={rejects.error} />}

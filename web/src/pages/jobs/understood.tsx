@@ -22,7 +22,7 @@ export function Figures({ list, report: r, open }: { list: List; report: Report;
   if (isUnread(r) || (open && count === 0)) return null
   return (
     <>
-      {count === 0 && r.refused.length === 0 && <Note tone="warn"><b>{list === 'codes' ? t.j.empty : t.j.l.none}.</b> {t.j.emptyHelp}</Note>}
+      {count === 0 && r.refused.length === 0 && <Note tone="warn"><b>{list !== 'codes' ? t.j.l.none : r.rejects.some((one) => one.code) ? t.j.later.noneNew : t.j.empty}.</b> {t.j.emptyHelp}</Note>}
       <dl className="figs">
         <div><dt>{list === 'codes' ? t.j.codes : t.j.l.taken}</dt><dd>{f.count(count)}</dd></div>
         {r.money.filter((m) => m.of === 'gift_cards').map((m) => <div key={m.sum}><dt>{open ? t.j.l.oweSoFar : t.j.owe}</dt><dd>{written(m.sum)}{m.inactive && <small>{t.j.q.ofThat(written(m.inactive))}</small>}</dd></div>)}
