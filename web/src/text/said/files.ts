@@ -145,6 +145,7 @@ export const files: Record<string, string> = {
   '{}: {}: {} in this row, and it stays {}': '{1}: {2}: {3} in dieser Zeile, und es bleibt bei {4}',
   'uses in all': 'Einlösungen insgesamt',
   'times used': 'Einlösungen',
+  'uses for each customer': 'Einlösungen je Kunde',
   '{} is empty: write what the card has left, 0 if that is nothing': '{1} ist leer: Schreiben Sie, was die Karte noch hat, 0, wenn das nichts ist',
   '{} follows a validation rule: {}': '{1} folgt der Regel „{2}“',
   '{} follows a validation rule: Order from {} on': '{1} gilt für Bestellungen ab {2}',
