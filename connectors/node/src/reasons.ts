@@ -24,7 +24,7 @@ const sentences = new Map<string, Record<Language, string>>([
   ['quantity_exceeded', usedUp],
   ['budget_exceeded', usedUp],
   ['gift_amount_exceeded', { en: 'There is not enough on this gift card.', de: 'Das Guthaben dieser Geschenkkarte reicht nicht.' }],
-  ['locked_by_session', { en: 'This code is in use in another checkout. Please try again later.', de: 'Dieser Code wird gerade in einem anderen Einkauf verwendet. Bitte versuchen Sie es später noch einmal.' }],
+  ['locked_by_session', { en: 'This code or its offer is reserved at the moment. Please try again later.', de: 'Dieser Code oder sein Angebot ist gerade reserviert. Bitte versuchen Sie es später noch einmal.' }],
   ['missing_customer', { en: 'Please sign in or enter your e-mail address to use this code.', de: 'Bitte melden Sie sich an oder geben Sie Ihre E-Mail-Adresse ein, um diesen Code zu verwenden.' }],
   ['missing_amount', { en: 'Please put something into your cart first.', de: 'Bitte legen Sie zuerst etwas in den Warenkorb.' }],
   ['currency_mismatch', { en: 'This code is for another currency.', de: 'Dieser Code gilt für eine andere Währung.' }],

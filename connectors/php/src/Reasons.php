@@ -31,8 +31,8 @@ final class Reasons
         'budget_exceeded' => ['This code has been used up.', 'Dieser Code ist aufgebraucht.'],
         'gift_amount_exceeded' => ['There is not enough on this gift card.', 'Das Guthaben dieser Geschenkkarte reicht nicht.'],
         'locked_by_session' => [
-            'This code is in use in another checkout. Please try again later.',
-            'Dieser Code wird gerade in einem anderen Einkauf verwendet. Bitte versuchen Sie es später noch einmal.',
+            'This code or its offer is reserved at the moment. Please try again later.',
+            'Dieser Code oder sein Angebot ist gerade reserviert. Bitte versuchen Sie es später noch einmal.',
         ],
         'missing_customer' => [
             'Please sign in or enter your e-mail address to use this code.',
