@@ -12,7 +12,7 @@ await test(async () => {
   await olga.getByRole('link', { name: 'Sledge hour' }).click()
   const free = olga.locator('.huge b').first()
   await free.and(olga.getByText('1', { exact: true })).waitFor()
-  await olga.getByRole('term').filter({ hasText: /^Used since \d/ }).waitFor() // the nine came before anybody looked
+  await olga.getByText(/^Used in each five seconds since \d/).waitFor() // the nine came before anybody looked
   await examine(olga, 'live')
   const { redemptions } = await redeem()
   await free.and(olga.getByText('0', { exact: true })).waitFor() // without a reload

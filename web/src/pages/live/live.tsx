@@ -16,7 +16,7 @@ import { useAsking, useBeforeTurn } from '../requests/of-campaign'
 import { budgetOf, useBudgetFigure, usesOf, type Budget } from './budget'
 import { Meter } from './meter'
 import { useNear } from './near'
-import { Bars, LastMinute, SecondsTable } from './seconds'
+import { Bars, Rate, SecondsTable } from './seconds'
 import './live.css'
 
 /** The pace is that of the last ten seconds. */
@@ -73,8 +73,8 @@ export function Live() {
         <dl className="row">
           <div><dt><i />{t.used}</dt><dd>{budget ? figure(budget, budget.used) : f.count(usesOf(s))}</dd></div>
           <div><dt><i className="reserved" />{t.reserved}</dt><dd>{budget ? figure(budget, budget.reserved) : f.count(s.redemptions.total_locked)}</dd></div>
+          <Rate seconds={live.data.seconds} />
           <div><dt>{t.refusedSince(since)}</dt><dd>{f.count(live.data.refused)}</dd></div>
-          <LastMinute seconds={live.data.seconds} />
         </dl>
         <Bars seconds={live.data.seconds} />
       </div>
