@@ -174,7 +174,7 @@ function Wizard({ first, stored, offered }: Props) {
                   <button type="button" disabled={i + 1 > open} aria-current={i + 1 === at ? 'step' : undefined} onClick={() => void go(i + 1)}>
                     <span className="dot">{done ? <IconCheck size={13} stroke={2.5} aria-hidden="true" /> : i + 1}</span><b>{name}</b>
                   </button>
-                  {done && i + 1 !== at && at < last && <p className={form.kind === 'shared' && answers(form)[i] === form.text.trim() ? 'typed' : undefined}>{answers(form)[i]}</p>}
+                  {done && i + 1 !== at && <p className={form.kind === 'shared' && answers(form)[i] === form.text.trim() ? 'typed' : undefined}>{answers(form)[i]}</p>}
                 </li>
               )
             })}
