@@ -78,7 +78,7 @@ export function RollBack({ id, small, several }: { id: string; small?: boolean; 
   }
   return (
     <>
-      <Button variant="default" size={small ? 'compact-sm' : 'sm'} onClick={begin}>{t.rollBack}</Button>
+      <Button variant={small ? 'subtle' : 'default'} size={small ? 'compact-sm' : 'sm'} ml={small ? -8 : 0} onClick={begin}>{t.rollBack}</Button>
       <Modal opened={open} onClose={box.close} title={t.rollBack} closeButtonProps={{ 'aria-label': t.close }}>
         <form className="form" onSubmit={submit}>
           <GoesBack id={id} />
