@@ -122,7 +122,9 @@ func TestMailsAreTriedAgainAndGivenUp(t *testing.T) {
 			list, err := w.people.Mails(w.ctx, w.Call)
 			w.OK(err)
 			_, asked := p.all()
-			return asked == n && list.Data[0].Tries == n && list.Data[0].Error != ""
+			// While it is claimed, what came of the try is still to be written, and a step of the clock would make that too late.
+			claimed := int64(list.Data[0].NextAt) == w.Clock.UnixMilli()+mailClaim.Milliseconds()
+			return asked == n && list.Data[0].Tries == n && !claimed
 		})
 	}
 	w.mail(w.Clock.UnixMilli() + 60_000)
