@@ -1,0 +1,1 @@
+var e=[`year`,`month`,`week`,`day`,`hour`,`minute`,`second`];function t(t,n){let r=/^P(?:(\d+)Y)?(?:(\d+)M)?(?:(\d+)W)?(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:(\d+)S)?)?$/.exec(n)?.slice(1)??[],i=e.flatMap((e,n)=>Number(r[n])>0?[new Intl.NumberFormat(t,{style:`unit`,unit:e,unitDisplay:`long`}).format(Number(r[n]))]:[]);return new Intl.ListFormat(t).format(i)}export{t};

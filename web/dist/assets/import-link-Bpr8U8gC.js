@@ -1,1 +1,0 @@
-import{Hr as e,Sr as t,rr as n,zn as r}from"./index-Bw98-LsQ.js";import{Y as i}from"./words-Dyz-AUn7.js";var a=i();function o({of:i}){let{t:o}=n();return r()(`codes`,`change`)&&a.jsx(e,{variant:`default`,renderRoot:e=>a.jsx(t,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

@@ -1,1 +1,0 @@
-import{Ir as e}from"./index-Bw98-LsQ.js";import{Y as t,Z as n,et as r}from"./words-Dyz-AUn7.js";import{n as i}from"./midway-CsFrXAGM.js";var a=r(n(),1),o=t();function s({onText:t,error:n,...r}){let[s,c]=a.useState(0),[l,u]=i(s);return o.jsx(e,{inputMode:`decimal`,autoComplete:`off`,...r,...u,error:!l&&n,onChange:e=>{c(s+1),t(e.currentTarget.value)}})}export{s as t};

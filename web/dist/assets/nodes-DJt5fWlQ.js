@@ -1,1 +1,0 @@
-import{Ar as e}from"./index-Bw98-LsQ.js";import{L as t,R as n}from"./words-Dyz-AUn7.js";var r=e({queryKey:{all:[`nodes`]}.all,queryFn:({signal:e})=>n(t.GET(`/staff/v1/nodes`,{signal:e})),refetchInterval:5e3}),i=e=>!e.reached||!e.ready||!!e.refuses||!!e.disk_low;export{i as n,r as t};

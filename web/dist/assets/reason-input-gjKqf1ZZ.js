@@ -1,1 +1,0 @@
-import{Ir as e,rr as t}from"./index-Bw98-LsQ.js";import{Y as n}from"./words-Dyz-AUn7.js";var r=n();function i(n){let{t:i}=t();return r.jsx(e,{label:i.desk.reason,required:!0,pattern:`.*\\S.*`,title:i.desk.reasonBlank,autoComplete:`off`,...n})}export{i as t};

@@ -1,1 +1,0 @@
-import{pr as e}from"./index-Bw98-LsQ.js";var t=t=>e.ensureQueryData(t);export{t};

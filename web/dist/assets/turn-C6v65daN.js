@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-C3OSl2LD.js";import{rr as t,tr as n,yr as r}from"./index-Bw98-LsQ.js";function i(){let{t:i}=t();return(t,a)=>r(e(t.id,a),e=>(e.active?n(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
