@@ -147,6 +147,7 @@ await test(async () => {
   await points.click()
   await later.getByRole('listitem').filter({ hasText: /A mug450 points in tier Gold \(187 more to get there\)187 more/ }).waitFor()
   expect('she is sent to the till in vain', !/enough|can pay|say which/.test(await later.locator('main').innerText()))
+  await later.getByText('Points count as money towards an order.').waitFor()
   await later.locator('.ticket').getByText(member.code).waitFor()
   // A long statement goes on.
   for (let n = 0; n < 50; n++) await asks(olga, 'POST', `/v1/vouchers/${member.code}/balance`, { amount: 1 })

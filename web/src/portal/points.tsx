@@ -70,7 +70,7 @@ export function Rewards({ code, format }: Seen) {
           </li>
         ))}
       </ul>
-      {usable && program.pays_amount ? <p><b>{words.pointsPay(code)}</b></p> : program.rewards.length === 0 && program.pays_amount === undefined && <p className="dim">{t.noRewards}</p>}
+      {usable && program.pays_amount ? <p><b>{words.pointsPay(code)}</b></p> : program.pays_amount !== undefined ? <p className="dim">{t.pointsPayLater}</p> : program.rewards.length === 0 && <p className="dim">{t.noRewards}</p>}
       {usable && offered(program).some((r) => !r.missing) && <p>{t.askAtTheTill}</p>}
     </section>
   )
