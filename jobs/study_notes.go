@@ -32,7 +32,7 @@ func (t *tally) note() {
 		r.Notes = append(r.Notes, "the file does not say whether a code works, until when, and how often it can be used and was: all codes are as new ones. If it is an export, "+
 			"from Scrip take the file of scrip export codes; elsewhere choose active, start_date, expiration_date, redemption_quantity, redemption_count, gift_balance and customer_source_id, too")
 	}
-	if r.From != "" && r.Codes == 0 && r.Rejected > 0 {
+	if r.From != "" && r.Codes == 0 && r.Rejected > 0 && !slices.ContainsFunc(r.Rejects, wasRead) {
 		r.Notes = append(r.Notes, "no row can be read so. If another program has written the file, say --from none")
 	}
 	if t.unlisted > 0 {
@@ -83,4 +83,9 @@ func isPreset(columns []wire.ImportColumn) bool {
 	return slices.EqualFunc(columns, []string{"code", "voucher_type", "value", "discount_type"}, func(c wire.ImportColumn, name string) bool {
 		return origin.SameName(c.Name, name)
 	})
+}
+
+// wasRead reports rows that are rejected, though nothing is wrong with how they are written.
+func wasRead(no wire.ImportReject) bool {
+	return no.Reason == wire.KeyDuplicateFound || no.Reason == wire.ReasonLeftOut
 }

@@ -255,7 +255,7 @@ func (t *tally) done(p *ImportParams) *wire.ImportReport {
 	slices.SortFunc(r.Money, func(a, b wire.ImportMoney) int {
 		return cmp.Or(cmp.Compare(a.Of, b.Of), cmp.Compare(a.Largest, b.Largest))
 	})
-	t.note()
 	r.Rejects = t.rejects.list()
+	t.note()
 	return r
 }

@@ -49,7 +49,7 @@ func TestALaterExportOfAShopSaysWhatDiffers(t *testing.T) {
 	if got := w.importedAs("", FormatCSV, file, wire.ImportHints{Drop: []string{"Redeemed By"}, Fix: []string{"TEA:applicable_to=tea"}}); !strings.HasPrefix(got, "3 created") {
 		t.Fatal(got)
 	}
-	w.hasAll(w.dryWith(file), "!differ", `"refused":[]`)
+	w.hasAll(w.dryWith(file), "!differ", `"refused":[]`, "!--from none")
 	w.hasAll(w.dryWith(strings.NewReplacer("37", "52", "-20", "-25", ",9,", ",11,").Replace(file)), `"row":"52"`, `"row":"25.00 USD off"`, `"row":"11"`, `!"row":"10% off"`)
 }
 
