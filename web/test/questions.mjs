@@ -55,6 +55,9 @@ await test(async () => {
   await olga.getByText(/^Money in the smallest unit: 1250 would be \D+12\.50$/).waitFor()
   await major.click()
   await olga.getByText(/You will owe .*75\.00 on cards/).waitFor()
+  await olga.getByRole('link', { name: 'Products', exact: true }).click() // her answers would be gone
+  await olga.getByRole('button', { name: 'Stay' }).click()
+  await olga.getByRole('dialog').waitFor({ state: 'detached' })
   await olga.getByText('Money in USD, as it is written').waitFor()
   expect('an answered question has become two, or hides its answer', (await olga.locator('li.asks').count()) === 1 && (await worth.getByRole('button', { pressed: true }).innerText()) === (await major.innerText()))
 

@@ -19,6 +19,10 @@ export const en = {
   skipped: 'Nothing needs correcting: what is left out is no code, is there already, or stays out by your choice.',
   allThere: 'Codes that are there already stay as they are.',
   firstOnly: 'These are the first ones.',
+  usedMore: (stays: string, row: string) => `has been used ${stays} ×; the list says only ${row} ×. It may be older than the last uses. The count stays.`,
+  leaveTitle: 'Nothing is created yet',
+  leaveLoses: 'If you leave, this page forgets the file with your answers and corrections. Other pages can be opened in a new tab.',
+  leave: 'Leave anyway',
   twice: 'It stands in the list twice, and the first row counts.',
   what: {
     balance: (stays, row) => `has ${stays} left; the list says ${row}.`,
@@ -79,6 +83,10 @@ export const de: typeof en = {
   skipped: 'Nichts ist zu berichtigen: Was ausgelassen ist, ist kein Code, ist schon da oder bleibt nach Ihrer Wahl weg.',
   allThere: 'Codes, die es schon gibt, bleiben, wie sie sind.',
   firstOnly: 'Das sind die ersten.',
+  usedMore: (stays, row) => `wurde ${stays}-mal benutzt; die Liste sagt nur ${row}-mal. Vielleicht ist sie älter als die letzten Einlösungen. Die Zahl bleibt.`,
+  leaveTitle: 'Noch ist nichts angelegt',
+  leaveLoses: 'Wenn Sie gehen, vergisst diese Seite die Datei mit Ihren Antworten und Korrekturen. Andere Seiten lassen sich in einem neuen Tab öffnen.',
+  leave: 'Trotzdem gehen',
   twice: 'Er steht zweimal in der Liste, und die erste Zeile zählt.',
   what: {
     balance: (stays, row) => `hat noch ${stays}; die Liste sagt ${row}.`,

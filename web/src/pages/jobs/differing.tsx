@@ -33,6 +33,7 @@ export function Differing({ rows, over }: { rows: components['schemas']['ImportD
     if (d.what === 'active') return d.stays === 'true' ? w.on : w.off
     const [stays, row] = [d.stays, d.row].map((value) => (d.what === 'campaign' && value !== '∞' ? value : worded(value))) as [string, string]
     if (!d.voucher_id) return w.other[d.what] ?? w.rows(`${w.named[d.what] ?? ''} ${stays}`.trim(), row)
+    if (d.what === 'used' && Number(d.row) < Number(d.stays)) return w.usedMore(stays, row)
     return w.other[d.what] ?? (d.stays === '∞' ? w.lacks[d.what]?.(row) : undefined) ?? w.what[d.what]?.(stays, row)
   }
   return (

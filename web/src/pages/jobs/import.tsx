@@ -5,6 +5,7 @@ import { getRouteApi, Link, useNavigate } from '@tanstack/react-router'
 import { useEffect, useRef, useState } from 'react'
 import * as imports from '../../api/imports'
 import type { components } from '../../api/schema'
+import { AsksWhoLeaves } from '../../asks-who-leaves'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead } from '../../parts'
 import { useMay } from '../../session'
@@ -41,7 +42,7 @@ export function MoveIn() {
   const whole = dropped && { ...dropped, list, campaign, hints }
   const [shown, setShown] = useState<components['schemas']['ImportReport']>()
   const tried = useQuery(imports.trial(whole, f.zone))
-  const begin = useMutation({ ...imports.begin, onSuccess: (id) => navigate({ to: '/jobs/$id', params: { id } }) })
+  const begin = useMutation({ ...imports.begin, onSuccess: (id) => navigate({ to: '/jobs/$id', params: { id }, ignoreBlocker: true }) })
   const choose = (file: File | undefined) => {
     if (!file) return
     setDropped({ file, id: drawn() })
@@ -93,6 +94,7 @@ export function MoveIn() {
       {told && <div className="tried" aria-busy={tried.isFetching}><Understood list={list} {...told} say={say} correcting={correcting} /></div>}
       {list === 'codes' && <div className="into"><CampaignPick label={t.j.into} placeholder={t.j.intoNone} value={campaign} onPick={(id) => { setHints({ ...hints, answers: [] }); void navigate({ search: { campaign: id } }) }} /></div>}
       {!dropped && <Remembered />}
+      {dropped && hints !== none && <AsksWhoLeaves wholePage title={t.j.later.leaveTitle} leave={t.j.later.leave}>{t.j.later.leaveLoses}</AsksWhoLeaves>}
     </>
   )
 }
