@@ -83,8 +83,8 @@ type WalletOffer struct {
 	ActivityDurationAfterPublishing string `json:"activity_duration_after_publishing,omitempty"`
 	// Times are the days and hours of its codes.
 	Times *WalletTimes `json:"times,omitempty"`
-	// Unmet is what stands behind Refusal, where rules or limits do.
-	Unmet []UnmetCondition `json:"unmet,omitempty"`
+	// Unmet is what stands behind Refusal, where rules or limits do. The pointer keeps offers comparable.
+	Unmet *[]UnmetCondition `json:"unmet,omitempty"`
 }
 
 // UnmetCondition is one that a customer does not meet now, whatever she buys.
@@ -148,13 +148,13 @@ type WalletCode struct {
 	// TimeZone is that of a loyalty card: the last day of its points is a day there.
 	TimeZone string `json:"time_zone,omitempty"`
 	// Unmet is as that of an offer.
-	Unmet []UnmetCondition `json:"unmet,omitempty"`
+	Unmet *[]UnmetCondition `json:"unmet,omitempty"`
 	// UsesLeft is how often she can still use it, by all limits that do not begin again. Absent: there is none.
 	UsesLeft Opt[int64] `json:"uses_left,omitzero"`
 	// ReservedUntil is when the last reservation of it ends.
 	ReservedUntil Time `json:"reserved_until,omitzero"`
 	// Pending are the points that are to come, the next first.
-	Pending []WalletPending `json:"pending,omitempty"`
+	Pending *[]WalletPending `json:"pending,omitempty"`
 	// ReplacedBy is the id of the card to which the money of a lost one has moved.
 	ReplacedBy string `json:"replaced_by,omitempty"`
 }
@@ -185,13 +185,13 @@ type WalletReward struct {
 	// InTier is there if she reaches a tier with another price before she has enough.
 	InTier *WalletTierPrice `json:"in_tier,omitempty"`
 	// The rest is what its code would say if she had it now, as of a WalletOffer.
-	Voucher                         *CampaignVoucher `json:"voucher,omitempty"`
-	StartDate                       Time             `json:"start_date,omitzero"`
-	ExpirationDate                  Time             `json:"expiration_date,omitzero"`
-	ActivityDurationAfterPublishing string           `json:"activity_duration_after_publishing,omitempty"`
-	Times                           *WalletTimes     `json:"times,omitempty"`
-	Refusal                         *Error           `json:"refusal,omitempty"`
-	Unmet                           []UnmetCondition `json:"unmet,omitempty"`
+	Voucher                         *CampaignVoucher  `json:"voucher,omitempty"`
+	StartDate                       Time              `json:"start_date,omitzero"`
+	ExpirationDate                  Time              `json:"expiration_date,omitzero"`
+	ActivityDurationAfterPublishing string            `json:"activity_duration_after_publishing,omitempty"`
+	Times                           *WalletTimes      `json:"times,omitempty"`
+	Refusal                         *Error            `json:"refusal,omitempty"`
+	Unmet                           *[]UnmetCondition `json:"unmet,omitempty"`
 }
 
 // WalletTierPrice is what a reward costs in a tier that a member has yet to reach.

@@ -48,7 +48,14 @@ func (r *Redemption) refusalWith(p *part, evaluated coupon.Outcome) *wire.Error 
 
 // UnmetForShopper is what stands behind a refusal of the offer, where rules or limits do. It is all of that: a refusal tells the
 // first, which may be one that an order would mend.
-func (r *Redemption) UnmetForShopper(refusal *wire.Error) (all []wire.UnmetCondition) {
+func (r *Redemption) UnmetForShopper(refusal *wire.Error) *[]wire.UnmetCondition {
+	if all := r.unmet(refusal); len(all) > 0 {
+		return &all
+	}
+	return nil
+}
+
+func (r *Redemption) unmet(refusal *wire.Error) (all []wire.UnmetCondition) {
 	p := &r.Parts[0]
 	if refusal == nil || refusal.Key == wire.KeyLockedBySession {
 		return nil

@@ -109,8 +109,10 @@ func (e *People) walletCode(ctx context.Context, q *offers.Qualification, o *off
 	}
 	if l.View.InPoints() {
 		out.TimeZone = e.offers.ZoneOfCode(q.View, &l.View).String()
+		var pending []wire.WalletPending
 		l.View.EachPending(func(p shard.Pending) {
-			out.Pending = append(out.Pending, wire.WalletPending{Points: p.Amount, ComesAt: wire.Time(p.From)})
+			pending = append(pending, wire.WalletPending{Points: p.Amount, ComesAt: wire.Time(p.From)})
+			out.Pending = &pending
 		})
 		out.Program, err = e.Program(ctx, q.C, &l.View)
 	} else { // a loyalty card goes on collecting, whatever a rule says

@@ -75,7 +75,7 @@ func TestHerPageTellsWhenRulesAreMet(t *testing.T) {
 	f := func(code, kind string, until time.Time) wire.WalletCode {
 		t.Helper()
 		seen := w.enters("ann").sees(code)
-		if len(seen.Unmet) == 0 || seen.Unmet[0].Kind != kind || int64(seen.Unmet[0].Until) != until.UnixMilli() {
+		if seen.Unmet == nil || (*seen.Unmet)[0].Kind != kind || int64((*seen.Unmet)[0].Until) != until.UnixMilli() {
 			t.Errorf("she is told %s, want %s until %v", w.asJSON(seen.Unmet), kind, until)
 		}
 		return seen
