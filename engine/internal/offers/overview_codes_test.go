@@ -148,6 +148,10 @@ func TestALimitThatRefusesNeedsSomebodyAtOnce(t *testing.T) {
 		f(w, "daily running")
 		w.Refused("daily", anOrder, wire.KeyQuantityExceeded)
 		f(w, "daily running limit_refuses")
+		w.Advance(time.Millisecond)
+		_, err := w.Offers.UpdateCampaign(t.Context(), w.Call, "daily", basetest.Decode[wire.CampaignUpdate](t, fmt.Sprintf(`{"description":"%d"}`, w.Clock.UnixMilli())))
+		w.OK(err)
+		f(w, "daily running limit_refuses") // a change that leaves it used up has mended nothing
 		w.Advance(aDay)
 		f(w, "daily running")
 	}

@@ -18,7 +18,7 @@ func (s *survey) limitRefuses(ctx context.Context, r *progress) bool {
 		}
 		// A refusal does not say which limit it was. The one with the least rest would refuse it, too.
 		var least *measured
-		from := m.Updated
+		var from int64
 		for i := range r.limits {
 			l := &r.limits[i]
 			if (l.measure == wire.MeasureRedemptions) != (key == wire.KeyQuantityExceeded) {
@@ -27,6 +27,9 @@ func (s *survey) limitRefuses(ctx context.Context, r *progress) bool {
 			if from = max(from, l.from); least == nil || l.Free() < least.Free() {
 				least = l
 			}
+		}
+		if least != nil && !least.UsedUp { // one that is used up was not mended by the change
+			from = max(from, m.Updated)
 		}
 		if least == nil || key == wire.KeyQuantityExceeded && !least.UsedUp || !s.refusedSince(ctx, r, key, from) {
 			continue
