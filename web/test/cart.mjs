@@ -135,6 +135,10 @@ async function till(olga) {
   // A scan is no part of an address, and leaves it in its field. Who has ordered before is not told that his boots are wrong.
   await scan(tim, 'BOOTS-NEW')
   await tim.getByText('For first orders only.').waitFor()
+  await scan(tim, 'K-100734')
+  await tim.getByText('not by a number of the shop').waitFor()
+  await button('Go on without it').click()
+  await tim.getByText('For first orders only.').waitFor()
   await tim.getByLabel('Sum of the sale').fill('129')
   const who = tim.getByLabel('Her e-mail address or phone number')
   await who.focus()

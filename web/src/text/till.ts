@@ -146,6 +146,7 @@ export const en = {
   customerIs: (who: string) => `Customer: ${who}`,
   withoutCustomer: 'Go on without the customer',
   who: 'Her e-mail address or phone number',
+  noShopNumbers: 'A customer is known by her e-mail address, her phone number or the code on her page, not by a number of the shop.',
   whoWrong: 'Write a whole e-mail address, or a phone number with its country, as +49 151 2345678.',
 
   refused: 'Refused',
@@ -389,6 +390,7 @@ export const de: typeof en = {
   customerIs: (who) => `Kunde: ${who}`,
   withoutCustomer: 'Ohne den Kunden weiter',
   who: 'E-Mail-Adresse oder Telefonnummer des Kunden',
+  noShopNumbers: 'Kunden werden an E-Mail-Adresse, Telefonnummer oder dem Code ihrer Kundenseite erkannt, nicht an einer Kundennummer.',
   whoWrong: 'Schreiben Sie eine ganze E-Mail-Adresse oder eine Telefonnummer mit Ländervorwahl, wie +49 151 2345678.',
 
   refused: 'Abgelehnt',

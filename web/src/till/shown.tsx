@@ -64,7 +64,7 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
           {sale.last && <Undo last={sale.last} format={format} undo={sale.undo} />}
           {answer.coveredBy
             ? <Result tone="plain" title={t.notNeeded} worth={voucher && w.worth(voucher)} words code={code}>{t.coveredBy(answer.coveredBy.map((u) => w.nameOf(u.voucher)).join(', '))} {t.nothingTaken}</Result>
-            : <Result tone="bad" sign="no" title={t.refused} worth={why} words code={code} whole={isUnknown(answer)}>{own && <>{own}<br /></>}{t.nothingTaken}</Result>}
+            : <Result tone="bad" sign="no" title={t.refused} worth={why} words code={code} whole={isUnknown(answer)}>{own && <>{own}<br /></>}{t.nothingTaken}{isUnknown(answer) && basket.codes.length > 1 && !basket.customer && ` ${t.noShopNumbers}`}</Result>}
         </>,
         <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code, !goesOn)}>{goesOn ? t.goOnWithout : t.next}</button></div>, basket.sum ? field : null)
     }
