@@ -131,8 +131,8 @@ await test(async () => {
   // Next month's list says other things. She reads that first, and does it on the pages of the codes.
   const imported = olga.url()
   await olga.goto(`${address}/console/jobs/import`)
-  await choose('later.csv', 'code,voucher_type,value,gift_balance,expiration_date,redemption_count\nOLD-TEN,DISCOUNT_VOUCHER,12.5 %,,2031-05-01,\nOLD-CARD-1,GIFT_VOUCHER,25.00,2.40,2031-04-03,\nSUMMER15,DISCOUNT_VOUCHER,15 %,,,1')
-  await olga.getByText(/SUMMER15 has been used \d+ ×; the list says only 1 ×/).waitFor() // and no advice to lower its limit
+  await choose('later.csv', 'code,voucher_type,value,gift_balance,expiration_date,redemption_count\nOLD-TEN,DISCOUNT_VOUCHER,12.5 %,,2031-05-01,\nOLD-CARD-1,GIFT_VOUCHER,25.00,2.40,2031-04-03,\nPUNCTURE5,DISCOUNT_VOUCHER,15 %,,,1')
+  await olga.getByText(/PUNCTURE5 has been used \d+ ×; the list says only 1 ×/).waitFor() // and no advice to lower its limit
   await olga.getByText(/OLD-CARD-1 has \D+12\.40 left; the list says \D+2\.40/).waitFor()
   await examine(olga, 'a later list')
   await olga.goto(await olga.getByRole('link', { name: 'OLD-TEN' }).first().evaluate((a) => a.href))
