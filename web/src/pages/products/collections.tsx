@@ -70,7 +70,7 @@ export function NewCollection({ close, made }: { close: () => void; made?: (coll
       <form className="form" onSubmit={submit}>
         <TextInput label={t.name} value={name} onChange={(e) => setName(e.currentTarget.value)} maxLength={255} required data-autofocus />
         <MultiSelect label={t.g.pick} searchable searchValue={typed} onSearchChange={setTyped} value={[...picked.keys()]} error={wrong && t.g.needsPick} onChange={(ids) => { setPicked(new Map(ids.map((id) => [id, names.get(id) ?? id]))); setWrong(false) }}
-          data={[...names].map(([value, label]) => ({ value, label }))} maxDropdownHeight={200} nothingFoundMessage={t.nothingFound} />
+          data={[...names].map(([value, label]) => ({ value, label }))} maxDropdownHeight={200} comboboxProps={{ position: 'top' }} /* below, it would cover Save */ nothingFoundMessage={t.nothingFound} />
         {save.error && <Failed error={save.error} />}
         <div className="acts end"><Button type="submit" loading={save.isPending}>{t.save}</Button></div>
       </form>
