@@ -29,6 +29,7 @@ export function Raise({ of, read, close }: { of: Progress; read: () => Promise<P
   const c = p.campaign
   const g = t.going
   const write = a?.money ? f.money : f.count
+  const per = (text: string) => (a?.period ? `${text} ${g.per[a.period]}` : text)
   const next = a?.money ? f.amount(typed) : readCount(typed)
   const readAnew = async (): Promise<void> => {
     const now = await read()
@@ -39,7 +40,7 @@ export function Raise({ of, read, close }: { of: Progress; read: () => Promise<P
     put.reset()
   }
   const put = useMutation({
-    ...saying(campaigns.save(c.id), () => (a?.money ? t.plan.budgetNow : t.plan.usesNow)(c.name, write(next))),
+    ...saying(campaigns.save(c.id), () => (a?.money ? t.plan.budgetNow : t.plan.usesNow)(c.name, per(write(next)))),
     onSuccess: close,
     onError: (e) => isOlderCopy(e) && readAnew(),
   })
@@ -56,10 +57,10 @@ export function Raise({ of, read, close }: { of: Progress; read: () => Promise<P
       <form className="form wide" noValidate onSubmit={submit}>
         {anew && !put.error && <ReadAnew campaign={c} />}
         {whole && more > 0 && a.limit + more <= a.used && <Note tone="warn"><b>{a.money ? t.plan.budgetSpent(f.money(a.used)) : t.plan.usesSpent(a.used)}</b></Note>}
-        <p>{g.takenOf(write(a.used), write(a.limit))} {enough && g.enough(write(enough))} {a.too_early && g.tooEarly} {a.former_discount && g.formerPace}</p>
-        <UnitInput label={a.money ? g.newBudget : g.newUses} value={typed} error={wrong} inputMode="decimal" autoComplete="off" data-autofocus unit={a.money ? f.currency : undefined}
+        <p>{g.takenOf(write(a.used), per(write(a.limit)))} {enough && g.enough(write(enough))} {a.too_early && g.tooEarly} {a.former_discount && g.formerPace}</p>
+        <UnitInput label={a.period ? per(a.money ? g.budget : g.uses) : a.money ? g.newBudget : g.newUses} value={typed} error={wrong} inputMode="decimal" autoComplete="off" data-autofocus unit={a.money ? f.currency : undefined}
           onChange={(e) => { setTyped(e.currentTarget.value); setWrong(''); put.reset() }} />
-        <p className="dim" role="status">{more > 0 && (whole ? `${g.thatIsMore(write(next), write(more))} ${more < (a.missing ?? 0) ? g.stillEarly : ''}` : '\u00a0')}</p>
+        <p className="dim" role="status">{more > 0 && (whole ? `${g.thatIsMore(per(write(next)), write(more))} ${more < (a.missing ?? 0) ? g.stillEarly : ''}` : '\u00a0')}</p>
         <Outdates key={c.updated_at} campaigns={[c.id]} error={put.error} />
         {put.error && <Failed error={put.error} readAnew={readAnew} />}
         <div className="acts end">

@@ -11,7 +11,7 @@ import { useReplacement } from '../service/replaced'
 import { Checks } from './checks'
 import { Remedies } from './remedies'
 import { MissingSpelling, Spelling } from './spelling'
-import { decisive, lacksRest, restOfBudget, useWhy } from './why'
+import { decisive, lacksRest, periodOf, restOfBudget, useWhy } from './why'
 
 type Props = { answer: Tried & { is: 'answer' }; currency: string }
 
@@ -62,7 +62,9 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
   if (check && lacksRest(check)) return said('warn', `${t.refusedAnswer}: ${whyOf(stops, named).why}`, [t.tried.codeIsFree, about], whyOf(stops, named).tell)
   const rest = restOfBudget(check)
   const { why, tell } = replaced && stops === codes[0] ? { why: t.lost.wasLost, tell: t.lost.tell } : rest > 0 ? { why: t.tried.tooLittleLeft(f.money(rest, currency)), tell: t.tried.tellTooLittle } : whyOf(stops, named)
-  return said('bad', `${t.refusedAnswer}: ${why}`, [about], (check?.key ?? stops.key) === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : t.tried.tellRefused(tell))
+  const period = periodOf(check)
+  const anew = period && t.going.beginsAnew[period]
+  return said('bad', `${t.refusedAnswer}: ${why}`, [anew, about], (check?.key ?? stops.key) === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : [t.tried.tellRefused(tell), anew].filter(Boolean).join(' '))
 }
 
 /** One sentence is the verdict. */

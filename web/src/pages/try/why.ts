@@ -24,6 +24,9 @@ export function decisive({ key, checks = [] }: Explained, named: boolean): Check
 /** What is left of a budget that has refused: a smaller order may fit into it. */
 export const restOfBudget = (c: Check | undefined) => (c?.key === 'budget_exceeded' && c.unit === 'amount' ? (c.wanted_number ?? 0) - (c.actual_number ?? 0) : 0)
 
+/** The period of a limit that refuses, and is free again with the next one. */
+export const periodOf = (c: Check | undefined) => (c?.key === 'budget_exceeded' || c?.key === 'quantity_exceeded' ? (['day', 'week', 'month'] as const).find((p) => c.name.endsWith(`_${p}`)) : undefined)
+
 /** Whose limit a check is about, as refusals name it. */
 function scopeOf({ name }: Check) {
   const named = /_(per_\w+?)(?:_(?:day|week|month))?$/.exec(name)?.[1]
