@@ -1,1 +1,0 @@
-import{ur as e}from"./index-PAZvaUVx.js";var t=t=>e.ensureQueryData(t);export{t};
