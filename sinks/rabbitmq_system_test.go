@@ -13,6 +13,7 @@ import (
 
 	amqp "github.com/rabbitmq/amqp091-go"
 
+	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/rabbittest"
 )
 
@@ -95,7 +96,11 @@ func TestSystemRabbitMQ(t *testing.T) {
 	fails(publish("ev_2", "order.created", ""), "it is full")
 
 	s.Call("rabbit_disk_monitor set_disk_free_limit [1000000000000000000]")
-	fails(publish("ev_3", "voucher.created", ""), "the server takes no messages now: low on disk")
+	await.Until(t, "the alarm has reached the connection", func() bool { // until then the server rightly takes messages
+		err = publish("ev_3", "voucher.created", "")
+		return err != nil
+	})
+	fails(err, "the server takes no messages now: low on disk")
 	q.Close()
 	s.Call("rabbit_disk_monitor set_disk_free_limit [1000]")
 	q, err = Open(t.Context(), to, anywhere)
