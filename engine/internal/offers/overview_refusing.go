@@ -8,8 +8,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// limitRefuses reports a limit of the whole campaign that has refused a customer, in its period and since the campaign was
-// changed. A budget does so long before it is used up: what does not fit is refused whole. The row then shows that limit.
+// limitRefuses reports a limit of the whole campaign that has refused a customer, in its period and, unless it is used up,
+// since the campaign was changed. A budget does so long before it is used up: what does not fit is refused whole. The row then
+// shows that limit.
 func (s *survey) limitRefuses(ctx context.Context, r *progress) bool {
 	m := r.of
 	for _, key := range [...]string{wire.KeyBudgetExceeded, wire.KeyQuantityExceeded} {
