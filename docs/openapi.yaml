@@ -9880,6 +9880,7 @@ components:
         period: {type: string, enum: [day, week, month]}
         used_up: {type: boolean, description: 'The rest is too little for one use, as in LimitUsage. There is no empty_at then.'}
         all_reserved: {type: boolean, description: 'Sessions leave too little for one use, as in LimitUsage.'}
+        codes_closed: {type: integer, description: 'Codes with uses left that have ended or are switched off. The limit does not have those uses, and may be 0.'}
         refuses: {type: boolean, description: 'It is the limit that the attention limit_refuses is about.'}
         empty_at: {type: string, format: date-time, description: 'When nothing is free at the pace of the last seven days, if that is within a year. A limit with a period has none.'}
         missing: {type: integer, description: 'By how much the limit has to grow to last until the end of the campaign, at that pace. Absent if it lasts, or if the end is too far away to say.'}
@@ -11490,7 +11491,7 @@ components:
       type: object
       required: [kind]
       properties:
-        kind: {type: string, enum: [first_order, orders, spent, redemptions, age, birthday, birthdate, customer, limit, time, ended, channel, other], description: 'birthdate: the shop does not know hers. customer: something of her that she is not told. ended: its times do not come again.'}
+        kind: {type: string, enum: [first_order, orders, spent, redemptions, age, birthday, birthdate, customer, limit, time, ended, channel, no_order, other], description: 'birthdate: the shop does not know hers. customer: something of her that she is not told. ended: its times do not come again. no_order: it is set up so that no order can use it.'}
         least: {type: integer, description: 'The bound that actual misses, or else most is.'}
         most: {type: integer}
         actual: {type: integer, description: 'Her orders, what they came to, her redemptions or her age.'}
@@ -11922,6 +11923,15 @@ components:
         branches: {type: array, items: {type: string}, description: 'The names of those in which it holds. Absent: everywhere.'}
         collections: {type: array, items: {$ref: '#/components/schemas/CollectionNames'}, description: 'On the page of a customer: what is in those that for and needs name.'}
         limits: {type: array, items: {$ref: '#/components/schemas/TermsLimit'}, description: 'On the page of a customer: those of the campaign and of its rules.'}
+        units: {type: array, items: {$ref: '#/components/schemas/TermsUnits'}, description: 'What it gives for free, and to how many articles it is limited.'}
+    TermsUnits:
+      description: 'Counts articles of some goods, or of all that the code is for.'
+      type: object
+      required: [kind]
+      properties:
+        kind: {type: string, enum: [free, most, most_of_each, cheapest, dearest, repeat], description: 'most: so many are discounted. cheapest, dearest: only that product is. repeat: the others hold for each purchase that the code needs, so many times in an order.'}
+        count: {type: integer}
+        of: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}}
     TermsLimit:
       description: 'A limit as a customer reads it.'
       type: object

@@ -95,6 +95,7 @@
 //	rules_names.go       the names of all rules
 //	rules_message.go     what a refused customer is told
 //	needs.go             what discounts and rules ask of a sale, as amounts and goods
+//	terms.go             what a discount gives for free, and to how many articles it is limited
 //	rules_words.go       conditions in words, for explain
 //	rules_unmet.go       what rules ask beside an order, for the page of a customer
 //	rules_offers.go      what a customer would have to add to meet the rules

@@ -58,7 +58,26 @@ type Terms struct {
 	Collections []CollectionNames `json:"collections,omitempty"`
 	// Limits are, on a customer's page, those of the campaign and of its rules.
 	Limits []TermsLimit `json:"limits,omitempty"`
+	// Units are what it gives for free, and to how many articles it is limited.
+	Units []TermsUnits `json:"units,omitempty"`
 }
+
+// TermsUnits counts articles of some goods, or of all that the code is for.
+type TermsUnits struct {
+	Kind  string       `json:"kind" enum:"free,most,most_of_each,cheapest,dearest,repeat"`
+	Count int64        `json:"count,omitempty"`
+	Of    []NamedGoods `json:"of,omitempty"`
+}
+
+// Values of TermsUnits.Kind.
+const (
+	UnitsFree       = "free"
+	UnitsMost       = "most"         // so many are discounted
+	UnitsMostOfEach = "most_of_each" // so many of each line
+	UnitsCheapest   = "cheapest"     // only the product with the lowest price
+	UnitsDearest    = "dearest"
+	UnitsRepeat     = "repeat" // the others hold for each purchase that the code needs, so many times in an order
+)
 
 // TermsLimit is a limit as a customer reads it.
 type TermsLimit struct {

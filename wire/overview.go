@@ -82,6 +82,8 @@ type Allowance struct {
 	UsedUp bool `json:"used_up,omitempty"`
 	// AllReserved is as in LimitUsage.
 	AllReserved bool `json:"all_reserved,omitempty"`
+	// CodesClosed are the codes with uses left that have ended or are switched off. Limit does not have those uses.
+	CodesClosed int64 `json:"codes_closed,omitempty"`
 	// Refuses marks the limit that AttentionLimitRefuses is about.
 	Refuses bool `json:"refuses,omitempty"`
 	// EmptyAt is when nothing is free at the pace of the last seven days, if that is within a year.

@@ -89,7 +89,7 @@ type WalletOffer struct {
 
 // UnmetCondition is one that a customer does not meet now, whatever she buys.
 type UnmetCondition struct {
-	Kind string `json:"kind" enum:"first_order,orders,spent,redemptions,age,birthday,birthdate,customer,limit,time,ended,channel,other"`
+	Kind string `json:"kind" enum:"first_order,orders,spent,redemptions,age,birthday,birthdate,customer,limit,time,ended,channel,no_order,other"`
 	// Actual is her number. One of Least and Most is the bound that it misses.
 	Least  Opt[int64] `json:"least,omitzero"`
 	Most   Opt[int64] `json:"most,omitzero"`
@@ -117,6 +117,7 @@ const (
 	UnmetTime        = "time"      // it holds at other times
 	UnmetEnded       = "ended"     // its times do not come again
 	UnmetChannel     = "channel"   // it holds for some ways to sell
+	UnmetNoOrder     = "no_order"  // it is set up so that no order can use it
 	UnmetOther       = "other"     // what a checkout has to say, or one of several conditions
 )
 

@@ -83,6 +83,10 @@ func (r *Redemption) termsOf(p *part) *wire.Terms {
 		of, except := p.discount.For()
 		out.Discount, out.For, out.NotFor = d.Shown(), r.namedGoods(of), r.namedGoods(except)
 		out.Needs = p.discount.Needs(r.cart.order.Items, true)
+		for _, u := range p.discount.Counted() {
+			u.Of = r.namedGoods(u.Of)
+			out.Units = append(out.Units, u)
+		}
 	}
 	for i := range p.rules {
 		if one := &p.rules[i]; one.rules != nil {
@@ -111,10 +115,10 @@ func (r *Redemption) TermsForShopper() *wire.Terms {
 	if untold || r.asksMore(&r.Parts[0]) {
 		needs = append(needs, wire.Need{Kind: wire.NeedOther})
 	}
-	if len(needs)+len(all.For)+len(all.NotFor)+len(all.Branches)+len(limits) == 0 {
+	if len(needs)+len(all.For)+len(all.NotFor)+len(all.Branches)+len(all.Units)+len(limits) == 0 {
 		return nil
 	}
-	out := &wire.Terms{For: all.For, NotFor: all.NotFor, Needs: needs, Branches: all.Branches, Limits: limits}
+	out := &wire.Terms{For: all.For, NotFor: all.NotFor, Needs: needs, Branches: all.Branches, Limits: limits, Units: all.Units}
 	named := slices.Clone(all.For)
 	for _, n := range needs {
 		named = append(named, n.Of...)
@@ -183,7 +187,7 @@ const objectCollection = "products_collection"
 
 // nameOf finds goods in the catalog.
 func (r *Redemption) nameOf(g wire.NamedGoods) wire.NamedGoods {
-	if g.Name = g.ID; g.Object == objectCollection {
+	if g.Name = cmp.Or(g.Name, g.ID); g.Object == objectCollection {
 		if d, ok := r.View.DocumentByRef(r.project.Ordinal, catalog.DocumentCollection, g.ID); ok {
 			g.ID, g.Name = d.ID, d.Key
 		}

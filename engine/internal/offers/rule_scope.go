@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -90,6 +91,11 @@ func (p *part) scopeOfCard(one *partRule) (broken brokenRule) {
 	}
 	return brokenRule{refusal: coupon.OrderRules, rule: one.ValidationRule,
 		details: "The validation rule has applicable_to, and a card pays for the whole order in this version"}
+}
+
+// paysNoOrder reports a card that scopeOfCard refuses.
+func (p *part) paysNoOrder() bool {
+	return slices.ContainsFunc(p.rules, func(one partRule) bool { return p.scopeOfCard(&one).refusal != coupon.OK })
 }
 
 // targetsOf are the lines that a discount is for, and those that it is not for, as a validation lists them.

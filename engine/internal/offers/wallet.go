@@ -60,6 +60,9 @@ func (r *Redemption) unmet(refusal *wire.Error) (all []wire.UnmetCondition) {
 	if refusal == nil || refusal.Key == wire.KeyLockedBySession {
 		return nil
 	}
+	if p.paysNoOrder() && aboutOrder(p.check.Outcome) {
+		return []wire.UnmetCondition{{Kind: wire.UnmetNoOrder}}
+	}
 	early := p.check.Outcome == coupon.VoucherNotActive
 	if refusal.LimitPeriod != "" {
 		all = append(all, wire.UnmetCondition{Kind: wire.UnmetLimit, LimitScope: refusal.LimitScope, LimitPeriod: refusal.LimitPeriod})

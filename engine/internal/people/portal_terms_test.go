@@ -96,3 +96,34 @@ func TestARewardSaysWhatItsCodeWould(t *testing.T) {
 		t.Errorf("its dates are %s", w.asJSON(card))
 	}
 }
+
+// Without it she buys four where two are discounted, cannot tell what is free, or counts on a card that no till takes.
+func TestHerPageCountsTheArticlesOfACode(t *testing.T) {
+	w := newPortal(t)
+	n := 0
+	sees := func(voucher, scope string) wire.WalletCode {
+		t.Helper()
+		n++
+		code := fmt.Sprint("CODE-", n)
+		if scope != "" {
+			rule, err := w.Offers.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](t, `{"name":"`+code+`","applicable_to":{`+scope+`}}`))
+			w.OK(err)
+			voucher += `,"validation_rules":["` + rule.ID + `"]`
+		}
+		w.Create(code, `{"holder_id":"ann",`+voucher+`}`)
+		return w.enters("ann").sees(code)
+	}
+	f := func(discount, scope, want string) {
+		t.Helper()
+		if got := fmt.Sprint(sees(`"discount":{`+discount+`}`, scope).Terms.Units); got != want {
+			t.Errorf("%s, want %s", got, want)
+		}
+	}
+	const each = `"type":"AMOUNT","amount_off":300,"effect":"APPLY_TO_ITEMS_BY_QUANTITY"`
+	f(each, `"included":[{"source_id":"bag","quantity_limit":2,"aggregated_quantity_limit":3}]`, "[{most_of_each 2 [{product bag bag}]} {most 3 [{product bag bag}]}]")
+	f(`"type":"PERCENT","percent_off":100,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":1,"buy":{"quantity":3,"repeat":5}`, "", "[{cheapest 0 []} {most 1 []} {repeat 5 []}]")
+	f(`"type":"UNIT","unit_off":2,"unit_type":"gloves","effect":"ADD_MISSING_ITEMS","product":{"name":"Wool gloves"}`, "", "[{free 2 [{product gloves Wool gloves}]}]")
+	if got := w.asJSON(sees(`"gift":{"amount":1500}`, `"excluded":[{"source_id":"jacket"}]`).Unmet); got != `[{"kind":"no_order"}]` {
+		t.Errorf("a card whose rule names goods: %s", got)
+	}
+}

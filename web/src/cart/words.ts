@@ -73,6 +73,13 @@ export function cartWords(t: CartText, f: Numbers, currency?: string, goodsShown
     }
   }
 
+  /** "2 × Wool gloves for free", "On at most 2 articles (Panniers)" */
+  const units = ({ kind, count = 0, of }: Schemas['TermsUnits']): string => {
+    if (kind === 'free') return t.freeUnits(count, names(of))
+    const said = { most: t.mostUnits(t.articles(count)), most_of_each: t.mostOfEach(t.articles(count)), cheapest: t.cheapest, dearest: t.dearest, repeat: t.repeats(count) }[kind]
+    return of ? `${said} (${names(of)})` : said
+  }
+
   /** What is missing, and of what: "€12.00 more", "of Winter shoes". */
   const missing = (n: Need): [much: string, of?: string] => {
     switch (n.kind) {
@@ -100,11 +107,12 @@ export function cartWords(t: CartText, f: Numbers, currency?: string, goodsShown
     /** "€12.00 more of Winter shoes and a known customer" */
     lacks: (needs: Need[]) => list('conjunction', needs.map((n) => missing(n).join(' '))),
     /** What a code is for and what it needs, one short sentence each: "For Winter shoes only", "From €60.00", "For the first order". */
-    conditions: (terms: Pick<Terms, 'for' | 'not_for' | 'needs' | 'branches'>) => [...new Set([
+    conditions: (terms: Pick<Terms, 'for' | 'not_for' | 'needs' | 'branches' | 'units'>) => [...new Set([
       ...(terms.branches ? [t.onlyAt(names(terms.branches.map((name) => ({ name })), 'conjunction'))] : []),
       ...(terms.for ? [t.onlyFor(names(terms.for, 'conjunction'))] : []),
       ...(terms.not_for ? [t.notFor(names(terms.not_for, 'conjunction'))] : []),
       ...(terms.needs ?? []).map(need),
+      ...(terms.units ?? []).map(units),
     ])],
   }
 }

@@ -115,7 +115,7 @@ function Lead({ v, campaign }: { v: Voucher; campaign: Campaign | undefined }) {
   const where = useWhere()
   const holder = useNames([v.holder_id])
   const terms = useQuery({ ...codes.terms(v.id), enabled: may('try') && !v.gift && !v.loyalty_card })
-  const conditions = [...cartWords(t.cart, f).conditions({ for: terms.data?.for, not_for: terms.data?.not_for, needs: terms.data?.needs }), where(campaign)]
+  const conditions = [...cartWords(t.cart, f).conditions({ ...terms.data, branches: undefined }), where(campaign)]
   const [end] = [v.expiration_date, campaign?.expiration_date].filter(Boolean).sort()
   const told = end ? usefulEnd(Date.parse(end), f.zone, Date.now()) : 0
   const said = (...all: (string | false | undefined)[]) => all.filter(Boolean).map((one) => `${one}. `).join('')

@@ -15,7 +15,7 @@ const byKey: Record<string, Standing> = {
   voucher_expired: 'ended', quantity_exceeded: 'ended', gift_amount_exceeded: 'ended',
 }
 
-const byKind: Partial<Record<Unmet['kind'], Standing>> = { first_order: 'ended', ended: 'ended', customer: 'barred', channel: 'unsure', other: 'unsure' }
+const byKind: Partial<Record<Unmet['kind'], Standing>> = { first_order: 'ended', ended: 'ended', customer: 'barred', no_order: 'barred', channel: 'unsure', other: 'unsure' }
 
 /** What is counted of her only grows: she is too early, or too late. */
 function standingOfCondition(u: Unmet): Standing {

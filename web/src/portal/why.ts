@@ -32,7 +32,7 @@ function condition(t: Text, money: Money, u: Unmet): string {
     case 'limit': return usedUp(t, u)
     default: {
       const plain: Record<typeof u.kind, string | undefined> = {
-        first_order: t.tooLate, birthday: t.aroundBirthday, birthdate: t.needsBirthdate, channel: t.someChannels, other: t.hasCondition,
+        first_order: t.tooLate, birthday: t.aroundBirthday, birthdate: t.needsBirthdate, channel: t.someChannels, other: t.hasCondition, no_order: t.notNow,
         customer: t.reasons['customer_rules_violated'], time: t.reasons['voucher_not_active_now'], ended: t.reasons['voucher_expired'],
       }
       return plain[u.kind] ?? t.hasCondition

@@ -1,0 +1,36 @@
+package promo
+
+import (
+	"cmp"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Counted is what the discount gives for free, but for shipping, and to how many articles it is limited.
+func (d *Discount) Counted() (all []wire.TermsUnits) {
+	add := func(holds bool, kind string, count int64, of []wire.NamedGoods) {
+		if holds {
+			all = append(all, wire.TermsUnits{Kind: kind, Count: count, Of: of})
+		}
+	}
+	if d.Kind == Unit {
+		for _, u := range d.free(new([1]FreeUnits)) {
+			onlyShipping := len(d.Units) == 0 && (u.UnitType == ShippingUnit || u.UnitType == ShippingSource)
+			add(!onlyShipping, wire.UnitsFree, u.UnitOff, []wire.NamedGoods{{Object: objectProduct, ID: u.UnitType, Name: cmp.Or(u.SKU.Name, u.Product.Name)}})
+		}
+	}
+	add(d.Effect == ApplyToCheapest, wire.UnitsCheapest, 0, nil)
+	add(d.Effect == ApplyToMostExpensive, wire.UnitsDearest, 0, nil)
+	add(d.AggregatedQuantityLimit > 0, wire.UnitsMost, d.AggregatedQuantityLimit, nil)
+	add(d.Buy.Repeat > 1, wire.UnitsRepeat, d.Buy.Repeat, nil)
+	for i := range d.Scopes {
+		for _, s := range d.Scopes[i].Included {
+			of := namedTargets(s.Of)
+			add(s.Order == SelectCheapest, wire.UnitsCheapest, 0, of)
+			add(s.Order == SelectDearest, wire.UnitsDearest, 0, of)
+			add(s.LineUnits > 0, wire.UnitsMostOfEach, s.LineUnits, of)
+			add(s.Units > 0, wire.UnitsMost, s.Units, of)
+		}
+	}
+	return all
+}
