@@ -16,6 +16,7 @@ type Counts struct {
 	Issued, Deleted, Disabled int64
 	Held                      int64 // that somebody has now
 	LimitsChanged             int64 // how often a code got another number of uses
+	ValidityChanged           int64 // how often a code was told to be off or on, or got another end
 
 	Redemptions int64 // ever made
 	RolledBack  int64 // of those, wholly given back
@@ -44,9 +45,10 @@ type Counts struct {
 	First, Last int64 // instants of the first and the newest redemption; 0 without
 }
 
-func (c *Counts) list() [21]*int64 {
+func (c *Counts) list() [22]*int64 {
 	return [...]*int64{&c.Issued, &c.Deleted, &c.Disabled, &c.Held, &c.Redemptions, &c.RolledBack, &c.Rollbacks,
-		&c.Orders, &c.OrdersBack, &c.Order, &c.OrderBack, &c.Discount, &c.DiscountBack, &c.Gift, &c.GiftBack, &c.CreditsIn, &c.CreditsOut, &c.First, &c.Foreign, &c.ForeignBack, &c.LimitsChanged}
+		&c.Orders, &c.OrdersBack, &c.Order, &c.OrderBack, &c.Discount, &c.DiscountBack, &c.Gift, &c.GiftBack, &c.CreditsIn, &c.CreditsOut, &c.First, &c.Foreign, &c.ForeignBack, &c.LimitsChanged,
+		&c.ValidityChanged}
 }
 
 func (c *Counts) appendTo(dst []byte) []byte {

@@ -25,7 +25,7 @@ type naiveEntry struct {
 }
 
 type naiveCode struct {
-	limitsChanged int64
+	limitsChanged, validityChanged int64
 
 	ref      CodeRef
 	project  uint32
@@ -84,6 +84,7 @@ func (n *naive) read(i int, rec shard.Record) {
 		}
 	case shard.KindEnable:
 		n.code(i, rec).off = rec.Flags&shard.RecordOff != 0
+		n.code(i, rec).validityChanged++
 	case shard.KindUpdate:
 		n.update(i, rec)
 	case shard.KindDelete:
@@ -143,6 +144,9 @@ func (n *naive) update(i int, rec shard.Record) {
 	}
 	if (set|cleared)&shard.SpecLimit != 0 {
 		c.limitsChanged++
+	}
+	if (set|cleared)&(shard.SpecDisabled|shard.SpecUntil) != 0 {
+		c.validityChanged++
 	}
 	if (set|cleared)&shard.SpecHolder != 0 {
 		n.release(n.find(i, rec))
@@ -271,6 +275,7 @@ func (n *naive) counts(project uint32, campaign *uint32, customer coupon.ID) (c 
 		}
 		c.Issued++
 		c.LimitsChanged += k.limitsChanged
+		c.ValidityChanged += k.validityChanged
 		for _, h := range n.held {
 			if n.codes[h.code].ref == k.ref && !h.gone {
 				c.Held++

@@ -129,6 +129,9 @@ func (p *projector) change(rec *shard.Record) error {
 	}
 	switch rec.Kind {
 	case shard.KindEnable:
+		if err := p.countCodes(rec, func(c *Counts) { c.ValidityChanged++ }); err != nil {
+			return err
+		}
 		return p.toggle(rec, rec.Flags&shard.RecordOff != 0)
 	case shard.KindUpdate:
 		return p.update(rec)
@@ -161,6 +164,11 @@ func (p *projector) update(rec *shard.Record) error {
 	}
 	if (set|cleared)&shard.SpecLimit != 0 {
 		if err := p.countCodes(rec, func(c *Counts) { c.LimitsChanged++ }); err != nil {
+			return err
+		}
+	}
+	if (set|cleared)&(shard.SpecDisabled|shard.SpecUntil) != 0 {
+		if err := p.countCodes(rec, func(c *Counts) { c.ValidityChanged++ }); err != nil {
 			return err
 		}
 	}

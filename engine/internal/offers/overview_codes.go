@@ -12,8 +12,8 @@ import (
 )
 
 // The codes of a campaign are a limit, too, but no counter has it: a code may have uses of its own or no limit, may have
-// moved in half used, or be deleted with its uses. So a node counts them, and remembers the sum, which a redemption does
-// not change. Without a sum that is known to hold it claims no limit.
+// moved in half used, end, be switched off, or be deleted with its uses. So a node counts them, and remembers the sum, which
+// a redemption does not change. Without a sum that is known to hold it claims no limit.
 
 const (
 	// countAtOnceMax codes are counted while a request waits: some milliseconds. More are counted beside it.
@@ -46,13 +46,16 @@ type codesState struct{ issued, deleted, limitsChanged int64 }
 
 type codeSum struct {
 	state codesState
-	// uses are those that stand and those that are left; 0 if a code has no limit.
-	uses int64
+	// limited: each code that works has a limit. Then uses are those that stand and those that are left.
+	limited bool
+	uses    int64
+	closed  int64 // codes with uses left that have ended or are switched off
 	// A sum may be off by a few if codes were used during the count, which is rough, or by the rollbacks since: that of
-	// a deleted code frees nothing. It is shown until the next count.
-	rough      bool
-	rolledBack int64
-	next       int64 // when many codes may be counted again, unix ms
+	// a deleted code frees nothing. Or codes were switched, got other ends, or have ended since. It is shown until the next count.
+	rough                       bool
+	rolledBack, validityChanged int64
+	until                       int64 // when the next code ends, unix ms
+	next                        int64 // when many codes may be counted again, unix ms
 }
 
 // limitOfCodes is how often the codes of a campaign can be used in all; nil if there is no such number, or it is not known.
@@ -62,14 +65,15 @@ func (e *Offers) limitOfCodes(m *catalog.Campaign, n *views.Counts) *wire.Allowa
 	if !hasFixedCodes(m) && !IsShared(m) || m.Voucher.Type != wire.VoucherDiscount || codes == 0 || codes != e.CodesOf(m) {
 		return nil
 	}
-	limit := e.sumOfCodes(m, n)
+	sum := e.sumOfCodes(m, n)
+	limit := sum.uses
 	used, locked := e.usesNow(m)
-	if limit == 0 || used > limit {
+	if !sum.limited || used > limit {
 		return nil
 	}
 	// Of many codes, each is in the cart of who has got it: that turns nobody away.
 	allReserved := codes == 1 && used < limit && used+locked >= limit
-	return &wire.Allowance{Limit: limit, Used: used, Locked: locked, UsedUp: used == limit, AllReserved: allReserved}
+	return &wire.Allowance{Limit: limit, Used: used, Locked: locked, UsedUp: used == limit, AllReserved: allReserved, CodesClosed: sum.closed}
 }
 
 func (e *Offers) usesNow(m *catalog.Campaign) (used, locked int64) {
@@ -80,11 +84,11 @@ func (e *Offers) usesNow(m *catalog.Campaign) (used, locked int64) {
 	return used, locked
 }
 
-// sumOfCodes is codeSum.uses, and 0 until many codes are counted.
-func (e *Offers) sumOfCodes(m *catalog.Campaign, n *views.Counts) int64 {
+// sumOfCodes is empty until many codes are counted.
+func (e *Offers) sumOfCodes(m *catalog.Campaign, n *views.Counts) codeSum {
 	asked, codes := codesAsked{m.Ordinal, m.Voucher.Quantity}, n.Issued-n.Deleted
-	anew := codeSum{state: codesState{n.Issued, n.Deleted, n.LimitsChanged}, rolledBack: n.RolledBack}
-	count := func(ctx context.Context) int64 {
+	anew := codeSum{state: codesState{n.Issued, n.Deleted, n.LimitsChanged}, rolledBack: n.RolledBack, validityChanged: n.ValidityChanged, until: shard.AlwaysUntil}
+	count := func(ctx context.Context) codeSum {
 		sum, err := e.countUses(ctx, m, anew)
 		if err != nil {
 			if sum = (codeSum{}); ctx.Err() == nil {
@@ -93,14 +97,14 @@ func (e *Offers) sumOfCodes(m *catalog.Campaign, n *views.Counts) int64 {
 		}
 		sum.next = e.core.Clock.UnixMilli() + codes/countsPerMilli
 		e.codeSums.put(asked, sum)
-		return sum.uses
+		return sum
 	}
-	known := e.codeSums.get(asked)
+	known, now := e.codeSums.get(asked), e.core.Clock.UnixMilli()
 	switch {
-	case known.state == anew.state && known.rolledBack == anew.rolledBack && !known.rough:
+	case known.state == anew.state && known.rolledBack == anew.rolledBack && known.validityChanged == anew.validityChanged && now < known.until && !known.rough:
 	case codes <= countAtOnceMax:
 		return count(e.core.Running)
-	case e.codeSums.begin(asked, e.core.Clock.UnixMilli()):
+	case e.codeSums.begin(asked, now):
 		e.core.GoWork(func(ctx context.Context) {
 			e.codeSums.turn.Lock()
 			defer e.codeSums.turn.Unlock()
@@ -108,14 +112,15 @@ func (e *Offers) sumOfCodes(m *catalog.Campaign, n *views.Counts) int64 {
 		})
 	}
 	if known.state != anew.state {
-		return 0
+		return codeSum{}
 	}
-	return known.uses
+	return known
 }
 
 // countUses goes through the codes of a campaign, and completes sum.
 func (e *Offers) countUses(ctx context.Context, m *catalog.Campaign, sum codeSum) (codeSum, error) {
 	before, _ := e.usesNow(m)
+	now := e.core.Clock.UnixMilli()
 	var all, left int64
 	var l shard.Look
 	q := views.CodeQuery{Project: m.Project, Campaign: m.Ordinal, Limit: countPage}
@@ -136,6 +141,13 @@ func (e *Offers) countUses(ctx context.Context, m *catalog.Campaign, sum codeSum
 			if l.View.Mask&shard.SpecLimit != 0 {
 				limit = l.View.Limit
 			}
+			switch v := &l.View; {
+			case limit != shard.Unlimited && v.Used >= limit:
+			case v.Disabled || v.Until <= now:
+				limit, sum.closed = v.Used, sum.closed+1
+			default:
+				sum.until = min(sum.until, v.Until)
+			}
 			if limit == shard.Unlimited || limit > coupon.IntMax-all {
 				return sum, nil
 			}
@@ -149,6 +161,7 @@ func (e *Offers) countUses(ctx context.Context, m *catalog.Campaign, sum codeSum
 	if sum.uses = left + max(before, after); sum.state.deleted == 0 {
 		sum.uses = min(sum.uses, all)
 	}
+	sum.limited = true
 	sum.rough = before != after && (sum.uses != all || sum.state.deleted > 0)
 	return sum, nil
 }

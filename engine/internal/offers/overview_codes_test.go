@@ -81,6 +81,45 @@ func TestTheLimitOfCodesIsWhatTheyHave(t *testing.T) {
 	})
 }
 
+// Without it a wall shows uses as free that no customer can have.
+func TestCodesThatEndedOrAreOffHaveNoFreeUses(t *testing.T) {
+	w := newWorld(t, 1)
+	f := func(want string) {
+		t.Helper()
+		got, rows := w.overview(offers.OverviewQuery{})
+		if a := got.Data[0].Uses; a != nil {
+			rows += fmt.Sprintf(", %d of %d, %d closed", a.Used, a.Limit, a.CodesClosed)
+		}
+		if rows != "sale running"+want {
+			t.Errorf("%s, want %s", rows, want)
+		}
+	}
+	change := func(code, fields string) {
+		t.Helper()
+		_, err := w.Offers.UpdateVoucher(t.Context(), w.Call, code, basetest.Decode[wire.VoucherUpdate](t, `{`+fields+`}`))
+		w.OK(err)
+	}
+	w.TenPercent("sale", "", once)
+	w.Add("sale", "MANY", `{"redemption":{"quantity":10}`+w.dateIn("expiration_date", 2*aDay)+`}`)
+	change("MANY", `"active":false`)
+	f(" codes_off, 0 of 0, 1 closed")
+	w.Add("sale", "ONE", `{}`)
+	f(", 0 of 1, 1 closed")
+	change("MANY", `"active":true`)
+	change("ONE", `"active":false`) // as many are off as before
+	w.Redeem("MANY", anOrder)
+	f(", 1 of 10, 1 closed")
+	w.Add("sale", "ANY", `{"active":true`+w.dateIn("expiration_date", aDay)+`}`)
+	w.setUses("ANY", "null")
+	f("")
+	w.Advance(aDay + time.Second)
+	f(", 1 of 10, 2 closed")
+	w.Advance(aDay)
+	f(" used_up, 1 of 1, 3 closed")
+	change("MANY", w.dateIn("expiration_date", aDay)[1:])
+	f(", 1 of 10, 2 closed")
+}
+
 // Without it each request goes through millions of codes, or shows a sum that no longer holds.
 func TestManyCodesAreCountedBesideRequests(t *testing.T) {
 	w := newWorld(t, 1)

@@ -87,6 +87,9 @@ func (s *survey) judge(ctx context.Context, r *progress) error {
 	}
 	if r.isUsedUp() {
 		r.Attention = wire.AttentionUsedUp
+		if r.Uses != nil && r.Uses.UsedUp && r.Uses.CodesClosed > 0 && r.mostCodesAreOff() {
+			r.Attention = wire.AttentionCodesOff
+		}
 		return nil
 	}
 	if s.reservationsRefuse(ctx, r) || s.limitRefuses(ctx, r) {
@@ -115,7 +118,7 @@ func (s *survey) judge(ctx context.Context, r *progress) error {
 	switch m := r.of; {
 	case hasFixedCodes(m) && r.codes == 0 && m.Voucher.Type != wire.VoucherGift: // cards are made as they are sold
 		r.Attention = wire.AttentionNoCodes
-	case r.CodesOff > 0 && (r.codes-r.CodesOff)*littlePart < r.codes:
+	case r.mostCodesAreOff():
 		r.Attention = wire.AttentionCodesOff
 	case slices.ContainsFunc(limits, runsOut):
 		r.Attention = wire.AttentionRunsOut
@@ -127,6 +130,10 @@ func (s *survey) judge(ctx context.Context, r *progress) error {
 		r.Attention = wire.AttentionEndsSoon
 	}
 	return nil
+}
+
+func (r *progress) mostCodesAreOff() bool {
+	return r.CodesOff > 0 && (r.codes-r.CodesOff)*littlePart < r.codes
 }
 
 // isUsedUp reports a limit that is used up for good.

@@ -38,10 +38,12 @@ export const en = {
 
   budgetGone: 'The budget is used up',
   usesGone: 'All uses are gone',
+  codesClosed: 'No code works: each is used up, has ended or is switched off',
+  noCodeWorks: (name: string) => `${name} has no code that works`,
+  noCode: 'No code',
   notForAll: (left: string) => `${left} left, too little for some orders`,
   inCarts: (reserved: string, free: string) => `${reserved} reserved by open carts, ${free} free`,
   tooLittleReserved: 'Open carts leave too little. Customers are refused now.',
-  per: { day: 'a day', week: 'a week', month: 'a month' },
   beginsAnew: { day: 'That limit begins anew tomorrow.', week: 'That limit begins anew next week.', month: 'That limit begins anew next month.' },
   goneUntilNext: { day: 'Used up for today', week: 'Used up for this week', month: 'Used up for this month' },
   noCodes: 'It has no codes',
@@ -268,7 +270,7 @@ export const en = {
   noSuchCode: 'No such code',
   noSuchCodeWhy: 'Dashes do not matter in a whole code, but one that was made with a blank needs it. Ask for the last four characters, or for the customer’s address.',
   noSuchCodeHere: 'Other campaigns may have it: the page Codes looks in all of them.',
-  findNothing: 'No such code, and no such number, address or campaign.',
+  findNothing: 'No such code, and no such name, number, address or campaign.',
 }
 
 export const de: typeof en = {
@@ -308,10 +310,12 @@ export const de: typeof en = {
 
   budgetGone: 'Das Budget ist aufgebraucht',
   usesGone: 'Alle Einlösungen sind aufgebraucht',
+  codesClosed: 'Kein Code gilt: Jeder ist aufgebraucht, abgelaufen oder ausgeschaltet',
+  noCodeWorks: (name) => `${name} hat keinen Code, der gilt`,
+  noCode: 'Kein Code',
   notForAll: (left) => `Noch ${left}, zu wenig für manche Bestellungen`,
   inCarts: (reserved, free) => `${reserved} von offenen Warenkörben reserviert, ${free} frei`,
   tooLittleReserved: 'Offene Warenkörbe lassen zu wenig übrig. Kunden werden jetzt abgelehnt.',
-  per: { day: 'pro Tag', week: 'pro Woche', month: 'pro Monat' },
   beginsAnew: { day: 'Dieses Limit beginnt morgen neu.', week: 'Dieses Limit beginnt nächste Woche neu.', month: 'Dieses Limit beginnt nächsten Monat neu.' },
   goneUntilNext: { day: 'Für heute aufgebraucht', week: 'Für diese Woche aufgebraucht', month: 'Für diesen Monat aufgebraucht' },
   noCodes: 'Sie hat keine Codes',
@@ -538,5 +542,5 @@ export const de: typeof en = {
   noSuchCode: 'Diesen Code gibt es nicht',
   noSuchCodeWhy: 'Bei einem ganzen Code kommt es nicht auf Striche an, aber einer, der mit Leerzeichen angelegt wurde, braucht es. Fragen Sie nach den letzten vier Zeichen oder nach der Adresse des Kunden.',
   noSuchCodeHere: 'Vielleicht gehört er zu einer anderen Kampagne: Die Seite Codes sucht in allen.',
-  findNothing: 'Diesen Code gibt es nicht, auch keine solche Nummer, Adresse oder Kampagne.',
+  findNothing: 'Diesen Code gibt es nicht, auch keinen solchen Namen und keine solche Nummer, Adresse oder Kampagne.',
 }

@@ -6,7 +6,7 @@ type Live = components['schemas']['CampaignLive']
 type Summary = components['schemas']['CampaignSummary']
 
 /** What a campaign runs out of first: of its limits and the uses of its codes one that is used up, or the one with the smallest part free. */
-export type Budget = { used: number; reserved: number; whole: number; free: number; money: boolean; usedUp: boolean; allReserved: boolean; period: components['schemas']['Allowance']['period'] }
+export type Budget = { used: number; reserved: number; whole: number; free: number; money: boolean; usedUp: boolean; allReserved: boolean; closed: boolean; period: components['schemas']['Allowance']['period'] }
 
 /** How often a campaign is used: what was rolled back is no use. */
 export const usesOf = (s: Summary) => s.redemptions.total_succeeded - s.redemptions.total_rolled_back
@@ -14,7 +14,7 @@ export const usesOf = (s: Summary) => s.redemptions.total_succeeded - s.redempti
 export function budgetOf({ summary, code_uses: codes }: Live): Budget | undefined {
   const all = [...(summary.limits ?? []), ...(codes ? [{ ...codes, scope: 'per_campaign' as const, redemptions: codes.limit }] : [])].map((l): Budget => {
     const whole = mostOf(l)
-    return { used: l.used, reserved: l.locked, whole, free: Math.max(0, whole - l.used - l.locked), money: l.redemptions === undefined, usedUp: Boolean(l.used_up), allReserved: Boolean(l.all_reserved), period: l.period }
+    return { used: l.used, reserved: l.locked, whole, free: Math.max(0, whole - l.used - l.locked), money: l.redemptions === undefined, usedUp: Boolean(l.used_up), allReserved: Boolean(l.all_reserved), closed: 'codes_closed' in l, period: l.period }
   })
   return all.sort((a, b) => Number(b.usedUp) - Number(a.usedUp) || Number(b.allReserved) - Number(a.allReserved) || a.free / a.whole - b.free / b.whole)[0]
 }

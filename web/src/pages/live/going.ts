@@ -49,7 +49,7 @@ export function useGoing() {
     const [free, end] = [freeOf(a), endOf(p)]
     const left = a.money ? f.money(free) : g.nUses(free)
     const empty = a.empty_at ? Date.parse(a.empty_at) : Infinity
-    if (a.used_up) return a.period ? g.goneUntilNext[a.period] : a.money ? g.budgetGone : g.usesGone
+    if (a.used_up) return a.period ? g.goneUntilNext[a.period] : a.money ? g.budgetGone : a.codes_closed ? g.codesClosed : g.usesGone
     if (a.refuses) return a.locked > 0 ? g.inCarts(a.money ? f.money(a.locked) : g.nUses(a.locked), left) : g.notForAll(left)
     // Only what Home names is said to end early.
     if (p.attention === 'runs_out' && empty < end && end < Date.now() + 365 * day) return (a.money ? g.budgetEnds : g.usesEnd)(near.about(empty)) + g.early(near.span(end - empty))
@@ -100,6 +100,7 @@ export function useRemedy() {
     if (p.attention === 'codes_off') return { label: g.seeCodes, tab: 'codes' }
     const a = tightest(p)
     if (p.attention === 'no_codes' || p.attention === 'few_codes' || !a) return { label: g.addCodes, tab: 'codes' }
+    if (a.used_up && a.codes_closed) return { label: g.seeCodes, tab: 'codes' }
     if (raised(p, a.limit)) return { label: a.money ? g.raiseBudget : g.raiseLimit, tab: 'raise' }
     if (a.money || a.period) return { label: a.money ? g.raiseBudget : g.raiseLimit, tab: 'settings' }
     return { label: p.campaign.vouchers_count === 1 && a.limit > 1 ? g.seeCodes : g.addCodes, tab: 'codes' } // one code has its own number of uses

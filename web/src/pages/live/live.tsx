@@ -65,7 +65,7 @@ export function Live() {
         <p className="clock"><b>{f.seconds(now)}</b><span className={silent >= late ? 'state warn' : 'state running'}>{silent >= late ? t.liveLate(f.count(silent)) : t.liveNow}</span></p>
       </header>
       <section className="huge" style={{ '--digits': Math.max(3, (budget ? figure(budget, budget.whole) : f.count(usesOf(s))).length) } as CSSProperties}>
-        {budget ? <div><b>{figure(budget, budget.free)}</b><span>{t.freeOf(figure(budget, budget.whole))}{budget.period && ` ${t.going.per[budget.period]}`}</span></div> : <div><b>{f.count(usesOf(s))}</b><span>{t.usedSoFar}</span></div>}
+        {budget ? <div><b>{figure(budget, budget.free)}</b><span>{t.freeOf(figure(budget, budget.whole))}{budget.period && ` ${t.o.periods[budget.period]}`}</span></div> : <div><b>{f.count(usesOf(s))}</b><span>{t.usedSoFar}</span></div>}
         {paused ? <div className="paused"><b>{t.paused}</b><span>{t.pausedSince(f.seconds(stopped))}</span></div> : budget && <Empty budget={budget} pace={pace} refused={live.data.seconds.slice(-60).reduce((sum, one) => sum + one.refused, 0)} />}
       </section>
       {budget && <Meter spent={budget.used / budget.whole} reserved={budget.reserved / budget.whole} label={`${t.used} ${figure(budget, budget.used)}, ${t.reserved} ${figure(budget, budget.reserved)}, ${t.free} ${figure(budget, budget.free)}`} />}
@@ -113,9 +113,10 @@ function usePace(at: number, used = 0) {
 }
 
 /** refused is of the last minute. */
-function Empty({ budget: { free, usedUp, allReserved, period }, pace, refused }: { budget: Budget; pace: number; refused: number }) {
+function Empty({ budget: { free, usedUp, allReserved, closed, period }, pace, refused }: { budget: Budget; pace: number; refused: number }) {
   const { t } = useText()
   const f = useFormat()
+  if (usedUp && closed) return <div className="paused"><b>{t.going.noCode}</b><span>{t.going.codesClosed}</span></div>
   if (usedUp) return <div className="paused"><b>{free > 0 ? t.tooLittleNow : t.usedUpNow}</b><span>{t.going.nowRefused}{period && ` ${t.going.beginsAnew[period]}`}</span></div>
   if (allReserved) return <div className="paused"><b>{t.reserved}</b><span>{t.going.tooLittleReserved}</span></div>
   if (free === 0) return <div><b>0:00</b><span>{t.emptyNow}</span></div>

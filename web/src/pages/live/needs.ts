@@ -142,7 +142,7 @@ export function useCampaignNeed() {
     }
     const { label, tab } = may('offers', 'change') || p.attention === 'refused' ? remedy(p) : { label: g.see, tab: 'overview' }
     const why = [p.attention !== 'refused' && head, more, declined && g.declined(nameOf(declined.decided_by))].filter(Boolean).join(' ')
-    return [{ ...when, why, key: p.campaign.id, what: g.titles[p.attention](p.campaign.name), who, label, to: `/campaigns/${p.campaign.id}`, search: { tab } }]
+    return [{ ...when, why, key: p.campaign.id, what: (p.attention === 'used_up' && tightest(p)?.codes_closed ? g.noCodeWorks : g.titles[p.attention])(p.campaign.name), who, label, to: `/campaigns/${p.campaign.id}`, search: { tab } }]
   }
 }
 

@@ -29,7 +29,7 @@ export function Raise({ of, read, close }: { of: Progress; read: () => Promise<P
   const c = p.campaign
   const g = t.going
   const write = a?.money ? f.money : f.count
-  const per = (text: string) => (a?.period ? `${text} ${g.per[a.period]}` : text)
+  const per = (text: string) => (a?.period ? `${text} ${t.o.periods[a.period]}` : text)
   const next = a?.money ? f.amount(typed) : readCount(typed)
   const readAnew = async (): Promise<void> => {
     const now = await read()
