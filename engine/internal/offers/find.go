@@ -123,6 +123,9 @@ func (f *finder) ending(context.Context) error {
 	if utf8.RuneCountInString(end) > endingChars {
 		end = strings.TrimLeft(end, hidingMarks)
 	}
+	if utf8.RuneCountInString(end) > endingChars { // it was read out
+		end = strings.Join(strings.Fields(strings.ReplaceAll(end, "-", " ")), "")
+	}
 	found, err := f.e.Views.CodesEnding(f.p.Ordinal, end, foundMax, func(c *shard.CodeView) bool {
 		return !f.e.Gone(c) && !f.e.isTierCode(c.Code) || f.e.tracesDeleted(f.c, c)
 	})

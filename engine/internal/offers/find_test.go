@@ -48,6 +48,8 @@ func TestOneBoxFindsAll(t *testing.T) {
 		}
 		f("letter-2k7q", "voucher code")
 		f("2k7q", "voucher last_four")
+		f("2k 7q", "voucher last_four")
+		f("… 2-K-7-Q", "voucher last_four")
 		for _, shown := range []string{"…2K7Q", "...2K7Q", "•••• 2K7Q"} {
 			f(shown, "voucher last_four")
 		}

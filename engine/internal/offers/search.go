@@ -6,6 +6,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
 
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,6 +22,7 @@ type search struct {
 	said    string
 	text    string
 	encoded []byte // as the JSON of an object has it
+	spelt   [2]string
 }
 
 // readSearch returns what a filter looks for, if it names no field.
@@ -29,16 +33,38 @@ func readSearch(filter []byte) (search, bool) {
 	}
 	text := strings.ToLower(said[SearchField])
 	encoded := wire.AppendText(nil, text)
-	return search{said[SearchField], text, encoded[1 : len(encoded)-1]}, true
+	return search{said[SearchField], text, encoded[1 : len(encoded)-1], asHeard(text)}, true
 }
 
 // finds asks about an object, given as its JSON. Most objects are told from that as a whole.
 func (s search) finds(object []byte) bool {
-	if !bytes.Contains(bytes.ToLower(object), s.encoded) {
+	var value any
+	return bytes.Contains(bytes.ToLower(object), s.encoded) && json.Unmarshal(object, &value) == nil && s.isIn(value) || s.isInName(object)
+}
+
+// isInName forgives what cannot be heard, in the object's own name alone. Codes have none: a search may choose those that are deleted.
+func (s search) isInName(object []byte) bool {
+	if s.spelt[0] == "" || s.spelt[0] == s.text && utf8.RuneCount(object) == len(object) {
 		return false
 	}
-	var value any
-	return json.Unmarshal(object, &value) == nil && s.isIn(value)
+	var name string
+	if said, ok := wire.Raw(object).Field("name"); !ok || json.Unmarshal(said, &name) != nil {
+		return false
+	}
+	has := asHeard(strings.ToLower(name))
+	return strings.Contains(has[0], s.spelt[0]) || strings.Contains(has[1], s.spelt[1])
+}
+
+// asHeard is a text in small letters without its accents, and the same with ue for ü. web/src/spelling.ts has them for the pages.
+func asHeard(text string) [2]string {
+	parted := strings.ReplaceAll(norm.NFD.String(text), "ß", "ss")
+	bare := func(r rune) rune {
+		if r >= '\u0300' && r <= '\u036f' { // the block of combining accents
+			return -1
+		}
+		return r
+	}
+	return [...]string{strings.Map(bare, parted), strings.Map(bare, strings.ReplaceAll(parted, "\u0308", "e"))}
 }
 
 // words are members that say what an object is, in words of the API: whoever looks for "gift"

@@ -1,3 +1,4 @@
+import { isInName } from '../spelling'
 import { api, ask } from './client'
 
 /** So many customers are looked through for the other words of a text. */
@@ -28,5 +29,5 @@ export async function customersLike(text: string, signal: AbortSignal | null = n
   }
   const words = text.toLowerCase().split(/[\s,]+/).filter(Boolean).toSorted((a, b) => b.length - a.length)
   if (words.length < 2) return whole
-  return only(await list(words[0] ?? ''), (c) => words.every((word) => `${c.name} ${c.email}`.toLowerCase().includes(word)))
+  return only(await list(words[0] ?? ''), (c) => words.every((word) => isInName(`${c.name} ${c.email}`, word)))
 }

@@ -1,4 +1,5 @@
 import type { components } from '../api/schema'
+import { isInName } from '../spelling'
 import type { Goods } from './words'
 
 type Schemas = components['schemas']
@@ -61,7 +62,7 @@ export const exactly = (found: Found[], text: string) => found.find((a) => a.mar
 
 /** The server finds a text anywhere in a product. People mean its name or its number. Articles of one name get their numbers beside it. */
 export function named(found: Found[], text: string): Found[] {
-  const meant = found.filter((a) => [a.name.toLowerCase(), ...a.marks.slice(1)].some((said) => said.includes(text.toLowerCase())))
+  const meant = found.filter((a) => isInName(a.name, text) || a.marks.slice(1).some((said) => said.includes(text.toLowerCase())))
   const once = meant.filter((a) => !repeatsProduct(a, meant))
   return once.map((a) => (a.number && once.some((b) => b !== a && b.name === a.name) ? { ...a, name: `${a.name} (${a.number})` } : a))
 }
