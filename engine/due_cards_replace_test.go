@@ -38,6 +38,9 @@ func TestALostCardIsReplacedOnce(t *testing.T) {
 		clerks.Go(func() { all[i], errs[i] = w.ReplaceCard(t.Context(), w.c, "LOST", new(wire.CardReplacement)) })
 	}
 	clerks.Wait()
+	noted, err := w.Audit(t.Context(), w.c, AuditQuery{Event: "voucher.balance_changed"})
+	w.ok(err)
+	same(t, "changes of balances that the audit log has at once", len(noted.Data), 2)
 	w.passDays()
 	w.reopen()
 	lost, next, pins := w.shop().Voucher("LOST"), w.replaceCard("LOST"), 0
@@ -59,7 +62,7 @@ func TestALostCardIsReplacedOnce(t *testing.T) {
 	w.shop().Ledger(next.Code, 5000)
 	same(t, "what is owed", w.owed(), wire.CurrencyLiability{Currency: "CHF", Issued: 5000, Added: 5000, Removed: 5000, Closing: 5000, AddedReplaced: 5000, RemovedReplaced: 5000})
 
-	_, err := w.ChangeBalance(t.Context(), w.c, "LOST", &wire.BalanceChange{Amount: wire.Some[int64](700)})
+	_, err = w.ChangeBalance(t.Context(), w.c, "LOST", &wire.BalanceChange{Amount: wire.Some[int64](700)})
 	w.ok(err)
 	w.shop().Ledger(w.replaceCard("LOST").Code, 700)
 	w.shop().Ledger(next.Code, 5000)

@@ -66,6 +66,15 @@ func (e *Offers) MoveMoney(ctx context.Context, c *core.Call, from, to *shard.Co
 		return core.ChangedMeanwhile(c)
 	case reply.Outcome != coupon.OK:
 		return core.Refused(c, reply.Outcome, "")
+	case reply.Seq == 0: // nothing was left to move
+		return nil
+	}
+	for _, seq := range [...]uint64{reply.Seq - 1, reply.Seq} { // the record of each card: money has no lots that end between them
+		out, of, err := e.renderBalance(c, e.core.ShardOf(to.Slot), seq)
+		if err != nil {
+			return err
+		}
+		e.noteOwn(ctx, c, of, out)
 	}
 	return nil
 }
