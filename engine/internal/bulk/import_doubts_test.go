@@ -125,6 +125,7 @@ func TestCorrectionsSayWhatAFileDoesNot(t *testing.T) {
 	class := []string{"Discount Class"}
 	w.hasAll(w.dry("", file, "").Review, "HATS50", "the file does not say for which")
 	f(nil, "line 2:applicable_to=hat-1", `"refused":[]`, `"source_id":"hat-1"`, `!"doubt"`)
+	f(nil, "line 2:applicable_to=Wool hat", `"doubt":"there are no products here yet`)
 	f(class, "HATS50:applicable_to=hat-1", `"refused":[]`, `"codes_count":1`, `"source_id":"hat-1"`)
 	f(class, "HATS50:expiration_date=2099-01-31", `"refused":[]`, `"codes_count":0`)
 	f(nil, "HATS50:collections=Hats", `the collection Hats is made with the import, and has no product yet`)

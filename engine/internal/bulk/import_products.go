@@ -27,12 +27,15 @@ func (e *Bulk) resolveProducts(c *core.Call, how *wire.ImportHints) *productsNam
 		ids, known := index().Find(said)
 		note := ""
 		switch {
-		case known:
+		case known, index().None() && looksLikeID(said):
 			return said
 		case len(ids) == 1:
 			said, note = ids[0], fmt.Sprintf("%q is the product with the id %s", said, ids[0])
 		case len(ids) > 1:
 			note = fmt.Sprintf("several products are called %q: write the id of one, such as %s", said, ids[0])
+			out.doubts[said] = note
+		case index().None():
+			note = fmt.Sprintf("there are no products here yet, so %q counts only where an order has this id. If it is a name, import the products first", said)
 			out.doubts[said] = note
 		default:
 			note = fmt.Sprintf("no product here has the id or the name %q: it counts only where an order has this id", said)
@@ -55,6 +58,11 @@ func (e *Bulk) resolveProducts(c *core.Call, how *wire.ImportHints) *productsNam
 		how.Fix[i] = wire.FixWithProducts(fix, ids)
 	}
 	return out
+}
+
+// looksLikeID is all that can be told in a project without products.
+func looksLikeID(said string) bool {
+	return strings.ContainsAny(said, "0123456789") && !strings.Contains(said, " ")
 }
 
 // partedProducts cuts a text where people part products, unless the project has one that is called so as a whole.

@@ -28,13 +28,16 @@ func (e *Offers) ProductNames(project uint32) ProductNames {
 	return n
 }
 
-// Find returns the ids of the products with a name. isID reports an id instead, as everything is in a project without products.
+// Find returns the ids of the products with a name. isID reports an id instead.
 func (n ProductNames) Find(said string) (ids []string, isID bool) {
-	if len(n.ids) == 0 || n.ids[said] || said == promo.ShippingUnit || said == promo.ShippingSource {
+	if n.ids[said] || said == promo.ShippingUnit || said == promo.ShippingSource {
 		return nil, true
 	}
 	return n.byName[plainName(said)], false
 }
+
+// None reports a project without products.
+func (n ProductNames) None() bool { return len(n.ids) == 0 }
 
 // Has reports an id or a name of one of them.
 func (n ProductNames) Has(said string) bool { return n.ids[said] || len(n.byName[plainName(said)]) > 0 }

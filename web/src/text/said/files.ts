@@ -151,6 +151,7 @@ export const files: Record<string, string> = {
   '{} follows a validation rule: Order from {} on': '{1} gilt für Bestellungen ab {2}',
   '{} is the product with the id {}': '{1} ist das Produkt mit der Kennung {2}',
   'several products are called {}: write the id of one, such as {}': 'Mehrere Produkte heißen {1}: Schreiben Sie die Kennung von einem, etwa {2}',
+  'there are no products here yet, so {} counts only where an order has this id. If it is a name, import the products first': 'Hier gibt es noch keine Produkte, deshalb zählt {1} nur, wo eine Bestellung diese Kennung hat. Ist es ein Name, importieren Sie zuerst die Produkte',
   'no product here has the id or the name {}: it counts only where an order has this id': 'Kein Produkt hier hat die Kennung oder den Namen {1}: Es zählt nur, wo eine Bestellung diese Kennung hat',
   'is for buying one thing and getting another, and the file does not say which: correct the row to a free item, or to one free of several': 'ist dafür, eines zu kaufen und ein anderes zu bekommen, und die Datei sagt nicht, was: Korrigieren Sie die Zeile zu einem Gratisartikel, oder zu einem gratis von mehreren',
   'free shipping may be for some countries or up to some rate, and the file does not say for which': 'Der freie Versand gilt vielleicht nur für manche Länder oder bis zu einem Preis, und die Datei sagt es nicht',
