@@ -17,7 +17,7 @@
 //	session.tsx       who has signed in, and what her role may do
 //	presses.ts        which click or key would do something twice
 //	pages             the console. Its folders are below
-//	till              the till: sale.ts decides what a scan means, acts.ts what is redeemed and taken back,
+//	till              the till: sale.ts decides what a scan means, step.ts where a sale stands, acts.ts what is redeemed and taken back,
 //	                  trouble.ts what is shown without an answer, scanner.ts what comes from a scanner
 //	portal            the page of a customer: entry.ts how she enters, wallet.tsx what she has
 //	api               what is asked of the server; client.ts sends it

@@ -408,6 +408,7 @@ await test(async () => {
     await tim.getByRole('button', { name: /^Redeem / }).click()
     await tim.getByRole('button', { name: 'Sell without the code' }).click()
     await tim.getByText(`${shown} was left.`).waitFor()
+    await tim.getByRole('button', { name: 'Empty the cart' }).click()
   }
   await signOut('Tim')
   await begins('Tina', 'till')

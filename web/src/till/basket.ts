@@ -12,13 +12,16 @@ export type Basket = {
   parts: Part[]
   codes: Held[]
   customer?: Customer | undefined
+  unread?: Unread[]
   /** When the last code or customer came. */
   scannedAt?: number
-  /** It is of a sale that was undone, or whose code was refused: its sum stays without a code, too. */
+  /** It is of a sale that was undone, or whose code was refused or got no answer: its sum stays without a code, too. */
   undone?: boolean
   /** The parts of the sum that stood in the field before. */
   earlier?: { text: string | undefined; parts: Part[] } | undefined
 }
+/** A scan to which no answer came. It may be an article that the sum lacks. cost is what the sale cost then. */
+export type Unread = { text: string; scanned: boolean; cost: number | undefined }
 export type Part = { goods: Goods; amount: number }
 
 export const empty: Basket = { lines: [], parts: [], codes: [] }
@@ -27,6 +30,14 @@ export const empty: Basket = { lines: [], parts: [], codes: [] }
 const lookLasts = 120_000
 
 export const without = (b: Basket, code: string): Basket => ({ ...b, codes: b.codes.filter((c) => c.code !== code) })
+
+export const withUnread = (b: Basket, text: string, scanned: boolean, now: number): Basket => ({ ...b, unread: [...(b.unread ?? []), { text, scanned, cost: costOf(b) }], scannedAt: now })
+
+/** An article may have been scanned twice: one of the scans goes. */
+export function withoutUnread(b: Basket, text: string): Basket {
+  const at = b.unread?.findIndex((one) => one.text === text) ?? -1
+  return b.unread && at >= 0 ? { ...b, unread: b.unread.toSpliced(at, 1) } : b
+}
 
 /** Parts are of one sum. A scanner types into its field and takes that out again: then they are back. */
 export function withSum(b: Basket, sum: Sum): Basket {
@@ -38,7 +49,7 @@ export function withSum(b: Basket, sum: Sum): Basket {
 export const reopened = (b: Basket): Basket => ({ ...b, lines: b.lines.filter((l) => l.quantity > 0), codes: [], undone: costOf(b) !== undefined })
 
 /** Whether a sale is begun. A sum was typed for the codes alone, and goes with the last one. */
-export const isBegun = (b: Basket) => b.codes.length + b.lines.length > 0 || (b.undone === true && costOf(b) !== undefined)
+export const isBegun = (b: Basket) => b.codes.length + b.lines.length + (b.unread?.length ?? 0) > 0 || (b.undone === true && costOf(b) !== undefined)
 
 /** Reports codes that somebody only asked about, a while ago: her card must not pay for the next customer. */
 export const isLeftOver = (b: Basket, now: number) => costOf(b) === undefined && b.scannedAt !== undefined && now - b.scannedAt > lookLasts

@@ -4,9 +4,10 @@ import { useMidway } from '../midway'
 import { costOf, linesOf } from './basket'
 import type { Draft } from './drafts'
 import { MoneyInput } from './fields'
-import { isClosed, priceOf, type Selling } from './sale'
+import { priceOf, type Selling } from './sale'
 import { Sign } from './sign'
 import type { Format } from './spent'
+import { isClosed } from './step'
 import { readSum, whyNoSum } from './sum'
 import { useText } from './text'
 
@@ -46,7 +47,7 @@ export function Cart({ sale, collections, format, onPriced }: { sale: Selling; c
         sale.drafts.set(priceOf(pricing), '')
         if (priced) sale.add(priced)
         else sale.stopPricing()
-        setOpen(false)
+        if (basket.codes.length > 0) setOpen(false) // on a phone their answer is below it
         onPriced()
       }} /> : (
         <div className="quick" role="group" aria-labelledby="quick">

@@ -14,11 +14,12 @@ import { useOnline } from './online'
 import { Outcome, RestsAfterTaps } from './rest'
 import { Result } from './result'
 import { Refunds, Returns } from './returns'
-import { isClosed, isOver, isUnknown, useSale, type Selling, type Step } from './sale'
+import { useSale, type Selling } from './sale'
 import { listenToScanner, type Settle } from './scanner'
 import { Bill, Shown } from './shown'
 import { Sign } from './sign'
 import { tail, useCardsLeft, useSpent, type Format } from './spent'
+import { isClosed, isOver, isUnknown, type Step } from './step'
 import { isNoSum, readSum } from './sum'
 import { useText } from './text'
 import { Undo, Undone } from './undo'
@@ -111,11 +112,12 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
         {sale.reopened && <p className="aside" aria-live="assertive">{t.stillOpen(sale.basket.codes.map((c) => tail(c.code)).join(', '))} <button type="button" onClick={sale.next}>{t.newSale}</button></p>}
         {sale.aside.length > 0 && <p className="aside" role="status">{t.setAside(sale.aside.map(tail).join(', '))}</p>}
         <Doubts doubt={sale.doubt} customer={sale.basket.customer} />
+        <Unread sale={sale} />
         <Unadded sale={sale} format={format} />
         {sale.unsold && <p className="aside" role="status">{t.stillBlank(tail(sale.unsold))}</p>}
         <Screen sale={sale} format={format} toField={toField} />
         {sale.left.map((a) => <p key={a.key} className="small" role="status">{t.takingBack(tail(a.code))}</p>)}
-        {sale.free.map((code) => <p key={code} className="small" role="status">{t.isFree(tail(code))}</p>)}
+        {sale.free.filter((code) => !sale.basket.codes.some((c) => c.code === code)).map((code) => <p key={code} className="small" role="status">{t.isFree(tail(code))}</p>)}
       </RestsAfterTaps>
     </div>
   )
@@ -130,6 +132,20 @@ function withSumOf({ drafts, sumNow, typeSum }: Selling, format: Format) {
       else if (text !== sumNow()) typeSum(readSum(text, format.amount))
     },
   }
+}
+
+/** The scans to which no answer came. A single one is the result itself, while that is shown. */
+function Unread({ sale }: { sale: Selling }) {
+  const { t } = useText()
+  const { step, basket: { unread = [] } } = sale
+  const isResult = step.at === 'looking' || (step.at === 'answer' && step.answer.is === 'failed' && step.answer.unread)
+  if (unread.length <= Number(isResult)) return null
+  return (
+    <p className="aside" role="status">
+      {t.unread(unread.length)} <button type="button" onClick={() => sale.readAgain(unread)}>{t.readAgain}</button>
+      {unread.map(({ text }, i) => <span key={i}> <button type="button" onClick={() => sale.dropUnread(text)}>{t.takeOut(tail(text))}</button></span>)}
+    </p>
+  )
 }
 
 /** An article that may be in the sum already. */
@@ -186,7 +202,8 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
           {online
             ? <Result tone="dark" sign="scan" title={t.scan}>{t.scanWhy}</Result>
             : <Result tone="plain" sign="offline" title={t.noNetwork}>{t.noCodesNow}</Result>}
-          {!online && <Bill toPay={costOf(basket)} format={format} />}
+          {(!online || basket.undone) && <Bill toPay={costOf(basket)} label={basket.unread?.length ? t.sumSoFar : t.toPay} format={format} />}
+          {basket.undone && isBegun(basket) && <p className="hint">{t.cartStays}</p>}
           {isBegun(basket) && <div className="thumb"><button type="button" className="big plain" onClick={sale.next}>{t.emptyCart}</button></div>}
         </>
       )
@@ -198,7 +215,7 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
       if (!step.late) return <Result tone="plain" title={t.looking} code={step.act.code} />
       return (
         <Outcome key="late">
-          <Result tone="warn" sign="wait" title={t.wait} worth={t.noAnswer} words code={step.act.code}>{step.sent ? t.maybeUsed : t.notSent}</Result>
+          <Result tone="warn" sign="wait" title={t.wait} worth={t.noAnswer} words code={step.act.code}>{step.act.kind === 'undo' ? t.maybeUndone : step.sent ? t.maybeUsed : t.notSent}</Result>
           <div className="thumb">
             <button type="button" className="big" disabled={step.asking} onClick={sale.askNow}>{t.askNow}</button>
             {step.act.kind === 'redeem' && <button type="button" className="big plain" onClick={sale.leave}>{t.without}</button>}

@@ -2,8 +2,8 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import { Refused } from '../api/client'
 import { change, exactly, keyOf, named, type Article } from '../cart/lines'
 import { useTyping } from '../midway'
-import { askAgainAfter, attempt, forget, givingBack, keep, newKey, openActs, tookOff, undoing, type Act, type Place } from './acts'
-import { empty, isBegun, isLeftOver, isSum, linesOf, orderFor, reopened, without, withSum, type Basket, type Part } from './basket'
+import { askAgainAfter, attempt, forget, givingBack, keep, newKey, tookOff, undoing, type Act, type Place } from './acts'
+import { costOf, empty, isBegun, isLeftOver, isSum, linesOf, orderFor, reopened, without, withoutUnread, withSum, withUnread, type Basket, type Part, type Unread } from './basket'
 import type { Catalog } from './catalog'
 import { readCustomer, type Customer } from './customer'
 import { useDoubts } from './doubts'
@@ -11,25 +11,14 @@ import { useDrafts } from './drafts'
 import { keepBasket, keptBasket } from './kept'
 import { afterReturn, type Last, type Return } from './last'
 import { useLeft } from './left'
-import { look, meantBy, type Answer, type Reward } from './look'
+import { look, meantBy, type Reward } from './look'
 import type { Settle } from './scanner'
 import { play } from './sound'
+import { begin, isClosed, isOver, isUnknown, soundOf } from './step'
 import { canAsk, type Sum } from './sum'
 import { useText } from './text'
-import type { Trouble } from './trouble'
 
 export const undoFor = 60_000
-
-/** What was asked about the codes. Only a fresh answer is to the cart as it is now. */
-export type Asked = { at: 'answer'; answer: Answer | { is: 'failed'; code: string; trouble: Trouble; /** Nobody knows yet whether the text is a code or an article. */ unread?: { scanned: boolean } }; fresh: boolean }
-export type Step =
-  | { at: 'ready' }
-  | { at: 'looking'; code: string }
-  | Asked
-  | { at: 'acting'; act: Act; sent: boolean; asking: boolean; late: boolean }
-  | { at: 'done'; last: Last }
-  | { at: 'undone'; act: Act; /** The next customer's cart is begun already. */ beside: boolean }
-  | { at: 'unsettled'; act: Act }
 
 const storedLast = 'scrip-till-last'
 
@@ -66,10 +55,10 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const undoneBeside = useRef(false)
   const scans = useRef({ waiting: 0, done: Promise.resolve() }) // each is read after the one before: none is lost
 
-  const fail = (e: unknown, code: string, unread?: { scanned: boolean }) => {
+  const fail = (e: unknown, code: string, unread = false) => {
     if (e instanceof Refused && e.status === 401) return onSignedOut()
     turn.current++
-    setStep({ at: 'answer', answer: { is: 'failed', code, trouble: e instanceof Refused ? e : { status: 0 }, ...(unread && { unread }) }, fresh: true })
+    setStep({ at: 'answer', answer: { is: 'failed', code, trouble: e instanceof Refused ? e : { status: 0 }, unread }, fresh: true })
     play('refused')
   }
 
@@ -168,7 +157,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const current = (): Basket => {
     const b = open()
     if (!isLeftOver(b, Date.now())) return b
-    setAside(b.codes.map((c) => c.code))
+    setAside([...b.codes.map((c) => c.code), ...(b.unread ?? []).map((one) => one.text)])
     drafts.forget(pricing && priceOf(pricing))
     return empty
   }
@@ -245,7 +234,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     return code?.toUpperCase() === text.toUpperCase() || exactly(found, text) !== undefined
   }
 
-  const scan = (said: string, scanned = false, settle?: Settle) => {
+  const scan = (said: string, scanned = false, settle?: Settle, waited?: Unread) => {
     const text = said.trim()
     const now = stepNow.current
     if (now.at === 'acting' || text === '') return
@@ -255,23 +244,30 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     if (now.at === 'answer') setStep({ ...now, fresh: false })
     scans.current.waiting++
     scans.current.done = scans.current.done.then(async () => {
+      if (waited && !basketNow.current.unread?.includes(waited)) return // it was read or taken out meanwhile
       doubts.note({})
       const one = await settle?.(knows, doubts.note)
-      if (!one?.doubt.cut) return read(one?.text.trim() ?? text, one?.scanned ?? scanned)
-      play('refused')
-      await show(open(), true)
+      if (one?.doubt.cut) {
+        play('refused')
+        return show(open(), true)
+      }
+      await read(one?.text.trim() ?? text, one?.scanned ?? scanned)
+      setBasket(withoutUnread(basketNow.current, text)) // also if she has scanned it again herself
     }).catch((e: unknown) => {
-      setBasket(open())
-      fail(e, text, { scanned })
+      if (!waited) setBasket(withUnread(current(), text, scanned, Date.now()))
+      fail(e, text, true)
     }).finally(() => scans.current.waiting--)
   }
+
+  const readAgain = (all: Unread[]) => all.forEach((one) => scan(one.text, one.scanned, undefined, one))
 
   /** Asks about the code that is shown once more, now perhaps with its PIN. */
   const again = (pin?: string, quietly = false) => {
     const [now, b] = [stepNow.current, basketNow.current]
     if (now.at !== 'answer') return
     const { answer } = now
-    if (answer.is === 'failed' && answer.unread) return scan(answer.code, answer.unread.scanned)
+    const unread = (b.unread ?? []).filter((one) => one.cost === costOf(b)) // of the others she may have typed the price
+    if (answer.is === 'failed' && unread.length > 0) return readAgain(unread)
     void show({ ...b, codes: b.codes.map((c) => (pin && c.code === answer.code ? { ...c, given: { ...c.given, pin } } : c)) }, quietly)
   }
 
@@ -298,7 +294,11 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const isHere = (one: Last) => one.place?.project === place.project
   return {
     doubt: doubts.doubt, sumNow: () => basketNow.current.sum?.text ?? '',
-    step, basket, added, unadded, last, left, free, pricing, drafts, choices, next, scan, add, addOnTop, setChoices, isHere,
+    step, basket, added, unadded, last, left, free, pricing, drafts, choices, next, scan, add, addOnTop, setChoices, isHere, readAgain,
+    dropUnread: (text: string) => {
+      const b = withoutUnread(basket, text)
+      void show(isBegun(b) ? b : empty, true)
+    },
     /** The sale is from before the page was opened, and nobody has touched it since. */
     reopened: basket === kept && kept.codes.length > 0 && step.at === 'answer',
     aside: aside.filter((code) => !basket.codes.some((c) => c.code === code)),
@@ -349,7 +349,9 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       if (step.sent || step.asking) keep({ ...step.act, left: true })
       else forget(step.act)
       lookAgain()
-      next()
+      const b = step.act.reward ? without(basket, step.act.code) : reopened(basket) // she has not paid yet
+      if (isBegun(b)) void show(b, true)
+      else next()
     },
     /** An article is back. The answer may come when the next sale has begun. */
     returned: (of: Last, back: Return) => {
@@ -376,21 +378,3 @@ export type Selling = ReturnType<typeof useSale>
 
 /** The name of the draft for an article's price. */
 export const priceOf = (article: Article) => `price ${keyOf(article)}`
-
-/** Nothing can be changed in the sale any more. */
-export const isClosed = (step: Step) => step.at === 'done' || step.at === 'unsettled'
-
-export const isOver = (step: Step) => isClosed(step) || step.at === 'undone'
-
-export const isUnknown = (answer: Asked['answer']) => answer.is === 'refused' && answer.error?.key === 'not_found'
-
-function soundOf(answer: Answer) {
-  if (answer.is === 'lacks' || (answer.is === 'refused' && answer.coveredBy)) return 'wait'
-  return answer.is === 'refused' || (answer.is === 'pin' && answer.wrong) ? 'refused' : 'valid'
-}
-
-/** A page that was closed while it waited goes on waiting. */
-function begin(): Step {
-  const open = openActs().find((a) => !a.left)
-  return open ? { at: 'acting', act: open, sent: open.sent ?? true, asking: false, late: true } : { at: 'ready' }
-}

@@ -64,7 +64,10 @@ export function listenToScanner(onScan: (text: string, scanned: boolean, settle:
   const onKey = (e: KeyboardEvent) => {
     if ((e.ctrlKey || e.altKey || e.metaKey) && !e.getModifierState('AltGraph')) return
     const since = e.timeStamp - (keys.at(-1)?.at ?? -Infinity)
-    if (e.key === 'Backspace') keys = []
+    if (e.key === 'Backspace') {
+      keys = []
+      if (!(e.target instanceof HTMLInputElement) && codeField()?.value) codeField()?.focus() // she mends a text that was refused
+    }
     if (e.key === 'Enter' || e.key === 'Tab') return onEnd(e)
     if (e.key.length !== 1) return
     let field = e.target instanceof HTMLInputElement ? e.target : undefined

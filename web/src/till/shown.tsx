@@ -2,7 +2,7 @@ import { useRef, type FormEvent, type ReactNode } from 'react'
 import type { Voucher } from '../api/client'
 import { capital, cartWords, type Need } from '../cart/words'
 import { useMidway } from '../midway'
-import { costOf, isBegun, restOf, toAsk, without } from './basket'
+import { costOf, isBegun, restOf, toAsk, without, withoutUnread } from './basket'
 import { Blank } from './blank'
 import { shopSays } from './decisive'
 import { sumDraft, type Draft } from './drafts'
@@ -11,9 +11,10 @@ import type { Answer, Use } from './look'
 import { useOnline } from './online'
 import { PIN } from './pin'
 import { Result } from './result'
-import { isUnknown, undoFor, type Asked, type Selling } from './sale'
+import { undoFor, type Selling } from './sale'
 import { Sign } from './sign'
 import { tail, useCardsLeft, type Format } from './spent'
+import { isUnknown, type Asked } from './step'
 import { canAsk, readSum, whyNoSum } from './sum'
 import { useText } from './text'
 import { inWords, whyOf } from './trouble'
@@ -31,9 +32,10 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
   const { basket, drafts } = sale
   const { code } = answer
   const voucher = answer.is === 'failed' ? undefined : answer.voucher
-  const goesOn = isBegun(without(basket, code))
-  const leaveWords = !goesOn ? t.notNow : voucher?.gift ? t.leaveCard : t.leaveCode
-  const leave = <button type="button" className="big plain quiet" onClick={() => sale.drop(code)}>{leaveWords}</button>
+  const unread = answer.is === 'failed' && answer.unread
+  const goesOn = isBegun((unread ? withoutUnread : without)(basket, code))
+  const leaveWords = !goesOn ? t.notNow : unread ? t.leaveScan : voucher?.gift ? t.leaveCard : t.leaveCode
+  const leave = <button type="button" className="big plain quiet" onClick={() => (unread ? sale.dropUnread : sale.drop)(code)}>{leaveWords}</button>
   const ask = answer.is === 'lacks' ? toAsk(basket, answer.needs) : undefined
   const field = basket.lines.length === 0 && <><Sum sale={sale} fresh={fresh} given={ask !== undefined} format={format} focus={costOf(basket) === undefined} />{voucher?.gift && <RestOfLast sale={sale} format={format} />}</>
   const all = answer.is === 'failed' ? [] : (answer.held ?? [])
@@ -53,8 +55,8 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
     case 'failed': {
       const away = answer.trouble.status === 0
       const [title, why] = away && online ? [t.noServer, t.soonAgain] : inWords(t, answer.trouble)
-      return screen(<Result tone="plain" sign={away ? 'offline' : 'wait'} title={title} code={code}>{why} {t.saleGoesOn}</Result>,
-        <><Bill toPay={costOf(basket)} label={t.toPayWithout} format={format} /><div className="thumb"><button type="button" className="big" onClick={() => sale.again()}>{t.askNow}</button>{leave}</div></>, basket.sum ? field : null)
+      return screen(<Result tone="plain" sign={away ? 'offline' : 'wait'} title={title} code={code}>{why} {t.saleGoesOn} {unread && t.ifArticle}</Result>,
+        <><Bill toPay={costOf(basket)} label={basket.unread?.length && basket.lines.length > 0 ? t.sumSoFar : t.toPayWithout} format={format} /><div className="thumb"><button type="button" className="big" onClick={() => sale.again()}>{t.askNow}</button>{leave}</div></>, basket.sum ? field : null)
     }
     case 'refused': {
       const own = answer.said ?? shopSays(answer.error)
@@ -89,11 +91,12 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
       const { uses, off, toPay } = answer.worth
       const taken = off ? format.money(off) : undefined
       const rows = uses.length > 1 ? [{ what: t.cart.cart, much: format.money(costOf(basket)) }, ...uses.map((u) => ({ what: w.nameOf(u.voucher), much: u.off ? `−${format.money(u.off)}` : w.gives(u.voucher.discount), drop: () => sale.drop(u.code) }))] : []
+      const first = sale.pricing ? t.priceFirst(sale.pricing.name) : basket.unread?.length ? t.unreadFirst : undefined // the cart is not whole
       return screen(<Good answer={answer} format={format} />, (
         <>
           <Parts sale={sale} format={format} />
-          <Bill rows={rows} toPay={toPay} label={uses.length > 1 ? t.stillToPay : t.toPay} format={format} />
-          <div className="thumb"><Press label={uses.length > 2 ? t.redeemAll(uses.length, format.money(off)) : uses.length > 1 ? t.redeemBoth(format.money(off)) : taken ? t.redeemWhat(taken) : t.redeem} onPress={sale.redeem} />{leave}</div>
+          <Bill rows={rows} toPay={toPay} label={first ? t.sumSoFar : uses.length > 1 ? t.stillToPay : t.toPay} format={format} />
+          <div className="thumb">{first ? <p className="aside" role="status">{first}</p> : <Press label={uses.length > 2 ? t.redeemAll(uses.length, format.money(off)) : uses.length > 1 ? t.redeemBoth(format.money(off)) : taken ? t.redeemWhat(taken) : t.redeem} onPress={sale.redeem} />}{leave}</div>
         </>
       ))
     }
