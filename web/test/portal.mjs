@@ -82,6 +82,8 @@ await test(async () => {
   await later.getByText('No network. As of').waitFor()
   await later.getByText('Spring for everybody').click()
   expect('the code is gone without network', (await later.locator('.ticket p').innerText()) === claimed)
+  await later.reload()
+  await later.locator('.ticket').getByText(claimed).waitFor()
   await examine(later, 'code without network')
   await ann.context().setOffline(false)
   await later.getByText('No network. As of').waitFor({ state: 'detached' })
@@ -215,6 +217,13 @@ await test(async () => {
   await cleo.getByLabel('Code').fill(/\b\d{6}\b/.exec(mail.text)[0])
   await cleo.getByRole('button', { name: 'Enter' }).click()
   await cleo.getByRole('heading', { name: 'Your vouchers' }).waitFor()
+
+  // The link of somebody else, in a tab that shows the page.
+  await cleo.goto(`${address}/my/`)
+  await cleo.getByRole('heading', { name: 'Your vouchers' }).waitFor()
+  await cleo.goto(address + await link('ann'))
+  await cleo.getByText('Spring for everybody').first().waitFor()
+  await cleo.getByText(/69\.14/).first().waitFor()
 
   // Whoever deletes herself says that she gives up her money.
   await later.getByRole('button', { name: 'Delete all that is known of you' }).click()

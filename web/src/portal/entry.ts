@@ -43,10 +43,12 @@ export function remember(known: Known | undefined) {
   else localStorage.removeItem(stored)
 }
 
+export const hasToken = () => location.hash.startsWith('#sce_')
+
 /** Takes the token that the address ends with, behind the #, and takes it out of the address. */
 export async function enter(): Promise<'link used' | undefined> {
+  if (!hasToken()) return undefined
   const token = location.hash.slice(1)
-  if (!token.startsWith('sce_')) return undefined
   history.replaceState(null, '', location.pathname)
   if (inFrame) {
     frameToken = token

@@ -1,13 +1,16 @@
 import '../hand/hand.css'
 import './portal.css'
 import { createRoot } from 'react-dom/client'
-import { inFrame } from './entry'
+import { hasToken, inFrame } from './entry'
 import { Portal } from './portal'
 import { Speaks } from './text'
 
 const host = document.getElementById('root')
 if (!host) throw new Error('the page has no place')
 createRoot(host).render(<Speaks><Portal /></Speaks>)
+
+// A browser loads nothing for a link that differs only behind the #. It may be somebody else's.
+addEventListener('hashchange', () => hasToken() && location.reload())
 
 // The page opens without network once it was open. In a frame of the shop it needs the shop anyway.
 if (!inFrame && 'serviceWorker' in navigator) {

@@ -32,8 +32,12 @@ async function keep(files: string[]) {
 worker.addEventListener('fetch', (e) => {
   const { request } = e
   if (request.method !== 'GET' || !request.url.startsWith(page)) return
-  if (request.mode === 'navigate') e.respondWith(fetch(request).catch(() => from(page)))
+  if (request.mode === 'navigate') e.respondWith(fetch(request).catch(keptPage))
   else e.respondWith(caches.match(request).then((known) => known ?? fetch(request)))
 })
 
-const from = async (file: string) => (await caches.match(file)) ?? Response.error()
+/** It finds its files from the address of a code, too, which lies a folder deeper. */
+async function keptPage() {
+  const known = await caches.match(page)
+  return known ? new Response((await known.text()).replace(/<base href="[^"]*"/, () => `<base href="${page}"`), known) : Response.error()
+}
