@@ -62,9 +62,17 @@ await test(async () => {
   await olga.getByRole('checkbox', { name: 'A budget above a sum' }).press('Space')
   await olga.getByRole('textbox', { name: 'Budgets above' }).fill('10000')
   await olga.getByRole('checkbox', { name: 'A gift card above a sum' }).press('Space')
+  await olga.getByRole('radio', { name: 'They sell for a sum at most' }).check() // one Save is for the whole page
+  await olga.locator('.fields input[inputmode=decimal]').last().fill('75')
+  await olga.getByRole('link', { name: 'Home' }).click()
+  await olga.getByText('If you leave, the settings stay as they were.').waitFor()
+  await olga.getByRole('dialog').getByRole('button').last().click()
+  await olga.getByRole('dialog').waitFor({ state: 'detached' })
   await olga.getByRole('textbox', { name: 'Cards above' }).fill('250')
   await olga.keyboard.press('Enter')
   await olga.getByRole('status').filter({ hasText: 'Saved' }).waitFor()
+  const project = await asks(olga, 'GET', '/v1/project')
+  expect('Save has saved a part of the page', project.card_sales_a_day === 7500 && project.releases.card_above === 25000)
   await shot(olga, 'settings')
 
   // A marketer asks where she misses the file, by keys alone.

@@ -186,7 +186,6 @@ export const en = {
     bounds: { budget_above: 'A budget above a sum, or none any more', card_above: 'A gift card above a sum', codes_above: 'A change of many codes' },
     above: { budget_above: 'Budgets above', card_above: 'Cards above', codes_above: 'More codes than' },
     badCount: 'Write a whole number.',
-    saveReleases: 'Set the releases',
 
     mayGet: 'What else this customer may get',
     noneOfName: 'No campaign with this in its name has a code to give: it may be paused or over, or its codes are all with customers or in files.',
@@ -398,7 +397,6 @@ export const de: typeof en = {
     bounds: { budget_above: 'Ein Budget über einer Summe, oder keines mehr', card_above: 'Eine Geschenkkarte über einer Summe', codes_above: 'Eine Änderung vieler Codes' },
     above: { budget_above: 'Budgets über', card_above: 'Karten über', codes_above: 'Mehr Codes als' },
     badCount: 'Schreiben Sie eine ganze Zahl.',
-    saveReleases: 'Freigaben festlegen',
 
     mayGet: 'Was dieser Kunde noch bekommen kann',
     noneOfName: 'Keine Kampagne, die so heißt, hat einen Code zu vergeben: Vielleicht ist sie pausiert oder vorbei, oder alle ihre Codes sind bei Kunden oder in Dateien.',

@@ -124,6 +124,8 @@ export const en = {
     allow: 'What they may do besides',
     allows: { redeem: 'Redeem', reserve: 'Hold codes for a cart', publish: 'Hand out codes to who has signed in', track: 'Tell what customers do', update_customer: 'Change the profile of who has signed in' },
     saved: 'Saved. It holds from now on.',
+    savedButReleases: 'All is saved but what a second person releases.',
+    unsavedLost: 'If you leave, the settings stay as they were.',
     readOnly: 'Your role reads this. An admin changes it.',
   },
 }
@@ -249,6 +251,8 @@ export const de: typeof en = {
     allow: 'Was sie außerdem dürfen',
     allows: { redeem: 'Einlösen', reserve: 'Codes für einen Warenkorb halten', publish: 'Angemeldeten Codes ausgeben', track: 'Melden, was Kunden tun', update_customer: 'Das Profil von Angemeldeten ändern' },
     saved: 'Gespeichert. Es gilt von jetzt an.',
+    savedButReleases: 'Alles ist gespeichert außer dem, was eine zweite Person freigibt.',
+    unsavedLost: 'Wenn Sie gehen, bleiben die Einstellungen, wie sie waren.',
     readOnly: 'Ihre Rolle liest das. Ein Admin ändert es.',
   },
 }

@@ -1,13 +1,11 @@
-import { Button, Checkbox } from '@mantine/core'
-import { useMutation, useQuery } from '@tanstack/react-query'
-import { useState, type FormEvent } from 'react'
+import { Checkbox } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
 import type { Project } from '../../api/client'
-import * as projects from '../../api/projects'
 import * as requests from '../../api/requests'
 import * as team from '../../api/team'
 import { useFormat } from '../../format'
-import { readWhole } from '../../formats'
-import { Failed, Note, Section } from '../../parts'
+import { readWhole, type Formats } from '../../formats'
+import { Failed, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import './requests.css'
@@ -17,56 +15,53 @@ import { UnitInput } from '../../unit-input'
 const bounds = ['budget_above', 'card_above', 'codes_above'] as const
 type Bound = (typeof bounds)[number]
 
-/** What a second person releases. It is saved by itself: to ask for less needs a release, and no other setting shall wait with it. */
-export function Releases({ project }: { project: Project }) {
+type Rules = Project['releases']
+/** As it is typed. A bound that is off is null. */
+export type ReleasesForm = { campaigns: boolean } & Record<Bound, string | null>
+
+export function releasesFormOf(was: Rules, f: Formats): ReleasesForm {
+  const typed = (name: Bound) => (was[name] === null ? null : name === 'codes_above' ? String(was[name]) : f.field(was[name]))
+  return { campaigns: was.campaigns, budget_above: typed('budget_above'), card_above: typed('card_above'), codes_above: typed('codes_above') }
+}
+
+function read(form: ReleasesForm, name: Bound, f: Formats) {
+  const text = form[name]?.trim()
+  if (text === undefined) return null
+  return name === 'codes_above' ? readWhole(text) : f.amount(text)
+}
+
+/** What was changed. A bound that cannot be read is undefined. */
+export const releaseChanges = (was: ReleasesForm, now: ReleasesForm, f: Formats): Partial<Rules> => ({
+  ...(now.campaigns !== was.campaigns && { campaigns: now.campaigns }),
+  ...Object.fromEntries(bounds.filter((name) => read(now, name, f) !== read(was, name, f)).map((name) => [name, read(now, name, f)])),
+})
+
+/** What a second person releases. checked: somebody has tried to save it. */
+export function Releases({ was, form, checked, onChange }: { was: Rules; form: ReleasesForm; checked: boolean; onChange: (form: ReleasesForm) => void }) {
   const { t } = useText()
   const f = useFormat()
   const fixed = !useMay()('project', 'change')
-  const was = project.releases
-  const typedOf = (name: Bound) => (was[name] === null ? null : name === 'codes_above' ? String(was[name]) : f.field(was[name]))
-  const [campaigns, setCampaigns] = useState(was.campaigns)
-  const [typed, setTyped] = useState<Record<Bound, string | null>>({ budget_above: typedOf('budget_above'), card_above: typedOf('card_above'), codes_above: typedOf('codes_above') })
-  const [checked, setChecked] = useState(false)
-  const save = useMutation(projects.save)
   const alone = useQuery({ ...requests.all, enabled: !fixed }).data?.deciders.length === 0 && !fixed
   const any = was.campaigns || bounds.some((name) => was[name] !== null)
-  const read = (name: Bound) => {
-    const text = typed[name]?.trim()
-    if (text === undefined) return null
-    return name === 'codes_above' ? readWhole(text) : f.amount(text)
-  }
-  const changed = bounds.filter((name) => read(name) !== was[name])
-  const set = (name: Bound, text: string | null) => {
-    setTyped({ ...typed, [name]: text })
-    setChecked(false)
-    save.reset()
-  }
-  const submit = (e: FormEvent) => {
-    e.preventDefault()
-    setChecked(true)
-    if (bounds.every((name) => read(name) !== undefined)) save.mutate({ releases: { ...(campaigns !== was.campaigns && { campaigns }), ...Object.fromEntries(changed.map((name) => [name, read(name)])) } })
-  }
+  const set = (name: Bound, text: string | null) => onChange({ ...form, [name]: text })
   return (
     <Section title={t.rq.settings}>
-      <form noValidate onSubmit={submit} className="pad">
+      <div className="pad">
         <fieldset className="bare releases" disabled={fixed || (alone && !any)} aria-label={t.rq.settings}>
           {alone ? <Alone releases={any} /> : <p className="dim">{t.rq.settingsHelp}</p>}
-          <Checkbox label={t.rq.campaigns} description={t.rq.campaignsHelp} checked={campaigns} onChange={(e) => { setCampaigns(e.currentTarget.checked); save.reset() }} />
+          <Checkbox label={t.rq.campaigns} description={t.rq.campaignsHelp} checked={form.campaigns} onChange={(e) => onChange({ ...form, campaigns: e.currentTarget.checked })} />
           {bounds.map((name) => (
             <div key={name}>
-              <Checkbox label={t.rq.bounds[name]} checked={typed[name] !== null} onChange={(e) => set(name, e.currentTarget.checked ? '' : null)} />
-              {typed[name] !== null && (
-                <UnitInput className="bound" label={t.rq.above[name]} value={typed[name]} inputMode="decimal" autoComplete="off" onChange={(e) => set(name, e.currentTarget.value)}
-                  error={checked && read(name) === undefined && (name === 'codes_above' ? t.rq.badCount : f.notMoney(typed[name], t.o.badMoney, t.otherMoney))}
+              <Checkbox label={t.rq.bounds[name]} checked={form[name] !== null} onChange={(e) => set(name, e.currentTarget.checked ? '' : null)} />
+              {form[name] !== null && (
+                <UnitInput className="bound" label={t.rq.above[name]} value={form[name]} inputMode="decimal" autoComplete="off" onChange={(e) => set(name, e.currentTarget.value)}
+                  error={checked && read(form, name, f) === undefined && (name === 'codes_above' ? t.rq.badCount : f.notMoney(form[name], t.o.badMoney, t.otherMoney))}
                   unit={name === 'codes_above' ? undefined : f.currency} />
               )}
             </div>
           ))}
-          {save.error && <Failed error={save.error} />}
-          {save.isSuccess && <Note tone="ok">{t.u.saved}</Note>}
-          {!fixed && <Button type="submit" variant="default" loading={save.isPending} disabled={changed.length === 0 && campaigns === was.campaigns}>{t.rq.saveReleases}</Button>}
         </fieldset>
-      </form>
+      </div>
     </Section>
   )
 }

@@ -4,6 +4,7 @@ import { useState, type FormEvent } from 'react'
 import type { Project } from '../../api/client'
 import * as projects from '../../api/projects'
 import type { components } from '../../api/schema'
+import { AsksWhoLeaves } from '../../asks-who-leaves'
 import { Select, TagsInput } from '../../dropdowns'
 import { useFormat } from '../../format'
 import { zones, type Formats } from '../../formats'
@@ -11,11 +12,12 @@ import { Failed, Note, PageHead, Section } from '../../parts'
 import { useMay, useProject } from '../../session'
 import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
-import { Choice } from '../offers/fields'
+import { Choice, useFocusWrong } from '../offers/fields'
 import { readCount, type Amount } from '../offers/form'
 import '../offers/offers.css'
-import { Releases } from '../requests/setting'
+import { releaseChanges, Releases, releasesFormOf } from '../requests/setting'
 import { WhoseDefaults } from './defaults'
+import './running.css'
 
 type Update = components['schemas']['ProjectUpdate']
 type Allowed = Project['public_keys']['allow'][number]
@@ -31,8 +33,11 @@ const formOf = (p: Project, f: Formats) => ({
   sales: p.card_sales_a_day ? 'some' : 'none', sold: p.card_sales_a_day ? f.field(p.card_sales_a_day) : '',
   origins: p.public_keys.origins, allow: p.public_keys.allow,
   counts: p.evaluation === 2 ? 'goods' : 'all', shipping: p.not_goods.shipping, fees: p.not_goods.fees,
+  releases: releasesFormOf(p.releases, f),
 })
 type Form = ReturnType<typeof formOf>
+
+const hasAny = (fields: object) => Object.keys(fields).length > 0
 
 /** Only what was changed is sent, so that nobody's other change is lost. */
 function changesOf(was: Form, now: Form, amount: Amount): Update {
@@ -52,9 +57,9 @@ function changesOf(was: Form, now: Form, amount: Amount): Update {
     ...(!same('carts') && { sessions_take_over: now.carts === 'newer' }),
     ...((!same('goodwill') || !same('aDay')) && { goodwill_a_day: now.goodwill === 'some' ? (amount(now.aDay) ?? null) : null }),
     ...((!same('sales') || !same('sold')) && { card_sales_a_day: now.sales === 'some' ? (amount(now.sold) ?? null) : null }),
-    ...(Object.keys(keys).length > 0 && { public_keys: keys }),
+    ...(hasAny(keys) && { public_keys: keys }),
     ...(!same('counts') && { evaluation: now.counts === 'goods' ? 2 : 1 }),
-    ...(Object.keys(lines).length > 0 && { not_goods: lines }),
+    ...(hasAny(lines) && { not_goods: lines }),
   }
 }
 
@@ -76,35 +81,50 @@ function Edit({ project }: { project: Project }) {
   const may = useMay()
   const [was, setWas] = useState(() => formOf(project, f))
   const [form, setForm] = useState(was)
-  const [wrong, setWrong] = useState<{ days?: string; sessions?: string; aDay?: string; sold?: string }>({})
+  const [wrong, setWrong] = useState<{ days?: string; sessions?: string; aDay?: string; sold?: string; releases?: boolean }>({})
+  const body = useFocusWrong(wrong)
+  /** What was typed for the other request stays. */
+  const take = (part: Partial<Form>) => {
+    setWas((old) => ({ ...old, ...part }))
+    setForm((old) => ({ ...old, ...part }))
+  }
   const save = useMutation({
     ...projects.save,
     onSuccess: (now) => {
-      setWas(formOf(now, f))
-      setForm(formOf(now, f))
+      const { releases: _releases, ...others } = formOf(now, f)
+      take(others)
     },
   })
+  // They go by themselves: to ask for less needs a release, and no other setting shall wait with it.
+  const saveReleases = useMutation({ ...projects.save, onSuccess: (now) => take({ releases: formOf(now, f).releases }) })
   const fixed = !may('project', 'change')
   const whole = (units: string) => f.money(f.amount(units))
   const changes = changesOf(was, form, f.amount)
+  const releases = releaseChanges(was.releases, form.releases, f)
+  const unsaved = hasAny(changes) || hasAny(releases)
   const set = (next: Partial<Form>) => {
     setForm({ ...form, ...next })
     setWrong({})
     save.reset()
+    saveReleases.reset()
   }
   const submit = (e: FormEvent) => {
     e.preventDefault()
     const sessions = readCount(form.sessions)
     // A number that was there already is no whole number of days, perhaps: it stays as long as nobody touches it.
     const found = { ...(changes.rollback_window_seconds && !readCount(form.days) && { days: t.u.badDays }), ...((!sessions || sessions > 1000) && { sessions: t.u.badSessions }),
+      ...(Object.values<unknown>(releases).includes(undefined) && { releases: true }),
       ...(form.sales === 'some' && !f.amount(form.sold) && { sold: f.notMoney(form.sold, t.o.badMoney, t.otherMoney) }),
       ...(form.goodwill === 'some' && !f.amount(form.aDay) && { aDay: f.notMoney(form.aDay, t.o.badMoney, t.otherMoney) }) }
     setWrong(found)
-    if (Object.keys(found).length === 0) save.mutate(changes)
+    if (hasAny(found)) return
+    const onSuccess = () => hasAny(releases) && saveReleases.mutate({ releases })
+    if (hasAny(changes)) save.mutate(changes, { onSuccess })
+    else onSuccess()
   }
   return (
-    <div className="cols">
-      <form noValidate onSubmit={submit}>
+    <form ref={body} noValidate onSubmit={submit}>
+      <div className="cols">
         <fieldset disabled={fixed} className="bare fields">
           <TextInput label={t.u.shop} description={t.u.shopHelp} value={form.shop} maxLength={60} autoComplete="off" onChange={(e) => set({ shop: e.currentTarget.value })} />
           <Select label={t.u.zone} description={t.u.zoneHelp} searchable allowDeselect={false} disabled={fixed} data={zones(form.zone)} value={form.zone} onChange={(zone) => zone && set({ zone })} nothingFoundMessage={t.nothingFound} />
@@ -135,20 +155,33 @@ function Edit({ project }: { project: Project }) {
             </Checkbox.Group>
           )}
         </fieldset>
-        {save.error && <Failed error={save.error} />}
-        {save.isSuccess && <Note tone="ok">{t.u.saved}</Note>}
-        {fixed ? <p className="dim pad">{t.u.readOnly}</p> : <footer className="finish"><Button type="submit" loading={save.isPending} disabled={Object.keys(changes).length === 0}>{t.save}</Button></footer>}
-      </form>
-      <div>
-        <Releases project={project} />
-        <Section title={t.u.fixed}>
-          <dl className="sums">
-            <div><dt>{t.name}</dt><dd>{project.name}</dd></div>
-            <div><dt>{t.u.currency}</dt><dd>{project.currency}</dd></div>
-            <div><dt>{t.u.letterCase}</dt><dd>{project.case_sensitive ? t.u.caseDiffer : t.u.caseSame}</dd></div>
-          </dl>
-        </Section>
+        <div>
+          <Releases was={project.releases} form={form.releases} checked={Boolean(wrong.releases)} onChange={(typed) => set({ releases: typed })} />
+          <Fixed project={project} />
+        </div>
       </div>
-    </div>
+      {fixed ? <p className="dim pad">{t.u.readOnly}</p> : (
+        <footer className="saving">
+          {save.error && <Failed error={save.error} />}
+          {saveReleases.error && <>{save.isSuccess && <Note>{t.u.savedButReleases}</Note>}<Failed error={saveReleases.error} /></>}
+          {(save.isSuccess || saveReleases.isSuccess) && !unsaved && <Note tone="ok">{t.u.saved}</Note>}
+          <Button type="submit" loading={save.isPending || saveReleases.isPending} disabled={!unsaved}>{t.save}</Button>
+        </footer>
+      )}
+      {unsaved && !saveReleases.error && <AsksWhoLeaves title={t.o.unsaved} leave={t.o.leaveUnsaved}>{t.u.unsavedLost}</AsksWhoLeaves>}
+    </form>
+  )
+}
+
+function Fixed({ project }: { project: Project }) {
+  const { t } = useText()
+  return (
+    <Section title={t.u.fixed}>
+      <dl className="sums">
+        <div><dt>{t.name}</dt><dd>{project.name}</dd></div>
+        <div><dt>{t.u.currency}</dt><dd>{project.currency}</dd></div>
+        <div><dt>{t.u.letterCase}</dt><dd>{project.case_sensitive ? t.u.caseDiffer : t.u.caseSame}</dd></div>
+      </dl>
+    </Section>
   )
 }
