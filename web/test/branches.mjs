@@ -116,9 +116,12 @@ await test(async () => {
   await olga.getByRole('row', { name: /^Harbour, Door.*15\.50.*Back on cards US\$3\.00/ }).waitFor()
   await olga.getByRole('row', { name: /^Market.*55\.00/ }).waitFor()
   await examine(olga, 'the sums of a day')
+  await pay(100) // while the page is open
   const saved = olga.waitForEvent('download')
   await olga.getByRole('button', { name: 'File of the day' }).press('Enter')
   const rows = (await readFile(await (await saved).path(), 'utf8')).trim().split('\r\n').slice(1).map((row) => row.split(','))
+  expect(`the file is old, or seems to be of the whole day: ${rows}`, rows.some((row) => row[6] === '16.50') && rows.every((row) => row[14].includes('Only until')))
+  await olga.getByRole('row', { name: /^Harbour, Door.*16\.50/ }).waitFor()
   const total = [4, 5, 6].map((column) => Number(rows.reduce((sum, row) => sum + Number(row[column]), 0).toFixed(2)))
   const cells = await olga.getByRole('row', { name: /^All together/ }).getByRole('cell').allInnerTexts()
   expect(`the page says ${cells}, and the file ${total}`, [0, 1, 2].every((i) => Number(cells[i].replace(/[^\d.]/g, '')) === total[i]))

@@ -23,7 +23,12 @@ async function whole<T extends { name: string }>(read: (page: number) => Promise
 export const all = queryOptions({ queryKey: keys.of('all'), queryFn: ({ signal }) => whole((page) => ask(api.GET('/v1/branches', { signal, params: { query: { limit: 100, page } } }))) })
 export const tills = queryOptions({ queryKey: keys.of('tills'), queryFn: ({ signal }) => whole((page) => ask(api.GET('/v1/tills', { signal, params: { query: { limit: 100, page } } }))) })
 /** The sums of a day, by branch and by till. */
-export const day = (date: string) => queryOptions({ queryKey: keys.of('day', date), queryFn: ({ signal }) => ask(api.GET('/v1/day-sums', { signal, params: { query: { date } } })) })
+export const day = (date: string) => queryOptions({
+  queryKey: keys.of('day', date),
+  queryFn: ({ signal }) => ask(api.GET('/v1/day-sums', { signal, params: { query: { date } } })),
+  refetchInterval: ({ state }) => (state.data && isFinal(state.data) ? false : 15_000),
+})
+export const isFinal = (sums: Schemas['DaySums']) => Date.parse(sums.as_of) >= Date.parse(sums.to)
 /** What each branch has taken of the limits of a campaign. */
 export const budgets = (campaignId: string) => queryOptions({ queryKey: keys.budgets(campaignId), queryFn: ({ signal }) => ask(api.GET('/v1/campaigns/{campaignId}/branches', { signal, params: { path: { campaignId } } })) })
 

@@ -4,7 +4,7 @@ import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import * as branches from '../../api/branches'
 import type { components } from '../../api/schema'
-import { shown } from '../../api/shown'
+import { shownAnew } from '../../api/shown'
 import { DayInput, useShownDay } from '../../day-input'
 import { beginOf, dayOf, isDay } from '../../days'
 import { FileButton } from '../../file-button'
@@ -31,12 +31,16 @@ export function Branches() {
   const go = (other: string, replace: boolean) => void navigate({ search: { day: other }, replace })
   const { day, field, choose } = useShownDay(isDay(asked.day) ? asked.day : today, go)
   const show = (other: string) => {
+    if (other === day) void sums.refetch()
     choose(other)
     go(other, false)
   }
   const sums = useQuery({ ...branches.day(day), enabled: day !== '' })
   const data = sums.data
-  const save = async () => saveSheet(`${t.br.fileName}-${day}.csv`, dayRows(await shown(branches.day(day)), t.br), locale)
+  const save = async () => {
+    const now = await shownAnew(branches.day(day))
+    saveSheet(`${t.br.fileName}-${day}.csv`, dayRows(now, t.br, branches.isFinal(now) ? t.br.wholeDay : t.br.untilNow(f.time(now.as_of))), locale)
+  }
   return (
     <>
       <PageHead title={t.branches} lead={may('access') ? t.br.lead : t.br.leadSums}>{day && <FileButton label={t.br.file} save={save} />}</PageHead>
@@ -64,7 +68,7 @@ function Sums({ day, total }: { day: Schemas['DaySums']; total: Schemas['DayRow'
   const may = useMay()
   const date = dayOf(Date.parse(day.to) - 1, f.zone)
   const entriesOf = (b: Schemas['DayRow']) => ({ result: 'both', branch: b.branch_id ?? webShop, from: date, until: date, campaign: '', customer: '', request: '', cursor: '' })
-  const final = Date.parse(day.as_of) >= Date.parse(day.to)
+  const final = branches.isFinal(day)
   const rows = day.branches.filter((b) => b.currency === total.currency).flatMap((b) => {
     const tills = day.tills.filter((one) => one.currency === b.currency && one.branch_id === b.branch_id)
     return [

@@ -3,7 +3,7 @@ import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { reportDaysMax } from '../../api/constants'
 import * as redemptions from '../../api/redemptions'
 import type { components } from '../../api/schema'
-import { shown } from '../../api/shown'
+import { shownAnew } from '../../api/shown'
 import { daysSoFar } from '../../days'
 import { FileButton } from '../../file-button'
 import { useFormat } from '../../format'
@@ -31,7 +31,7 @@ export function Discounts() {
   const data = period && costs.data
   const heads = [t.costs.given, t.costs.back, t.costs.cost]
   const save = async () => {
-    const { data: rows, total, currency, time_zone, as_of, ...days } = await shown(read)
+    const { data: rows, total, currency, time_zone, as_of, ...days } = await shownAnew(read)
     const { from, until: to } = daysSoFar({ from: days.from, until: days.to }, Date.parse(as_of), time_zone)
     const line = (name: string, r: Schemas['DiscountSums']) => [name, ...amountsOf(r).map((minor) => ({ minor, currency })), currency]
     saveSheet(`${t.costs.fileName}-${from}-${to}.csv`, [[t.campaign, ...heads, t.currency], ...rows.map((r) => line(r.campaign ?? t.costs.others, r)),
