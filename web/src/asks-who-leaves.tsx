@@ -4,10 +4,10 @@ import { useText } from './text'
 
 type Props = { title: string; /** What would be lost. */ children: string; leave: string; /** It outlasts a change of the page's own filters. */ wholePage?: boolean }
 
-/** Asks before a link or Back takes away what is kept nowhere else. */
+/** Asks before a link, Back or a reload takes away what is kept nowhere else. */
 export function AsksWhoLeaves({ title, children, leave, wholePage = false }: Props) {
   const { t } = useText()
-  const leaving = useBlocker({ shouldBlockFn: ({ current, next }) => !wholePage || current.pathname !== next.pathname, withResolver: true, enableBeforeUnload: false })
+  const leaving = useBlocker({ shouldBlockFn: ({ current, next }) => !wholePage || current.pathname !== next.pathname, withResolver: true })
   return (
     <Modal opened={leaving.status === 'blocked'} onClose={() => leaving.reset?.()} title={title} centered closeButtonProps={{ 'aria-label': t.close }}>
       <div className="form">

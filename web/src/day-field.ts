@@ -1,12 +1,17 @@
-import { useRef, useState, type KeyboardEvent } from 'react'
-import { isDay } from './days'
+import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
+import { firstOfDay, isDay } from './days'
 
 /** The keys that write in a field for a day. Others may open the browser's calendar, whose choice counts at once. */
 const writes = (e: KeyboardEvent) => !e.altKey && /^(\d|ArrowUp|ArrowDown|Backspace|Delete)$/.test(e.key)
 
-const yearIsFirst = () => new Intl.DateTimeFormat(navigator.language).formatToParts()[0]?.type === 'year'
 /** Whether a key leaves nothing to type: an arrow goes to the next day, and the fourth digit of the year is the last of the field. */
-const finishes = (key: string, was: string, now: string) => isDay(now) && (key.startsWith('Arrow') || (was.startsWith('0') && !yearIsFirst()))
+const finishes = (key: string, was: string, now: string) => isDay(now) && (key.startsWith('Arrow') || (was.startsWith('0') && firstOfDay() !== 'year'))
+
+/** Leaves a field, which takes its day, and goes to its first part: a day that is refused and typed again would go into the year. */
+function enterAnew(field: HTMLInputElement) {
+  field.blur()
+  field.focus()
+}
 
 /**
  * What an <input type="date"> needs, and whether somebody has left half a date in it. While 2026 is
@@ -47,6 +52,13 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
     take(day, again.current)
     again.current ||= day !== ''
   }
+  // A reload leaves no field, and a form that keeps its answers would have the day before.
+  useEffect(() => {
+    if (!inside || onMidway || !isDay(text) || text === value) return
+    const last = () => take(text, again.current)
+    addEventListener('pagehide', last)
+    return () => removeEventListener('pagehide', last)
+  })
   const field = {
     type: 'date',
     value: text,
@@ -59,8 +71,10 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
       else if (onMidway) tell(true)
     },
     onKeyDown: (e: KeyboardEvent<HTMLInputElement>) => {
+      const typed = writing.current !== ''
       writing.current = writes(e) ? e.key : ''
-      if (e.key === 'Enter' || (e.key === 'Tab' && !onMidway && isDay(e.currentTarget.value))) give(e.currentTarget) // Tab may lead to the calendar of the same field
+      if (e.key === 'Enter' && typed) enterAnew(e.currentTarget)
+      else if (e.key === 'Enter' || (e.key === 'Tab' && !onMidway && isDay(e.currentTarget.value))) give(e.currentTarget) // Tab may lead to the calendar of the same field
     },
     onFocus: () => setInside(true),
     onPointerDown: () => {

@@ -1,7 +1,7 @@
 import { TextInput, type TextInputProps } from '@mantine/core'
 import { useMemo, useState } from 'react'
 import { useDayField } from './day-field'
-import { dayInWords, isDay, isMonthFirst } from './days'
+import { dayInWords, firstOfDay, isDay } from './days'
 import { useText } from './text'
 
 type Take = (day: string, again: boolean) => void
@@ -15,7 +15,7 @@ export function DayInput({ value, onDay, onMidway, error, description, ...rest }
   const { t, locale } = useText()
   const { field, half, midway, rewritten } = useDayField(value, onDay, onMidway)
   const words = dayInWords(field.value, locale)
-  const order = useMemo(() => (isMonthFirst() && !isMonthFirst(locale) ? t.monthFirst : undefined), [t, locale])
+  const order = useMemo(() => (firstOfDay() === 'month' && firstOfDay(locale) !== 'month' ? t.monthFirst : undefined), [t, locale])
   const below = (
     <>
       <span className="hidden" aria-live="polite">{midway && t.dayMidwaySaid}</span>

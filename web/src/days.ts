@@ -11,8 +11,8 @@ export const isDay = (text: string) => /^[1-9]\d{3}-\d\d-\d\d$/.test(text) && !N
 /** A day with the name of its month; '' for what is no day. */
 export const dayInWords = (day: string, locale: string) => (isDay(day) ? new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeZone: 'UTC' }).format(Date.parse(day)) : '')
 
-/** Whether days begin with their month in a language; without one, in the browser's own, which its fields for days follow. */
-export const isMonthFirst = (locale?: string) => new Intl.DateTimeFormat(locale).formatToParts(0)[0]?.type === 'month'
+/** The part with which days begin in a language; without one, in the browser's own, which its fields for days follow. */
+export const firstOfDay = (locale?: string) => new Intl.DateTimeFormat(locale).formatToParts(0)[0]?.type
 
 /** The instant at which a day begins in a zone, or that many days later. "2026-11-01" is a day. */
 export function beginOf(day: string, zone: string, later = 0): string | undefined {

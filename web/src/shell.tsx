@@ -14,6 +14,7 @@ import { cityOf } from './pages/offers/sentence'
 import { Find } from './pages/service/find'
 import { Mark, PageHead } from './parts'
 import { useMay, useProject, useSession } from './session'
+import { forgetTry } from './pages/try/kept'
 import { useText } from './text'
 import { languages } from './text/speech'
 import { Worked } from './worked'
@@ -138,6 +139,7 @@ function You() {
   const dark = useComputedColorScheme('light') === 'dark'
   const leave = async () => {
     await session.leave().catch(() => undefined) // the next question says whether it goes on
+    forgetTry()
     location.reload()
   }
   return (

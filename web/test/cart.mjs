@@ -195,6 +195,60 @@ async function till(olga) {
   await tim.context().setOffline(true)
   await tim.getByText('No code and no gift card can be taken').waitFor()
   await examine(tim, 'no network')
+  await tim.context().setOffline(false)
+  await asks(olga, 'POST', '/v1/vouchers/ALWAYS-5', { discount: { type: 'AMOUNT', amount_off: 500 }, redemption: { quantity: null } })
+  await nothingIsLeftOut(tim)
+}
+
+/** A sale is never redeemed with fewer goods than were scanned or priced. */
+async function nothingIsLeftOut(tim) {
+  const button = (name) => tim.getByRole('button', { name })
+  const bill = (text) => tim.locator('.bill').filter({ hasText: text }).waitFor()
+  const away = () => tim.route('**/v1/**', (route) => route.abort())
+  const back = async () => {
+    await tim.unrouteAll()
+    await tim.evaluate(() => dispatchEvent(new Event('online')))
+  }
+  for (const text of ['woolly', 'ALWAYS-5']) await scan(tim, text)
+  await bill(/To pay.*7\.90/)
+  await away()
+  for (const text of ['4001234567890', 'WEL-31', 'WEL-31']) await scan(tim, text)
+  await tim.getByText('are not in the sum: 3.').waitFor()
+  await bill(/not the whole sale.*12\.90/)
+  await examine(tim, 'scans that were not read')
+  await back()
+  await bill(/To pay.*193\.80/)
+
+  // She types the price of one: it does not come a second time.
+  await away()
+  await scan(tim, 'WEL-31')
+  await tim.getByText('If this was an article').waitFor()
+  await button('Autumn shoes').click()
+  await tim.getByLabel('Autumn shoes: how much?').fill('48')
+  await button('Add it').click()
+  await bill(/not the whole sale.*246\.80/)
+  await back()
+  await tim.getByText('Before you redeem: read the scans').waitFor()
+  await button(/^Take out: .*L-31/).click()
+  await bill(/To pay.*241\.80/)
+
+  await button(/^Other/).click()
+  await tim.getByText('Before you redeem: add the price').waitFor()
+  expect('it can be redeemed without the price', (await button(/^Redeem/).count()) === 0)
+  await button('Cancel').click()
+
+  // A text that was refused is mended from where the focus is.
+  await tim.getByLabel('Article, code or customer').fill('woollyx')
+  await tim.keyboard.press('Enter')
+  await button('Go on without it').and(tim.locator(':focus')).press('Backspace')
+  await tim.keyboard.press('Enter')
+  await bill(/To pay.*254\.70/)
+
+  await away()
+  await button(/^Redeem/).click()
+  await button('Sell without the code').click()
+  await bill(/To pay.*259\.70/)
+  await tim.close()
 }
 
 /** Puts something into a cart of the console, by keys alone. */
@@ -235,6 +289,15 @@ async function tryACode(olga) {
   await olga.getByLabel('Price of one').fill('7')
   await olga.getByRole('button', { name: 'Try it again' }).click()
   await olga.getByRole('button', { name: 'One more: Something else' }).waitFor()
+
+  // The caller need not read it all out again.
+  await olga.getByRole('link', { name: 'Customers' }).click()
+  await olga.getByRole('heading', { name: 'Customers', level: 1 }).waitFor()
+  for (const step of ['goBack', 'reload']) {
+    await olga[step]()
+    await olga.getByRole('button', { name: 'One more: Something else' }).waitFor()
+    expect(`the code is gone after ${step}`, (await olga.getByRole('textbox', { name: /^Code/ }).inputValue()) === 'warm-4lxp')
+  }
 }
 
 /** One of two customers of a name calls about a campaign that has not begun, and that she may use once. */

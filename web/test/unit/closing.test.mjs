@@ -6,7 +6,7 @@ import { runnerImport } from 'vite'
 const load = async (path) => (await runnerImport(path, { logLevel: 'error' })).module
 const { linesOf, madeAsGoodwill, movementsOf } = await load('./src/pages/service/movements.ts')
 const { withDeletion } = await load('./src/pages/service/deletion.ts')
-const { dayInWords, daysSoFar, isMonthFirst } = await load('./src/days.ts')
+const { dayInWords, daysSoFar, firstOfDay } = await load('./src/days.ts')
 const { cellsOf, sheetOf } = await load('./src/sheet.ts')
 
 test('sales, their cancellations and goodwill have their own lines, and all add up', () => {
@@ -30,7 +30,7 @@ test('a day is written with the name of its month, and half a day not at all', (
   assert.equal(dayInWords('0020-12-01', 'de'), '')
 })
 
-test('a language knows whether its days begin with the month', () => assert.deepEqual(['en-US', 'en-GB', 'de', 'ja'].map(isMonthFirst), [true, false, false, false]))
+test('a language knows with which part its days begin', () => assert.deepEqual(['en-US', 'en-GB', 'de', 'ja'].map(firstOfDay), ['month', 'day', 'day', 'year']))
 
 test('a sheet is written as its language reads it', () => {
   const rows = [['Köln; Süd', '=1+1', { minor: -1250, currency: 'EUR' }, { decimal: '3.40' }]]

@@ -17,6 +17,7 @@ import { cityOf } from '../offers/sentence'
 import { tryCodes } from '../../api/try'
 import { Replaced } from '../service/replaced'
 import { Holder } from './holder'
+import { keepTry, keptTry } from './kept'
 import { Namesakes } from './namesakes'
 import './try.css'
 import { Details, Headline } from './verdict'
@@ -39,7 +40,12 @@ function Form({ code: first }: { code: string }) {
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
-  const [form, setForm] = useState({ ...blank, code: first })
+  const visit = useRouterState({ select: ({ location }) => (location.pathname.endsWith('/try') ? location.state.key : undefined) }) ?? ''
+  const [form, setForm] = useState(() => ({ ...blank, code: first, ...keptTry<typeof blank>(visit) }))
+  useEffect(() => {
+    if (visit) keepTry(visit, form)
+  }, [visit, form])
+  const [unfolded] = useState(form.time + form.currency !== '')
   const cart = useRef<Editor>(null)
   const result = useRef<HTMLDivElement>(null)
   const button = useRef<HTMLButtonElement>(null)
@@ -98,7 +104,7 @@ function Form({ code: first }: { code: string }) {
             ))}
           </CartEditor>
           <Button className="with-code" variant="subtle" size="compact-sm" leftSection={<IconPlus size={16} />} onClick={() => set({ others: [...others, ''] })}>{t.tried.addCode}</Button>
-          <details>
+          <details open={unfolded}>
             <summary>{t.tried.moreFields}</summary>
             <div>
               <TextInput label={t.pin.name} description={t.pin.tryHelp} {...field('pin')} {...mono} />
