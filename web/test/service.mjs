@@ -149,6 +149,8 @@ await test(async () => {
   await sam.getByRole('heading', { name: /^Rolled back/ }).waitFor()
   await sam.getByText('sent twice').waitFor()
   await examine(sam, 'redemption')
+  await sam.goto(`${address}/console/orders/${redemptions[0].order.id}`)
+  await sam.locator('.sums').filter({ hasText: /Of that, rolled back\+.*Total after the rollback/ }).waitFor()
 
   // Somebody takes another bell, too. What that costs is said before it is done.
   const { redemptions: bells } = await asks(olga, 'GET', '/v1/redemptions?limit=1&campaign=bell-week&status=SUCCEEDED')

@@ -64,7 +64,7 @@ export function useOffers(customer: Known, search = '') {
   const all = (held.data && found.data) ?? []
   const usedOn = useUsedOn(customer.id, held.data?.vouchers ?? [])
   const counted = all.filter((c) => c.type !== 'AUTO_UPDATE')
-  const stock = useQueries({ queries: counted.map((c) => ({ ...exports.kept(c.id), staleTime: 60_000 })) })
+  const stock = useQueries({ queries: counted.map((c) => ({ ...exports.kept(c.id), staleTime: 5000 })) })
   const hersOf = (c: Campaign) => held.data?.vouchers.find((v) => v.campaign_id === c.id)
   const prospects = useProspects(customer.id, all, (c) => (c.join_once ? hersOf(c) : undefined))
   const offers = all.flatMap((campaign): Offer[] => {

@@ -76,27 +76,31 @@ export function Order() {
           </Section>
           <GivenBack order={orderId} codes={used.flatMap((r) => r.voucher?.id ?? [])} />
         </div>
-        <Sums order={o} used={used} />
+        <Sums order={o} used={used} changed={changed} />
       </div>
     </>
   )
 }
 
-/** Its line of codes and cards is the sum of the redemptions that stand. What was given back of these has a line of its own. */
-function Sums({ order: o, used }: { order: components['schemas']['OrderCalculated']; used: components['schemas']['Redemption'][] }) {
+/** Its line of codes and cards is the sum of the redemptions, but for those that a change has replaced. What was given back has lines of its own. */
+function Sums({ order: o, used, changed }: { changed: boolean; order: components['schemas']['OrderCalculated']; used: components['schemas']['Redemption'][] }) {
   const { t } = useText()
   const f = useFormat()
-  const took = used.reduce((sum, r) => sum + (r.status === 'SUCCEEDED' ? (r.order?.total_applied_discount_amount ?? 0) : 0), 0)
-  const back = Math.max(0, took - o.total_discount_amount)
+  const took = (stand: boolean) => used.reduce((sum, r) => sum + ((r.status === 'SUCCEEDED') === stand ? (r.order?.total_applied_discount_amount ?? 0) : 0), 0)
+  const back = Math.max(0, took(true) - o.total_discount_amount)
+  const undone = changed || o.returned_amount || o.status === 'CANCELED' ? 0 : took(false)
+  const wasPaid = undone > 0 && (o.status === 'PAID' || o.status === 'FULFILLED')
   return (
     <Section title={t.desk.sum}>
       <dl className="sums">
         <div><dt>{t.amount}</dt><dd>{f.money(o.amount, o.currency)}</dd></div>
-        <div><dt>{t.desk.discounts}</dt><dd>{f.money(-(o.total_discount_amount + back), o.currency)}</dd></div>
+        <div><dt>{t.desk.discounts}</dt><dd>{f.money(-(o.total_discount_amount + back + undone), o.currency)}</dd></div>
         {back > 0 && <div><dt>{o.returned_amount ? t.desk.offWhatCameBack : t.trace.backOnCards}</dt><dd>+{f.money(back, o.currency)}</dd></div>}
+        {undone > 0 && <div><dt>{t.trace.rolledBack}</dt><dd>+{f.money(undone, o.currency)}</dd></div>}
         {o.returned_amount && <div><dt>{t.desk.cameBack}</dt><dd>{f.money(-o.returned_amount, o.currency)}</dd></div>}
-        <div className="total"><dt>{t.desk.orderTotal[o.status ?? ''] ?? t.desk.toBePaid}</dt><dd>{f.money(toPay(o), o.currency)}</dd></div>
+        <div className="total"><dt>{wasPaid ? t.trace.afterRollback : (t.desk.orderTotal[o.status ?? ''] ?? t.desk.toBePaid)}</dt><dd>{f.money(toPay(o), o.currency)}</dd></div>
       </dl>
+      {wasPaid && <p className="sub pad">{t.trace.notWhatWasPaid}</p>}
       {back > 0 && !o.returned_amount && o.status !== 'CANCELED' && <p className="sub pad">{t.trace.whyOpen}</p>}
     </Section>
   )
