@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
+	"strconv"
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/wire"
@@ -79,9 +81,18 @@ func (c *oneRequest) run(a *app, act func(*client.Client) (*wire.Request, error)
 			t.field("Onto cards", wire.Money(r.Money, r.Currency))
 		}
 		for _, change := range r.Changes {
-			t.field(change.Field, cmp.Or(string(change.Before), "none")+" → "+cmp.Or(string(change.After), "none"))
+			t.field(change.Field, changedValue(change.Field, change.Before, r.Currency)+" → "+changedValue(change.Field, change.After, r.Currency))
 		}
 	})
+}
+
+// changedValue writes money as money: who releases must not take cents for euros.
+func changedValue(field string, value []byte, currency string) string {
+	minor, err := strconv.ParseInt(string(value), 10, 64)
+	if err == nil && currency != "" && slices.Contains([]string{"budget", "balance", "budget_above", "card_above"}, field) {
+		return wire.Money(minor, currency)
+	}
+	return cmp.Or(string(value), "none")
 }
 
 type requestsShowCmd struct{ oneRequest }

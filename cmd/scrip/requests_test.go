@@ -89,3 +89,16 @@ func TestAskAndRelease(t *testing.T) {
 	f(olga, codeNotAllowed, "Nobody releases what she has asked for", "requests", "release", id)
 	f(ravi, codeDone, "done", "requests", "release", id)
 }
+
+// Without it who releases reads cents as euros.
+func TestARequestShowsMoneyAsMoney(t *testing.T) {
+	f := func(field, value, want string) {
+		t.Helper()
+		if got := changedValue(field, []byte(value), "EUR"); got != want {
+			t.Errorf("%s: %s, want %s", field, got, want)
+		}
+	}
+	f("budget", "170000", "1700.00 EUR")
+	f("balance", "", "none")
+	f("codes_above", "1000", "1000")
+}
