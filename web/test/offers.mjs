@@ -336,6 +336,13 @@ await test(async () => {
   await mia.getByLabel('Last day', { exact: true }).fill('2020-11-11')
   await press('Next')
   await mia.getByText('This end is past already.').waitFor()
+  // A day that is refused is typed again from its beginning, and outlives a reload from within its field.
+  await mia.getByLabel('Last day', { exact: true }).and(mia.locator(':focus')).waitFor()
+  await mia.keyboard.type('10102020\n')
+  await mia.getByText('This end is past already.').waitFor()
+  await mia.keyboard.type('12122099')
+  await mia.reload()
+  expect('the corrected day is lost', (await mia.getByLabel('Last day', { exact: true }).inputValue()) === '2099-12-12')
   await mia.getByRole('radio', { name: 'When you stop it' }).check()
   await press('Next')
   await mia.getByText('Is there a budget?').waitFor()
@@ -360,6 +367,7 @@ await test(async () => {
   await stays(5, theCode, 'WINTER20')
   await mia.getByText('Not in the draft yet').waitFor()
   await press('Next')
+  await mia.getByText('Another code reads just like this one.').waitFor()
   await press('Start now') // the demo has that code
   await mia.getByText('There is such a code already').waitFor()
   provoked(409)

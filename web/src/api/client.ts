@@ -80,6 +80,9 @@ export class Refused extends Error {
 /** Somebody else has changed it since the copy was read from which a change was made. */
 export const isOlderCopy = (e: unknown) => e instanceof Refused && e.answer?.key === 'outdated_copy' && Boolean(e.answer.details?.startsWith('updated_at '))
 
+/** There is one with this code or name already. */
+export const isTaken = (e: unknown) => e instanceof Refused && e.answer?.key === 'duplicate_found'
+
 type Answer<T> = { data?: T; error?: unknown; response: Response }
 
 /** The data of an answer, or an error that a page can show. */

@@ -190,12 +190,13 @@ export function WhyRefused({ campaign, linked }: { campaign: Campaign; linked?: 
   )
 }
 
-/** Tells whether a change has helped, where some of all refusals are older than it. */
+/** Tells whether a change has helped, where some of all refusals are older than it. They are counted by the minute, so that of the change is left out. */
 function SinceChange({ campaign, at, all }: { campaign: string; at: string; all: number }) {
   const { t } = useText()
   const f = useFormat()
-  const counts = useQuery(refusals.counts(campaign, at))
+  const from = new Date(Math.ceil(Date.parse(at) / 60_000) * 60_000).toISOString()
+  const counts = useQuery(refusals.counts(campaign, from))
   if (counts.error) return <Failed error={counts.error} again={() => void counts.refetch()} />
   const since = counts.data?.total ?? all
-  return since < all && <p className="pad">{since === 0 ? t.o.noneSinceChange(f.near(at)) : t.o.sinceChange(f.near(at), f.count(since))}</p>
+  return since < all && counts.dataUpdatedAt > Date.parse(from) && <p className="pad">{since === 0 ? t.o.noneSinceChange(f.near(at)) : t.o.sinceChange(f.near(at), f.count(since))}</p>
 }

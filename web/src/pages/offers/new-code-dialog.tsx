@@ -3,7 +3,7 @@ import { useMutation } from '@tanstack/react-query'
 import { Link, useNavigate } from '@tanstack/react-router'
 import { useState, type FormEvent } from 'react'
 import { saying } from '../../api/change'
-import { Refused } from '../../api/client'
+import { isTaken } from '../../api/client'
 import { start, unsaved, withCode } from '../../api/drafts'
 import { DayInput } from '../../day-input'
 import { useFormat } from '../../format'
@@ -36,7 +36,7 @@ export default function NewCodeDialog({ close }: { close: () => void }) {
   const make = useMutation({
     ...withCode,
     onSuccess: (id) => begin.mutate({ form, id }),
-    onError: (e) => e instanceof Refused && e.answer?.key === 'duplicate_found' && setWrong({ text: t.plan.taken }),
+    onError: (e) => isTaken(e) && setWrong({ text: t.plan.taken }),
   })
   const set = (changes: Partial<Form>) => {
     setForm({ ...form, ...changes })

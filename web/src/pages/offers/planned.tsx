@@ -1,3 +1,5 @@
+import { useQuery } from '@tanstack/react-query'
+import * as find from '../../api/find'
 import { Section } from '../../parts'
 import { useText } from '../../text'
 import { useDoubts } from './doubts'
@@ -16,7 +18,9 @@ export function Planned({ form, go }: { form: Form; go: (step: number) => void }
   const kept = [places, (rest.validity_timeframe ?? rest.validity_day_of_week ?? rest.validity_hours) && t.plan.someTimes, rest.voucher?.holder_only && t.plan.holderOnly].filter(Boolean).join(', ')
   const below = [names.length > 0 && t.plan.customersRead(names.map(t.going.quoted).join(', ')), '', kept]
   const { start, budget, letters } = useDoubts(form)
-  const doubts = ['', '', start, budget, letters]
+  const code = form.kind === 'shared' ? form.text.trim() : ''
+  const taken = useQuery(find.found(code)).data?.data.some((o) => o.object === 'voucher' && o.by === 'code' && o.campaign !== form.name.trim()) // if that fails, the start tells
+  const doubts = ['', '', start, budget, taken ? t.plan.codeAlike : letters]
   return (
     <Section title={t.o.understood}>
       <dl className="planned">

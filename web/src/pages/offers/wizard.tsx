@@ -6,7 +6,7 @@ import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { useEffect, useState } from 'react'
 import { one } from '../../api/campaigns'
 import { saying } from '../../api/change'
-import { Refused, type Campaign } from '../../api/client'
+import { isTaken, type Campaign } from '../../api/client'
 import { isSaved, save, savedOf, start, underWay, unsaved, withNoted, type Saved } from '../../api/drafts'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead, stateOf, StateWord } from '../../parts'
@@ -56,8 +56,6 @@ function copyForm(c: Campaign, there: Form, name: string): Form {
   const begun = c.start_date && Date.parse(c.start_date) <= Date.now()
   return { ...there, name, ...(begun && { begins: 'now' as const, start: blank.start }), ...(over && { ends: '' as const, end: blank.end }), ...(c.vouchers_count === 1 && there.kind === 'each' && { kind: 'shared' as const }) }
 }
-
-const isTaken = (e: unknown) => e instanceof Refused && e.answer?.key === 'duplicate_found'
 
 type Props = { first: Form; stored: Saved | undefined; offered: boolean }
 
