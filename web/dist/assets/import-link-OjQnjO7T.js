@@ -1,1 +1,0 @@
-import{Hr as e,In as t,Sr as n,er as r}from"./index-DUk4kgRP.js";import{Z as i}from"./words-DDffh9Tl.js";var a=i();function o({of:i}){let{t:o}=r();return t()(`codes`,`change`)&&a.jsx(e,{variant:`default`,renderRoot:e=>a.jsx(n,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

@@ -1,1 +1,0 @@
-import{Ir as e}from"./index-DUk4kgRP.js";import{$ as t,Z as n,nt as r}from"./words-DDffh9Tl.js";import{n as i}from"./midway-DlFa-9iV.js";var a=r(t(),1),o=n();function s({onText:t,error:n,...r}){let[s,c]=a.useState(0),[l,u]=i(s);return o.jsx(e,{inputMode:`decimal`,autoComplete:`off`,...r,...u,error:!l&&n,onChange:e=>{c(s+1),t(e.currentTarget.value)}})}export{s as t};

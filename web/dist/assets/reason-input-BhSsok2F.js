@@ -1,1 +1,0 @@
-import{Ir as e,er as t}from"./index-DUk4kgRP.js";import{Z as n}from"./words-DDffh9Tl.js";var r=n();function i(n){let{t:i}=t();return r.jsx(e,{label:i.desk.reason,required:!0,pattern:`.*\\S.*`,title:i.desk.reasonBlank,autoComplete:`off`,...n})}export{i as t};

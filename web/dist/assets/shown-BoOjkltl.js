@@ -1,1 +1,0 @@
-import{ur as e}from"./index-DUk4kgRP.js";var t=t=>e.ensureQueryData(t);export{t};

@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-DcWDPmz6.js";import{Qn as t,er as n,yr as r}from"./index-DUk4kgRP.js";function i(){let{t:i}=n();return(n,a)=>r(e(n.id,a),e=>(e.active?t(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
