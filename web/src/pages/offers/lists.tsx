@@ -80,6 +80,7 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   const whole = useOwnCode(c)
   const masked = !useSession().sees_codes && hasSharedCode(c) && found.data?.vouchers.some((v) => whole(v.code).includes('…'))
   const fileOf = useFileOf(c)
+  const beginsWithCampaign = (v: Voucher) => state(v) === 'scheduled' && (v.start_date ?? c.start_date) === c.start_date // the title says that
   const where = (v: Voucher) => (v.holder_id ? t.o.handedOut : fileOf(v) ? t.rq.inAFile : v.redemption?.redeemed_quantity ? t.o.inUse : hasSharedCode(c) ? t.rq.groups.shared : t.o.isFree)
   return (
     <>
@@ -98,7 +99,7 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
       <List found={found} empty={!search ? t.noCodes : found.data?.next_cursor ? t.notYetFound : t.going.noSuchCode} why={search && (found.data?.next_cursor ? t.notYetFoundWhy : t.going.noSuchCodeHere)} head={<tr><th>{t.code}</th><th>{t.state}</th><th>{t.o.withWhom}</th><th className="num">{t.used}</th></tr>} rows={found.data?.vouchers.map((v) => (
       <tr key={v.id}>
         <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row mono">{whole(v.code)}</Link></td>
-        <td className="a2">{state(v) === 'running' ? where(v) : <><StateWord state={state(v)} />{fileOf(v) && <span className="sub">{t.rq.inAFile}</span>}</>}</td>
+        <td className="a2">{state(v) === 'running' || beginsWithCampaign(v) ? where(v) : <><StateWord state={state(v)} />{fileOf(v) && <span className="sub">{t.rq.inAFile}</span>}</>}</td>
         <td className="a3 whom">{!v.holder_id ? <span className="dim">{fileOf(v)?.purpose}</span> : may('customers') ? <Link to="/customers/$id" params={{ id: v.holder_id }}>{t.o.withCustomer}</Link> : t.o.withCustomer}</td>
         <td className="num a4" data-l={t.used}>{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
       </tr>
