@@ -43,6 +43,12 @@ export async function asks(page, method, path, body, project) {
   return answer.status() === 204 ? undefined : answer.json()
 }
 
+/** Opens "Try a code" with an empty form: a reload keeps what was typed. */
+export async function nextCaller(page) {
+  await page.goto('about:blank')
+  await page.goto(`${address}/console/try`)
+}
+
 export function expect(what, ok) {
   if (!ok) wrong.push(what)
 }

@@ -1,5 +1,5 @@
 // Carts: at the till, on "Try a code" and in the check of a campaign.
-import { address, asks, examine, expect, owner, person, provoked, scan, test } from './browser.mjs'
+import { address, asks, examine, expect, nextCaller, owner, person, provoked, scan, test } from './browser.mjs'
 
 async function stock(olga) {
   const post = (path, body) => asks(olga, 'POST', `/v1/${path}`, body)
@@ -308,7 +308,7 @@ async function tooEarly(olga) {
   for (const voucher of ['CARD-3TVA', 'CARD-NONE']) await post('publications', { voucher, customer: { source_id: 'jw2' } })
   await post('campaigns', { name: 'Thaw', start_date: '2090-01-04', limits: [{ scope: 'per_customer_per_campaign', redemptions: 1 }], voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 500 }, redemption: { quantity: 300 } } })
   await post('campaigns/Thaw/vouchers/THAW15', {})
-  await olga.reload()
+  await nextCaller(olga)
   await olga.getByRole('textbox', { name: /^Code/ }).fill('thaw15')
   await olga.getByRole('textbox', { name: 'Customer' }).fill('Juniper Wadeley')
   await olga.getByLabel('Order amount').fill('1.500')
@@ -328,7 +328,7 @@ async function tooEarly(olga) {
 async function tooLarge(olga) {
   await asks(olga, 'POST', '/v1/campaigns', { name: 'Rest', limits: [{ scope: 'per_campaign', discount_amount: 5000 }], voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 20 } } })
   await asks(olga, 'POST', '/v1/campaigns/Rest/vouchers/REST-8QWE', {})
-  await olga.reload()
+  await nextCaller(olga)
   await olga.getByLabel('Order amount').fill('300')
   for (const [typed, said] of [['rest 8qwe', /^Refused: Only \S*50\.00 of a budget is left/], ['8qwe', /If this is the end of a code/]]) {
     await olga.getByRole('textbox', { name: /^Code/ }).fill(typed)

@@ -1,5 +1,5 @@
 // Home and the screen of a live sale.
-import { address, asks, examine, expect, opened, owner, test } from './browser.mjs'
+import { address, asks, examine, expect, opened, nextCaller, owner, test } from './browser.mjs'
 
 await test(async () => {
   const olga = await owner()
@@ -89,7 +89,7 @@ await test(async () => {
 
   // All checks of a card that pays a part.
   await asks(olga, 'POST', '/v1/vouchers/THAW-CARD', { type: 'GIFT_VOUCHER', gift: { amount: 3000 } })
-  await olga.goto(`${address}/console/try`)
+  await nextCaller(olga)
   await olga.getByRole('textbox', { name: /^Code/ }).fill('THAW-CARD')
   await olga.getByLabel('Order amount').fill('80')
   await olga.keyboard.press('Enter')
@@ -121,7 +121,7 @@ await test(async () => {
   await cocoa().then(() => expect('more than the budget of a day is given', false), () => undefined)
   await olga.goto(`${address}/console/live/${daily.id}`)
   await olga.locator('.huge').getByText(/8\.00 a day/).waitFor()
-  await olga.goto(`${address}/console/try`)
+  await nextCaller(olga)
   await olga.getByRole('textbox', { name: /^Code/ }).fill('COCOA')
   await olga.getByLabel('Order amount').fill('20')
   await olga.keyboard.press('Enter')

@@ -1,6 +1,6 @@
 // A customer is on the phone, and it is the end of a month: what support and finance do in the console.
 import { readFileSync } from 'node:fs'
-import { address, asks, examine, expect, opened, owner, person, test } from './browser.mjs'
+import { address, asks, examine, expect, opened, nextCaller, owner, person, test } from './browser.mjs'
 
 /** Finds something by keyboard alone, from whatever page is open. */
 async function find(page, text, what) {
@@ -75,7 +75,7 @@ await test(async () => {
   await examine(sam, 'try: elsewhere')
   // A campaign fits though there is something to say of it.
   await asks(olga, 'POST', '/v1/campaigns/be our guest/disable')
-  await sam.reload()
+  await nextCaller(sam)
   await sam.getByRole('textbox', { name: /^Code/ }).fill(code)
   await sam.getByLabel('Order amount').fill('40')
   await sam.getByRole('button', { name: 'Try it' }).click()
@@ -91,7 +91,7 @@ await test(async () => {
   await find(sam, 'Saddle, elif', /^Customer Elif Saddle/)
 
   // Of two reasons she hears the one that no cart can mend.
-  await sam.goto(`${address}/console/try`)
+  await nextCaller(sam)
   await sam.getByRole('textbox', { name: /^Code/ }).fill('safestart')
   await sam.getByRole('textbox', { name: 'Customer' }).fill('saddle elif')
   await sam.getByLabel('Order amount').fill('79')
