@@ -1,1 +1,0 @@
-import{pr as e}from"./index-ex4K6R0y.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};
