@@ -124,7 +124,7 @@ func (f *finder) ending(context.Context) error {
 		end = strings.TrimLeft(end, hidingMarks)
 	}
 	if utf8.RuneCountInString(end) > endingChars { // it was read out
-		end = strings.Join(strings.Fields(strings.ReplaceAll(end, "-", " ")), "")
+		end = AsSaid(end)
 	}
 	found, err := f.e.Views.CodesEnding(f.p.Ordinal, end, foundMax, func(c *shard.CodeView) bool {
 		return !f.e.Gone(c) && !f.e.isTierCode(c.Code) || f.e.tracesDeleted(f.c, c)
@@ -216,10 +216,10 @@ func (f *finder) redemption(ctx context.Context) error {
 
 // campaigns are few, and all in memory.
 func (f *finder) campaigns(context.Context) error {
-	text := strings.ToLower(f.text)
+	text := asHeard(f.text)
 	found := f.v.ListCampaigns(catalog.Query[catalog.Campaign]{Project: f.p.Ordinal, Descending: true, Limit: foundMax,
 		Match: func(m *catalog.Campaign) bool {
-			return m.ID == f.text || strings.Contains(strings.ToLower(m.Name), text)
+			return m.ID == f.text || text.isIn(m.Name)
 		}})
 	for _, m := range found.Items {
 		by := wire.FoundByName

@@ -58,6 +58,7 @@ func TestOneBoxFindsAll(t *testing.T) {
 		f("B-17", "order source_id")
 		f(r.ID, "redemption id")
 		f("LETTERS", "campaign name")
+		f("létters", "campaign name")
 		f("req_0123456789abc", "refusal request_id")
 		f("nobody", "")
 		if len(w.Core.Shards) == 1 { // with more, an address leads to guests only

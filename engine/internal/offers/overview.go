@@ -91,8 +91,7 @@ func (e *Offers) overviewFilter(c *core.Call, v catalog.View, p *catalog.Project
 			return nil, err
 		}
 	}
-	lower := strings.ToLower(text)
-	has := func(said string) bool { return strings.Contains(strings.ToLower(said), lower) }
+	has := asHeard(text).isIn
 	return func(m *catalog.Campaign) bool {
 		return (q.CampaignType == "" || q.CampaignType == m.CampaignType) && (text == "" || text == m.ID || has(m.Name) || has(m.Description) || has(m.Category) ||
 			slices.ContainsFunc(codes, func(o wire.Voucher) bool { return o.CampaignID == m.ID }))

@@ -22,7 +22,7 @@ type search struct {
 	said    string
 	text    string
 	encoded []byte // as the JSON of an object has it
-	spelt   [2]string
+	spelt   heardText
 }
 
 // readSearch returns what a filter looks for, if it names no field.
@@ -51,20 +51,26 @@ func (s search) isInName(object []byte) bool {
 	if said, ok := wire.Raw(object).Field("name"); !ok || json.Unmarshal(said, &name) != nil {
 		return false
 	}
-	has := asHeard(strings.ToLower(name))
-	return strings.Contains(has[0], s.spelt[0]) || strings.Contains(has[1], s.spelt[1])
+	return s.spelt.isIn(name)
 }
 
-// asHeard is a text in small letters without its accents, and the same with ue for ü. web/src/spelling.ts has them for the pages.
-func asHeard(text string) [2]string {
-	parted := strings.ReplaceAll(norm.NFD.String(text), "ß", "ss")
+// heardText is a text in small letters without its accents, and the same with ue for ü. web/src/spelling.ts has them for the pages.
+type heardText [2]string
+
+func (h heardText) isIn(name string) bool {
+	has := asHeard(name)
+	return h[0] != "" && (strings.Contains(has[0], h[0]) || strings.Contains(has[1], h[1]))
+}
+
+func asHeard(text string) heardText {
+	parted := strings.ReplaceAll(norm.NFD.String(strings.ToLower(text)), "ß", "ss")
 	bare := func(r rune) rune {
 		if r >= '\u0300' && r <= '\u036f' { // the block of combining accents
 			return -1
 		}
 		return r
 	}
-	return [...]string{strings.Map(bare, parted), strings.Map(bare, strings.ReplaceAll(parted, "\u0308", "e"))}
+	return heardText{strings.Map(bare, parted), strings.Map(bare, strings.ReplaceAll(parted, "\u0308", "e"))}
 }
 
 // words are members that say what an object is, in words of the API: whoever looks for "gift"
