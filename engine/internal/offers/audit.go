@@ -48,8 +48,12 @@ func (e *Offers) noteBalance(ctx context.Context, c *core.Call, actor uint32, of
 // noteOwn is noteBalance for who has just made the change. What fails here is written down by the node that leads.
 func (e *Offers) noteOwn(ctx context.Context, c *core.Call, of coupon.ID, out *wire.BalanceResponse) {
 	if err := e.noteBalance(ctx, c, e.core.Actor(c), of, out); err != nil {
-		e.core.Log.Debug("a change of a balance comes into the audit log later", "error", err)
+		e.notedLater(err)
 	}
+}
+
+func (e *Offers) notedLater(why error) {
+	e.core.Log.Debug("a change of a balance comes into the audit log later", "error", why)
 }
 
 func JsonNumber(n int64) json.RawMessage { return strconv.AppendInt(nil, n, 10) }

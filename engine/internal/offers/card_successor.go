@@ -71,8 +71,9 @@ func (e *Offers) MoveMoney(ctx context.Context, c *core.Call, from, to *shard.Co
 	}
 	for _, seq := range [...]uint64{reply.Seq - 1, reply.Seq} { // the record of each card: money has no lots that end between them
 		out, of, err := e.renderBalance(c, e.core.ShardOf(to.Slot), seq)
-		if err != nil {
-			return err
+		if err != nil { // the money has moved
+			e.notedLater(err)
+			continue
 		}
 		e.noteOwn(ctx, c, of, out)
 	}
