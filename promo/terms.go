@@ -15,7 +15,7 @@ func (d *Discount) Counted() (all []wire.TermsUnits) {
 	}
 	if d.Kind == Unit {
 		for _, u := range d.free(new([1]FreeUnits)) {
-			onlyShipping := len(d.Units) == 0 && (u.UnitType == ShippingUnit || u.UnitType == ShippingSource)
+			onlyShipping := len(d.Units) == 0 && isShipping(u.UnitType)
 			add(!onlyShipping, wire.UnitsFree, u.UnitOff, []wire.NamedGoods{{Object: objectProduct, ID: u.UnitType, Name: cmp.Or(u.SKU.Name, u.Product.Name)}})
 		}
 	}
