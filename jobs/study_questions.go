@@ -86,7 +86,7 @@ func (s *source) survey(q *Asked, pace func(record) error) (talk *questions.Talk
 	err = s.openTable(func(rows *table.Table) error {
 		header := rows.Header()
 		talk = questions.NewTalk(ListOfCodes, header, q.Reading.Answers, q.Memory)
-		if from := q.Reading.From; from != nobodys && (from != "" || origin.Recognise(header) != nil) {
+		if from := q.Reading.From; wire.IsOfRejects(header) || from != nobodys && (from != "" || origin.Recognise(header) != nil) {
 			return nil
 		}
 		list, err := questions.OfCodes(header, q.Reading, q.Now)

@@ -138,11 +138,12 @@ func csvUnit(row *csvRow, cell string) *FieldError {
 	case unitOf(strings.TrimSpace(cell)) != "" && kind != DiscountPercent && (row.how.Type == VoucherGift || row.how.ofCards):
 		row.unit = strings.TrimSpace(cell)
 	case kind != "":
+		row.column.callsKinds = true
 		row.discountType, row.inWords, row.unit = kind, true, moneyIn(cell)
 	case unitOf(strings.TrimSpace(cell)) != "":
 		row.discountType, row.unit = DiscountAmount, strings.TrimSpace(cell)
 	case isName(vocabulary.GiftKinds, foldName(cell)):
-		row.column.callsCards = true
+		row.column.callsKinds = true
 		return csvVoucherType(row, cell)
 	default:
 		if kindOfCode(cell) == "" {

@@ -128,7 +128,7 @@ func (v *VoucherCSV) noteStrangeAsWritten(cells []string) {
 	v.noteStrange(row.strange)
 }
 
-// kindDoubts are the questions about them. A column that may be of anything has them where it calls other rows cards, or has
+// kindDoubts are the questions about them. A column that may be of anything has them where it tells the kind of other rows, or has
 // the short forms of a till.
 func (v *VoucherCSV) kindDoubts() (all []Doubt) {
 	const shortMax = 3
@@ -137,7 +137,7 @@ func (v *VoucherCSV) kindDoubts() (all []Doubt) {
 		switch short := len(s.cell) <= shortMax && strings.ToLower(s.cell) != s.cell && strings.ToUpper(s.cell) == s.cell; {
 		case s.column.name == "value":
 			ways = []string{MeansShipping, MeansSkip}
-		case s.column.name == "unit" && !s.column.callsCards && !short && !saysShipping(s.cell):
+		case s.column.name == "unit" && !s.column.callsKinds && !short && !saysShipping(s.cell) && !saysProducts(s.cell):
 			continue
 		}
 		d := Doubt{Kind: QuestionKind, Column: s.column.header, Cell: s.cell, Rows: s.rows, Values: s.first}
@@ -151,6 +151,10 @@ func (v *VoucherCSV) kindDoubts() (all []Doubt) {
 
 func saysShipping(cell string) bool {
 	return !strings.ContainsAny(cell, digits) && slices.ContainsFunc(words(cell), func(word string) bool { return isName(vocabulary.ShippingWords, word) })
+}
+
+func saysProducts(cell string) bool {
+	return slices.ContainsFunc(words(cell), func(word string) bool { return isName(vocabulary.ProductKinds, word) })
 }
 
 // shareWorth lets each column of per cent or money hold for the rows that fill it, where somebody has named one.

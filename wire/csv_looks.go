@@ -24,10 +24,26 @@ func (v *VoucherCSV) Unread(code *VoucherImport, cells []string) string {
 	if spent := v.says.spent; spent.column != nil {
 		return fmt.Sprintf("%s says %q, and the card keeps its balance", spent.column.header, shown(spent.cell))
 	}
+	if lost := v.namesProducts(code.Discount, cells); lost != "" {
+		return lost
+	}
 	if code.Discount == nil || code.HasHolder() {
 		return ""
 	}
 	return cmp.Or(v.namesSomebody(cells), forgetsUsers(code))
+}
+
+// namesProducts finds a kind that is for some products beside a discount that is for all.
+func (v *VoucherCSV) namesProducts(d *Discount, cells []string) string {
+	if d == nil || v.Corrected() || v.has(" applicable_to collections ") {
+		return ""
+	}
+	for i, cell := range cells[:min(len(cells), len(v.columns))] {
+		if c := &v.columns[i]; c.saysKind() && saysProducts(cell) {
+			return fmt.Sprintf("%s says %q, and the code is off the whole order: correct it to the products that it is for", c.header, shown(cell))
+		}
+	}
+	return ""
 }
 
 // forgetsUsers says of a limit for each customer that it begins anew.

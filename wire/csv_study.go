@@ -11,6 +11,11 @@ import (
 // RejectsHeader is that of a list of rejected rows.
 const RejectsHeader = "row,code,reason,details"
 
+// IsOfRejects reports such a header. The console saves the list with lines.
+func IsOfRejects(header []string) bool {
+	return strings.Replace(strings.Join(header, ","), "line,", "row,", 1) == RejectsHeader
+}
+
 // codesOfPrograms are the names of the column of codes that docs/codes.md has. Who uses another one did not
 // write the file for Scrip, and may mean another unit of money.
 const codesOfPrograms = " code vouchercode couponcode promocode cardcode cardnumber "
@@ -18,8 +23,8 @@ const codesOfPrograms = " code vouchercode couponcode promocode cardcode cardnum
 // ReadVouchers reads codes from the rows below a header. With study, every row is read to find
 // out what how leaves open; Understood has the result. The error is a *CSVError.
 func ReadVouchers(header []string, rows Rows, how ImportReading, study bool) (*VoucherCSV, error) {
-	if strings.Replace(strings.Join(header, ","), "line,", "row,", 1) == RejectsHeader { // the console saves it with lines
-		return nil, &CSVError{Line: rows.Line(), Message: "this is a list of rows that were rejected, and no list of codes"}
+	if IsOfRejects(header) {
+		return nil, &CSVError{Line: rows.Line(), Message: "this is a list of rows that were rejected, and no list of codes. Import the first file again, with these rows corrected: codes that are there already stay as they are"}
 	}
 	u, err := newUnderstanding(how, study)
 	if err != nil {

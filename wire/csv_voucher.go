@@ -80,7 +80,7 @@ type csvColumn struct {
 	fixed      bool                              // it reads the cell of a correction
 	meant      bool                              // somebody has said what it is
 	spends     bool                              // it counts uses, and its name fits the money that a card has spent, too
-	callsCards bool                              // a cell of it is a word for a gift card
+	callsKinds bool                              // a cell of it is a word for a gift card, or for a type of discount
 	state      *ColumnMeaning                    // under which of its cells a code works, where somebody has said so
 }
 

@@ -321,6 +321,9 @@ const BesideFixedWords = " discount off cart order basket rabatt nachlass warenk
 // BesideKindWords: They may stand beside all these and change nothing. Any other word does: of a product, for shipping.
 const BesideKindWords = " discount discounts off of the from in on by value cart order orders basket entire whole total code coupon rabatt nachlass warenkorbrabatt bestellrabatt auf den die warenkorb bestellung remise réduction descuento sconto korting rabat zniżka desconto indirim sleva kedvezmény árengedmény "
 
+// ProductKinds: In the type of a discount they say that it is for some products.
+const ProductKinds = " product products item items produkt produkte produktrabatt artikel artikelrabatt "
+
 // PercentUnits: The sign % in words.
 const PercentUnits = " percent pct prozent pourcent porciento percento procent porcento yüzde procento százalék "
 

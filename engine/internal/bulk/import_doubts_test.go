@@ -150,3 +150,18 @@ func TestTheOtherColumnsOfWorthAreAskedNext(t *testing.T) {
 	w.hasAll(r.First, `"balance":3500`, `!"expiration_date":"`)
 	w.hasAll(r.Rejects, `"code":"RECORD COUNT: 5","reason":"left_out"`)
 }
+
+// Without this one answer makes per cent of two kinds that nobody knows, and a discount for some products is one for all.
+func TestEachStrangeKindOfDiscountIsAskedAbout(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "Code;Gutscheinart;Betrag;Nutzungslimit\nALLE;Prozentualer Rabatt;25;1\nTIPP;Prozentaler Rabat;5;1\nSOCKE;Fester Produktrabatt;2,50;1\n"
+	r := w.dry("", file, w.answerAll(file, map[string]string{"Prozentaler Rabat": wire.MeansPercent, "Fester Produktrabatt": wire.MeansAmount}))
+	w.hasAll(r.First, `"percent_off":5`, `"amount_off":250`)
+	w.hasAll(r.Review, "SOCKE", "is off the whole order", "!ALLE")
+}
+
+// Without this who sends the rows that were left out is asked about their reasons as if those were codes.
+func TestAListOfRejectsIsRefusedWithoutAQuestion(t *testing.T) {
+	w := newWorld(t, 1)
+	w.hasAll(w.dry("", "line,code,reason,details\n4,GK-1004,invalid_payload,no number\n", ""), "Import the first file again", `!"questions"`)
+}

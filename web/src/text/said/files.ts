@@ -55,7 +55,8 @@ export const files: Record<string, string> = {
   'the workbook has more than {} sheets: save the one with the table as CSV UTF-8': 'Die Arbeitsmappe hat mehr als {1} Blätter: Speichern Sie das mit der Tabelle als CSV UTF-8',
   '{} of the workbook has {} MB, above {}: save the sheet as CSV UTF-8': '{1} der Arbeitsmappe hat {2} MB, mehr als {3}: Speichern Sie das Blatt als CSV UTF-8',
   'the file has more than {} rows': 'Die Datei hat mehr als {1} Zeilen',
-  'this is a list of rows that were rejected, and no list of codes': 'Das ist eine Liste ausgelassener Zeilen und keine Liste von Codes',
+  'this is a list of rows that were rejected, and no list of codes. Import the first file again, with these rows corrected: codes that are there already stay as they are':
+    'Das ist eine Liste ausgelassener Zeilen und keine Liste von Codes. Importieren Sie die erste Datei noch einmal, und berichtigen Sie diese Zeilen: Codes, die schon da sind, bleiben, wie sie sind',
   'the header row cannot be read: {}': 'Die Kopfzeile ist nicht lesbar: {1}',
   'the names of the columns stand in two rows, {} and the next: write each name into one cell, and leave one row': 'Die Namen der Spalten stehen in zwei Zeilen, {1} und der nächsten: Schreiben Sie jeden Namen in eine Zelle, und lassen Sie eine Zeile übrig',
   'the first row has no names of columns, but {}. Put a row above it that names them: code for the codes': 'Die erste Zeile hat keine Namen von Spalten, sondern {1}. Setzen Sie eine Zeile darüber, die sie nennt: code für die Codes',
@@ -207,6 +208,7 @@ export const files: Record<string, string> = {
   'it may limit the code, and is not read': 'Das kann den Code einschränken und wird nicht gelesen',
   '{} is empty: the row names a kind of discount, and not how much': '{1} ist leer: Die Zeile nennt eine Art von Rabatt, aber nicht, wie viel',
   '{} says {}, and the card keeps its balance': 'In {1} steht {2}, und die Karte behält ihr Guthaben',
+  '{} says {}, and the code is off the whole order: correct it to the products that it is for': '{1} sagt {2}, und der Code gilt für die ganze Bestellung: Berichtigen Sie ihn auf die Produkte, für die er gilt',
   '{} names somebody, and anybody can use the code': '{1} nennt jemanden, und der Code gilt für alle',
   'it has no limit by the answer about an earlier list': 'Er gilt unbegrenzt, nach der Antwort zu einer früheren Liste',
   'what it gives follows from the answer about an earlier list': 'Was er gibt, folgt aus der Antwort zu einer früheren Liste',
