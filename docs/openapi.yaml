@@ -10734,6 +10734,7 @@ components:
         currency: {type: string}
         reason: {type: string}
         asked_by: {$ref: '#/components/schemas/Actor'}
+        asked_as: {$ref: '#/components/schemas/Actor'}
         mine: {type: boolean, description: 'Who reads it has asked.'}
         may_decide: {type: boolean, description: 'It waits, and who reads it can release it.'}
         decided_by: {$ref: '#/components/schemas/Actor'}
@@ -10912,6 +10913,7 @@ components:
         created_at: {type: string, format: date-time}
         revoked_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
+        maker_id: {type: string, description: 'The member of the team who has made the key, where that is known. Only lists have it.'}
         last_used_at: {type: string, format: date-time, description: 'The beginning of the hour in which the key was used last. Only lists have it.'}
         object: {type: string, const: api_key}
     Project:
@@ -11795,6 +11797,7 @@ components:
         type: {type: string, enum: [staff, key, customer, program, server]}
         id: {type: string, description: 'Of a member of the team, or of a key.'}
         name: {type: string, description: 'The e-mail address of a member of the team, or the name of a key, for who may read the audit log.'}
+        display_name: {type: string, description: 'What a member of the team is called. Her colleagues read it beside a balance that she has changed by hand.'}
     EventData:
       description: 'EventData is what changed. Customers are named by id only.'
       type: object

@@ -183,3 +183,25 @@ func TestWholeExportsAndWaysInAreWrittenDown(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 }
+
+// Without it support cannot tell a caller who has given her the goodwill, or a program learns who works in the shop.
+func TestColleaguesReadWhoHasBookedByHand(t *testing.T) {
+	w := newWorld(t, 1)
+	w.member("olga@shop.example", staff.Owner)
+	in, err := w.EnterStaff(t.Context(), Call{}, Visitor{}, &Identity{Email: "ida@shop.example", Name: "Ida", Role: staff.Admin})
+	w.ok(err)
+	ida, _ := w.StaffCaller([]byte(in.Token))
+	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":100}}`)
+	_, err = w.offers.ChangeBalance(t.Context(), Call{Caller: ida}, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](100)})
+	w.ok(err)
+	f := func(c Call, called, address string) {
+		t.Helper()
+		list, err := w.offers.Transactions(t.Context(), c, "CARD", Page{Limit: 1})
+		w.ok(err)
+		if by := list.Data[0].By; by.DisplayName != called || by.Name != address {
+			t.Errorf("%+v, want %q and %q", by, called, address)
+		}
+	}
+	f(w.member("sam@shop.example", staff.Support), "Ida", "")
+	f(w.c, "", "ida@shop.example")
+}

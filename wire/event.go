@@ -113,6 +113,8 @@ type Actor struct {
 	ID   string `json:"id,omitempty"` // of a member of the team, or of a key
 	// Name is the e-mail address of a member of the team, or the name of a key, for who may read the audit log.
 	Name string `json:"name,omitempty"`
+	// DisplayName is what a member of the team is called. Her colleagues read it beside a balance that she has changed by hand.
+	DisplayName string `json:"display_name,omitempty"`
 }
 
 // Others who may have made a change, beside those of the audit log.

@@ -53,6 +53,8 @@ type Request struct {
 	RequestSubject
 	Reason  string `json:"reason,omitempty"`
 	AskedBy Actor  `json:"asked_by"`
+	// AskedAs is the member of the team that a key counts as which has asked.
+	AskedAs *Actor `json:"asked_as,omitempty"`
 	// Mine: who reads it has asked. MayDecide: it waits, and she can release it.
 	Mine      bool   `json:"mine"`
 	MayDecide bool   `json:"may_decide"`

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"slices"
+	"regexp"
 	"strconv"
 
 	"github.com/scrip-engine/scrip/client"
@@ -69,6 +69,9 @@ func (c *oneRequest) run(a *app, act func(*client.Client) (*wire.Request, error)
 		t.field("Status", r.Status)
 		t.field("For", r.Kind+" "+r.About.Name)
 		t.field("Asked by", cmp.Or(r.AskedBy.Name, r.AskedBy.ID))
+		if r.AskedAs != nil {
+			t.field("A key of", cmp.Or(r.AskedAs.Name, r.AskedAs.ID))
+		}
 		for _, line := range [][2]string{{"Reason", r.Reason}, {"Answer", r.Answer}, {"Result", r.ResultID}} {
 			if line[1] != "" {
 				t.field(line[0], line[1])
@@ -86,13 +89,21 @@ func (c *oneRequest) run(a *app, act func(*client.Client) (*wire.Request, error)
 	})
 }
 
+// moneyMember is a member of JSON, at any depth of a change, whose number is money.
+var moneyMember = regexp.MustCompile(`("(?:budget|balance|budget_above|card_above|amount_off|\w*amount|\w*amount_limit)":)(\d+)`)
+
 // changedValue writes money as money: who releases must not take cents for euros.
 func changedValue(field string, value []byte, currency string) string {
-	minor, err := strconv.ParseInt(string(value), 10, 64)
-	if err == nil && currency != "" && slices.Contains([]string{"budget", "balance", "budget_above", "card_above"}, field) {
-		return wire.Money(minor, currency)
-	}
-	return cmp.Or(string(value), "none")
+	name := strconv.Quote(field) + ":"
+	written := moneyMember.ReplaceAllStringFunc(name+string(value), func(member string) string {
+		parts := moneyMember.FindStringSubmatch(member)
+		minor, err := strconv.ParseInt(parts[2], 10, 64)
+		if err != nil || currency == "" {
+			return member
+		}
+		return parts[1] + wire.Money(minor, currency)
+	})
+	return cmp.Or(written[len(name):], "none")
 }
 
 type requestsShowCmd struct{ oneRequest }

@@ -86,6 +86,7 @@ func TestAskAndRelease(t *testing.T) {
 	id := asked()
 	f(ravi, codeDone, "for the flyer", "requests")
 	f(ravi, codeDone, wire.AsyncGenerate, "requests", "show", id)
+	f(ravi, codeDone, "A key of", "requests", "show", id)
 	f(olga, codeNotAllowed, "Nobody releases what she has asked for", "requests", "release", id)
 	f(ravi, codeDone, "done", "requests", "release", id)
 }
@@ -100,5 +101,7 @@ func TestARequestShowsMoneyAsMoney(t *testing.T) {
 	}
 	f("budget", "170000", "1700.00 EUR")
 	f("balance", "", "none")
+	f("limits", `[{"discount_amount":2000},{"redemptions":5}]`, `[{"discount_amount":20.00 EUR},{"redemptions":5}]`)
+	f("gift_amount", "500", "5.00 EUR")
 	f("codes_above", "1000", "1000")
 }

@@ -53,6 +53,25 @@ func (e *Offers) whoDid(c *core.Call, v catalog.View, actor uint32) *wire.Actor 
 	return out
 }
 
+// whoRecorded is whoDid for the change of a record. Who has booked by hand is named to her colleagues: they are asked about it.
+func (e *Offers) whoRecorded(c *core.Call, v catalog.View, rec *shard.Record) *wire.Actor {
+	out := e.whoDid(c, v, actorOf(rec))
+	if out == nil || c.Caller.Staff == 0 || !isBookedByHand(rec) {
+		return out
+	}
+	var member struct {
+		Name string `json:"name"`
+	}
+	if d := v.Document(actorOf(rec) &^ catalog.ActorStaff); d != nil && json.Unmarshal(d.Body, &member) == nil {
+		out.DisplayName = member.Name
+	}
+	return out
+}
+
+func isBookedByHand(rec *shard.Record) bool {
+	return rec.Kind == shard.KindBalance && actorOf(rec)&catalog.ActorStaff != 0
+}
+
 // WhoDid is whoDid for the parts above.
 func (e *Offers) WhoDid(c *core.Call, v catalog.View, actor uint32) *wire.Actor {
 	return e.whoDid(c, v, actor)

@@ -41,7 +41,7 @@ func (e *Offers) eventAs(c *core.Call, g *core.ShardGroup, rec *shard.Record, ki
 		return wire.Event{}, false
 	}
 	ev := wire.Event{ID: e.core.Secret.FormatID(coupon.PrefixEvent, rec.ID), Object: "event", ProjectID: p.ID, Type: kind, Source: "API",
-		By: e.whoDid(c, v, actorOf(rec)), CreatedAt: wire.Time(rec.Stamp), Data: e.EventData(v, p, g, rec)}
+		By: e.whoRecorded(c, v, rec), CreatedAt: wire.Time(rec.Stamp), Data: e.EventData(v, p, g, rec)}
 	if rec.Kind == shard.KindImport && shard.HasField(rec.Details, shard.TagJob) {
 		ev.Source = "JOB"
 	}

@@ -49,11 +49,10 @@ func (e *Offers) tellShop(c *core.Call, g *core.ShardGroup, rec *shard.Record, t
 
 // whoBooked is Transaction.By.
 func (e *Offers) whoBooked(c *core.Call, rec *shard.Record) *wire.Actor {
-	by := actorOf(rec)
-	if byHand := rec.Kind == shard.KindBalance && by&catalog.ActorStaff != 0; !byHand && c.Caller.Staff == 0 {
+	if !isBookedByHand(rec) && c.Caller.Staff == 0 {
 		return nil
 	}
-	return e.whoDid(c, e.core.Catalog.View(), by)
+	return e.whoRecorded(c, e.core.Catalog.View(), rec)
 }
 
 // tellHolder says what a card has paid for, and where. What is given back is told by what it was taken for.

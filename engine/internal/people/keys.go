@@ -139,6 +139,9 @@ func (e *People) FilteredKeys(ctx context.Context, c core.Call, filters string) 
 	for _, k := range v.Keys(c.Caller.Project) {
 		shown := renderKey(k)
 		shown.LastUsedAt = e.lastUsed(v, k)
+		if k.Maker != 0 {
+			shown.MakerID = e.named(&c, k.Maker|catalog.ActorStaff).ID
+		}
 		object, err := wire.AppendObject(nil, shown)
 		if err != nil {
 			return nil, core.AsWire(&c, err)

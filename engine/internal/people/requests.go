@@ -327,6 +327,9 @@ func (e *People) renderRequest(c *core.Call, d *catalog.Document) *wire.Request 
 	out.Status, out.RequestSubject, out.Reason, out.AskedBy = e.statusOf(d, body), body.Need.RequestSubject, body.Reason, e.named(c, body.Asker)
 	out.Mine, out.MayDecide = e.core.Actor(c) == body.Asker, out.Status == wire.RequestWaiting && e.mayDecide(c, body) == nil
 	out.Answer, out.ResultID, out.SendAgain, out.DecidedAt = answerOf(body, out.Status), body.Result, body.SendAgain, wire.Time(body.DecidedAt)
+	if body.Person != 0 && body.Asker&catalog.ActorStaff == 0 {
+		out.AskedAs = new(e.named(c, body.Person|catalog.ActorStaff))
+	}
 	if out.KeptID = body.Kept; body.Decider != 0 {
 		by := e.named(c, body.Decider)
 		out.DecidedBy = &by
