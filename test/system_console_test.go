@@ -39,6 +39,7 @@ func TestSystemConsoleRules(t *testing.T)     { usePages(t, "rules.mjs") }
 func TestSystemConsoleRunning(t *testing.T)   { usePages(t, "running.mjs") }
 func TestSystemConsoleService(t *testing.T)   { usePages(t, "service.mjs") }
 func TestSystemConsoleTill(t *testing.T)      { usePages(t, "till.mjs") }
+func TestSystemConsoleTyped(t *testing.T)     { usePages(t, "typed.mjs") }
 
 // Without it a new file of web/test is never run.
 func TestSystemConsoleHasATestForEachFile(t *testing.T) {

@@ -1,39 +1,12 @@
-import { MultiSelect as Several, Select as One, TagsInput as Tags, defaultOptionsFilter, getOptionsLockup, getParsedComboboxData, type ComboboxData, type ComboboxParsedItem, type MultiSelectProps, type SelectProps, type TagsInputProps } from '@mantine/core'
-import { useDebouncedValue } from '@mantine/hooks'
-import { useRef, useState, type FormEvent, type KeyboardEvent, type ReactNode } from 'react'
+import { MultiSelect as Several, Select as One, TagsInput as Tags, type MultiSelectProps, type SelectProps, type TagsInputProps } from '@mantine/core'
+import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react'
+import { optionsOf, useSearched } from './searched'
 import { useText } from './text'
 
 // The library's dropdowns, with what those of a browser have: they follow typed letters, and say what is chosen.
 
-const optionsOf = (data: ComboboxData | undefined) => Object.values(getOptionsLockup(getParsedComboboxData(data))).map((o) => ({ ...o, value: String(o.value) }))
-
 /** Letters that follow each other within so many milliseconds are one word. */
 const wordMillis = 1000
-
-/** A hand has paused for so many milliseconds before it hears what its text has found. */
-const foundAfter = 500
-
-/** What a field that is searched in needs for keys alone: it says what the typed text has found, and Enter takes that. */
-function useSearched({ data, filter, nothingFoundMessage }: Pick<SelectProps, 'data' | 'filter' | 'nothingFoundMessage'>) {
-  const { t } = useText()
-  const [search, setSearch] = useState('')
-  const found = search ? optionsOf((filter ?? defaultOptionsFilter)({ options: getParsedComboboxData(data) as ComboboxParsedItem<string>[], search, limit: Infinity }) as ComboboxData).filter((o) => !o.disabled) : []
-  // A list that the server has not narrowed down yet has others, too. One alone may be found by its barcode.
-  const first = found.find((o) => o.label.toLowerCase().includes(search.toLowerCase())) ?? (found.length === 1 ? found[0] : undefined)
-  const [said] = useDebouncedValue(!search ? '' : first ? t.matches(found.length, first.label) : found.length > 0 ? t.matchesMany(found.length) : (nothingFoundMessage ?? t.nothingFound), foundAfter)
-  return {
-    said,
-    onInput: (e: FormEvent<HTMLInputElement>) => setSearch(e.currentTarget.value.trim()),
-    onOptionSubmit: () => setSearch(''),
-    onBlurCapture: () => setSearch(''),
-    onKeyDownCapture: (e: KeyboardEvent<HTMLInputElement>) => {
-      const options = [...(document.getElementById(e.currentTarget.getAttribute('aria-controls') ?? '')?.querySelectorAll<HTMLElement>('[role="option"]') ?? [])]
-      if (e.key !== 'Enter' || !search || options.some((o) => o.hasAttribute('data-combobox-selected'))) return // the arrows have reached one
-      e.preventDefault() // half a text submits no form
-      options.find((o) => o.getAttribute('value') === first?.value)?.click()
-    },
-  }
-}
 
 /** One of several. */
 export function Select(props: SelectProps) {
@@ -41,30 +14,18 @@ export function Select(props: SelectProps) {
 }
 
 function Searched(props: SelectProps) {
-  const { said, ...keys } = useSearched(props)
   // Who types over a choice does not mean it any more. The library would put it back as she leaves, in time for the button that she presses.
-  const typedOver = useRef(false)
-  const onInput = (e: FormEvent<HTMLInputElement>) => {
-    typedOver.current = true
-    keys.onInput(e)
-  }
+  const { said, ...keys } = useSearched(props, (meant) => {
+    const mayBeNone = props.clearable || props.required // a form is not sent without what it requires
+    if (meant && meant.value !== props.value) props.onChange?.(meant.value, meant)
+    else if (!meant && mayBeNone && props.value) props.onChange?.(null, { value: '', label: '' })
+  })
   const onOptionSubmit = (value: string) => {
-    typedOver.current = false
     keys.onOptionSubmit()
     props.onOptionSubmit?.(value)
   }
-  const leave = (text: string) => {
-    if (!typedOver.current) return
-    typedOver.current = false
-    const all = optionsOf(props.data).filter((o) => !o.disabled)
-    const having = text ? all.filter((o) => o.label.toLowerCase().includes(text)) : []
-    const mayBeNone = props.clearable || props.required // a form is not sent without what it requires
-    const meant = having.find((o) => o.label.toLowerCase() === text) ?? (!mayBeNone && having.length === 1 ? having[0] : undefined)
-    if (meant && meant.value !== props.value && props.value) props.onChange?.(meant.value, meant)
-    else if (!meant && mayBeNone && props.value) props.onChange?.(null, { value: '', label: '' })
-  }
   // The list scrolls itself: a box around it would be a part that no key reaches.
-  return <One {...props} {...keys} onInput={onInput} onOptionSubmit={onOptionSubmit} onBlur={(e) => leave(e.currentTarget.value.trim().toLowerCase())} withScrollArea={false} styles={{ options: { maxHeight: 220, overflowY: 'auto' } }} inputContainer={(field) => <>{field}<span className="hidden" aria-live="polite">{said}</span></>} />
+  return <One {...props} {...keys} onOptionSubmit={onOptionSubmit} withScrollArea={false} styles={{ options: { maxHeight: 220, overflowY: 'auto' } }} inputContainer={(field) => <>{field}<span className="hidden" aria-live="polite">{said}</span></>} />
 }
 
 /** Typed letters choose what begins with them. */
@@ -109,7 +70,8 @@ function useSpoken({ value = [], description }: { value?: string[]; description?
 
 export function MultiSelect(props: MultiSelectProps) {
   const options = optionsOf(props.data)
-  const { said, ...keys } = useSearched(props)
+  const chosen = props.value ?? []
+  const { said, ...keys } = useSearched(props, (meant) => meant && !chosen.includes(meant.value) && props.onChange?.([...chosen, meant.value]))
   return <Several searchable {...props} {...keys} {...useSpoken(props, (value) => options.find((o) => o.value === value)?.label ?? value, said)} />
 }
 

@@ -17,7 +17,10 @@ export const theme = createTheme({
   defaultRadius: 6,
   cursorType: 'pointer',
   respectReducedMotion: true,
-  components: { InputError: { defaultProps: { role: 'alert' } } }, // a screen reader says what is wrong in a field, wherever the focus is
+  components: {
+    InputError: { defaultProps: { role: 'alert' } }, // a screen reader says what is wrong in a field, wherever the focus is
+    Modal: { defaultProps: { closeOnClickOutside: false } }, // it may hold what was typed, or a secret that is shown once
+  },
 })
 
 /** A button that reads like a link: it does not draw the eye from what a page is about. */

@@ -356,6 +356,17 @@ async function cameBack(olga) {
   await olga.setViewportSize(size)
 }
 
+/** The last use of a code for everybody may be anybody's. */
+async function herLimit(olga) {
+  await asks(olga, 'POST', '/v1/vouchers/ONE-EACH', { discount: { type: 'PERCENT', percent_off: 5 }, redemption: { quantity: null, per_customer: 1 } })
+  await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'ONE-EACH' }], customer: { source_id: 'hugo' }, order: { amount: 1000 } })
+  await olga.goto(`${address}/till/`)
+  await olga.getByRole('button', { name: 'I have no scanner' }).click()
+  await olga.getByRole('button', { name: 'Autumn shoes' }).waitFor()
+  for (const text of ['WEL-31', 'hugo@customer.example', 'ONE-EACH']) await scan(olga, text)
+  await olga.getByText('This customer has reached her limit').waitFor()
+}
+
 async function check(olga) {
   const { id } = await asks(olga, 'GET', '/v1/campaigns/Boots 20')
   await olga.goto(`${address}/console/campaigns/${id}?tab=settings`)
@@ -377,5 +388,6 @@ await test(async () => {
   await tooEarly(olga)
   await tooLarge(olga)
   await cameBack(olga)
+  await herLimit(olga)
   await check(olga)
 })

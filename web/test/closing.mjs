@@ -122,6 +122,12 @@ await test(async () => {
   await olga.getByRole('heading', { name: /7KQM.*Lost and replaced/ }).waitFor()
   await olga.getByRole('row', { name: /^Lost: moved to a new card.*Left on the train.*65\.00.*0\.00/ }).waitFor()
   await olga.getByText(/US\$0\.00 on the card$/).waitFor()
+  // What comes back onto it goes on, and the page follows.
+  await olga.getByRole('button', { name: /^Roll back/ }).first().click()
+  await (await opened(olga)).getByRole('textbox', { name: 'Reason' }).fill('All came back')
+  await olga.keyboard.press('Enter')
+  await olga.getByRole('row', { name: /^Lost: moved to a new card.*40\.00.*0\.00/ }).waitFor()
+  await olga.getByText(/US\$0\.00 on the card$/).waitFor()
 
   // The sale of a partly spent card is cancelled. The card says so, and both pages say why their sums differ.
   await asks(olga, 'POST', '/v1/products', { source_id: 'present', gift_card: { campaign: 'Blanks', min_amount: 1000, max_amount: 9000 } })

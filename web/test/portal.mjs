@@ -40,7 +40,7 @@ await test(async () => {
   expect('a name is taken for HTML', (await ann.getByText('ann <b>example</b>').count()) === 1)
   expect("she sees another's card", !(await ann.locator('body').innerText()).includes('70'))
   const wallet = (await ann.locator('main').innerText()).replace(/\s+/g, ' ')
-  expect(`money is first, then what ends soon: ${wallet}`, /Money on your cards \S*44\.14 \S*6\.14 Your card of .* · …TTLE .*, in 20 days \S*38\.00 .* …CARD No end Ends soon 20% Welcome back At most \S*15\.00 · Only at Harbour · For purchases from \S*60\.00 Until \w+day at 12:00, in 2 days To claim .* Valid for 7 days from when you claim it Claim Loyalty card 273 points Enough for: A coffee At 500 you get: A cake Were you given a card\? Empty, used and ended 2$/.test(wallet))
+  expect(`money is first, then what ends soon: ${wallet}`, /Money on your cards \S*44\.14 \S*6\.14 Your card of .*, in 20 days · …TTLE \S*38\.00 .* No end · …CARD Ends soon 20% Welcome back At most \S*15\.00 · Only at Harbour · For purchases from \S*60\.00 Until \w+day at 12:00, in 2 days To claim .* Valid for 7 days from when you claim it Claim Loyalty card 273 points Enough for: A coffee At 500 you get: A cake Were you given a card\? Empty, used and ended 2$/.test(wallet))
   await ann.getByText('Empty, used and ended').tap()
   await ann.getByText('Ended on 24 Dec 2025 at 09:00').waitFor()
   await ann.getByText(/Last used on .*, order 10590/).waitFor()

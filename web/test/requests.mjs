@@ -209,11 +209,13 @@ await test(async () => {
   await olga.getByRole('textbox', { name: 'Who' }).fill('Ivo')
   await olga.keyboard.press('Enter')
   await olga.waitForURL(/by=Ivo/)
+  await asks(ravi, 'POST', '/v1/keys', { name: 'Laptop', role: 'ADMIN' })
   await olga.goto(`${address}/console/team`)
   await olga.getByRole('link', { name: /^Requests ?, 1 of yours waits/ }).waitFor()
   await shot(olga, 'team')
   await olga.getByRole('row', { name: /^Ravi/ }).getByRole('button', { name: 'Disable' }).press('Enter')
   await (await opened(olga)).getByText('Nobody else can release your changes then.').waitFor()
+  await olga.getByText('The key “Laptop”, which they have made, goes on working').waitFor()
 
   await ravi.goto(`${address}/console/requests`)
   await ravi.getByRole('button', { name: 'Ablehnen…' }).press('Enter')

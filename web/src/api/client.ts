@@ -58,7 +58,7 @@ client.use({
   onRequest({ request }) {
     // A customer's page may be in a frame that has no storage, and is of one project anyway.
     const id = /\/(staff\/v1\/(?!audit)|management\/v1\/|portal\/v1\/)/.test(request.url) ? '' : chosenProject()
-    if (id) request.headers.set('X-Scrip-Project', id)
+    if (id && !request.headers.has('X-Scrip-Project')) request.headers.set('X-Scrip-Project', id)
     if (request.method !== 'GET') copies.set(request, request.clone())
     return request
   },

@@ -1,4 +1,5 @@
-import { queryOptions } from '@tanstack/react-query'
+import { queryOptions, useQueryClient } from '@tanstack/react-query'
+import { useEffect } from 'react'
 import { allPages, further } from '../further'
 import { atOnce, change, question, type Key } from './change'
 import { api, ask, filled } from './client'
@@ -29,6 +30,19 @@ export const list = (query: Query) => queryOptions({
   },
 })
 export const one = (code: string) => queryOptions({ queryKey: keys.one(code), queryFn: ({ signal }) => ask(api.GET('/v1/vouchers/{code}', { signal, ...at(code) })) })
+/** Reads all of a code again and again, while the server is about to change it. */
+export function useFollowed(code: string, changes: boolean) {
+  const queries = useQueryClient()
+  useEffect(() => {
+    if (!changes) return
+    const read = (cancelRefetch: boolean) => void queries.invalidateQueries({ queryKey: keys.one(code) }, { cancelRefetch })
+    const again = setInterval(() => read(false), 1000)
+    return () => {
+      clearInterval(again)
+      read(true) // its statement may be older than its balance
+    }
+  }, [changes, queries, code])
+}
 /** The newest redemptions and rollbacks. */
 export const uses = (code: string) => queryOptions({ queryKey: keys.one(code, 'uses'), queryFn: ({ signal }) => ask(api.GET('/v1/vouchers/{code}/redemption', { signal, params: { path: { code }, query: { limit: 100 } } })) })
 /** All that happened to a code. */

@@ -2,7 +2,7 @@ import { ActionIcon, Button } from '@mantine/core'
 import { useDebouncedValue } from '@mantine/hooks'
 import { IconMinus, IconPlus } from '@tabler/icons-react'
 import { useQuery } from '@tanstack/react-query'
-import { useImperativeHandle, useRef, useState, type KeyboardEvent, type ReactNode, type Ref } from 'react'
+import { useImperativeHandle, useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode, type Ref } from 'react'
 import * as collections from '../api/collections'
 import * as products from '../api/products'
 import { Select } from '../dropdowns'
@@ -24,6 +24,7 @@ export function CartEditor({ lines, onChange, currency, children, ref }: { lines
   const { t } = useText()
   const f = useFormat()
   const [adding, setAdding] = useState(false)
+  const [round, setRound] = useState(0)
   const [said, setSaid] = useState('')
   const opener = useRef<HTMLButtonElement>(null)
   const adder = useRef<Adder>(null)
@@ -42,6 +43,14 @@ export function CartEditor({ lines, onChange, currency, children, ref }: { lines
       return put(taken[0], 1)
     },
   }))
+  /** Who has chosen something, and asks to add, wants that and one more. */
+  const toggle = () => {
+    const taken = adder.current ? adder.current.take() : []
+    if (taken?.length === 0) setAdding(!adding)
+    if (!taken?.[0]) return
+    put(taken[0], 1)
+    setRound(round + 1)
+  }
   const step = (l: Line, by: number) => {
     if (l.quantity + by === 0) opener.current?.focus() // its buttons go
     put(l, by)
@@ -62,10 +71,10 @@ export function CartEditor({ lines, onChange, currency, children, ref }: { lines
       </ul>
       <p className="hidden" aria-live="polite">{said}</p>
       <div className="foot">
-        <Button ref={opener} variant="subtle" size="compact-sm" leftSection={<IconPlus size={16} />} aria-expanded={adding} onClick={() => setAdding(!adding)}>{t.tried.add}</Button>
+        <Button ref={opener} variant="subtle" size="compact-sm" leftSection={<IconPlus size={16} />} aria-expanded={adding} onClick={toggle}>{t.tried.add}</Button>
         {lines.length > 0 && <b className="num"><span className="dim">{t.desk.sum}</span> {f.money(totalOf(lines), currency)}</b>}
       </div>
-      {adding && <Add ref={adder} currency={currency} onAdd={(article) => {
+      {adding && <Add key={round} ref={adder} currency={currency} onAdd={(article) => {
         put(article, 1)
         setAdding(false)
         opener.current?.focus()
@@ -105,6 +114,9 @@ function Add({ currency, onAdd, ref }: { currency: string; onAdd: (article: Pric
     setTyped(article?.price === undefined || currency !== f.currency ? '' : f.typed(article.price))
     if (article) priceField.current?.focus()
   }
+  useLayoutEffect(() => {
+    if (document.activeElement === priceField.current) priceField.current?.select() // what she types takes the place of the list price
+  }, [chosen])
   const onEnter = (e: KeyboardEvent) => {
     if (e.key !== 'Enter') return
     e.preventDefault()

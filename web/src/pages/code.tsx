@@ -52,6 +52,7 @@ function One({ v }: { v: Voucher }) {
   const oneColumn = useMediaQuery('(max-width: 1100px)', false, { getInitialValueInEffect: false }) // as .cols
   const [further, more] = useDisclosure(false)
   const replaced = useReplacement(v)
+  codes.useFollowed(v.id, Boolean(replaced && v.gift?.balance)) // what comes back onto a lost card goes on to the new one
   const isCard = Boolean(v.gift ?? v.loyalty_card)
   const givesGoodwill = v.gift && v.active !== false && may('goodwill', 'change')
   const couldPay = useCouldPay([v])(v)

@@ -10,6 +10,7 @@ import { useFormat } from '../format'
 import { Failed, Note, PageHead, Waiting } from '../parts'
 import { useMay, useProject, useSession } from '../session'
 import { useText } from '../text'
+import { useKeysOf } from './people/makers'
 
 type Role = Member['role']
 type Way = { token: string; expires_at: string; mailed: boolean; member: Member }
@@ -62,14 +63,15 @@ function useIsLastDecider() {
   return (m: Member) => on && others?.length === 1 && others[0]?.id === m.id
 }
 
-/** What becomes of releases and requests when somebody can sign in no more. */
+/** What becomes of releases, requests and keys when somebody can sign in no more. */
 function useWhatFollows() {
   const { t } = useText()
   const isLast = useIsLastDecider()
+  const keysOf = useKeysOf()
   const asked = useQuery(requests.all).data?.data ?? []
   return (m: Member) => {
     const theirs = asked.filter((r) => r.status === 'waiting' && r.asked_by.id === m.id).length
-    return [theirs > 0 && t.rq.theirsEnd(theirs), isLast(m) && t.rq.lastDecider].filter(Boolean)
+    return [theirs > 0 && t.rq.theirsEnd(theirs), isLast(m) && t.rq.lastDecider, keysOf(m)].filter(Boolean)
   }
 }
 
@@ -86,6 +88,7 @@ function RoleButton({ member }: { member: Member }) {
   const { t } = useText()
   const [role, setRole] = useState<Role>()
   const isLast = useIsLastDecider()
+  const keysOf = useKeysOf()
   const change = useMutation({ ...team.giveRole(member.id), onSuccess: () => setRole(undefined) })
   const submit = (e: FormEvent) => {
     e.preventDefault()
@@ -97,7 +100,7 @@ function RoleButton({ member }: { member: Member }) {
       <Modal opened={role !== undefined} onClose={() => setRole(undefined)} title={t.changeRole} centered closeButtonProps={{ 'aria-label': t.close }}>
         <form className="form" onSubmit={submit}>
           <RolePick role={role} onPick={setRole} />
-          <p className="dim small">{t.signOutsThem(member.name || member.email)}</p>
+          <p className="dim small">{t.signOutsThem(member.name || member.email)} {keysOf(member)}</p>
           {isLast(member) && role !== 'owner' && role !== 'admin' && <Note tone="warn">{t.rq.lastDecider}</Note>}
           {change.error && <Failed error={change.error} />}
           <Button type="submit" loading={change.isPending}>{t.save}</Button>

@@ -35,8 +35,8 @@ export function Welcome() {
       <form onSubmit={submit}>
         {first && <TextInput type="email" label={t.email} value={form.email} onChange={set('email')} autoComplete="username" required autoFocus />}
         {!first && <input type="hidden" name="username" value={member.email} autoComplete="username" />}
-        {!member.name && <TextInput label={t.yourName} value={form.name} onChange={set('name')} autoComplete="name" />}
-        <PasswordInput label={t.newPassword} description={t.passwordHelp} value={form.password} onChange={set('password')} autoComplete="new-password" required />
+        {!member.name && <TextInput label={t.yourName} value={form.name} onChange={set('name')} autoComplete="name" autoFocus={!first} />}
+        <PasswordInput label={t.newPassword} description={t.passwordHelp} value={form.password} onChange={set('password')} autoComplete="new-password" required autoFocus={!first && Boolean(member.name)} />
         {member.second_factor && <TextInput label={t.appCode} description={t.appCodeHelp} value={form.code} onChange={set('code')} autoComplete="one-time-code" required />}
         {enter.error && <Failed error={enter.error} />}
         <Button type="submit" fullWidth loading={enter.isPending}>{t.enter}</Button>

@@ -95,9 +95,9 @@ function Mine({ code, among, format }: { code: Code; among: Code[]; format: Form
       <a {...to(`codes/${v.id}`)}>
         <span className={isBarred(code) ? 'figure void' : 'figure'}>{words.worth(v).figure}</span>
         <span>
-          <b>{name}<Tail code={code} among={among} name={words.name} /></b>
+          <b>{name}</b>
           {conditions.length > 0 && <small>{conditions.join(' · ')}</small>}
-          <small><span className={when.urgent ? 'soon' : undefined}>{when.text}</span></small>
+          <small><span className={when.urgent ? 'soon' : undefined}>{when.text}</span><Tail code={code} among={among} name={words.name} /></small>
           {words.lastUses(v, code.uses_left) && <small>{words.lastUses(v, code.uses_left)}</small>}
           {words.reserved(code) && <small className="soon">{words.reserved(code)}</small>}
           {why && <small>{why}</small>}

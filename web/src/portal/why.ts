@@ -18,6 +18,7 @@ export function reason(t: Text, error: ApiError): string {
 
 /** By her, or by all customers together. */
 function usedUp(t: Text, { limit_scope: scope, limit_period: period }: Pick<Unmet, 'limit_scope' | 'limit_period'>): string {
+  if (scope === 'per_customer_per_campaign' && !period) return t.offerUsedByYou // perhaps with other codes
   const byHer = !scope || scope === 'per_code' || scope.startsWith('per_customer')
   return (period ? (byHer ? t.usedByYou : t.usedUpFor)[period] : t.reasons[byHer ? 'quantity_exceeded' : 'budget_exceeded']) ?? t.notNow
 }

@@ -70,6 +70,8 @@ export const de: Text = {
   chosen: (names) => `Gewählt: ${names}.`,
   matches: plural<[first: string]>('de', { one: 'Ein Treffer. Enter nimmt {2}.', other: '# Treffer. Enter nimmt {2}, die Pfeiltasten führen zu den anderen.' }),
   matchesMany: plural('de', { one: 'Ein Treffer.', other: '# Treffer. Die Pfeiltasten führen zu ihnen.' }),
+  typedLost: 'Wenn Sie jetzt gehen, ist verloren, was Sie hier geändert haben.',
+  notChosen: (text) => `„${text}“ wurde nicht übernommen. Wählen Sie aus der Liste.`,
   removed: (name) => `Entfernt: ${name}.`,
 
   signIn: 'Anmelden',

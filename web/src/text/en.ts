@@ -69,6 +69,8 @@ export const en = {
   chosen: (names: string) => `Chosen: ${names}.`,
   matches: plural<[first: string]>('en', { one: 'One match. Enter takes {2}.', other: '# matches. Enter takes {2}, the arrow keys lead to the others.' }),
   matchesMany: plural('en', { one: 'One match.', other: '# matches. The arrow keys lead to them.' }),
+  typedLost: 'If you leave now, what you have changed here is lost.',
+  notChosen: (text: string) => `“${text}” was not taken. Choose from the list.`,
   removed: (name: string) => `Removed: ${name}.`,
 
   signIn: 'Sign in',

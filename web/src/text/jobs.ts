@@ -181,6 +181,7 @@ export const en = {
     objects: { voucher: 'Codes', redemption: 'Redemptions', customer: 'Customers', order: 'Orders', publication: 'Codes handed out', product: 'Products', sku: 'Variants of products', voucher_transactions: 'Movements on cards', points_expiration: 'Points that end' } as Record<string, string>,
     download: 'Download',
     removeFileSure: 'Delete this file? Its numbers stay in Scrip, and another file can be made.',
+    staysKept: 'Codes that are kept for it stay kept, until you let them go in their campaign.',
   },
 }
 
@@ -359,5 +360,6 @@ export const de: typeof en = {
     objects: { voucher: 'Codes', redemption: 'Einlösungen', customer: 'Kunden', order: 'Bestellungen', publication: 'Ausgegebene Codes', product: 'Produkte', sku: 'Varianten von Produkten', voucher_transactions: 'Bewegungen auf Karten', points_expiration: 'Punkte, die verfallen' },
     download: 'Herunterladen',
     removeFileSure: 'Diese Datei löschen? Ihre Zahlen bleiben in Scrip, und es lässt sich eine neue machen.',
+    staysKept: 'Codes, die für sie zurückgehalten werden, bleiben es, bis Sie sie in ihrer Kampagne freigeben.',
   },
 }

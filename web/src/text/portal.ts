@@ -97,6 +97,7 @@ export const en = {
   hasCondition: 'It holds only under a further condition',
   usedUpFor: { day: 'Used up for today', week: 'Used up for this week', month: 'Used up for this month' } as Record<string, string>,
   usedByYou: { day: 'You have reached today’s limit', week: 'You have reached this week’s limit', month: 'You have reached this month’s limit' } as Record<string, string>,
+  offerUsedByYou: 'You have had all that one customer gets of this offer',
   per: { day: 'a day', week: 'a week', month: 'a month', ever: 'in all' } as Record<string, string>,
   usesAtMost: plural<[per: string]>('en', { one: 'At most once {2}', other: 'At most # times {2}' }),
   paysAtMost: (most: string, per: string) => `Pays at most ${most} ${per}`,
@@ -205,7 +206,7 @@ export const en = {
     budget_exceeded: 'The offer is used up',
     rest_reserved: 'Open orders have reserved the rest of the offer',
     locked_by_session: 'An open order holds it',
-    no_voucher_suitable_for_publication: 'There are none left for you.',
+    no_voucher_suitable_for_publication: 'There is none for you at the moment.',
     too_many_requests: 'That was too often. Try again later.',
   } as Record<string, string>,
 }
@@ -306,6 +307,7 @@ export const de: typeof en = {
   hasCondition: 'Gilt nur unter einer weiteren Bedingung',
   usedUpFor: { day: 'Für heute aufgebraucht', week: 'Für diese Woche aufgebraucht', month: 'Für diesen Monat aufgebraucht' },
   usedByYou: { day: 'Heute schon ausgeschöpft', week: 'Diese Woche schon ausgeschöpft', month: 'Diesen Monat schon ausgeschöpft' },
+  offerUsedByYou: 'Sie haben von diesem Angebot schon alles bekommen, was es je Person gibt',
   per: { day: 'pro Tag', week: 'pro Woche', month: 'pro Monat', ever: 'insgesamt' },
   usesAtMost: plural<[per: string]>('de', { one: 'Höchstens einmal {2}', other: 'Höchstens #-mal {2}' }),
   paysAtMost: (most, per) => `Zahlt höchstens ${most} ${per}`,
@@ -413,7 +415,7 @@ export const de: typeof en = {
     budget_exceeded: 'Das Angebot ist aufgebraucht',
     rest_reserved: 'Der Rest des Angebots ist für offene Bestellungen reserviert',
     locked_by_session: 'Für eine offene Bestellung reserviert',
-    no_voucher_suitable_for_publication: 'Für Sie ist keiner mehr da.',
+    no_voucher_suitable_for_publication: 'Zurzeit gibt es keinen für Sie.',
     too_many_requests: 'Das war zu oft. Versuchen Sie es später noch einmal.',
   },
 }

@@ -1,4 +1,5 @@
 // What the roles of a team may do, as staff/role.go has it, and what a colleague is told who is shut out.
+import { plural } from './plural'
 
 export const en = {
   roleMay: {
@@ -12,6 +13,8 @@ export const en = {
     auditor: 'Reads campaigns, redemptions, balances, the team, keys, and who has changed what. Sees no customers, and changes nothing.',
   },
   disableSure: (who: string) => `Disable ${who}? This signs them out everywhere at once, and they read why when they try to sign in. You can enable them again.`,
+  keysStay: plural<[names: string]>('en', { one: 'The key {2}, which they have made, goes on working. Revoke it on the page Keys, or give it a new secret if a program of yours needs it.', other: 'The keys {2}, which they have made, go on working. Revoke them on the page Keys, or give a new secret to those that your programs need.' }),
+  keysMayStay: 'Keys that they have made go on working: see the page Keys.',
   signedOut: 'You were signed out: your time was over, or somebody has changed your access.',
 }
 
@@ -27,5 +30,7 @@ export const de: typeof en = {
     auditor: 'Liest Kampagnen, Einlösungen, Guthaben, Team, Schlüssel und wer was geändert hat. Sieht keine Kunden und ändert nichts.',
   },
   disableSure: (who) => `${who} sperren? Das meldet die Person sofort überall ab, und beim nächsten Versuch, sich anzumelden, liest sie, warum. Sie können die Sperre wieder aufheben.`,
+  keysStay: plural('de', { one: 'Der Schlüssel {2}, den die Person angelegt hat, gilt weiter. Widerrufen Sie ihn auf der Seite Schlüssel, oder geben Sie ihm ein neues Geheimnis, wenn ein Programm ihn braucht.', other: 'Die Schlüssel {2}, die die Person angelegt hat, gelten weiter. Widerrufen Sie sie auf der Seite Schlüssel, oder geben Sie denen ein neues Geheimnis, die Ihre Programme brauchen.' }),
+  keysMayStay: 'Schlüssel, die die Person angelegt hat, gelten weiter: Sehen Sie auf der Seite Schlüssel nach.',
   signedOut: 'Sie wurden abgemeldet: Ihre Zeit war um, oder jemand hat Ihren Zugang geändert.',
 }

@@ -15,6 +15,9 @@ export const own = (key: string): ApiError => ({ code: 400, key, message: '', ou
 /** Reports a refusal of which the checks of the code may say more. */
 export const isVague = ({ key }: ApiError) => ofSale.includes(key) || key === 'customer_rules_violated'
 
+/** Reports a refusal that another customer may not get. */
+export const isOfCustomer = (error: ApiError | undefined) => ['customer_rules_violated', 'ordered_before'].includes(error?.key ?? '') || Boolean(error?.limit_scope?.startsWith('per_customer'))
+
 /** What the shop has written for the rule that refuses. Other sentences for shoppers do not speak to a cashier. */
 export const shopSays = (error: ApiError | undefined) =>
   error?.lacks?.needs.find((n) => n.message)?.message ?? (error?.validation_rule_id && error.shopper_message === error.details ? error.details : undefined)
@@ -42,5 +45,6 @@ function errorOf({ name, key, wanted }: Check): ApiError {
   if (name === 'not_the_holder') return own('anothers')
   if (isRestReserved(key, /per_\w+?(?=_day$|_week$|_month$|$)/.exec(name)?.[0])) return own('rest_reserved')
   if (name.includes('_per_branch')) return own('branch_spent')
-  return own(name.includes('_per_campaign') && !name.includes('_per_customer') ? 'budget_exceeded' : key)
+  if (/_(per|by)_customer/.test(name)) return { ...own(key), limit_scope: 'per_customer_per_code' }
+  return own(name.includes('_per_campaign') ? 'budget_exceeded' : key)
 }

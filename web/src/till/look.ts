@@ -2,7 +2,7 @@ import { api, ask, Refused, type ApiError, type Voucher } from '../api/client'
 import type { components } from '../api/schema'
 import { isFreeShipping, type Need } from '../cart/words'
 import type { Customer } from './customer'
-import { decisive, isVague, own } from './decisive'
+import { decisive, isOfCustomer, isVague, own } from './decisive'
 import { isFinal } from './trouble'
 
 type Schemas = components['schemas']
@@ -34,7 +34,7 @@ export type Answer = { /** The codes of the sale, where all were found. */ held?
   | { is: 'pin'; code: string; voucher: Voucher; wrong: boolean }
   | { is: 'points'; code: string; voucher: Voucher; rewards: Reward[]; chosen?: Reward }
   | { is: 'blank'; code: string; voucher: Voucher }
-  | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; /** The shop's own words for it. */ said?: string | undefined; usedAt?: string; /** The other codes, which leave nothing to pay. */ coveredBy?: Use[] }
+  | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; /** The shop's own words for it. */ said?: string | undefined; usedAt?: string; /** The code whose holder was taken for the customer. */ holderOf?: string | undefined; /** The other codes, which leave nothing to pay. */ coveredBy?: Use[] }
 )
 type Known = Held & { voucher: Voucher }
 
@@ -125,7 +125,11 @@ async function together(known: Known[], order: Request['order'], customer: Custo
   const answer = await ask(api.POST('/v1/validations', { body }))
   const verdicts = known.map((k, i) => ({ ...k, verdict: answer.redeemables.find((v) => v.id === k.voucher.code) ?? answer.redeemables[i] }))
   const stops = verdicts.find((k) => k.verdict?.status === 'INAPPLICABLE') ?? verdicts.find((k) => k.verdict?.status !== 'APPLICABLE')
-  if (stops) return refusal(stops, stops.verdict, body)
+  if (stops) {
+    const no = await refusal(stops, stops.verdict, body)
+    const supposed = no.is === 'refused' && !customer && !stops.voucher.holder_id && isOfCustomer(no.error)
+    return supposed ? { ...no, holderOf: known.find((k) => k.voucher.holder_id)?.code } : no
+  }
   const uses = verdicts.map(({ code, voucher, verdict }) => ({ code, voucher, off: order && offOf(verdict) }))
   // The server may let a code be used up for nothing. A free article is something, whatever it costs.
   const idle = uses.find(({ voucher: { discount }, off }) => (isFreeShipping(discount) ? !off : off === 0 && discount?.type !== 'UNIT'))
@@ -155,7 +159,7 @@ async function refusal(one: Known, verdict: Verdict | undefined, body: Request):
   if (!error) return { is: 'refused', code, voucher, error: own(verdict?.result.details?.key === 'no_effect' ? 'no_effect' : 'not_together') }
   const pin = lacksPIN(one, error)
   if (pin) return pin
-  if (error.key === 'customer_rules_violated' && !error.validation_rule_id && voucher.holder_id && hasCustomer) return { is: 'refused', code, voucher, error: own('anothers') }
+  if (error.key === 'customer_rules_violated' && !error.validation_rule_id && voucher.holder_id && hasCustomer) return { is: 'refused', code, voucher, error: own(voucher.gift?.balance === 0 ? 'gift_amount_exceeded' : 'anothers') }
   const needs = error.lacks?.not_yet ? error.lacks.needs : []
   const ofCart = needs.filter((n) => n.kind !== 'customer')
   if (!hasOrder && needs.length > 0 && isFreeShipping(voucher.discount)) return { is: 'refused', code, voucher, error: own('no_shipping') } // no sum has any
@@ -167,7 +171,7 @@ async function refusal(one: Known, verdict: Verdict | undefined, body: Request):
   // A cart that does not fit is told before a limit: then the card says itself that it is of no use.
   const { quantity, redeemed_quantity: used } = voucher.redemption ?? {}
   if (voucher.gift?.balance === 0 && error.lacks) return { is: 'refused', code, voucher, error: own('gift_amount_exceeded') }
-  if (error.key !== 'quantity_exceeded' && !(error.lacks && quantity && (used ?? 0) >= quantity)) return { is: 'refused', code, voucher, error, ...(await behind(one, error, body)) }
+  if (!(quantity && (used ?? 0) >= quantity && (error.lacks || error.key === 'quantity_exceeded'))) return { is: 'refused', code, voucher, error, ...(await behind(one, error, body)) }
   const uses = await ask(api.GET('/v1/vouchers/{code}/redemption', { params: { path: { code } } }))
   const last = uses.redemption_entries.find((r) => r.object === 'redemption' && r.result === 'SUCCESS' && r.status !== 'ROLLED_BACK')
   return { is: 'refused', code, voucher, error, usedAt: last?.date }

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type FormEvent, type RefObject } from 'react'
 import { keyOf, named } from '../cart/lines'
 import { unhandled } from '../unhandled'
-import type { Place } from './acts'
+import { codesOf, type Place } from './acts'
 import { costOf, isBegun } from './basket'
 import { Camera } from './camera'
 import { Cart } from './cart'
@@ -116,7 +116,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
         <Unadded sale={sale} format={format} />
         {sale.unsold && <p className="aside" role="status">{t.stillBlank(tail(sale.unsold))}</p>}
         <Screen sale={sale} format={format} toField={toField} />
-        {sale.left.map((a) => <p key={a.key} className="small" role="status">{t.takingBack(tail(a.code))}</p>)}
+        {[...new Set(sale.left.flatMap(codesOf))].map((code) => <p key={code} className="small" role="status">{t.takingBack(tail(code))}</p>)}
         {sale.free.filter((code) => !sale.basket.codes.some((c) => c.code === code)).map((code) => <p key={code} className="small" role="status">{t.isFree(tail(code))}</p>)}
       </RestsAfterTaps>
     </div>

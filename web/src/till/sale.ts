@@ -85,10 +85,12 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const run = useCallback(async (act: Act) => {
     const mine = ++turn.current
     const before = stepNow.current
-    setPricing(undefined)
-    drafts.forget()
+    if (!act.reward) { // points end no sale
+      setPricing(undefined)
+      drafts.forget()
+      setUnadded(undefined)
+    }
     doubts.forget()
-    setUnadded(undefined)
     setStep({ at: 'acting', act, sent: before.at === 'acting' && before.sent, asking: true, late: before.at === 'acting' && before.late })
     const outcome = await attempt(act)
     if (mine !== turn.current) { // she went on without the code
@@ -290,11 +292,13 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     setUnsold(undefined)
     void show(empty)
   }
+  /** What the cashier has to do before the cart is whole. */
+  const cartLacks = pricing ? t.priceFirst(pricing.name) : basket.unread?.length ? t.unreadFirst : undefined
   /** Whether it was sold for the project that this till sells for now. */
   const isHere = (one: Last) => one.place?.project === place.project
   return {
     doubt: doubts.doubt, sumNow: () => basketNow.current.sum?.text ?? '',
-    step, basket, added, unadded, last, left, free, pricing, drafts, choices, next, scan, add, addOnTop, setChoices, isHere, readAgain,
+    step, basket, added, unadded, last, left, free, pricing, drafts, choices, next, scan, add, addOnTop, setChoices, isHere, readAgain, cartLacks,
     dropUnread: (text: string) => {
       const b = withoutUnread(basket, text)
       void show(isBegun(b) ? b : empty, true)
@@ -332,7 +336,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
         const { code, voucher, chosen } = answer
         return void run({ kind: 'redeem', place, key: newKey(), code, off: 0, reward: { ...chosen, card: voucher.id }, ...(voucher.has_pin && { given: basket.codes.find((c) => c.code === code)?.given }), at: Date.now() })
       }
-      if (answer.is !== 'worth') return
+      if (answer.is !== 'worth' || cartLacks) return
       const { code, worth } = answer
       const also = worth.uses.map((u) => u.code).filter((one) => one !== code)
       void run({ kind: 'redeem', place, key: newKey(), code, ...(also.length > 0 && { also }), off: worth.off ?? 0, ...(worth.off === undefined && { discount: answer.voucher.discount ?? undefined }), body: worth.body, at: Date.now() })

@@ -66,7 +66,7 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
           {sale.last && <Undo last={sale.last} format={format} undo={sale.undo} />}
           {answer.coveredBy
             ? <Result tone="plain" title={t.notNeeded} worth={voucher && w.worth(voucher)} words code={code}>{t.coveredBy(answer.coveredBy.map((u) => w.nameOf(u.voucher)).join(', '))} {t.nothingTaken}</Result>
-            : <Result tone="bad" sign="no" title={t.refused} worth={why} words code={code} whole={isUnknown(answer)}>{own && <>{own}<br /></>}{t.nothingTaken}{isUnknown(answer) && basket.codes.length > 1 && !basket.customer && ` ${t.noShopNumbers}`}</Result>}
+            : <Result tone="bad" sign="no" title={t.refused} worth={why} words code={code} whole={isUnknown(answer)}>{own && <>{own}<br /></>}{t.nothingTaken}{answer.holderOf && ` ${t.forHolder(tail(answer.holderOf))}`}{isUnknown(answer) && basket.codes.length > 1 && !basket.customer && ` ${t.noShopNumbers}`}</Result>}
         </>,
         <div className="thumb"><button type="button" className="big" onClick={() => sale.drop(code, !goesOn)}>{goesOn ? t.goOnWithout : t.next}</button></div>, basket.sum ? field : null)
     }
@@ -91,7 +91,7 @@ export function Shown({ sale, asked: { answer, fresh }, format, toField }: Seen 
       const { uses, off, toPay } = answer.worth
       const taken = off ? format.money(off) : undefined
       const rows = uses.length > 1 ? [{ what: t.cart.cart, much: format.money(costOf(basket)) }, ...uses.map((u) => ({ what: w.nameOf(u.voucher), much: u.off ? `−${format.money(u.off)}` : w.gives(u.voucher.discount), drop: () => sale.drop(u.code) }))] : []
-      const first = sale.pricing ? t.priceFirst(sale.pricing.name) : basket.unread?.length ? t.unreadFirst : undefined // the cart is not whole
+      const first = sale.cartLacks
       return screen(<Good answer={answer} format={format} />, (
         <>
           <Parts sale={sale} format={format} />
@@ -110,7 +110,7 @@ function Good({ answer: { code, voucher, worth }, format }: { answer: Of<'worth'
   const cardsLeft = useCardsLeft(format)
   const { gift } = voucher
   const off = worth.uses.find((u) => u.code === code)?.off
-  const partly = gift !== undefined && (worth.toPay ?? 0) > 0
+  const partly = worth.uses.some((u) => u.voucher.gift) && (worth.toPay ?? 0) > 0
   const also = worth.uses.map((u) => u.code).filter((one) => one !== code)
   const cards = worth.uses.flatMap((u) => (u.voucher.gift && u.off !== undefined ? [{ code: u.code, amount: u.off, left: (u.voucher.gift.balance ?? 0) - u.off }] : []))
   const [only] = cards.length === 1 ? cards : []

@@ -44,6 +44,7 @@ export function Undone({ act, format }: { act: Act; format: Format }) {
     <>
       <Result tone="plain" sign="back" title={t.undone}>{codesOf(act).map((code) => <span key={code}>{said(code)}<br /></span>)}</Result>
       <Bill toPay={act.cost} label={t.toPayNow} currency={currency} format={format} />
+      {act.cost !== undefined && <p className="small">{t.lessPaid}</p>}
     </>
   )
 }

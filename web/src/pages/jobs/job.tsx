@@ -14,6 +14,7 @@ import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
 import { Unanswered, useReason } from './asked'
 import { Differing } from './differing'
+import { ImportLink } from './import-link'
 import { CameWithout } from './losses'
 import { byLines, isSkipped, lineOf } from './questions'
 import './jobs.css'
@@ -122,6 +123,7 @@ export function OneJob() {
             <thead><tr><th className="num">{lines ? t.j.l.lineOfFile : t.j.row}</th><th>{t.code}</th><th>{t.j.why}</th></tr></thead>
             <tbody>{left?.map((one, i) => <tr key={i}><td className="num a2">{one.at ? f.count(one.at) : ''}</td><td className={(one.code?.length ?? 0) <= unbrokenMax ? 'mono a1 nowrap' : 'mono a1'}>{one.code}</td><td className="a5">{one.why}</td></tr>)}</tbody>
           </table>
+          {imported && !j.undone_at && !onlySkips(j) && j.type.includes('VOUCHERS') && <Note action={<ImportLink of="codes" />}>{t.j.later.bringRest}</Note>}
           {may('exports') && <footer className="more"><Button variant="default" loading={rejects.isPending} onClick={() => rejects.mutate()}>{t.j.rejects}</Button></footer>}
           {rejects.error && <Failed error={rejects.error} />}
         </Section>

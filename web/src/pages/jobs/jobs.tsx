@@ -96,7 +96,7 @@ function Files() {
             <div className="grow"><Which file={e} /><span className="sub">{f.time(e.created_at)} · {e.status === 'DONE' ? `${t.j.rows(e.rows)}, ${size.format(Math.ceil((e.result?.bytes ?? 0) / 1000))}` : e.status === 'ERROR' ? `${t.j.failed}: ${e.reason ?? ''}` : t.j.runs}</span></div>
             <div className="acts">
               {e.result && <Button component="a" variant="default" href={addressOf(e)} download>{t.j.download}</Button>}
-              {may('exports', 'change') && <ActButton key={e.status} label={e.result || e.status === 'ERROR' ? t.remove : t.j.cancel} question={e.result ? t.j.removeFileSure : undefined} change={exports.remove(e.id)} />}
+              {may('exports', 'change') && <ActButton key={e.status} label={e.result || e.status === 'ERROR' ? t.remove : t.j.cancel} question={e.result ? `${t.j.removeFileSure} ${e.kept_id ? t.j.staysKept : ''}` : undefined} change={exports.remove(e.id)} />}
             </div>
           </li>
         ))}

@@ -23,7 +23,7 @@ const formOf: Record<string, string> = { start_date: 'day', expiration_date: 'da
 const ofLine = (row: Row) => `line ${row.line}:`
 const reasonOf = (row: Row) => lineOf(row.rejected).rest
 /** The correction that a row most likely needs. */
-const firstFor = (row: Row) => mendOf(reasonOf(row) ?? '') ?? row.loses?.map(mendOfLoss).find(Boolean) ?? mendOf(row.doubt ?? '') ?? 'off'
+const firstFor = (row: Row) => mendOf(reasonOf(row) ?? '') ?? row.loses?.map(mendOfLoss).find(Boolean) ?? mendOf(row.doubt ?? '') ?? (row.as ? 'off' : 'other')
 /** One name with a comma must not look like two. */
 const listed = (names: (string | undefined)[]) => names.map((name) => (name?.includes(',') ? `"${name}"` : name)).join(', ')
 
@@ -64,7 +64,7 @@ export function Review({ report, fixes, say, open, setOpen }: { report: Report; 
               {fixes.filter((fix) => fix.startsWith(ofLine(row))).map((fix) => back(fix, worded(fix)))}
             </div>
             <Button id={`correct-${row.line}`} variant="subtle" aria-label={w.correctOf(row.code || w.line(row.line))} aria-expanded={open?.line === row.line} onClick={() => setOpen(open?.line === row.line ? undefined : { line: row.line })}>{w.correct}</Button>
-            {open?.line === row.line && <Correct key={open.first} focused={open} first={open.first ?? firstFor(row)} wrong={report.columns.find((c) => reasonOf(row)?.startsWith(`${c.name} is `))?.name} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
+            {open?.line === row.line && <Correct key={open.first} focused={open} first={open.first ?? firstFor(row)} wrong={report.columns.find((c) => reasonOf(row)?.startsWith(`${c.name} `))?.name} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
           </li>
         ))}
       </ul>
@@ -109,7 +109,7 @@ function Becomes({ row }: { row: Row }) {
 function Correct({ report, first, wrong, focused, others, take }: { report: Report; first: string; /** The column whose cell cannot be read. */ wrong?: string | undefined; /** Each time it is another one, the form takes the focus. */ focused?: Correcting; others: number; take: (what: string, all: boolean) => void }) {
   const { t } = useText()
   const w = t.j.l
-  const [what, setWhat] = useState(wrong && first === 'off' ? 'other' : first)
+  const [what, setWhat] = useState(first)
   const [column, setColumn] = useState(wrong ?? report.columns[0]?.name ?? '')
   const [cell, setCell] = useState('')
   const [all, setAll] = useState(false)

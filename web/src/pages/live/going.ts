@@ -34,6 +34,9 @@ export function raiseOf(missing: number) {
   return Math.ceil(missing / step) * step
 }
 
+/** Names the sentence for a limit that is used up. */
+export const whatIsGone = (a: Allowance, money: boolean) => (money ? 'budgetGone' : a.codes_closed ? 'codesClosed' : 'usesGone')
+
 /** One sentence for how a campaign is going. */
 export function useGoing() {
   const { t } = useText()
@@ -49,7 +52,7 @@ export function useGoing() {
     const [free, end] = [freeOf(a), endOf(p)]
     const left = a.money ? f.money(free) : g.nUses(free)
     const empty = a.empty_at ? Date.parse(a.empty_at) : Infinity
-    if (a.used_up) return a.period ? g.goneUntilNext[a.period] : a.money ? g.budgetGone : a.codes_closed ? g.codesClosed : g.usesGone
+    if (a.used_up) return a.period ? g.goneUntilNext[a.period] : g[whatIsGone(a, a.money)]
     if (a.refuses) return a.locked > 0 ? g.inCarts(a.money ? f.money(a.locked) : g.nUses(a.locked), left) : g.notForAll(left)
     // Only what Home names is said to end early.
     if (p.attention === 'runs_out' && empty < end && end < Date.now() + 365 * day) return (a.money ? g.budgetEnds : g.usesEnd)(near.about(empty)) + g.early(near.span(end - empty))

@@ -80,7 +80,7 @@ export function Live() {
       </div>
       <footer className={paused ? undefined : 'selling'}>
         <div className="reasons">
-          {why.length > 0 && <span aria-hidden="true">{t.whyRefusedSince(since)}</span>}
+          {why.length > 0 && <span aria-hidden="true">{t.whyRefused}:</span>}
           <ul aria-label={t.whyRefused}>{why.slice(0, 5).map((r) => <li key={r.id}><b>{f.count(r.count)}</b> {reason(c, r).title}</li>)}</ul>
           <SecondsTable live={live.data} />
         </div>

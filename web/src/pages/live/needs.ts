@@ -15,7 +15,7 @@ import { useReason } from '../offers/reason'
 import { isLoaded, isReady } from '../requests/files'
 import { isMet } from '../requests/met'
 import { toldFor, useLost, useRequestsOf, useWhyLost } from '../requests/of-campaign'
-import { changeOf, isAskedAgain, nameOf, starts, usePeople, useSubject, useSubjects } from '../requests/shown'
+import { changeOf, hasAsked, isAskedAgain, nameOf, starts, usePeople, useSubject, useSubjects } from '../requests/shown'
 import { freeOf, raiseOf, tightest, useGoing, useRemedy } from './going'
 import { useNear } from './near'
 
@@ -101,9 +101,9 @@ export function useRequestNeed() {
   return (r: requests.Request): Need & { asks: string } => {
     const { before, after } = changeOf(r, 'budget') ?? {}
     const more = r.kind === 'budget' && typeof before === 'number' && typeof after === 'number' && after > before ? f.money(after - before, r.currency) : ''
-    const asker = r.asked_by.type === 'key' ? g.theKey(nameOf(r.asked_by)) : nameOf(r.asked_by)
+    const asker = people.asker(r)
     const asks = r.mine ? (more ? g.youAskMore(more) : g.youAsk) : more ? g.asksMore(asker, more) : r.kind === 'file' ? g.asksCodes(r.codes_count ?? 0, asker) : g.asks(asker)
-    const others = people.oneOf(deciders.filter((one) => one.id !== r.asked_by.id))
+    const others = people.oneOf(deciders.filter((one) => !hasAsked(one, r)))
     return {
       key: r.id, to: '/requests', when: g.since(near.moment(Date.parse(r.created_at))),
       what: more && r.may_decide ? g.releaseMore(r.about.name ?? '') : subject(r).join(' ').trim(),

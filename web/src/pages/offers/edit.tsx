@@ -4,6 +4,7 @@ import { useState } from 'react'
 import * as campaigns from '../../api/campaigns'
 import { quiet } from '../../api/change'
 import { isOlderCopy, type Campaign } from '../../api/client'
+import { AsksWhoLeaves } from '../../asks-who-leaves'
 import { Conflict } from '../../conflict'
 import { useFormat } from '../../format'
 import { Failed, Note, Section } from '../../parts'
@@ -89,6 +90,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
     setTheirs(undefined)
     put.mutate({ ...checked, ...(checked?.limits !== undefined && { limits }), ...copyOf(now) })
   }
+  const unsaved = put.isIdle && (checked ? Object.keys(checked).length > 0 : JSON.stringify(form) !== JSON.stringify(before))
   const step = { form, wrong, set }
   return (
     <div className="cols settings">
@@ -103,6 +105,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
         {common.error && <Failed error={common.error} />}
         <footer className="finish"><Button type="submit" variant={checked ? 'default' : 'filled'}>{t.o.checkChange}</Button></footer>
       </form>
+      {unsaved && <AsksWhoLeaves>{t.o.unsavedLost}</AsksWhoLeaves>}
       <div>
         {gone && <Note tone="warn"><b>{gone}</b></Note>}
         <Section title={t.o.understood}><p className="pad">{sentence(form)}</p></Section>
@@ -144,6 +147,7 @@ function OnlyNames({ campaign }: { campaign: Campaign }) {
       <Outdates campaigns={[campaign.id]} error={put.error} />
       {put.error && <Failed error={put.error} />}
       {put.isSuccess && <Note tone="ok">{t.o.changed}</Note>}
+      {put.isIdle && JSON.stringify(form) !== JSON.stringify(before) && <AsksWhoLeaves>{t.o.unsavedLost}</AsksWhoLeaves>}
       <div className="acts"><Button type="submit" loading={put.isPending}>{t.save}</Button></div>
     </form>
   )

@@ -4,6 +4,7 @@ import { Link, useLocation, useNavigate, useSearch } from '@tanstack/react-route
 import { lazy, useState, type ReactNode } from 'react'
 import type { Campaign, Voucher } from '../../api/client'
 import * as codes from '../../api/codes'
+import * as customers from '../../api/customers'
 import * as exports from '../../api/exports'
 import * as publications from '../../api/publications'
 import * as redemptions from '../../api/redemptions'
@@ -86,7 +87,8 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
     <>
       {masked && <p className="dim pad">{t.rq.sharedMasked}</p>}
       <Later><Files campaign={campaign} /></Later>
-      <div className="filters">
+      <div className="filters of-codes">
+        <h2 className="count">{!search && c.vouchers_count > 0 ? t.o.codesText(c.vouchers_count) : t.codes}</h2>
         <Search value={search} label={t.searchCodes} onSearch={look} />
         <div className="acts">
           <AddCodes campaign={campaign} />
@@ -95,17 +97,23 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
         </div>
       </div>
       {many && <Later><Many which={{ campaign_id: campaign }} onClose={() => setMany(false)} /></Later>}
-      {!search && c.vouchers_count > 0 && <h2 className="count">{t.o.codesText(c.vouchers_count)}</h2>}
       <List found={found} empty={!search ? t.noCodes : found.data?.next_cursor ? t.notYetFound : t.going.noSuchCode} why={search && (found.data?.next_cursor ? t.notYetFoundWhy : t.going.noSuchCodeHere)} head={<tr><th>{t.code}</th><th>{t.state}</th><th>{t.o.withWhom}</th><th className="num">{t.used}</th></tr>} rows={found.data?.vouchers.map((v) => (
       <tr key={v.id}>
-        <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row mono">{whole(v.code)}</Link></td>
+        <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row mono">{whole(v.code).replace(/^…/, '•••• ')}</Link></td>
         <td className="a2">{state(v) === 'running' || beginsWithCampaign(v) ? where(v) : <><StateWord state={state(v)} />{fileOf(v) && <span className="sub">{t.rq.inAFile}</span>}</>}</td>
-        <td className="a3 whom">{!v.holder_id ? <span className="dim">{fileOf(v)?.purpose}</span> : may('customers') ? <Link to="/customers/$id" params={{ id: v.holder_id }}>{t.o.withCustomer}</Link> : t.o.withCustomer}</td>
+        <td className="a3 whom">{!v.holder_id ? <span className="dim">{fileOf(v)?.purpose}</span> : may('customers') ? <Holder id={v.holder_id} /> : t.o.withCustomer}</td>
         <td className="num a4" data-l={t.used}>{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
       </tr>
     ))} />
     </>
   )
+}
+
+/** If her name cannot be read, her page says why. */
+function Holder({ id }: { id: string }) {
+  const { t } = useText()
+  const her = useQuery({ ...customers.one(id), staleTime: 60_000 }).data
+  return <Link to="/customers/$id" params={{ id }}>{her?.name || her?.source_id || t.o.withCustomer}</Link>
 }
 
 export function Redemptions({ campaign }: { campaign: string }) {

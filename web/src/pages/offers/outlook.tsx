@@ -2,7 +2,7 @@ import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { Note } from '../../parts'
 import { useText } from '../../text'
-import { raiseOf } from '../live/going'
+import { raiseOf, whatIsGone } from '../live/going'
 import { useNear } from '../live/near'
 
 /** Warns of a change after which the budget or the uses would be gone before the end. */
@@ -17,7 +17,7 @@ export function Outlook({ found }: { found: components['schemas']['Preflight'] }
     if (!a) return null
     const money = a === found.budget
     const empty = Date.parse(a.empty_at ?? '')
-    const head = a.used_up ? (money ? g.budgetGone : a.codes_closed ? g.codesClosed : g.usesGone) : empty < end && (money ? g.budgetEnds : g.usesEnd)(near.about(empty)) + g.early(near.span(end - empty))
+    const head = a.used_up ? g[whatIsGone(a, money)] : empty < end && (money ? g.budgetEnds : g.usesEnd)(near.about(empty)) + g.early(near.span(end - empty))
     const lasts = a.missing ? (money ? g.lastsWith(f.money(raiseOf(a.missing))) : g.lastsWithUses(f.count(raiseOf(a.missing)))) : ''
     if (!head && a.too_early) return a === all.find((one) => one?.too_early) && <Note key={i}>{g.tooEarly}</Note>
     return (head || a.former_discount) && <Note key={i} tone="warn">{head && <b>{head}.</b>} {lasts} {a.former_discount && g.formerPace}</Note>

@@ -89,6 +89,8 @@ function useSaid(event: string) {
     const text = String(value)
     if (/(^|\.)campaign$/.test(field)) return <CampaignName id={text} />
     if (field === 'holder_id') return may('customers') ? <Link to="/customers/$id" params={{ id: text }}>{t.auditCustomer}</Link> : t.auditSomeCustomer
+    const [, order, what = ''] = (field === 'reason' && /^order (ord_\w+) (.+)$/.exec(text)) || [] // the server's, for a card that an order sells
+    if (order && t.auditSales[what]) return may('redemptions') ? <Link to="/orders/$id" params={{ id: order }}>{t.auditSales[what]}</Link> : t.auditSales[what]
     if (field === 'role') return (t.roles as Record<string, string>)[text] ?? t.keyRoles[text]
     if (field === 'status' && event.startsWith('request.')) return (t.rq.states as Record<string, string>)[text]
     if (field === 'evaluation') return t.auditValues[`evaluation.${text}`]

@@ -10,12 +10,12 @@ import { useFormat } from '../../format'
 import { Failed, PageHead, StateWord, Waiting } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
+import { useDoneBy } from '../service/names'
 import { Shown } from './shown'
 
 type Role = 'ADMIN' | 'USER' | 'VIEWER' | 'CHECKOUT' | 'SHOP' | 'CLIENT'
 
 const day = 86_400_000
-const ended = (k: Key) => !!k.revoked_at || (!!k.expires_at && Date.parse(k.expires_at) <= Date.now())
 
 /** The keys of programs. A secret is shown once, by the answer that made it. */
 export function Keys() {
@@ -23,10 +23,11 @@ export function Keys() {
   const f = useFormat()
   const may = useMay()('access', 'change')
   const all = useSearch({ from: '/in/keys' }).show === 'all'
+  const did = useDoneBy()
   const [making, setMaking] = useState(false)
   const [made, setMade] = useState<Key>()
   const list = useQuery(keys.all)
-  const shown = list.data?.data.filter((k) => all || !ended(k)).sort((a, b) => Number(ended(a)) - Number(ended(b)) || b.created_at.localeCompare(a.created_at))
+  const shown = list.data?.data.filter((k) => all || !keys.hasEnded(k)).sort((a, b) => Number(keys.hasEnded(a)) - Number(keys.hasEnded(b)) || b.created_at.localeCompare(a.created_at))
   return (
     <>
       <PageHead title={t.keys} lead={t.keysLead}>{may && <Button onClick={() => setMaking(true)}>{t.newKey}</Button>}</PageHead>
@@ -42,13 +43,13 @@ export function Keys() {
                 {t.keyRoles[k.role] ?? k.role}
                 <span className="sub">{[...(k.scopes ?? []).map((s) => t.keyAreas[s] ?? s), ...(k.networks ? [t.keyFrom(k.networks.join(', '))] : [])].join(' · ')}</span>
               </td>
-              <td className="a3">{f.time(k.created_at)}<span className="sub">{k.last_used_at ? t.keyUsed(f.time(k.last_used_at)) : t.keyNeverUsed}</span></td>
+              <td className="a3">{f.time(k.created_at)}{k.maker_id && <span className="sub">{did({ type: 'staff', id: k.maker_id })}</span>}<span className="sub">{k.last_used_at ? t.keyUsed(f.time(k.last_used_at)) : t.keyNeverUsed}</span></td>
               <td className="a4">
-                {ended(k) ? <StateWord state="ended" /> : <StateWord state="running" />}
+                {keys.hasEnded(k) ? <StateWord state="ended" /> : <StateWord state="running" />}
                 <span className="sub">{k.revoked_at ? `${t.keyRevoked} ${f.time(k.revoked_at)}` : k.expires_at && `${t.keyEnds} ${f.time(k.expires_at)}`}</span>
               </td>
               <td className="a5">
-                {may && !ended(k) && (
+                {may && !keys.hasEnded(k) && (
                   <div className="acts end">
                     <ActButton label={t.keyRotate} question={t.keyRotateSure(k.name || k.app_id)} change={keys.rotate(k.id)} then={setMade} />
                     <ActButton danger label={t.keyRevoke} question={t.keyRevokeSure(k.name || k.app_id)} change={keys.revoke(k.id)} />
@@ -59,7 +60,7 @@ export function Keys() {
           ))}
         </tbody>
       </table>
-      {list.data?.data.some(ended) && <p><Link to="/keys" search={{ show: all ? '' : 'all' }}>{all ? t.keysCurrent : t.keysAll}</Link></p>}
+      {list.data?.data.some(keys.hasEnded) && <p><Link to="/keys" search={{ show: all ? '' : 'all' }}>{all ? t.keysCurrent : t.keysAll}</Link></p>}
       <NewKey open={making} close={() => setMaking(false)} made={(k) => { setMaking(false); setMade(k) }} />
       <Shown id={made?.app_id} secret={made?.app_token} close={() => setMade(undefined)} />
     </>

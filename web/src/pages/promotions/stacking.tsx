@@ -3,6 +3,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import type { Project } from '../../api/client'
 import * as projects from '../../api/projects'
+import { AsksWhoLeaves } from '../../asks-who-leaves'
 import { TagsInput } from '../../dropdowns'
 import { moved, MoveButtons } from '../../ordered'
 import { Failed, Note, Section } from '../../parts'
@@ -69,6 +70,7 @@ function Edit({ rules }: { rules: Rules }) {
         {save.isSuccess && <Note tone="ok">{t.p.saved}</Note>}
         <footer className="finish"><Button type="submit" loading={save.isPending}>{t.save}</Button></footer>
       </form>
+      {save.isIdle && JSON.stringify(form) !== JSON.stringify(formOf(rules)) && <AsksWhoLeaves />}
       <Section title={t.p.understood}>{said}</Section>
     </div>
   )

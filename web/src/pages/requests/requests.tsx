@@ -18,7 +18,7 @@ import { useFileNow } from './file-now'
 import { isReady, LoadFile } from './files'
 import { useMet } from './met'
 import './requests.css'
-import { changeOf, goesOn, goTogether, isAskedAgain, nameOf, outdatedBy, raiseOf, Subject, usePeople, useSubjects } from './shown'
+import { changeOf, goesOn, goTogether, isAskedAgain, hasAsked, nameOf, outdatedBy, raiseOf, Subject, usePeople, useSubjects } from './shown'
 
 /** What came of the last decision. Its request leaves the list, so the page says it. */
 type Outcome = { text: string; error?: unknown }
@@ -39,7 +39,7 @@ export function Requests() {
   const rank = (r: Request) => deadlineOf(r)?.at ?? Number.MAX_SAFE_INTEGER - Number(!(goesOn(r) && rivalsOf(r, all).length > 0))
   const forMe = waiting.filter((r) => r.may_decide).reverse().sort((a, b) => rank(a) - rank(b))
   // Who else can answer is said once, unless one of them has asked.
-  const alsoAll = forMe.length > 0 && others.length > 0 && !forMe.some((r) => others.some((d) => d.id === r.asked_by.id))
+  const alsoAll = forMe.length > 0 && others.length > 0 && !forMe.some((r) => others.some((d) => hasAsked(d, r)))
   const tell = (came: Outcome) => {
     setOutcome(came)
     if (came.error) void list.refetch() // it may have ended by that
@@ -51,7 +51,7 @@ export function Requests() {
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {outcome && <div ref={told} tabIndex={-1}><Came {...outcome} /></div>}
       {list.data && all.length === 0 && <Blank title={t.rq.none}><p>{t.rq.noneWhy}</p></Blank>}
-      {forMe.length > 0 && <ul className="requests">{forMe.map((r, i) => <ToDecide key={r.id} request={r} also={alsoAll ? [] : others.filter((d) => d.id !== r.asked_by.id)} rivals={rivalsOf(r, all)} deadline={deadlineOf(r)?.words} first={i === 0} tell={tell} />)}</ul>}
+      {forMe.length > 0 && <ul className="requests">{forMe.map((r, i) => <ToDecide key={r.id} request={r} also={alsoAll ? [] : others.filter((d) => !hasAsked(d, r))} rivals={rivalsOf(r, all)} deadline={deadlineOf(r)?.words} first={i === 0} tell={tell} />)}</ul>}
       {groups.map(([title, some]) => some.length > 0 && <Section key={title} title={title}><ul className="asked">{some.map((r) => <Row key={r.id} request={r} />)}</ul></Section>)}
     </>
   )

@@ -11,6 +11,8 @@ type Actor = components['schemas']['Actor']
 
 export const changeOf = (r: Request, field: string) => r.changes.find((c) => c.field === field)
 export const nameOf = (who: Actor | undefined) => who?.name || who?.id || ''
+/** Reports who has asked, herself or by her key. */
+export const hasAsked = (who: Actor, r: Request) => who.id === (r.asked_as ?? r.asked_by).id
 export const starts = (r: Request) => r.about.type === 'campaign' && changeOf(r, 'active')?.after === true && !changeOf(r, 'job')
 /** It starts again after a pause. */
 export const goesOn = (r: Request) => starts(r) && changeOf(r, 'active')?.before === false
@@ -38,7 +40,8 @@ export const isAskedAgain = (r: Request, all: Request[]) =>
 export function usePeople() {
   const { t, locale } = useText()
   const list = (type: Intl.ListFormatType) => (people: Actor[]) => new Intl.ListFormat(locale, { type }).format(people.map(nameOf))
-  return { all: list('conjunction'), oneOf: list('disjunction'), asked: (r: Request) => (r.reason ? t.rq.says(nameOf(r.asked_by), r.reason) : t.rq.asked(nameOf(r.asked_by))) }
+  const asker = ({ asked_by: by, asked_as: as }: Request) => (by.type !== 'key' ? nameOf(by) : as ? t.going.theKeyOf(nameOf(by), nameOf(as)) : t.going.theKey(nameOf(by)))
+  return { asker, all: list('conjunction'), oneOf: list('disjunction'), asked: (r: Request) => (r.reason ? t.rq.says(asker(r), r.reason) : t.rq.asked(asker(r))) }
 }
 
 /** Says who was given a file, by its id as an export or as kept codes. Empty if the viewer sees no request for it. */

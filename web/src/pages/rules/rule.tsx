@@ -7,6 +7,7 @@ import { quiet } from '../../api/change'
 import { isOlderCopy } from '../../api/client'
 import * as promotions from '../../api/promotions'
 import * as rules from '../../api/rules'
+import { AsksWhoLeaves } from '../../asks-who-leaves'
 import { ActButton } from '../../confirm'
 import { Conflict } from '../../conflict'
 import { useFormat } from '../../format'
@@ -66,9 +67,10 @@ function Edit({ rule, readAnew }: { rule: Stored | undefined; readAnew: () => Pr
       <PageHead crumb={<Link to="/rules" search={{ q: '', page: 1 }}>{t.rules}</Link>} title={rule ? rule.name || rule.id : t.r.add} lead={rule && rule.assignments_count > 0 && t.r.touches(rule.assignments_count)}>
         {rule && may('offers', 'change') && rule.assignments_count === 0 && (
           <ActButton label={t.remove} danger question={t.r.removeSure(rule.name || rule.id)} change={rules.remove(rule.id)}
-            then={() => navigate({ to: '/rules', search: { q: '', page: 1 } })} />
+            then={() => navigate({ to: '/rules', search: { q: '', page: 1 }, ignoreBlocker: true })} />
         )}
       </PageHead>
+      {save.isIdle && JSON.stringify(draft) !== JSON.stringify(draftOf(was)) && <AsksWhoLeaves />}
       <div className="cols">
         {fixed ? <Fixed rule={rule} lines={draft.lines} /> : (
           <form noValidate onSubmit={(e) => { e.preventDefault(); saveOver(was) }} className="rule-form">

@@ -168,7 +168,7 @@ function Edit({ project }: { project: Project }) {
           <Button type="submit" loading={save.isPending || saveReleases.isPending} disabled={!unsaved}>{t.save}</Button>
         </footer>
       )}
-      {unsaved && !saveReleases.error && <AsksWhoLeaves title={t.o.unsaved} leave={t.o.leaveUnsaved}>{t.u.unsavedLost}</AsksWhoLeaves>}
+      {unsaved && !saveReleases.error && <AsksWhoLeaves>{t.u.unsavedLost}</AsksWhoLeaves>}
     </form>
   )
 }

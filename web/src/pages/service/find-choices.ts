@@ -85,7 +85,7 @@ function useRelated(found: Found[]) {
   const related = some.flatMap((o, i): Found[] => {
     const end = `•••• ${(o.code ?? '').slice(-4)}`
     const holder = holderOf(o.id)
-    const last = uses[i]?.data?.redemption_entries?.find((r) => r.object === 'redemption' && r.order?.id)
+    const last = uses[i]?.data?.redemption_entries?.find((r) => r.object === 'redemption' && r.status !== 'ROLLED_BACK' && r.order?.id)
     return [
       ...(holder ? [{ object: 'customer' as const, by: 'code' as const, id: holder.id, name: holder.name, source_id: holder.source_id, related: t.desk.findHolds(end) }] : []),
       ...(last?.order ? [{ object: 'order' as const, by: 'code' as const, id: last.order.id, source_id: last.order.source_id, created_at: last.date, related: t.desk.findUsed(end) }] : []),

@@ -90,7 +90,7 @@ function Box({ pages, typing: { typed, entered }, setTyping, close }: { pages: P
     else return
     e.preventDefault()
   }
-  const nothing = settled && results.length === 0
+  const nothing = settled && all.length === 0
   return (
     <div className="finder">
       <div className="line">
@@ -102,7 +102,7 @@ function Box({ pages, typing: { typed, entered }, setTyping, close }: { pages: P
       </div>
       {failed && <Failed error={failed.error} again={() => void failed.refetch()} />}
       <div className={nothing ? 'none' : 'hidden'} role="status">
-        {nothing ? <><p className="strong">{t.going.findNothing}</p>{!sees_codes && <p className="dim">{t.desk.findWhole}</p>}</> : settled && t.desk.foundCount(results.length)}
+        {nothing ? <><p className="strong">{t.going.findNothing}</p>{!sees_codes && <p className="dim">{t.desk.findWhole}</p>}</> : settled && t.desk.foundCount(results.length || all.length)}
       </div>
       <div id={id} role="listbox" aria-label={t.desk.find}>
         {groups.map(([group, some]) => (

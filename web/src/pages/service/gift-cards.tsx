@@ -22,7 +22,8 @@ export function GiftCards() {
   const set = (change: Partial<typeof asked>, replace = false) => void navigate({ search: { ...asked, cursor: undefined, ...change }, replace })
   const { period, fields, none } = usePeriod(asked, set, may('offers') && <CampaignPick value={campaign} onPick={(id) => set({ campaign: id })} label={t.campaign} placeholder={t.allCampaigns} type="GIFT_VOUCHERS" />)
   const named = useQuery({ ...one(campaign), enabled: campaign !== '' && may('offers') })
-  const name = named.data?.name ?? campaign
+  const listed = useQuery({ ...withCards, enabled: may('offers') }).data?.campaigns.find((c) => c.id === campaign) // a file may be asked for at once
+  const name = (named.data ?? listed)?.name ?? campaign
   const owed = useQuery({ ...owedIn(period, campaign), enabled: period !== undefined })
   const of = period && owed.data && { period, owed: owed.data }
   const sums = of ? of.owed.data : []

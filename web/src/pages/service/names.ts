@@ -16,7 +16,7 @@ export function useDoneBy() {
   const { t } = useText()
   const colleague = useColleague()
   return (by: components['schemas']['Actor'] | undefined) => {
-    const name = colleague(by?.id) || by?.name
+    const name = by?.display_name || colleague(by?.id) || by?.name
     return by && (name ? (by.type === 'key' ? t.desk.byKey : t.desk.by)(name) : t.closing.by[by.type])
   }
 }

@@ -50,9 +50,9 @@ type Pick = { value: string; onPick: (id: string) => void; label: string; placeh
 export function CampaignPick({ value, onPick, label, placeholder, type, required }: Pick) {
   const { t } = useText()
   const [typed, setTyped] = useState('')
-  const [text] = useDebouncedValue(typed, 200)
+  const [text] = useDebouncedValue(typed.trim(), 200)
   const chosen = useQuery({ ...campaigns.one(value), enabled: value !== '' })
-  const search = text === chosen.data?.name ? '' : text
+  const search = text === chosen.data?.name.trim() ? '' : text
   const found = useQuery(campaigns.found(search, type))
   const options = new Map((found.data?.campaigns ?? []).map((c) => [c.id, c.name]))
   if (chosen.data) options.set(chosen.data.id, chosen.data.name)

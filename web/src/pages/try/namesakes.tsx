@@ -9,9 +9,9 @@ export function Namesakes({ people, choose }: { people: Person[]; choose: (custo
   const { t } = useText()
   return (
     <ul className="namesakes" aria-label={t.customers}>
-      {people.slice(0, shownMax).map(({ id = '', name, email, source_id }) => (
+      {people.slice(0, shownMax).map(({ id = '', name, email, source_id }, i) => (
         <li key={id}>
-          <button type="button" onClick={() => choose(source_id || id)}>
+          <button type="button" autoFocus={i === 0} onClick={() => choose(source_id || id)}>
             {name || t.desk.nameless} <span className="sub">{[...new Set([email, source_id])].filter(Boolean).join(' · ') || t.desk.someCustomer(id.slice(-4))}</span>
           </button>
         </li>

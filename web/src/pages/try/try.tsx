@@ -10,9 +10,9 @@ import { useFormat } from '../../format'
 import { isTwoAmounts } from '../../formats'
 import { MoneyInput } from '../../money-input'
 import { Failed, PageHead } from '../../parts'
-import { useMay } from '../../session'
+import { useMay, useSession } from '../../session'
 import { useText } from '../../text'
-import { instantOf } from '../../zone'
+import { instantOf, wallAt } from '../../zone'
 import { cityOf } from '../offers/sentence'
 import { tryCodes } from '../../api/try'
 import { Replaced } from '../service/replaced'
@@ -29,7 +29,7 @@ declare module '@tanstack/react-router' {
   }
 }
 
-const blank = { code: '', others: [] as string[], customer: '', branch: '', pin: '', time: '', currency: '', sum: '', lines: [] as Line[] }
+const blank = { code: '', others: [] as string[], customer: '', branch: '', pin: '', date: '', time: '', currency: '', sum: '', lines: [] as Line[] }
 
 export function Try() {
   const code = useRouterState({ select: (s) => s.location.state.tryCode }) ?? ''
@@ -40,12 +40,13 @@ function Form({ code: first }: { code: string }) {
   const { t } = useText()
   const f = useFormat()
   const may = useMay()
-  const visit = useRouterState({ select: ({ location }) => (location.pathname.endsWith('/try') ? location.state.key : undefined) }) ?? ''
+  const { member } = useSession()
+  const visit = useRouterState({ select: ({ location }) => (location.pathname.endsWith('/try') ? `${member.id} ${location.state.key}` : undefined) }) ?? ''
   const [form, setForm] = useState(() => ({ ...blank, code: first, ...keptTry<typeof blank>(visit) }))
   useEffect(() => {
     if (visit) keepTry(visit, form)
   }, [visit, form])
-  const [unfolded] = useState(form.time + form.currency !== '')
+  const [unfolded] = useState(form.date + form.time + form.currency !== '')
   const cart = useRef<Editor>(null)
   const result = useRef<HTMLDivElement>(null)
   const button = useRef<HTMLButtonElement>(null)
@@ -60,19 +61,21 @@ function Form({ code: first }: { code: string }) {
   const currency = /^[A-Z]{3}$/.test(form.currency) ? form.currency : f.currency
   const amount = form.sum === '' ? undefined : f.amount(form.sum, currency)
   const bad = lines.length === 0 && form.sum !== '' && amount === undefined
+  const sumAside = lines.length > 0 && amount !== undefined
   /** An answer is about what was asked: whoever changes that has none yet. */
   const set = (changed: Partial<typeof blank>) => {
-    tried.reset()
+    if (tried.data?.is !== 'several customers' || 'customer' in changed) tried.reset()
     setForm({ ...form, ...changed })
   }
-  const field = (name: 'code' | 'customer' | 'pin' | 'time') => ({ value: form[name], onChange: (e: { currentTarget: { value: string } }) => set({ [name]: e.currentTarget.value }), autoComplete: 'off' })
+  const field = (name: 'code' | 'customer' | 'pin' | 'date' | 'time') => ({ value: form[name], onChange: (e: { currentTarget: { value: string } }) => set({ [name]: e.currentTarget.value }), autoComplete: 'off' })
   const tryFor = (customer: string) => {
-    setForm((now) => ({ ...now, customer }))
-    const [date = '', time = ''] = form.time.split('T')
+    setForm((was) => ({ ...was, customer }))
+    const present = wallAt(Date.now(), f.zone)
+    const now = form.date || form.time ? instantOf({ date: form.date || present.date, time: form.time || present.time }, f.zone) : undefined
     const all = cart.current?.finish()
     if (!all) return
     const order = all.length > 0 ? { ...orderOf(all), currency } : amount === undefined ? undefined : { amount, currency }
-    if (!bad || all.length > 0) tried.mutate({ codes: [form.code, ...others].map((code) => code.trim()).filter(Boolean), pin: form.pin, customer: customer.trim(), order, now: instantOf({ date, time }, f.zone), branch: form.branch, finds: may('customers') })
+    if (!bad || all.length > 0) tried.mutate({ codes: [form.code, ...others].map((code) => code.trim()).filter(Boolean), pin: form.pin, customer: customer.trim(), order, now, branch: form.branch, finds: may('customers') })
   }
   const choose = (customer: string) => {
     button.current?.focus() // the one that was pressed goes
@@ -95,6 +98,7 @@ function Form({ code: first }: { code: string }) {
             <NativeSelect label={t.tried.where} value={form.branch} onChange={(e) => set({ branch: e.currentTarget.value })} data={[{ value: '', label: t.tried.noBranch }, ...open.map((b) => ({ value: b.id, label: b.name }))]} />
           )}
           {lines.length === 0 && <MoneyInput label={t.orderAmount} description={t.tried.sumHelp} value={form.sum} onText={(sum) => set({ sum })} error={bad && f.notMoney(form.sum, isTwoAmounts(form.sum) ? t.badAmount : t.desk.sumUnclear, t.otherMoney, currency)} />}
+          <div aria-live="polite" className={sumAside ? 'dim' : 'hidden'}>{sumAside && t.tried.sumAside(f.money(amount, currency))}</div>
           <CartEditor ref={cart} lines={lines} onChange={(changed) => set({ lines: changed })} currency={currency}>
             {others.map((code, i) => (
               <li key={i}>
@@ -108,7 +112,8 @@ function Form({ code: first }: { code: string }) {
             <summary>{t.tried.moreFields}</summary>
             <div>
               <TextInput label={t.pin.name} description={t.pin.tryHelp} {...field('pin')} {...mono} />
-              <TextInput type="datetime-local" label={t.tried.time(cityOf(f.zone))} description={t.tried.timeHelp} {...field('time')} max="9999-12-31T23:59" />
+              <TextInput type="date" label={t.tried.day} description={t.tried.dayHelp} {...field('date')} min="2000-01-01" max="9999-12-31" />
+              <TextInput type="time" label={t.tried.time(cityOf(f.zone))} description={t.tried.timeHelp} {...field('time')} />
               <TextInput label={t.currency} value={form.currency} placeholder={f.currency} onChange={(e) => set({ currency: e.currentTarget.value.toUpperCase() })} maxLength={3} autoComplete="off" />
             </div>
           </details>

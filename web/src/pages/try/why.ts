@@ -53,6 +53,7 @@ export function useWhy() {
     const key = c?.key ?? one.key ?? ''
     const both = (why: string) => ({ why, tell: why })
     if (c?.unit === 'time' && c.wanted_number !== undefined) return both(when(key, c.wanted_number))
+    if (key === 'voucher_disabled' && one.terms?.campaign) return { why: t.tried.offOrPaused, tell: t.refusals[key] ?? '' }
     if (c?.name === 'not_the_holder') return both(t.tried.anothers)
     if (key === 'gift_amount_exceeded' && c?.actual_number === 0) return both(t.tried.cardEmpty)
     if (c?.need?.kind === 'first_order') return both(t.tried.firstOnly)

@@ -1,1 +1,0 @@
-import{Gr as e,Tr as t,rr as n,zn as r}from"./index-DQbzSIWy.js";import{Q as i}from"./words-8EBEbzUm.js";var a=i();function o({of:i}){let{t:o}=n();return r()(`codes`,`change`)&&a.jsx(e,{variant:`default`,renderRoot:e=>a.jsx(t,{to:`/jobs/import`,search:{campaign:``,of:i},...e}),children:o.j.importList})}export{o as t};

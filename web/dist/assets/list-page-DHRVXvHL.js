@@ -1,1 +1,0 @@
-import{Dr as e,Er as t}from"./index-DQbzSIWy.js";function n(n){let r=e({strict:!1})[n]??``,i=t();return[r,e=>void i({to:`.`,search:t=>({...t,[n]:e||void 0}),resetScroll:!1})]}export{n as t};

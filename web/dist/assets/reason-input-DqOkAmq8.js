@@ -1,1 +1,0 @@
-import{rr as e,zr as t}from"./index-DQbzSIWy.js";import{Q as n}from"./words-8EBEbzUm.js";var r=n();function i(n){let{t:i}=e();return r.jsx(t,{label:i.desk.reason,required:!0,pattern:`.*\\S.*`,title:i.desk.reasonBlank,autoComplete:`off`,...n})}export{i as t};

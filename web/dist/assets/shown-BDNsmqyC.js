@@ -1,1 +1,0 @@
-import{pr as e}from"./index-DQbzSIWy.js";var t=t=>e.ensureQueryData(t),n=t=>e.fetchQuery(t);export{n,t};

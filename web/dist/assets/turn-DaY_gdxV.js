@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-DdrfuEKV.js";import{Sr as t,rr as n,tr as r}from"./index-DQbzSIWy.js";function i(){let{t:i}=n();return(n,a)=>t(e(n.id,a),e=>(e.active?r(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
