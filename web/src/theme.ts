@@ -24,4 +24,4 @@ export const theme = createTheme({
 })
 
 /** A button that reads like a link: it does not draw the eye from what a page is about. */
-export const asideButton = { variant: 'transparent', size: 'compact-sm', c: 'var(--accent)', fw: 400, p: 0 } as const
+export const asideButton = { variant: 'transparent', size: 'compact-sm', c: 'var(--accent)', fw: 400, p: 0, flex: 'none' } as const

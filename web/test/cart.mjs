@@ -110,7 +110,7 @@ async function till(olga) {
   await scan(tim, 'SHIP-FREE')
   const held = await asked
   await tim.getByRole('heading', { name: 'One moment' }).waitFor()
-  expect('a refused code is called unused', (await tim.getByText('Not used yet').count()) === 0)
+  expect('a refused code is called unused', (await tim.getByText('Nothing is used yet').count()) === 0)
   await held.continue()
   await button('Go on without it').click()
   await button('Empty the cart').click()
@@ -350,7 +350,7 @@ async function cameBack(olga) {
   const size = olga.viewportSize()
   await olga.setViewportSize({ width: 390, height: 844 })
   await olga.locator('.head + .left').waitFor()
-  expect('on a phone the parts of a card are out of order', /\d on the card.*What happened.*Statement/s.test(await olga.getByRole('main').innerText()))
+  expect('on a phone the parts of a card are out of order', /\d (on the card|left of).*What happened.*Statement/s.test(await olga.getByRole('main').innerText()))
   await olga.getByRole('button', { name: 'More', expanded: false }).click()
   await olga.getByRole('button', { name: 'Card is lost' }).waitFor()
   await olga.setViewportSize(size)

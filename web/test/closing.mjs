@@ -15,8 +15,8 @@ await test(async () => {
   await olga.getByRole('row', { name: /The parcel was late.*by Olga.*\+US\$5\.00.*65\.00/ }).waitFor()
   await olga.getByRole('listitem').filter({ hasText: /Money put on the card.*The parcel was late.*by Olga.*\+US\$5\.00/ }).waitFor()
   await olga.getByRole('listitem').filter({ hasText: /Redeemed.*−US\$64\.90/ }).waitFor()
-  await olga.getByRole('row', { name: /^Redeemed.*−US\$64\.90/ }).waitFor() // the statement has the words of the steps
-  await olga.getByRole('row', { name: /^Made.*\+US\$100\.00/ }).waitFor()
+  await olga.getByRole('row', { name: /^\d+ \w+ Redeemed.*−US\$64\.90/ }).waitFor() // the statement has the words of the steps
+  await olga.getByRole('row', { name: /^\d+ \w+ Made.*\+US\$100\.00/ }).waitFor()
   await olga.getByText('Valid until 30 Dec 2099, 01:00. Customers are told 29 Dec 2099.').waitFor()
   await olga.getByText('Refused 2 times').waitFor()
   await olga.getByRole('listitem').filter({ hasText: /Given back.*One pair of socks came back.*Order order-6490.*\+US\$24\.90/ }).waitFor()
@@ -120,13 +120,13 @@ await test(async () => {
   await lost.getByRole('link', { name: 'To the new card' }).click()
   await olga.getByRole('link', { name: 'The lost card' }).click()
   await olga.getByRole('heading', { name: /7KQM.*Lost and replaced/ }).waitFor()
-  await olga.getByRole('row', { name: /^Lost: moved to a new card.*Left on the train.*65\.00.*0\.00/ }).waitFor()
+  await olga.getByRole('row', { name: /^\d+ \w+ Lost: moved to a new card.*Left on the train.*65\.00.*0\.00/ }).waitFor()
   await olga.getByText(/US\$0\.00 on the card$/).waitFor()
   // What comes back onto it goes on, and the page follows.
   await olga.getByRole('button', { name: /^Roll back/ }).first().click()
   await (await opened(olga)).getByRole('textbox', { name: 'Reason' }).fill('All came back')
   await olga.keyboard.press('Enter')
-  await olga.getByRole('row', { name: /^Lost: moved to a new card.*40\.00.*0\.00/ }).waitFor()
+  await olga.getByRole('row', { name: /^\d+ \w+ Lost: moved to a new card.*40\.00.*0\.00/ }).waitFor()
   await olga.getByText(/US\$0\.00 on the card$/).waitFor()
 
   // The sale of a partly spent card is cancelled. The card says so, and both pages say why their sums differ.
@@ -151,7 +151,7 @@ await test(async () => {
   expect('the file for the auditor lacks that goodwill', (await saved('File for the auditor')).lines.some((line) => line.includes('15.00 more is under')))
   await asks(olga, 'DELETE', `/v1/vouchers/${sorry.id}`)
   await fritz.goto(`${address}/console/codes/${sorry.id}`)
-  await fritz.getByRole('row', { name: /^Made.*\+US\$15\.00/ }).waitFor()
+  await fritz.getByRole('row', { name: /^\d+ \w+ Made.*\+US\$15\.00/ }).waitFor()
 
   await listsKeepTheirPages(olga, campaign)
 })

@@ -39,7 +39,7 @@ export function Campaigns() {
   const ended = folded && !list.data?.has_more ? (counts?.ended ?? 0) : 0
   return (
     <>
-      <PageHead title={t.campaigns} lead={<span role="status">{counts && `${g.lead(counts.running)}${counts.attention > 0 ? g.leadNeed(counts.attention) : ''}. `}{t.timesIn(cityOf(f.zone))}. {list.data?.refusals_incomplete && g.incomplete}</span>}>
+      <PageHead title={t.campaigns} lead={<span role="status">{counts && `${q && g.found(total)}${g.lead(counts.running)}${counts.attention > 0 ? g.leadNeed(counts.attention) : ''}. `}{t.timesIn(cityOf(f.zone))}. {list.data?.refusals_incomplete && g.incomplete}</span>}>
         <Button variant="default" className="only-s" aria-expanded={more} onClick={() => setMore(!more)}>{g.more}</Button>
         <div className={more ? 'rarer' : 'rarer hide-s'}>
           <SavedFilters list="campaigns" />

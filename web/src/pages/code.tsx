@@ -95,14 +95,16 @@ function One({ v }: { v: Voucher }) {
   )
 }
 
-/** The balance alone: gift.amount falls with what is taken off and rises with top-ups, so the card may never have had it. */
-function Balance({ v: { gift, loyalty_card } }: { v: Voucher }) {
+/** gift.amount falls with what is taken off and rises with top-ups, so the card may never have had it. It is told if money came once. */
+function Balance({ v: { id, gift, loyalty_card } }: { v: Voucher }) {
   const { t } = useText()
+  const ledger = useQuery({ ...codes.statement(id, ''), enabled: useMay()('balances') }).data
+  const once = !ledger?.next_cursor && ledger?.data.filter((e) => !/_(REDEMPTION|REFUND)$/.test(e.type) && e.details.balance.amount !== 0).length === 1
   const f = useFormat()
   return (
     <p className="left">
       <span className="hidden">{t.balance} </span>
-      <b>{gift ? f.money(gift.balance, gift.currency) : t.desk.points(loyalty_card?.balance ?? 0)}</b> {gift && t.closing.onCard}
+      <b>{gift ? f.money(gift.balance, gift.currency) : t.desk.points(loyalty_card?.balance ?? 0)}</b> {gift && (once && gift.amount !== gift.balance ? t.closing.leftOf(f.money(gift.amount, gift.currency)) : t.closing.onCard)}
     </p>
   )
 }

@@ -14,6 +14,7 @@ export const dayEn = {
   today: 'Today at this till',
   nothing: 'Nothing was redeemed, sold or undone.',
   noTill: 'You are at no till, so this is what you have done yourself.',
+  withoutSum: 'A discount in per cent that was redeemed without the sum of its sale is not in these amounts.',
   asOf: (time: string) => `As of ${time}`,
   back: 'Back to the sale',
   // As the server says them.
@@ -35,6 +36,7 @@ export const dayDe: typeof dayEn = {
   today: 'Heute an dieser Kasse',
   nothing: 'Nichts wurde eingelöst, verkauft oder zurückgenommen.',
   noTill: 'Sie gehören zu keiner Kasse. Hier steht, was Sie selbst getan haben.',
+  withoutSum: 'Ein Rabatt in Prozent, der ohne die Summe des Einkaufs eingelöst wurde, fehlt in diesen Beträgen.',
   asOf: (time) => `Stand ${time}`,
   back: 'Zurück zum Verkauf',
   onlyThere: (names) => `Der Code gilt nur in diesen Filialen: ${names}`,

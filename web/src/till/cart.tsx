@@ -35,9 +35,8 @@ export function Cart({ sale, collections, format, onPriced }: { sale: Selling; c
       <ul className="lines">
         {lines.map((l, i) => l.quantity > 0 && (
           <li key={keyOf(l)}>
-            <span>{l.quantity}</span>
+            {fixed ? <span>{l.quantity}</span> : <span className="steps"><button type="button" aria-label={t.cart.less(l.name)} onClick={() => sale.add(l, -1)}><Sign name="minus" size={18} /></button><span>{l.quantity}</span><button type="button" aria-label={t.cart.more(l.name)} onClick={() => sale.add(l)}><Sign name="plus" size={18} /></button></span>}
             <span><b>{l.name}</b>{l.of && <span className="small">{l.of}</span>}</span>
-            {!fixed && <span className="steps"><button type="button" aria-label={t.cart.less(l.name)} onClick={() => sale.add(l, -1)}><Sign name="minus" size={18} /></button><button type="button" aria-label={t.cart.more(l.name)} onClick={() => sale.add(l)}><Sign name="plus" size={18} /></button></span>}
             <span className="cost">{format.money(l.price * l.quantity)}{Boolean(offs?.[i]) && <span className="off">−{format.money(offs?.[i])}</span>}</span>
           </li>
         ))}

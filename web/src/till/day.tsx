@@ -27,6 +27,7 @@ export function Day({ format, onClose }: { format: Formats; onClose: () => void 
         {day && <p className="small">{day.till ? `${day.branch}, ${day.till}.` : t.day.noTill} {t.day.asOf(format.time(day.as_of))}</p>}
         {day?.total.length === 0 && <p>{t.day.nothing}</p>}
         {day?.total.map((row) => <Figures key={row.currency} row={row} format={format} />)}
+        {day?.total.some((row) => row.redemptions > 0) && <p className="small">{t.day.withoutSum}</p>}
       </div>
       <form method="dialog"><button type="submit" className="big">{t.day.back}</button></form>
     </dialog>

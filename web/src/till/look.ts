@@ -166,7 +166,7 @@ async function refusal(one: Known, verdict: Verdict | undefined, body: Request):
   const asksWho = needs.length > ofCart.length || (!hasCustomer && error.key === 'customer_rules_violated')
   const ofHer = asksWho ? await firstOrderOf(one) : []
   if (!hasOrder && ofCart.length > 0) return { is: 'needs', what: 'sum', code, voucher, needs: [...ofCart.filter((n) => n.kind !== 'order'), ...ofHer] }
-  if (asksWho) return { is: 'needs', what: 'customer', code, voucher, needs: ofHer }
+  if (asksWho) return { is: 'needs', what: 'customer', code, voucher, needs: [...ofCart, ...ofHer] }
   if (ofCart.length > 0) return { is: 'lacks', code, voucher, needs: ofCart }
   // A cart that does not fit is told before a limit: then the card says itself that it is of no use.
   const { quantity, redeemed_quantity: used } = voucher.redemption ?? {}

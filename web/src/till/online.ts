@@ -1,4 +1,5 @@
-import { useSyncExternalStore } from 'react'
+import { useEffect, useState, useSyncExternalStore } from 'react'
+import { api } from '../api/client'
 
 function onChange(changed: () => void) {
   addEventListener('online', changed)
@@ -11,3 +12,19 @@ function onChange(changed: () => void) {
 
 /** Whether the device has a network. That the server answers, only a request shows. */
 export const useOnline = () => useSyncExternalStore(onChange, () => navigator.onLine)
+
+/** Whether the last request was answered. */
+export function useAnswered() {
+  const [answered, setAnswered] = useState(true)
+  useEffect(() => {
+    const hope = () => setAnswered(true)
+    const watch = { onResponse: hope, onError: ({ error }: { error: unknown }) => setAnswered((was) => was && error instanceof DOMException && error.name === 'AbortError') }
+    api.use(watch)
+    addEventListener('online', hope)
+    return () => {
+      api.eject(watch)
+      removeEventListener('online', hope)
+    }
+  }, [])
+  return answered
+}

@@ -86,7 +86,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
     <div className="sale">
       <div className="counter">
         <form className="code" onSubmit={typed}>
-          <input ref={field} defaultValue={beforeCamera.current} aria-label={t.field} placeholder={t.fieldShort} onChange={(e) => search(e.currentTarget.value.trim())} autoCapitalize="characters" autoComplete="off" autoCorrect="off" spellCheck={false} enterKeyHint="go" maxLength={200} />
+          <input ref={field} defaultValue={beforeCamera.current} aria-label={t.field} placeholder={matchMedia('(min-width: 900px)').matches ? `${t.fieldShort}: ${t.field}` : t.fieldShort} onChange={(e) => search(e.currentTarget.value.trim())} autoCapitalize="characters" autoComplete="off" autoCorrect="off" spellCheck={false} enterKeyHint="go" maxLength={200} />
           <button type="submit">{t.show}</button>
           <button type="button" aria-label={t.camera} title={t.camera} onClick={toCamera}><Sign name="camera" size={24} /></button>
         </form>

@@ -117,6 +117,8 @@ function Good({ answer: { code, voucher, worth }, format }: { answer: Of<'worth'
   const ofCard = also.length > 0 ? (only?.left === 0 ? t.paysLast(format.money(only.amount)) : cardsLeft(cards)) : gift && off !== undefined && (off === gift.balance ? t.allOnCard : t.left(format.money((gift.balance ?? 0) - off, gift.currency)))
   return (
     <Result tone={partly ? 'part' : 'shown'} sign={partly ? 'half' : 'yes'} title={partly ? t.partly : t.valid} worth={worth.off ? `−${format.money(worth.off)}` : w.worth(voucher)} words={!worth.off} code={code} also={also}>
+      {also.length > 0 && Boolean(worth.off) && `${also.length > 1 ? t.together : t.bothTogether} `}
+      {worth.off === undefined && voucher.discount?.type === 'PERCENT' && `${t.noSumNoCount} `}
       {ofCard && also.length > 0 ? <>{ofCard} {t.notYet}</> : <>{t.notYet} {ofCard || (also.length === 0 && voucher.campaign)}</>}
     </Result>
   )

@@ -4,7 +4,7 @@ import { formats } from '../formats'
 import { Day } from './day'
 import { forgetBasket } from './kept'
 import { NewTill, scannerKnown, type Entered } from './new-till'
-import { useOnline } from './online'
+import { useAnswered, useOnline } from './online'
 import { Sale } from './sale-page'
 import { Sign } from './sign'
 import { SignIn } from './sign-in'
@@ -102,11 +102,11 @@ type Bar = { name: string; member: string; projects: Named[]; here: string; onPr
 
 function Top({ name, member, projects, here, onProject, onLeave, onTry, onDay }: Bar) {
   const { t, language, speak } = useText()
-  const online = useOnline()
+  const [online, answered] = [useOnline(), useAnswered()]
   return (
     <header className="top">
       <b>{name}</b>
-      <span className={online ? 'net' : 'net down'} role="status">{online ? t.connected : t.noNetwork}</span>
+      <span className={online && answered ? 'net' : 'net down'} role="status">{!online ? t.noNetwork : answered ? t.connected : t.serverAway}</span>
       <details>
         <summary>{member}<Sign name="down" size={16} /></summary>
         <div className="menu" onClick={(e) => e.currentTarget.closest('details')?.removeAttribute('open')}>

@@ -83,7 +83,7 @@ function Sums({ day, total }: { day: Schemas['DaySums']; total: Schemas['DayRow'
         <tbody>{rows}</tbody>
         <tfoot><Row name={t.br.all} row={total} /></tfoot>
       </table>
-      <p className="sub">{total.rollbacks + total.cards_canceled > 0 && t.br.undoneThere} {total.cards_canceled > 0 && t.br.soldBackWhole} {total.gift_amount !== 0 && t.br.changedOrders}</p>
+      <p className="sub">{total.rollbacks + total.cards_canceled > 0 && t.br.undoneThere} {total.cards_canceled > 0 && t.br.soldBackWhole} {total.gift_amount !== 0 && t.br.changedOrders} {total.redemptions > 0 && t.br.withoutSum}</p>
     </Section>
   )
 }

@@ -24,6 +24,8 @@ export function useNear() {
   return {
     date,
     weekday,
+    /** A day that is past: with its weekday in this year, else with its year. */
+    past: (at: number, withWeekday = false) => write(at, { day: 'numeric', month: 'short', ...(dayOf(at).slice(0, 4) !== dayOf(Date.now()).slice(0, 4) ? { year: 'numeric' } : withWeekday && { weekday: 'short' }) }),
     moment,
     /** What is foreseen is no sharper than it is known. */
     about: (at: number) => {

@@ -13,6 +13,7 @@ import { Failed, Section } from '../../parts'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { usePlaceOf } from '../branches/places-of'
+import { useNear } from '../live/near'
 import { useWhyRefused } from '../offers/reason'
 import { cityOf } from '../offers/sentence'
 import './money.css'
@@ -24,7 +25,7 @@ import { RollBack } from './redemption'
 import { useCause, useOrderLink } from './statement'
 
 type Schemas = components['schemas']
-type Step = { key: string; at: string; Sign: Icon; title: string; goods?: ReactNode; why?: string | undefined; amount?: string; more: ReactNode[]; action?: ReactNode; bad?: boolean }
+type Step = { key: string; at: string; Sign: Icon; title: string; goods?: ReactNode; why?: ReactNode; amount?: string; more: ReactNode[]; action?: ReactNode; bad?: boolean }
 
 const signs: Record<string, Icon> = {
   'redemption.succeeded': IconCheck, 'redemption.rollback.succeeded': IconArrowBackUp, 'redemption.returned': IconArrowBackUp,
@@ -53,7 +54,7 @@ export function Life({ code }: { code: Voucher }) {
     key: `${r.created_at} ${i}`, at: r.created_at, bad: true, Sign: IconX, title: t.closing.refused(times),
     why: [(isOthers(r) ? t.tried.anothers : [whyRefused(r), placeOf(r)].filter(Boolean).join(' · ')).replace(/\.?$/, '.'), t.closing.nothingTaken].filter(Boolean).join(' '),
     more: [
-      r.customer_id !== code.holder_id && customer(r.customer_id), r.has_order ? order({ source_id: r.order_source_id }) : r.order_source_id && t.closing.order(r.order_source_id),
+      r.customer_id ? customer(r.customer_id) : t.closing.nobodyNamed, r.has_order ? order({ source_id: r.order_source_id }) : r.order_source_id && t.closing.order(r.order_source_id),
       r.request_id && <Link to="/redemptions" search={{ result: 'refused', campaign: '', customer: '', from: '', until: '', request: r.request_id, cursor: '' }}>{t.desk.requestId}</Link>,
     ],
   })
@@ -95,15 +96,16 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
     const cameBack = isCard && (type === 'redemption.rollback.succeeded' || type === 'redemption.returned') // in the word of the statement
     const told = cameBack ? t.desk.entries.CREDITS_REFUND : cause(why?.cause, amount ?? 0)
     const isHolders = type.startsWith('redemption.') && code.holder_id && data.customer_id === code.holder_id // the head of the page names her
+    const given = signs[type] === IconMail && data.customer_id
     const stands = use?.object === 'redemption' && use.status === 'SUCCEEDED'
     return {
       key: id, at: created_at, Sign: byHand ? { added: IconPlus, removed: IconMinus }[byHand] : (signs[type] ?? IconPencil),
       title: told ?? (byHand ? t.closing[byHand] : (t.desk.events[type] ?? t.events[type] ?? t.w.types[type] ?? t.closing.somethingElse)),
       goods: why?.return_id && <Goods id={why.return_id} lines={use?.order?.items} />,
       amount: changed ? moved(created_at) : amount === undefined ? '' : `${!isCard ? '' : amount < 0 || type === 'redemption.succeeded' ? '−' : '+'}${size(amount, data.currency)}`,
-      why: changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : reason(why?.reason), // that of a sale is the server's
+      why: given ? <>{t.closing.givenTo} {customer(data.customer_id)}</> : changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : reason(why?.reason), // that of a sale is the server's
       more: [
-        use?.branch_id && placeOf(use), did(by), !isHolders && customer(data.customer_id), order(use?.order ?? (why?.order_id ? { id: why.order_id, source_id: why.order_source_id } : { source_id: data.order_id })),
+        use?.branch_id && placeOf(use), did(by), !isHolders && !given && customer(data.customer_id), order(use?.order ?? (why?.order_id ? { id: why.order_id, source_id: why.order_source_id } : { source_id: data.order_id })),
         why?.other_voucher_id && <Link to="/codes/$id" params={{ id: why.other_voucher_id }}>{(amount ?? 0) < 0 ? t.lost.newCard : t.lost.oldCard}</Link>,
         data.redemption_id && may('redemptions') && <Link to="/redemptions/$id" params={{ id: data.rollback_id ?? data.redemption_id }}>{t.desk.details}</Link>,
         data.async_action_id && may('offers') && <Link to="/jobs/$id" params={{ id: data.async_action_id }}>{t.story.job}</Link>,
@@ -137,17 +139,17 @@ function together(newestFirst: Schemas['Refusal'][], events: Schemas['Event'][])
 }
 
 function Happened({ step: s }: { step: Step }) {
+  const near = useNear()
   const f = useFormat()
   return (
     <li>
-      <time dateTime={s.at}><span>{f.day(s.at)}</span> <span>{f.clock(Date.parse(s.at))}</span></time>
+      <time dateTime={s.at}><span>{near.past(Date.parse(s.at), true)}</span> <span>{f.clock(Date.parse(s.at))}</span></time>
       <span className={s.bad ? 'sign bad' : 'sign'}><s.Sign size={14} stroke={2} aria-hidden="true" /></span>
       <div>
         <b>{s.title}</b>
         {s.goods}
         {s.why && <p>{s.why}</p>}
-        <span className="sub links">{s.more.filter(Boolean).map((one, i) => <span key={i}>{one}</span>)}</span>
-        {s.action}
+        <span className="sub links">{[...s.more, s.action].map((one, i) => one && <span key={i}>{one}</span>)}</span>
       </div>
       <b className="num">{s.amount}</b>
     </li>

@@ -12,6 +12,7 @@ import { saveSheet } from '../../sheet'
 import { useText } from '../../text'
 import './money.css'
 import { withDeletion } from './deletion'
+import { useNear } from '../live/near'
 import { cardEnd, useDoneBy, useOrderName, useReason } from './names'
 import { More } from './parts'
 
@@ -58,12 +59,13 @@ function useLines({ made, deleted }: Card) {
       const d = entry.details
       return {
         key: entry.id, at: entry.created_at, amount: d.balance.amount, balance: d.balance.balance, name: nameOf(entry), who: did(entry.by),
+        pays: entry.type === 'CREDITS_REDEMPTION' && Boolean((d.order ?? orders.get(d.redemption?.id ?? ''))?.source_id), // the number says enough
         byHand: entry.by?.type === 'staff' || d.cause === 'GOODWILL', // of the others the file and the steps beside it say who and why
         order: d.order ?? orders.get(d.redemption?.id ?? ''), why: d.cause && d.order ? undefined : reason(entry.reason), // that of a sale is the server's
       }
     })
     if (!deleted) return lines
-    return withDeletion(lines, deleted.at, upToNow).map((line) => ('name' in line ? line : { ...line, name: t.closing.deleted, who: deleted.who, why: deleted.why, byHand: true, order: undefined }))
+    return withDeletion(lines, deleted.at, upToNow).map((line) => ('name' in line ? line : { ...line, name: t.closing.deleted, who: deleted.who, why: deleted.why, byHand: true, pays: false, order: undefined }))
   }
 }
 
@@ -74,6 +76,7 @@ export function Statement(card: Card) {
   const f = useFormat()
   const linesOf = useLines(card)
   const orderLink = useOrderLink()
+  const near = useNear()
   const [cursor, setCursor] = useListPage('statement')
   const list = useQuery(codes.statement(code, cursor))
   const uses = useQuery(codes.uses(code)).data?.redemption_entries ?? []
@@ -82,11 +85,15 @@ export function Statement(card: Card) {
     <>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       <table className="ledger" aria-label={t.desk.statement}>
-        <thead><tr><th>{t.desk.entry}</th><th className="num">{t.amount}</th><th className="num">{t.balance}</th></tr></thead>
+        <thead><tr><th>{t.tried.day}</th><th>{t.desk.entry}</th><th className="num">{t.amount}</th><th className="num">{t.balance}</th></tr></thead>
         <tbody>
-          {linesOf(list.data?.data.toReversed() ?? [], uses, cursor === '').toReversed().map(({ key, name, at, order, why, who, byHand, amount, balance }) => (
+          {linesOf(list.data?.data.toReversed() ?? [], uses, cursor === '').toReversed().map(({ key, name, at, order, why, who, byHand, pays, amount, balance }) => (
             <tr key={key}>
-              <td>{name}<span className="sub links">{[at && f.day(at), orderLink(order), ...(byHand ? [why, who] : [])].filter(Boolean).map((one, i) => <span key={i}>{one}</span>)}</span></td>
+              <td className="nowrap">{at && near.past(Date.parse(at))}</td>
+              <td>
+                {pays && orderLink(order) ? <><span className="hidden">{name} </span>{orderLink(order)}</> : name}
+                {byHand && <span className="sub links">{[why, who].filter(Boolean).map((one, i) => <span key={i}>{one}</span>)}</span>}
+              </td>
               <td className="num">{amount > 0 && '+'}{worth(amount)}</td>
               <td className="num">{worth(balance)}</td>
             </tr>
