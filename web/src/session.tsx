@@ -35,7 +35,7 @@ export function useProject() {
 export function SignedIn({ children }: { children: ReactNode }) {
   const { data, error, refetch } = useQuery(session.current)
   if (error instanceof Refused && error.status === 401) return <SignIn wasIn={data !== undefined} />
-  if (error) return <main className="door"><Failed error={error} again={() => void refetch()} /></main>
+  if (error && !data) return <main className="door"><Failed error={error} again={() => void refetch()} /></main>
   if (!data) return null
   return <Who value={data}><TellsLanguage key={data.member.id} /><FollowsProject />{children}</Who>
 }

@@ -10,6 +10,12 @@ const list = [
   'OLD-TEN,DISCOUNT_VOUCHER,10 %,,03/04/2031',
 ].join('\n')
 
+/** Who has answered something is asked first. */
+async function anotherFile(page) {
+  await page.getByRole('button', { name: 'Another file' }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Another file' }).click()
+}
+
 await test(async () => {
   const olga = await owner({ acceptDownloads: true })
   await olga.getByRole('link', { name: 'Jobs and files' }).click()
@@ -40,7 +46,7 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Apply' }).click()
   await olga.getByText(/^Only: boot-1, boot-2/).waitFor()
   await olga.getByRole('button', { name: 'Create 2 codes' }).waitFor()
-  await olga.getByRole('button', { name: 'Another file' }).click()
+  await anotherFile(olga)
 
   // A code that loses two things stands in both questions. One that a correction brings in later is asked about anew.
   await choose('two.csv', 'Name,Value,Value Type,Type,Discount Class,Customer Selection,Times Used In Total,Usage Limit Per Code\n' +
@@ -69,7 +75,7 @@ await test(async () => {
   await olga.getByLabel('What it should be').fill('3')
   await olga.getByRole('button', { name: 'Apply' }).click()
   await olga.getByRole('button', { name: 'Create 1 code', exact: true }).waitFor()
-  await olga.getByRole('button', { name: 'Another file' }).click()
+  await anotherFile(olga)
 
   // A card among discounts has what it has not spent. The time zone is set beside the page, which reads its file again.
   await choose('mixed.csv', 'Code,Type,Value,Limit,Used,Expires\nMIX-1,Percent,10%,9,2,2031-04-03\nMIX-2,Gift card,$50.00,,$20.00,2031-04-03')
@@ -99,7 +105,7 @@ await test(async () => {
   await olga.getByRole('button', { name: /50\.00$/ }).click()
   await olga.getByText('In which unit is the money?').waitFor({ state: 'detached' })
   await olga.locator('dl.figs').getByText(/50\.00$/).waitFor()
-  await olga.getByRole('button', { name: 'Another file' }).click()
+  await anotherFile(olga)
 
   // Nobody but the shop knows which number is the month. By keyboard alone: it is asked once, for all rows.
   await choose('old <b>shop</b>.csv', list)

@@ -292,7 +292,7 @@ await test(async () => {
   await press('Add codes')
   await mia.getByText('There would be codes with a blank.').waitFor()
   const { code } = await asks(olga, 'POST', `/v1/campaigns/${sizes.id}/vouchers`, {})
-  for (const [who, typed, said] of [[mia, code.replace(' ', ''), 'is written with other blanks'], [olga, code.replace('-', ' '), `is written “${code}”`], [mia, code.toLowerCase(), undefined]]) {
+  for (const [who, typed, said] of [[mia, code.replace(' ', ''), 'is written otherwise'], [olga, code.replace('-', ' '), `is written “${code}”`], [mia, code.toLowerCase(), undefined]]) {
     await who.goto(`${address}/console/try`)
     await who.getByRole('textbox', { name: /^Code/ }).fill(typed)
     await who.keyboard.press('Enter')

@@ -3,9 +3,11 @@ import { IconFileImport } from '@tabler/icons-react'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router'
 import { useEffect, useRef, useState } from 'react'
+import { question } from '../../api/change'
 import * as imports from '../../api/imports'
 import type { components } from '../../api/schema'
 import { AsksWhoLeaves } from '../../asks-who-leaves'
+import { ActButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead } from '../../parts'
 import { useMay } from '../../session'
@@ -58,6 +60,7 @@ export function MoveIn() {
   const ready = report && !tried.isFetching && report.refused.length === 0 && open === 0 && count > 0
   const asked = report && (open > 0 || report.answered !== undefined)
   const differing = report && !isUnread(report) ? differingOf(report) : undefined
+  const doubted = open === 0 ? (report?.review ?? []).flatMap((row) => (row.as && row.doubt && row.code) || []) : []
   const owed = ready ? report.money.flatMap((m) => (m.sum ? [written(m.sum)] : [])).join(', ') : ''
   // An answer that takes its question away takes the focus with it. The main button leads on.
   useEffect(() => {
@@ -76,12 +79,13 @@ export function MoveIn() {
     <>
       <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={open > 0 ? t.j.l.open(open) : dropped ? t.j.checkTitle : t.j.moveIn}
         lead={dropped ? `${dropped.file.name}, ${report ? t.j.rows(report.rows_count) : size}. ${t.j.nothingYet}${asked && owed ? ` ${t.j.l.willOwe(owed)}` : ''}` : list === 'codes' ? t.j.moveInLead : t.j.l.leads[list]}>
-        {dropped && <Button variant="default" onClick={() => setDropped(undefined)}>{t.j.otherFile}</Button>}
+        {dropped && <ActButton label={t.j.otherFile} question={hints === none ? undefined : t.j.later.otherLoses} change={question(async () => setDropped(undefined))} />}
         {whole && report && <CopyButton value={commandOf(whole)}>{({ copied, copy }) => <Button variant="default" visibleFrom="sm" onClick={copy}>{copied ? t.j.l.copied : t.j.l.command}</Button>}</CopyButton>}
         {open > 0 && <Button onClick={() => firstOpen()?.focus()}>{t.j.l.answer(open)}</Button>}
         {whole && ready && <Button ref={main} className="begin" loading={begin.isPending} onClick={() => begin.mutate(whole)}>{list === 'codes' ? t.j.create(count) : t.j.l.bring(count)}</Button>}
       </PageHead>
       {begin.error && <Failed error={begin.error} />}
+      {doubted.length > 0 && <Note tone="warn">{t.j.later.lookAt(doubted.length, doubted.slice(0, 5).join(', '))}</Note>}
       {differing && <Differing rows={differing} />}
       {!dropped && <SegmentedControl className="kinds" aria-label={t.j.l.what} value={list} onChange={setList} data={imports.lists.map((value) => ({ value, label: t.j.l.lists[value] }))} />}
       {!dropped && <Drop onFile={choose} help={list === 'codes' ? t.j.dropHelp : t.j.l.dropHelp} />}

@@ -80,7 +80,7 @@ export function OneJob() {
   const imported = j.type.includes('IMPORT')
   // People find a row of a table by its line, which is not its number among the rows.
   const lines = r?.failed.some((one) => lineOf(reasons.data?.[one.row ?? 0]).line)
-  const left = r?.failed.toSorted((a, b) => (a.row ?? 0) - (b.row ?? 0)).map((one) => {
+  const left = r?.failed.toSorted((a, b) => Number(a.reason === 'duplicate_found') - Number(b.reason === 'duplicate_found') || (a.row ?? 0) - (b.row ?? 0)).map((one) => {
     const { line, rest } = lineOf(reasons.data?.[one.row ?? 0])
     const told = imported && one.reason === 'duplicate_found' && j.type.includes('VOUCHERS') ? t.j.l.thereOrTwice : reason(rest)
     return { code: one.code, at: lines ? line : one.row, why: told || (t.refusals[one.reason] ?? t.errors[one.reason] ?? (one.reason === 'left_out' ? t.j.leftOut : one.reason)) }

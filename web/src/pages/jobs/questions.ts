@@ -77,8 +77,7 @@ export const isForWholeOrder = ({ as, except }: components['schemas']['ImportRow
 
 /** How many questions keep a file from being imported. What refuses one with open questions, their answers may settle. */
 export function openCount(report: Report, hints: Hints) {
-  const stops = (q: Question) => q.about === 'amounts' || (q.about === 'drop' && (report.refused.length > 0 || hints.drop.includes(q.column)))
-  return report.questions?.length ?? questionsOf(report, hints).filter(stops).length
+  return report.questions?.length ?? questionsOf(report, hints).filter((q) => q.about !== 'file').length
 }
 
 /** Reports that no figure of a report can be trusted yet: the unit of its money is open, or where its codes or their worth stand. */

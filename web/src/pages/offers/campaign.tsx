@@ -79,6 +79,7 @@ export function Campaign() {
           </>
         )}
       </PageHead>
+      {draft && isPlain(c) && may('offers', 'change') && <p className="dim pad">{t.o.draftShown}</p>}
       {!draft && stateOf(c) === 'paused' && <Paused campaign={c.id} />}
       <RequestsOf campaign={c.id} but={at === 'overview' && progress ? mending(progress).waits : undefined} />
       <Tabs value={at} onChange={(next) => open(next ?? 'overview')} keepMounted={false} className="tabs">

@@ -120,7 +120,7 @@ export function WhoStep({ form, wrong, set, begun = false }: StepProps & { begun
     <>
       <Choice label={t.o.whoGets} value={form.who} error={wrong.who} onChange={(who) => set({ who })} options={[{ value: 'all', label: t.o.whoAll }, { value: 'some', label: t.o.whoSome, more: <Conditions form={form} wrong={wrong} set={set} /> }]} />
       <Choice label={t.o.begins} value={form.begins} error={wrong.begins} onChange={(begins) => set({ begins })}
-        options={[{ value: 'now', label: t.o.beginsNow }, { value: 'at', label: t.o.beginsAt, more: <><When day={t.o.firstDay} clock={t.o.firstClock} value={form.start} error={wrong.start} onChange={(start) => set({ start })} />{!begun && <Doubt>{doubts.start}</Doubt>}</> }]} />
+        options={[{ value: 'now', label: begun ? t.o.beginsAtOnce : t.o.beginsNow }, { value: 'at', label: t.o.beginsAt, more: <><When day={t.o.firstDay} clock={t.o.firstClock} value={form.start} error={wrong.start} onChange={(start) => set({ start })} />{!begun && <Doubt>{doubts.start}</Doubt>}</> }]} />
       <Choice label={t.o.endsWhen} value={form.ends} error={wrong.ends} onChange={(ends) => set({ ends })}
         options={[{ value: 'at', label: t.o.endsAt, more: <When day={t.o.lastDay} clock={t.o.lastClock} value={form.end} error={wrong.end} onChange={(end) => set({ end })} /> }, { value: 'never', label: t.o.endsNever }]} />
     </>

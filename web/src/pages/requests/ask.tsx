@@ -10,7 +10,7 @@ import { useText } from '../../text'
 import './requests.css'
 import { changeOf, outdatedBy, starts, useSubjects } from './shown'
 
-/** By the address of a change, the reason of a question that has met a newer copy: its form is sent once more. */
+/** By the address of a change, the reason that was typed for it: its form may be corrected, and sent once more. */
 const unsent = new Map<string, string>()
 
 /** What every form shows for a change that needs a second person. It stands inside the form, so it is none itself. */
@@ -19,14 +19,14 @@ export default function AskForRelease({ refused, kept, readAnew }: { refused: Re
   const said = useSaid()
   const url = refused.request?.url ?? ''
   const [reason, setReason] = useState(unsent.get(url) ?? '')
+  const type = (text: string) => {
+    unsent.set(url, text)
+    setReason(text)
+  }
   const ask = useMutation({
     ...requests.askFor(refused),
     onSuccess: () => unsent.delete(url),
-    onError: async (e, typed) => {
-      if (!isOlderCopy(e)) return
-      unsent.set(url, typed)
-      await readAnew?.()
-    },
+    onError: (e) => isOlderCopy(e) && readAnew?.(),
   })
   const list = useQuery({ ...requests.all, staleTime: 0 }).data
   const subjects = useSubjects()
@@ -41,7 +41,7 @@ export default function AskForRelease({ refused, kept, readAnew }: { refused: Re
         <b>{t.rq.askTitle}</b> {said(refused.answer?.details)}. {kept ?? t.nothingChanged}
         {rivals.length > 0 && <p>{t.rq.alreadyWaits(subjects(...rivals))}</p>}
         <div className="ask-release">
-          <TextInput label={t.rq.askWhy} value={reason} maxLength={500} autoComplete="off" ref={focus} onChange={(e) => setReason(e.currentTarget.value)}
+          <TextInput label={t.rq.askWhy} value={reason} maxLength={500} autoComplete="off" ref={focus} onChange={(e) => type(e.currentTarget.value)}
             onKeyDown={(e) => {
               if (e.key !== 'Enter') return
               e.preventDefault()

@@ -165,7 +165,7 @@ function Edit({ project }: { project: Project }) {
           {save.error && <Failed error={save.error} />}
           {saveReleases.error && <>{save.isSuccess && <Note>{t.u.savedButReleases}</Note>}<Failed error={saveReleases.error} /></>}
           {(save.isSuccess || saveReleases.isSuccess) && !unsaved && <Note tone="ok">{t.u.saved}</Note>}
-          <Button type="submit" loading={save.isPending || saveReleases.isPending} disabled={!unsaved}>{t.save}</Button>
+          <Button type="submit" loading={save.isPending || saveReleases.isPending} aria-disabled={!unsaved} data-disabled={!unsaved} /* it keeps the focus */>{t.save}</Button>
         </footer>
       )}
       {unsaved && !saveReleases.error && <AsksWhoLeaves>{t.u.unsavedLost}</AsksWhoLeaves>}

@@ -19,7 +19,10 @@ export function GiftCards() {
   const asked = useSearch({ from: '/in/gift-cards' })
   const navigate = useNavigate({ from: '/gift-cards' })
   const { campaign } = asked
-  const set = (change: Partial<typeof asked>, replace = false) => void navigate({ search: { ...asked, cursor: undefined, ...change }, replace })
+  const set = (change: Partial<typeof asked>, replace = false) => {
+    if (period && change.from === period.from && change.until === period.until) void owed.refetch() // she asks what is owed now
+    void navigate({ search: { ...asked, cursor: undefined, ...change }, replace })
+  }
   const { period, fields, none } = usePeriod(asked, set, may('offers') && <CampaignPick value={campaign} onPick={(id) => set({ campaign: id })} label={t.campaign} placeholder={t.allCampaigns} type="GIFT_VOUCHERS" />)
   const named = useQuery({ ...one(campaign), enabled: campaign !== '' && may('offers') })
   const listed = useQuery({ ...withCards, enabled: may('offers') }).data?.campaigns.find((c) => c.id === campaign) // a file may be asked for at once

@@ -1,10 +1,12 @@
 import { Button, Modal } from '@mantine/core'
 import { useDisclosure } from '@mantine/hooks'
-import { useMutation } from '@tanstack/react-query'
+import { useMutation, useQuery } from '@tanstack/react-query'
 import { useRef, useState, type FormEvent } from 'react'
 import { saying } from '../../api/change'
 import { chosenProject } from '../../api/client'
 import * as codes from '../../api/codes'
+import * as projects from '../../api/projects'
+import * as sessions from '../../api/session'
 import { useFormat } from '../../format'
 import { coins, isBelowCoin } from '../../formats'
 import { MoneyInput } from '../../money-input'
@@ -19,6 +21,10 @@ export function Goodwill({ card, currency, loud, named }: { /** Its id, or who g
   const f = useFormat()
   const session = useSession()
   const project = useProject()
+  // An owner may set the limit while a caller waits, and a day may begin.
+  const fresh = { enabled: session.goodwill_left !== undefined, staleTime: 0, refetchInterval: 10_000 }
+  const [own, limit] = [useQuery({ ...sessions.current, ...fresh }), useQuery({ ...projects.current, ...fresh })]
+  const known = own.isFetchedAfterMount && limit.isFetchedAfterMount
   const allowed = session.goodwill_left === undefined || Boolean(project?.goodwill_a_day) // who has no limit needs none
   const left = chosenProject() ? undefined : session.goodwill_left // that of the first project; in others the server says when it is too much
   const [open, box] = useDisclosure(false)
@@ -51,7 +57,7 @@ export function Goodwill({ card, currency, loud, named }: { /** Its id, or who g
     if (amount && !wrong) give.mutate({ key: key.current, amount, reason })
     else sumField.current?.focus()
   }
-  if (!project) return null // it says whether there is a limit
+  if (!project || (!known && (!allowed || left === 0))) return null
   if (!allowed) return <span className="dim">{t.desk.goodwillNotYet}</span>
   if (left === 0) return <span className="dim">{t.desk.goodwillNone}</span>
   const title = named ? `${label}: ${named}` : label

@@ -3,16 +3,18 @@ import { useDisclosure } from '@mantine/hooks'
 import { useMutation, useQueries, useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import { useState, type FormEvent } from 'react'
+import * as codes from '../../api/codes'
 import * as orders from '../../api/orders'
 import * as redemptions from '../../api/redemptions'
 import type { components } from '../../api/schema'
+import { useCodeState } from '../../code-state'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead, Section } from '../../parts'
 import { cameBack, currencyOf, tookOff, useWhat } from '../../redemption'
 import { useMay } from '../../session'
 import { useText } from '../../text'
 import { GivenBack } from './given-back'
-import { useKnownBy, useOrderName, useReason } from './names'
+import { cardEnd, useKnownBy, useOrderName, useReason } from './names'
 import { CodeName, CustomerLink } from './parts'
 import { Spot } from './spot'
 import { ReasonInput } from './reason-input'
@@ -78,7 +80,7 @@ export function RollBack({ id, small, several }: { id: string; small?: boolean; 
   }
   return (
     <>
-      <Button variant={small ? 'subtle' : 'default'} size={small ? 'compact-sm' : 'sm'} ml={small ? -8 : 0} onClick={begin}>{t.rollBack}</Button>
+      {small ? <button type="button" className="link" onClick={begin}>{t.rollBack}</button> : <Button variant="default" onClick={begin}>{t.rollBack}</Button>}
       <Modal opened={open} onClose={box.close} title={t.rollBack} closeButtonProps={{ 'aria-label': t.close }}>
         <form className="form" onSubmit={submit}>
           <GoesBack id={id} />
@@ -110,6 +112,7 @@ function GoesBack({ id }: { id: string }) {
   const others = !isOfSeveral && Object.values(order.data?.redemptions ?? {}).flatMap((r) => r.stacked ?? [r.related_object_id]).some((one) => one !== id)
   return (
     <>
+      <p className="dim">{[whole?.customer?.name, whole?.order?.source_id && t.closing.order(whole.order.source_id), whole && f.time(whole.date)].filter(Boolean).join(' · ')}</p>
       <dl className="sums">
         {standing.map((r) => {
           const left = tookOff(r) - cameBack(r)
@@ -121,7 +124,19 @@ function GoesBack({ id }: { id: string }) {
           )
         })}
       </dl>
+      {standing.map((r) => r.voucher && <StaysUseless key={r.id} code={r.voucher.id} />)}
       {others && <Note tone="warn">{t.trace.onlyThis}</Note>}
     </>
   )
+}
+
+/** Warns of a code that a rollback does not make usable. */
+function StaysUseless({ code }: { code: string }) {
+  const { t } = useText()
+  const v = useQuery(codes.one(code)).data
+  const stateOf = useCodeState(v ? [v] : [])
+  if (!v) return null
+  const { redemption: _uses, gift: _money, ...unused } = v
+  const state = stateOf(unused as typeof v)
+  return (state === 'ended' || state === 'paused') && <Note tone="warn">{(state === 'ended' ? t.desk.staysEnded : t.desk.staysOff)(cardEnd(v.id, v.code))}</Note>
 }

@@ -22,20 +22,22 @@ const refuses = (one: Explained) => one.checks?.some((c) => c.passed === false) 
 const failed = (one: Explained, check: string) => one.checks?.find((c) => c.name === check && c.passed === false)
 
 /** The code that stands in the way, if one does, and what is said of it: to the viewer, and in tell to the customer. */
-function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines, named }, currency }: Props) {
+function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines, named, now }, currency }: Props) {
   const { t } = useText()
   const f = useFormat()
   const inWords = useSaid()
   const w = cartWords(t.cart, f, currency)
   const stops = codes.find((one) => refuses(one) && !one.lacks?.not_yet) ?? codes.find(refuses) ?? codes.find((one) => !one.valid)
   const { terms, gift } = stops ?? codes[0] ?? {}
-  const whyOf = useWhy()
-  const replaced = useReplacement(useQuery({ ...codeOf(voucher), enabled: voucher !== '' }).data)
+  const reasonOf = useWhy()
+  const first = useQuery({ ...codeOf(voucher), enabled: voucher !== '' }).data
+  const replaced = useReplacement(first)
+  const whyOf = (one: Explained) => reasonOf(one, named, one === codes[0] && first?.active === true)
   const several = codes.length > 1
   const gives = gift ? t.giftCard(f.money(gift.balance, currency)) : w.gives(terms?.discount)
   const until = terms?.expiration_date && t.tried.until(f.end(terms.expiration_date))
   const needs = stops?.lacks?.not_yet ? stops.lacks.needs : undefined
-  const said = (tone: 'ok' | 'warn' | 'bad', title: string, more: (string | false | undefined)[], tell?: string) => ({ stops, terms, needs, replaced, tone, title, sentence: more.filter(Boolean).join(' '), tell })
+  const said = (tone: 'ok' | 'warn' | 'bad', title: string, more: (string | false | undefined)[], tell?: string) => ({ stops, terms, needs, replaced, tone, title, sentence: [...more, now && t.tried.triedAt(f.time(now))].filter(Boolean).join(' '), tell })
   if (!stops) {
     const off = order ? (order.initial_amount ?? order.amount) - order.total_amount : 0
     const title = off > 0 ? (several ? t.tried.takeOff : t.tried.takesOff)(f.money(off, currency)) : gives ? t.tried.gives(gives) : t.validAnswer
@@ -59,9 +61,9 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
   if (stops.key === 'not_found' && stops.code.length === endChars) return said('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [t.tried.onlyItsEnd])
   if (stops.key === 'not_found') return said('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [about, t.tried.readAgain], t.tried.tellUnknown)
   const check = decisive(stops, named)
-  if (check && lacksRest(check)) return said('warn', `${t.refusedAnswer}: ${whyOf(stops, named).why}`, [t.tried.codeIsFree, about], whyOf(stops, named).tell)
+  if (check && lacksRest(check)) return said('warn', `${t.refusedAnswer}: ${whyOf(stops).why}`, [t.tried.codeIsFree, about], whyOf(stops).tell)
   const rest = restOfBudget(check)
-  const { why, tell } = replaced && stops === codes[0] ? { why: t.lost.wasLost, tell: t.lost.tell } : rest > 0 ? { why: t.tried.tooLittleLeft(f.money(rest, currency)), tell: t.tried.tellTooLittle } : whyOf(stops, named)
+  const { why, tell } = replaced && stops === codes[0] ? { why: t.lost.wasLost, tell: t.lost.tell } : rest > 0 ? { why: t.tried.tooLittleLeft(f.money(rest, currency)), tell: t.tried.tellTooLittle } : whyOf(stops)
   const period = periodOf(check)
   const anew = period && t.going.beginsAnew[period]
   return said('bad', `${t.refusedAnswer}: ${why}`, [anew, about], (check?.key ?? stops.key) === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : [t.tried.tellRefused(tell), anew].filter(Boolean).join(' '))

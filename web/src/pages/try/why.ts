@@ -48,12 +48,12 @@ export function useWhy() {
     if (key === 'voucher_not_active') return t.cart.beginsAt(isMidnight ? f.day(at) : f.time(at))
     return isMidnight ? t.cart.endedAt(f.lastDay(at)) : t.tried.endedOn(f.time(at))
   }
-  return (one: Explained, named: boolean): { why: string; tell: string } => {
+  return (one: Explained, named: boolean, /** The code itself is switched on. */ isOn = false): { why: string; tell: string } => {
     const c = decisive(one, named)
     const key = c?.key ?? one.key ?? ''
     const both = (why: string) => ({ why, tell: why })
     if (c?.unit === 'time' && c.wanted_number !== undefined) return both(when(key, c.wanted_number))
-    if (key === 'voucher_disabled' && one.terms?.campaign) return { why: t.tried.offOrPaused, tell: t.refusals[key] ?? '' }
+    if (key === 'voucher_disabled' && isOn) return { why: t.tried.campaignPaused, tell: t.refusals[key] ?? '' }
     if (c?.name === 'not_the_holder') return both(t.tried.anothers)
     if (key === 'gift_amount_exceeded' && c?.actual_number === 0) return both(t.tried.cardEmpty)
     if (c?.need?.kind === 'first_order') return both(t.tried.firstOnly)

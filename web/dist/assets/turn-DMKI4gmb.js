@@ -1,1 +1,0 @@
-import{f as e}from"./campaigns-3IH3ycal.js";import{cr as t,kr as n,ur as r}from"./index-CKtIcID6.js";function i(){let{t:i}=r();return(r,a)=>n(e(r.id,a),e=>(e.active?t(e)===`scheduled`?i.plan.scheduled:i.plan.started:i.plan.paused)(e.name))}export{i as t};
