@@ -276,6 +276,9 @@ func (row *csvRow) implyDiscount(f *numeral) {
 
 // percent reads hundredths of a per cent.
 func (u *understanding) percent(f *numeral, column, cell string, line int) (v int64, wrong string) {
+	if f.currency != "" && currenciesOf(f.currency) == "" {
+		return 0, "has letters that are no part of a number"
+	}
 	if f.currency != "" {
 		return 0, "is money, and the discount is in per cent"
 	}

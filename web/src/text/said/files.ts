@@ -253,6 +253,7 @@ export const files: Record<string, string> = {
   'has more than two decimals': 'hat mehr als zwei Nachkommastellen',
   'has words beside the number that are no known currency: write its code there, such as {}': 'hat neben der Zahl Worte, die keine bekannte Währung sind: Schreiben Sie ihr Kürzel hin, etwa {1}',
   'is money, and the discount is in per cent': 'ist Geld, und der Rabatt ist in Prozent',
+  'has letters that are no part of a number': 'hat Buchstaben, die zu keiner Zahl gehören',
   'is no whole number of the smallest unit of {}': 'ist keine ganze Zahl der kleinsten Einheit von {1}',
   'is not in {}: write it in {}, or name the currency of a card in the column currency': 'ist nicht in {1}: Schreiben Sie es in {2}, oder nennen Sie die Währung einer Karte in der Spalte currency',
   'may be a thousand or a fraction: write it without thousands marks': 'kann ein Tausender oder ein Bruchteil sein: Schreiben Sie es ohne Tausenderzeichen',
