@@ -141,7 +141,7 @@ func (c *requestsWithdrawCmd) Run(a *app) error {
 // withWayToAsk says how a change goes on that needs a second person.
 func withWayToAsk(err error) error {
 	if id := client.Requested(err); id != "" {
-		return fmt.Errorf("%w\nSee what becomes of it: scrip requests show %s", err, id)
+		return fmt.Errorf("%w See what becomes of it: scrip requests show %s", err, id)
 	}
 	if answer := (*wire.Error)(nil); errors.As(err, &answer) && answer.Key == wire.KeyReleaseRequired {
 		return fmt.Errorf("%w\nTo ask for the release, add --ask REASON", err)
