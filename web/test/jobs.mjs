@@ -59,6 +59,16 @@ await test(async () => {
   await olga.getByRole('button', { name: /^Take the codes without it.*Customer Selection/ }).click()
   await olga.getByRole('button', { name: 'Create 1 code', exact: true }).waitFor()
   await olga.getByRole('button', { name: 'Correct PAIR' }).click()
+  // As a free article it has to say what is bought for it.
+  for (const [bought, said] of [['', /^It is free without a purchase/], ['boot-1', /In an order with: boot-1/]]) {
+    await olga.getByLabel('What should hold?').selectOption('A free item')
+    await olga.getByLabel('What it should be').fill('sock-1')
+    await olga.getByLabel('What must be bought for it?').fill(bought)
+    await olga.getByRole('button', { name: 'Apply' }).click()
+    await olga.getByText(said).waitFor()
+    await olga.getByRole('button', { name: 'Correct PAIR' }).click()
+  }
+  await olga.getByLabel('What should hold?').selectOption('one_free_of')
   await olga.getByLabel('What it should be').fill('2')
   await olga.getByRole('button', { name: 'Apply' }).click()
   await products.getByRole('button', { name: /^Take the codes without it Taken so, PAIR gives/ }).click()

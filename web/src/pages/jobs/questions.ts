@@ -158,7 +158,7 @@ export function waysOf(q: Asking, units: Asking | undefined): Choice[] {
 }
 
 const mends: [RegExp, string][] = [
-  [/^the card has a limit of uses/, 'redemption_quantity'], [/one free of/, 'one_free_of'], [/an amount or a number of items/, 'minimum_order_amount'], [/nobody says what is left|correct what the card has left/, 'gift_balance'],
+  [/^the card has a limit of uses/, 'redemption_quantity'], [/one free of/, 'one_free_of'], [/an amount or a number of items/, 'minimum_order_amount'], [/nobody says what is left|and not what is left|correct what the card has left/, 'gift_balance'],
   [/^exclude\w*categories |not for (reduced products|items on sale)/i, 'except_collections'], [/^exclude\w*product/i, 'except'], [/^product_categories /i, 'collections'],
   [/^group_restriction /i, 'segments'], [/the customers it is for/, 'holder'], [/no other code goes with it/, 'exclusive=yes'],
   [/^product_restriction |(some|the) products|no product here|several products/i, 'applicable_to'],

@@ -24,6 +24,8 @@ const ofLine = (row: Row) => `line ${row.line}:`
 const reasonOf = (row: Row) => lineOf(row.rejected).rest
 /** The correction that a row most likely needs. */
 const firstFor = (row: Row) => mendOf(reasonOf(row) ?? '') ?? row.loses?.map(mendOfLoss).find(Boolean) ?? mendOf(row.doubt ?? '') ?? (row.as ? 'off' : 'other')
+/** Reports a free article for which nothing has to be bought. */
+const isGiveaway = ({ as, least, with: bought }: Row) => as?.discount?.type === 'UNIT' && as.discount.unit_type !== shippingUnit && !least && !bought
 /** One name with a comma must not look like two. */
 const listed = (names: (string | undefined)[]) => names.map((name) => (name?.includes(',') ? `"${name}"` : name)).join(', ')
 
@@ -45,11 +47,11 @@ export function Review({ report, fixes, say, open, setOpen }: { report: Report; 
   // The server knows a line by its English word alone.
   const line = Number(/\d+$/.exec(another.trim())?.[0])
   const named = another.trim().toLowerCase() === w.line(line).toLowerCase() ? `line ${line}` : another.trim()
-  const take = (what: string, rows: string[]) => {
+  const take = (what: string[], rows: string[]) => {
     setAnother('')
     document.getElementById(`correct-${open?.line}`)?.focus() // the form goes away
     setOpen(undefined)
-    say(fixesWith(fixes, rows, what))
+    say(what.reduce((all, one) => fixesWith(all, rows, one), fixes))
   }
   return (
     <Section title={report.review ? w.review : w.single} aside={report.review && t.j.rows(report.review.length)}>
@@ -103,25 +105,28 @@ function Becomes({ row }: { row: Row }) {
     row.only && w.nothingBut(listed(row.only)), 'campaign' in v && v.campaign === exclusiveCampaign && w.fixes['exclusive=yes'],
     v.start_date && w.from(f.day(v.start_date)), v.expiration_date && w.until(f.lastDay(v.expiration_date)),
   ]
-  return <div>{row.loses ? then(row) : gives(v as Parameters<typeof gives>[0])} {v.active === false && <span className="state warn">{w.off}</span>}<span className="sub">{terms.filter(Boolean).join(' · ')}</span></div>
+  return <div>{row.loses ? then(row) : gives(v as Parameters<typeof gives>[0])} {v.active === false && <span className="state warn">{w.off}</span>}<span className="sub">{terms.filter(Boolean).join(' · ')}</span>{isGiveaway(row) && <p className="loses">{w.nothingToBuy}</p>}</div>
 }
 
-function Correct({ report, first, wrong, focused, others, take }: { report: Report; first: string; /** The column whose cell cannot be read. */ wrong?: string | undefined; /** Each time it is another one, the form takes the focus. */ focused?: Correcting; others: number; take: (what: string, all: boolean) => void }) {
+function Correct({ report, first, wrong, focused, others, take }: { report: Report; first: string; /** The column whose cell cannot be read. */ wrong?: string | undefined; /** Each time it is another one, the form takes the focus. */ focused?: Correcting; others: number; take: (what: string[], all: boolean) => void }) {
   const { t } = useText()
   const w = t.j.l
   const [what, setWhat] = useState(first)
-  const [column, setColumn] = useState(wrong ?? report.columns[0]?.name ?? '')
+  const [column, setColumn] = useState(wrong ?? '')
   const [cell, setCell] = useState('')
+  const [bought, setBought] = useState('')
   const [all, setAll] = useState(false)
   const how = useRef<HTMLSelectElement>(null)
   useEffect(() => {
     if (focused) how.current?.focus()
   }, [focused])
+  const fix = isWhole(what) ? what : `${what === 'other' ? column.replace(/[:=]/g, ' ') : what}=${cell}`
   return (
-    <form className="correct" onSubmit={(e) => { e.preventDefault(); take(isWhole(what) ? what : `${what === 'other' ? column.replace(/[:=]/g, ' ') : what}=${cell}`, all) }}>
+    <form className="correct" onSubmit={(e) => { e.preventDefault(); take([fix, ...(what === 'free_item' && bought.trim() ? [`with_products=${bought}`] : [])], all) }}>
       <NativeSelect ref={how} label={w.how} value={what} onChange={(e) => { setWhat(e.currentTarget.value); setCell('') }} data={Object.entries(w.fixes).map(([value, label]) => ({ value, label }))} />
-      {what === 'other' && <NativeSelect label={w.column} value={column} onChange={(e) => setColumn(e.currentTarget.value)} data={[...new Set(report.columns.map((c) => c.name))]} />}
+      {what === 'other' && <NativeSelect label={w.column} value={column} onChange={(e) => setColumn(e.currentTarget.value)} required data={[...new Set(['', ...report.columns.map((c) => c.name)])]} />}
       {!isWhole(what) && <TextInput label={w.cell} description={w.forms[formOf[what] ?? what] ?? w.forms['money']} value={cell} onChange={(e) => setCell(e.currentTarget.value)} />}
+      {what === 'free_item' && <TextInput label={w.bought} description={w.boughtHelp} value={bought} onChange={(e) => setBought(e.currentTarget.value)} />}
       {others > 0 && <Checkbox mb={8} label={w.alike(others)} checked={all} onChange={(e) => setAll(e.currentTarget.checked)} />}
       <Button type="submit" variant="default">{w.apply}</Button>
     </form>

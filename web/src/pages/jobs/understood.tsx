@@ -72,7 +72,7 @@ export function Understood({ list, report: r, hints, say, correct, correcting }:
               <dl className="sums wrap">{r.campaigns.map((c) => <div key={c.name}><dt>{c.name} {!c.id && <span className="dim">({t.j.isNew})</span>}</dt><dd>{f.count(c.codes_count)}</dd></div>)}</dl>
             </Section>
           )}
-          {notes.length > 0 && <Section title={t.j.notes}><ul className="plain-list">{notes.map((note) => <li key={note}>{hint(note)}</li>)}</ul></Section>}
+          {notes.length > 0 && !r.questions && <Section title={t.j.notes}><ul className="plain-list">{notes.map((note) => <li key={note}>{hint(note)}</li>)}</ul></Section>}
         </div>
       </div>
     </>
@@ -87,6 +87,7 @@ function Columns({ report, kept }: { report: Report; kept: string }) {
   const open = (report.questions ?? []).flatMap((q) => (q.rows ? [] : [q.column, ...q.answers.map((a) => a.column)]))
   const columns = report.columns.filter((c) => !open.includes(c.name))
   const switches = (report.answered ?? []).filter((q) => q.answers.some((a) => q.answer?.includes(a.id) && ['values', 'filled', 'empty'].includes(a.means))).map((q) => q.column)
+  const percents = report.first.some((v) => v.discount?.type === 'PERCENT')
   const examples = columns.some((c) => c.example)
   const unread = isUnread(report)
   const later = report.questions?.some((q) => q.kind === 'worth' || q.kind === 'column') // the questions about other columns follow its answer
@@ -102,7 +103,7 @@ function Columns({ report, kept }: { report: Report; kept: string }) {
               {examples && <td className="mono dim wide">{c.example}</td>}
               <td className="wide">
                 {!c.field ? <span className="dim">{t.j.nothing}</span> : c.field.startsWith('metadata.') ? (switches.includes(c.name) ? t.j.fields['active'] : later && !c.name.startsWith('metadata.') ? <span className="dim">{t.j.l.unsettled}</span> : kept) : (t.j.fields[c.field] ?? t.j.l.fields[c.field] ?? t.j.q.means[c.field] ?? said(c.field))}
-                {c.form && !(unread && c.form.startsWith('money')) && <span className="sub sentence">{hint(c.form)}</span>}
+                {c.form && !(unread && c.form.startsWith('money')) && <span className="sub sentence">{hint(c.form)}{percents && c.field === 'value' && c.form.startsWith('money') && `. ${t.j.l.unlessPercent}`}</span>}
               </td>
             </tr>
           ))}

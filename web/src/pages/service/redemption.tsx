@@ -18,6 +18,7 @@ import { cardEnd, useKnownBy, useOrderName, useReason } from './names'
 import { CodeName, CustomerLink } from './parts'
 import { Spot } from './spot'
 import { ReasonInput } from './reason-input'
+import { useReplacement } from './replaced'
 
 /** A redemption, a rollback, or goods that came back: each has some of the fields. */
 type Shown = Partial<Omit<components['schemas']['Redemption'], 'object'>> & { id: string; object: string; date: string; reason?: string }
@@ -125,6 +126,7 @@ function GoesBack({ id }: { id: string }) {
         })}
       </dl>
       {standing.map((r) => r.voucher && <StaysUseless key={r.id} code={r.voucher.id} />)}
+      {whole?.customer && !others && <p className="dim">{t.desk.countsNoMore}</p>}
       {others && <Note tone="warn">{t.trace.onlyThis}</Note>}
     </>
   )
@@ -135,7 +137,8 @@ function StaysUseless({ code }: { code: string }) {
   const { t } = useText()
   const v = useQuery(codes.one(code)).data
   const stateOf = useCodeState(v ? [v] : [])
-  if (!v) return null
+  const replaced = useReplacement(v) // its money goes on
+  if (!v || replaced) return null
   const { redemption: _uses, gift: _money, ...unused } = v
   const state = stateOf(unused as typeof v)
   return (state === 'ended' || state === 'paused') && <Note tone="warn">{(state === 'ended' ? t.desk.staysEnded : t.desk.staysOff)(cardEnd(v.id, v.code))}</Note>
