@@ -1,3 +1,4 @@
+import { useMediaQuery } from '@mantine/hooks'
 import { useEffect, useRef, useState, type FormEvent, type RefObject } from 'react'
 import { keyOf, named } from '../cart/lines'
 import { unhandled } from '../unhandled'
@@ -79,6 +80,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
     // Enter asks again, and says so if that fails.
     soon.current = setTimeout(() => void catalog.find(text).then((found) => field.current?.value.trim() === text && sale.setChoices(named(found, text)), () => undefined), searchAfter)
   }
+  const wide = useMediaQuery('(min-width: 900px)')
   const toField = () => field.current?.focus()
   const onPriced = () => matchMedia('(pointer: fine)').matches && toField() // a tablet would open its keyboard
   if (camera) return <Camera onScan={take} onClose={() => setCamera(false)} />
@@ -86,7 +88,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
     <div className="sale">
       <div className="counter">
         <form className="code" onSubmit={typed}>
-          <input ref={field} defaultValue={beforeCamera.current} aria-label={t.field} placeholder={matchMedia('(min-width: 900px)').matches ? `${t.fieldShort}: ${t.field}` : t.fieldShort} onChange={(e) => search(e.currentTarget.value.trim())} autoCapitalize="characters" autoComplete="off" autoCorrect="off" spellCheck={false} enterKeyHint="go" maxLength={200} />
+          <input ref={field} defaultValue={beforeCamera.current} aria-label={t.field} placeholder={wide ? `${t.fieldShort}: ${t.field}` : t.fieldShort} onChange={(e) => search(e.currentTarget.value.trim())} autoCapitalize="characters" autoComplete="off" autoCorrect="off" spellCheck={false} enterKeyHint="go" maxLength={200} />
           <button type="submit">{t.show}</button>
           <button type="button" aria-label={t.camera} title={t.camera} onClick={toCamera}><Sign name="camera" size={24} /></button>
         </form>
@@ -215,7 +217,7 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
       if (!step.late) return <Result tone="plain" title={t.looking} code={step.act.code} />
       return (
         <Outcome key="late">
-          <Result tone="warn" sign="wait" title={t.wait} worth={t.noAnswer} words code={step.act.code}>{step.act.kind === 'undo' ? t.maybeUndone : step.sent ? t.maybeUsed : t.notSent}</Result>
+          <Result tone="warn" sign="wait" title={t.wait} worth={t.noAnswer} words code={step.act.code} also={step.act.also}>{step.act.kind === 'undo' ? t.maybeUndone : step.sent ? t.maybeUsed : t.notSent}</Result>
           <div className="thumb">
             <button type="button" className="big" disabled={step.asking} onClick={sale.askNow}>{t.askNow}</button>
             {step.act.kind === 'redeem' && <button type="button" className="big plain" onClick={sale.leave}>{t.without}</button>}

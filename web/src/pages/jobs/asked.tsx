@@ -102,7 +102,13 @@ function useWorded() {
     const none = q.kind === 'worth' && means !== 'gift_balance' ? w.oweNothing : w.payNothing
     return one && (other ? w.payEither(written(one), written(other)) : /[1-9]/.test(one) ? (q.kind === 'worth' || q.kind === 'state' ? w.inAll : w.pay)(written(one)) : none)
   }
-  const follows = (q: Question, a: Choice) => [concerns(q, a), money(q, a)].flatMap((text) => text || [])
+  /** Who lets all cards pay lets those of the rarer of two states pay, too. */
+  const risk = (q: Question, a: Choice) => {
+    const states = q.answers.filter((one) => one.means === 'values' && one.value && one.spendable?.length === 1).toSorted((x, y) => (x.rows ?? 0) - (y.rows ?? 0))
+    const sum = states[0]?.spendable?.[0] ?? ''
+    return q.kind === 'state' && a.means === 'note' && states.length === 2 && /[1-9]/.test(sum) && w.ofItWith(written(sum), states[0]?.value ?? '')
+  }
+  const follows = (q: Question, a: Choice) => [concerns(q, a), money(q, a), risk(q, a)].flatMap((text) => text || [])
   const seen = (q: Question) => q.kind === 'amounts' || q.kind === 'dates'
     ? `${q.column}: ${q.values?.[0]?.value ?? ''}`
     : (q.values ?? []).map((v) => `${v.code ? `${v.code}: ` : ''}${v.value || w.empty} (${f.count(v.rows)}${v.new ? `, ${w.fresh}` : ''})`).join(' · ')
@@ -116,6 +122,7 @@ const cellsMax = 4
 export function Asks({ q, units, answer }: { q: Question; units: Question | undefined; answer: (letters: string, unit?: string) => void }) {
   const { t } = useText()
   const { title, label, follows, field } = useWorded()
+  const written = useWritten()
   const given = q.answer?.slice(q.id.length) ?? ''
   const several = q.answers.filter((a) => a.several)
   const ticks = several.length > 2 || q.kind === 'common' ? several : []
@@ -130,7 +137,7 @@ export function Asks({ q, units, answer }: { q: Question; units: Question | unde
         <b>{title(q)}</b>
         {q.rows && <span className="sub">{t.j.l.concerns(q.rows)}</span>}
         {only && <span className="sub">{units && !units.answer ? t.j.q.andUnit : t.j.q.worthHelp}</span>}
-        {q.kind === 'state' && <span className="sub">{t.j.q.others}</span>}
+        <span className="sub">{q.kind === 'state' && `${t.j.q.others} `}{q.supposes && !only && q.kind !== 'secret' && t.j.q.supposes(written(q.supposes))}</span>
         {q.kind === 'secret' && <span className="sub">{t.j.q.secretHelp}</span>}
         {q.remembered && <span className="sub">{t.j.q.before}</span>}
         {ticks.length > 0 && <Ticks key={given} label={title(q)} given={given} answer={answer} ticks={ticks.map((a) => ({ value: a.id, label: [label(q, a), follows(q, a).join('. ')].filter(Boolean).join(': ') }))} />}

@@ -81,7 +81,7 @@ export function MoveIn() {
         lead={dropped ? `${dropped.file.name}, ${report ? t.j.rows(report.rows_count) : size}. ${t.j.nothingYet}${asked && owed ? ` ${t.j.l.willOwe(owed)}` : ''}` : list === 'codes' ? t.j.moveInLead : t.j.l.leads[list]}>
         {dropped && <ActButton label={t.j.otherFile} question={hints === none ? undefined : t.j.later.otherLoses} change={question(async () => setDropped(undefined))} />}
         {whole && report && <CopyButton value={commandOf(whole)}>{({ copied, copy }) => <Button variant="default" visibleFrom="sm" onClick={copy}>{copied ? t.j.l.copied : t.j.l.command}</Button>}</CopyButton>}
-        {open > 0 && <Button onClick={() => firstOpen()?.focus()}>{t.j.l.answer(open)}</Button>}
+        {open > 0 && <Button className="begin" onClick={() => firstOpen()?.focus()}>{t.j.l.answer(open)}</Button>}
         {whole && ready && <Button ref={main} className="begin" loading={begin.isPending} onClick={() => begin.mutate(whole)}>{list === 'codes' ? t.j.create(count) : t.j.l.bring(count)}</Button>}
       </PageHead>
       {begin.error && <Failed error={begin.error} />}
@@ -91,12 +91,13 @@ export function MoveIn() {
       {!dropped && <Drop onFile={choose} help={list === 'codes' ? t.j.dropHelp : t.j.l.dropHelp} />}
       <p className="hidden" role="status">{report && !tried.isFetching && (ready ? (differing ? t.j.later.differ(differing.rows_count) : t.j.l.ready(count)) : open > 0 && t.j.l.stillOpen(open))}</p>
       {told && <div className="tried" aria-busy={tried.isFetching}>{!asked && <Figures list={list} report={told.report} open={false} />}<Questions {...told} busy={tried.isFetching} />{asked && <Figures list={list} report={told.report} open={open > 0} />}</div>}
-      {report && <InUTC report={report} />}
+      {report && open === 0 && <InUTC report={report} />}
       {report && <AddUp report={report} />}
       {tried.error && <Failed error={tried.error} again={() => void tried.refetch()} />}
       {dropped && !report && tried.isFetching && <p className="reading" role="status"><Loader size="sm" /> {t.j.reading(dropped.file.name)}</p>}
       {told && <div className="tried" aria-busy={tried.isFetching}><Understood list={list} {...told} say={say} correcting={correcting} /></div>}
       {list === 'codes' && <div className="into"><CampaignPick label={t.j.into} placeholder={t.j.intoNone} value={campaign} onPick={(id) => { setHints({ ...hints, answers: [] }); void navigate({ search: { campaign: id } }) }} /></div>}
+      {list === 'codes' && (report?.questions ?? report?.answered) && <p className="dim afterwards">{t.j.q.afterwards}</p>}
       {!dropped && <Remembered />}
       {dropped && hints !== none && <AsksWhoLeaves wholePage title={t.j.later.leaveTitle} leave={t.j.later.leave}>{t.j.later.leaveLoses}</AsksWhoLeaves>}
     </>

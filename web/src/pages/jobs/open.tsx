@@ -19,7 +19,6 @@ export type Shown = { report: Report; hints: Hints; say: (more: Partial<Hints>) 
 export function Questions({ report, hints, say, correct, busy }: Shown & { busy: boolean }) {
   const { t } = useText()
   const said = useSaid()
-  const written = useWritten()
   const named = useNamed()
   const all = report.questions ? [] : questionsOf(report, hints)
   const asked = inOrder([...(report.questions ?? []), ...(report.answered ?? []).filter((q) => q.kind !== 'common')], report)
@@ -65,7 +64,7 @@ export function Questions({ report, hints, say, correct, busy }: Shown & { busy:
           </li>
         ))}
       </ul>
-      {asked.filter((q) => !q.answer).length > 1 && asked.some((q) => q.answers.some((a) => a.spendable)) && <p className="sub pad">{supposed ? t.j.q.supposes(written(supposed)) : t.j.l.sumsSoFar}</p>}
+      {!supposed && asked.filter((q) => !q.answer).length > 1 && asked.some((q) => q.answers.some((a) => a.spendable)) && <p className="sub pad">{t.j.l.sumsSoFar}</p>}
     </section>
   )
 }

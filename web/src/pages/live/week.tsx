@@ -33,7 +33,7 @@ export function Weeks({ week }: { week: Week }) {
           return <div key={field}><dt>{label}</dt><dd>{write(now)}<small>{[change(now, before), t.going.was(write(before))].filter(Boolean).join(', ')}</small></dd></div>
         })}
       </dl>
-      <p className="dim small">{t.trace.beforeBack} {week.refusals_incomplete && t.going.incomplete}</p>
+      <p className="dim small pad">{t.trace.beforeBack} {week.refusals_incomplete && t.going.incomplete}</p>
     </Section>
   )
 }

@@ -9,6 +9,7 @@ import { saveTable, tableOf } from '../../csv'
 import { useFormat } from '../../format'
 import { Failed, Note, Section } from '../../parts'
 import { useText } from '../../text'
+import { asideButton } from '../../theme'
 import { dayAfter, wallAt } from '../../zone'
 import { DaysChart, useDay } from './chart'
 
@@ -47,7 +48,7 @@ export function DayByDay({ campaign }: { campaign: Campaign }) {
       {!r ? <div className="chart waiting" aria-busy="true" /> : as === 'table' ? <DaysTable report={r} /> : <DaysChart report={r} />}
       {r && (
         <footer className="more">
-          <Button variant="default" onClick={() => saveTable(`${campaign.name} ${r.from} ${r.to}.csv`, tableOf(r))}>{t.o.download}</Button>
+          <Button {...asideButton} onClick={() => saveTable(`${campaign.name} ${r.from} ${r.to}.csv`, tableOf(r))}>{t.o.download}</Button>
           <p className="sub">{t.asOf(f.time(r.as_of))}. {r.refusals_since > campaign.created_at && r.refusals_since > `${r.from}T00:00:00Z` && t.o.refusalsSince(f.time(r.refusals_since))}</p>
         </footer>
       )}

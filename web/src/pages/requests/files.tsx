@@ -114,7 +114,7 @@ function Count({ file, asked }: { file: exports.Kept['files'][number] | undefine
   const f = useFormat()
   const all = file?.first_codes_count ?? asked ?? file?.codes_count ?? 0
   const gone = file ? all - file.codes_count : 0
-  return <td className="num a2">{f.count(all)}{gone > 0 && <span className="sub">{t.rq.takenOfFile(f.count(gone))}</span>}</td>
+  return <td className="num a2" data-l={t.rq.codes}>{f.count(all)}{gone > 0 && <span className="sub">{t.rq.takenOfFile(f.count(gone))}</span>}</td>
 }
 
 function FileList({ campaign, kept, ready }: { campaign: string; kept: exports.Kept; ready: Request[] }) {
