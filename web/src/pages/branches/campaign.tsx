@@ -95,11 +95,16 @@ function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Take
   const save = useMutation({ ...campaigns.save(c.id), onSuccess: close, onError: (e) => isOlderCopy(e) && readAnew() })
   const choices = all.map((b) => ({ value: b.id, label: b.name }))
   const wrong = (id: string) => !(some && id === webShop) && (!always.includes(id) || typed[id]?.trim() !== '') && !f.amount(typed[id] ?? '', currency)
+  const each = f.amount(typed[''] ?? '', currency)
+  // One budget for all binds the web shop, too. Without that, each branch gets it as its own.
+  const [shop, setShop] = useState(typed[''] && !typed[webShop] && !some ? 'same' : '')
+  const asksShop = !some && Boolean(each) && !typed[webShop]?.trim()
+  const sums = asksShop && shop === 'none' ? { ...Object.fromEntries(all.map((b) => [b.id, typed[''] ?? ''])), ...typed, '': '' } : typed
   const submit = (e: FormEvent) => {
     e.preventDefault()
     setTried(true)
-    if ((some && ids.length === 0) || Object.keys(typed).some(wrong)) return
-    const own = Object.entries(typed).filter(([id, sum]) => sum.trim() && !(some && id === webShop)).map(([id, sum]): Limit => ({ scope: 'per_branch', [measure]: f.amount(sum, currency), ...(period && { period }), ...(id && { branch_id: id }) }))
+    if ((some && ids.length === 0) || (asksShop && !shop) || Object.keys(typed).some(wrong)) return
+    const own = Object.entries(sums).filter(([id, sum]) => sum.trim() && !(some && id === webShop)).map(([id, sum]): Limit => ({ scope: 'per_branch', [measure]: f.amount(sum, currency), ...(period && { period }), ...(id && { branch_id: id }) }))
     save.mutate({ branch_ids: some ? ids : null, limits: [...(c.limits ?? []).filter((l) => !isAsked(l)), ...own], ...copyOf(c) })
   }
   const budget = (id: string, label: string, help?: string) => (
@@ -107,8 +112,7 @@ function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Take
       error={tried && wrong(id) && f.notMoney(typed[id] ?? '', t.desk.sumUnclear, t.otherMoney, currency)} />
   )
   const own = Object.keys(typed).filter((id) => !always.includes(id))
-  const each = f.amount(typed[''] ?? '', currency)
-  const spent = taken.filter((b) => !some || ids.includes(b.branch_id ?? '')).flatMap((b) => {
+  const spent = taken.filter((b) => b.branch_id || sums === typed).filter((b) => !some || ids.includes(b.branch_id ?? '')).flatMap((b) => {
     const given = b.limits.find((l) => l[measure] !== undefined && (l.period ?? '') === period)?.used ?? 0
     return (f.amount(typed[b.branch_id || webShop] ?? '', currency) || each || Infinity) <= given ? [t.br.spentThere(b.branch ?? t.br.webShop, f.money(given, currency))] : []
   })
@@ -124,7 +128,8 @@ function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Take
         {c.voucher?.type !== 'LOYALTY_CARD' && (
           <>
             {budget('', t.br.budgets, t.br.budgetHelp)}
-            {!some && budget(webShop, t.br.ofWebShop, each ? t.br.webShopAsEach(f.money(each, currency)) : t.br.webShopFree)}
+            {!some && budget(webShop, t.br.ofWebShop, t.br.webShopIs)}
+            {asksShop && <OfWebShop each={f.money(each, currency)} value={shop} onChange={setShop} lacks={tried && !shop} />}
             <NativeSelect label={t.br.period} data={Object.entries(t.br.periods).map(([value, label]) => ({ value, label }))} value={period} onChange={(e) => setPeriod(e.currentTarget.value as Period)} />
             <MultiSelect label={t.br.own} searchable data={choices} value={own} onChange={(now) => setTyped(Object.fromEntries([...always, ...now].map((id) => [id, typed[id] ?? ''])))} nothingFoundMessage={t.nothingFound} />
             {own.map((id) => budget(id, t.br.ownOf(all.find((b) => b.id === id)?.name ?? id)))}
@@ -137,5 +142,15 @@ function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Take
         <div className="acts end"><Button variant="default" onClick={close}>{t.cancel}</Button><Button type="submit" loading={save.isPending}>{t.save}</Button></div>
       </form>
     </Modal>
+  )
+}
+
+function OfWebShop({ each, value, onChange, lacks }: { each: string; value: string; onChange: (value: string) => void; lacks: boolean }) {
+  const { t } = useText()
+  return (
+    <Radio.Group label={t.br.webShopWithout} value={value} onChange={onChange} error={lacks && t.br.webShopChoose}>
+      <Radio mt={8} value="same" label={t.br.webShopAsEach(each)} aria-invalid={lacks} />
+      <Radio my={8} value="none" label={t.br.webShopFree} description={t.br.webShopFreeHelp} />
+    </Radio.Group>
   )
 }

@@ -72,11 +72,19 @@ function EditTill({ till, inBranch, others, all, cashiers, keys: programs, close
   const still = (ids: string[] | undefined, there: Choice[]) => (ids ?? []).filter((id) => there.length === 0 || there.some((c) => c.value === id))
   const [more, setMore] = useState({ branch_id: inBranch, member_ids: still(till?.member_ids, cashiers), key_ids: still(till?.key_ids, programs) })
   const save = useMutation({ ...branches.saveTill(till?.id), onSuccess: close })
+  /** Each is at one till. The list opens upwards: below it is Save. */
+  const offering = (choices: Choice[]) => ({
+    comboboxProps: { position: 'top' as const },
+    data: choices.map((c) => {
+      const at = others.find((other) => other.id !== till?.id && [...(other.member_ids ?? []), ...(other.key_ids ?? [])].includes(c.value))
+      return at ? { ...c, label: t.br.atTill(c.label, at.name), disabled: true } : c
+    }),
+  })
   return (
     <Edit title={t.br.addTill} was={till} others={others} beside={others.filter((other) => other.branch_id === more.branch_id)} close={close} saving={save} onSave={(said) => save.mutate({ ...said, ...more })}>
       <NativeSelect label={t.br.branch} data={all.map((b) => ({ value: b.id, label: b.name }))} value={more.branch_id} onChange={(e) => setMore({ ...more, branch_id: e.currentTarget.value })} />
-      <MultiSelect label={t.br.cashiers} description={t.br.cashiersHelp} searchable data={cashiers} value={more.member_ids} onChange={(ids) => setMore({ ...more, member_ids: ids })} nothingFoundMessage={t.nothingFound} />
-      <MultiSelect label={t.br.keys} description={t.br.keysHelp} searchable data={programs} value={more.key_ids} onChange={(ids) => setMore({ ...more, key_ids: ids })} nothingFoundMessage={t.nothingFound} />
+      <MultiSelect label={t.br.cashiers} description={t.br.cashiersHelp} searchable {...offering(cashiers)} value={more.member_ids} onChange={(ids) => setMore({ ...more, member_ids: ids })} nothingFoundMessage={t.nothingFound} />
+      <MultiSelect label={t.br.keys} description={t.br.keysHelp} searchable {...offering(programs)} value={more.key_ids} onChange={(ids) => setMore({ ...more, key_ids: ids })} nothingFoundMessage={t.nothingFound} />
     </Edit>
   )
 }
