@@ -94,7 +94,7 @@ await test(async () => {
   await settings.getByRole('heading', { name: 'Settings', level: 1 }).waitFor()
   await settings.close()
   await asks(olga, 'PUT', '/v1/project', { time_zone: 'Europe/Berlin' })
-  const inBerlin = olga.getByText(/^A day without a time is whole, in Europe\/Berlin/i)
+  const inBerlin = olga.getByText(/^The whole day, in Europe\/Berlin/i)
   const comesBack = await olga.evaluate(() => setInterval(() => window.dispatchEvent(new Event('focus')), 200)) // a reading that is under way has the old zone
   await inBerlin.waitFor()
   await olga.evaluate((id) => clearInterval(id), comesBack)

@@ -5,7 +5,7 @@ type Both = (stays: string, row: string) => string
 
 export const en = {
   differ: plural('en', { one: '# row says something else than its code.', other: '# rows say something else than their codes.' }),
-  help: 'An import changes no code. Where the list is right, open the code and change it.',
+  help: 'An import changes no code, and the list does not know what was spent here since. Where it is right, open the code and change it.',
   differTwice: plural('en', { one: 'A code stands in the list twice, and its rows differ.', other: '# rows repeat a code of the list, and differ from its first row.' }),
   helpTwice: 'If they are two cards or codes, give one another number in your file, or by a correction below.',
   rows: (first: string, later: string) => `has ${first} in its first row, and ${later} in a later one.`,
@@ -72,7 +72,7 @@ export const en = {
 
 export const de: typeof en = {
   differ: plural('de', { one: '# Zeile sagt etwas anderes als ihr Code.', other: '# Zeilen sagen etwas anderes als ihre Codes.' }),
-  help: 'Ein Import ändert keinen Code. Wo die Liste recht hat, öffnen Sie den Code und ändern ihn.',
+  help: 'Ein Import ändert keinen Code, und die Liste weiß nicht, was hier seitdem ausgegeben wurde. Wo sie recht hat, öffnen Sie den Code und ändern ihn.',
   differTwice: plural('de', { one: 'Ein Code steht zweimal in der Liste, und seine Zeilen weichen voneinander ab.', other: '# Zeilen wiederholen einen Code der Liste und weichen von seiner ersten Zeile ab.' }),
   helpTwice: 'Sind es zwei Karten oder Codes, geben Sie einem in der Datei oder mit einer Korrektur unten eine andere Nummer.',
   rows: (first, later) => `hat ${first} in der ersten Zeile und ${later} in einer späteren.`,

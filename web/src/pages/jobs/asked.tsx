@@ -30,6 +30,8 @@ export function useHint() {
   const written = useWritten()
   const amount = (all: string, decimals: string, currency: string) => (moneyFormat(locale, currency).resolvedOptions().maximumFractionDigits === decimals.length ? written(all) : all)
   return (text: string) => {
+    const [, zone] = /^a day without a time is whole, in (\S+)$/.exec(text) ?? []
+    if (zone) return t.j.l.wholeDay(zone)
     const [, is, currency = ''] = /^money: 1250 is ([\d.]+) ([A-Z]{3})$/.exec(text) ?? []
     const told = !is ? said(text.replace(/(?<=follows a validation rule: .*\b(?:from|up to) \d+\.\d+)\b(?! [A-Z]{3})/g, ` ${own}`)) : Number(is) === 1250 ? t.j.l.asWritten(currency) : t.j.l.inSmallest(`${is} ${currency}`)
     return told.replace(/\b\d+\.(\d+) ([A-Z]{3})\b/g, amount)
@@ -99,7 +101,7 @@ function useWorded() {
     return a.rows && `${w.cards(a.rows)}${a.money && !a.spendable ? `, ${written(a.money)}` : ''}${q.kind === 'state' ? '' : `. ${w.others}`}`
   }
   const money = (q: Question, { means, spendable: [one, other] = [] }: Choice) => {
-    const none = q.kind === 'worth' && means !== 'gift_balance' ? w.oweNothing : w.payNothing
+    const none = q.kind === 'kind' ? '' : q.kind === 'worth' && means !== 'gift_balance' ? w.oweNothing : w.payNothing
     return one && (other ? w.payEither(written(one), written(other)) : /[1-9]/.test(one) ? (q.kind === 'worth' || q.kind === 'state' ? w.inAll : w.pay)(written(one)) : none)
   }
   /** Who lets all cards pay lets those of the rarer of two states pay, too. */
@@ -129,6 +131,8 @@ export function Asks({ q, units, answer }: { q: Question; units: Question | unde
   const only = onlyColumn(q)
   const values = (q.kind === 'state' ? q.values?.toSorted((a, b) => b.rows - a.rows) : q.values?.slice(0, cellsMax)) ?? only?.samples?.map((value) => ({ value, rows: 1 })) ?? []
   const column = q.column ?? only?.column
+  const rare = q.answers.filter((a) => q.kind === 'secret' && a.means === 'note' && !given.includes(a.id)) // everybody would read it
+  const more = [...rare.map((a) => ({ value: a.id, label: `${label(q, a)}. ${follows(q, a).join(' ')}` })), ...(q.more ?? []).map((a) => ({ value: a.id, label: field(a.means === 'holder_source_id' ? 'whose' : a.means) }))]
   const nothing = only && q.answers.find((a) => a.means === 'nothing' && !given.includes(a.id))
   return (
     <li className={column || values.length > 0 ? 'asks' : 'asks whole'} data-open={!(units ?? q).answer}>
@@ -142,12 +146,12 @@ export function Asks({ q, units, answer }: { q: Question; units: Question | unde
         {q.remembered && <span className="sub">{t.j.q.before}</span>}
         {ticks.length > 0 && <Ticks key={given} label={title(q)} given={given} answer={answer} ticks={ticks.map((a) => ({ value: a.id, label: [label(q, a), follows(q, a).join('. ')].filter(Boolean).join(': ') }))} />}
         <div className="ways">
-          {waysOf(q, units).filter((a) => !ticks.includes(a) && a !== nothing).map((a) => (
+          {waysOf(q, units).filter((a) => !ticks.includes(a) && !rare.includes(a) && a !== nothing).map((a) => (
             <button key={a.unit?.answer.endsWith('b') ? `${a.id} in cents` : a.id} type="button" className="way" aria-pressed={given.includes(a.id) && (!units || a.unit?.answer === units.answer)} onClick={() => answer(a.id, a.unit?.answer)}>{label(q, a)} {follows(q, a).map((text) => <span key={text} className="sub">{text} </span>)}</button>
           ))}
         </div>
         {nothing && <Button className="else" variant="subtle" size="compact-sm" onClick={() => answer(nothing.id)}>{t.j.q.more}</Button>}
-        {q.more && <Other key={`other ${given}`} meanings={q.more.map((a) => ({ value: a.id, label: field(a.means === 'holder_source_id' ? 'whose' : a.means) }))} answer={answer} />}
+        {more.length > 0 && <Other key={`other ${given}`} meanings={more} answer={answer} />}
       </div>
     </li>
   )
@@ -183,7 +187,6 @@ function Other({ meanings, answer }: { meanings: Option[]; answer: (letters: str
 /** A piece of the column that a question is about, or the rows that it concerns. */
 function Cells({ q, column, values }: { q: Question; column: string | undefined; values: NonNullable<Question['values']> }) {
   const { t } = useText()
-  const f = useFormat()
   const written = useWritten()
   return (
     <dl className="cells">
@@ -192,7 +195,7 @@ function Cells({ q, column, values }: { q: Question; column: string | undefined;
       {values.map((v) => (
         <dd key={`${v.line} ${v.value}`}>
           {q.rows ? <span className="mono">{v.code}</span> : <span className={v.value ? 'mono' : 'dim'}>{v.value || t.j.q.empty}</span>}
-          <span className="dim">{q.kind === 'twice' ? [v.line && t.j.l.line(v.line), written(v.value)].filter(Boolean).join(': ') : q.rows ? written(v.value) : `${v.rows > 1 ? `${f.count(v.rows)} ×` : ''}${v.new ? ` ${t.j.q.fresh}` : ''}`}</span>
+          <span className="dim">{q.kind === 'twice' ? [v.line && t.j.l.line(v.line), written(v.value)].filter(Boolean).join(': ') : q.rows ? written(v.value) : `${v.rows > 1 ? t.j.rows(v.rows) : ''}${v.new ? ` ${t.j.q.fresh}` : ''}`}</span>
         </dd>
       ))}
     </dl>

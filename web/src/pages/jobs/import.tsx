@@ -1,4 +1,5 @@
 import { Button, CopyButton, Loader, SegmentedControl } from '@mantine/core'
+import { useMediaQuery } from '@mantine/hooks'
 import { IconFileImport } from '@tabler/icons-react'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router'
@@ -34,6 +35,7 @@ export function MoveIn() {
   const { t } = useText()
   const f = useFormat()
   const written = useWritten()
+  const phone = useMediaQuery('(max-width: 640px)')
   const main = useRef<HTMLButtonElement>(null)
   const { campaign, of } = route.useSearch()
   const navigate = useNavigate({ from: '/jobs/import' })
@@ -77,9 +79,9 @@ export function MoveIn() {
   const size = `${f.count(Math.ceil((dropped?.file.size ?? 0) / 1000))} kB`
   return (
     <>
-      <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={open > 0 ? t.j.l.open(open) : dropped ? t.j.checkTitle : t.j.moveIn}
+      <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={open > 0 ? (list === 'codes' ? t.j.l.openOfCodes : t.j.l.open)(open) : dropped ? t.j.checkTitle : t.j.moveIn}
         lead={dropped ? `${dropped.file.name}, ${report ? t.j.rows(report.rows_count) : size}. ${t.j.nothingYet}${asked && owed ? ` ${t.j.l.willOwe(owed)}` : ''}` : list === 'codes' ? t.j.moveInLead : t.j.l.leads[list]}>
-        {dropped && <ActButton label={t.j.otherFile} question={hints === none ? undefined : t.j.later.otherLoses} change={question(async () => setDropped(undefined))} />}
+        {dropped && <ActButton aside={phone} label={t.j.otherFile} question={hints === none ? undefined : t.j.later.otherLoses} change={question(async () => setDropped(undefined))} />}
         {whole && report && <CopyButton value={commandOf(whole)}>{({ copied, copy }) => <Button variant="default" visibleFrom="sm" onClick={copy}>{copied ? t.j.l.copied : t.j.l.command}</Button>}</CopyButton>}
         {open > 0 && <Button className="begin" onClick={() => firstOpen()?.focus()}>{t.j.l.answer(open)}</Button>}
         {whole && ready && <Button ref={main} className="begin" loading={begin.isPending} onClick={() => begin.mutate(whole)}>{list === 'codes' ? t.j.create(count) : t.j.l.bring(count)}</Button>}

@@ -90,7 +90,6 @@ function Columns({ report, kept }: { report: Report; kept: string }) {
   const percents = report.first.some((v) => v.discount?.type === 'PERCENT')
   const examples = columns.some((c) => c.example)
   const unread = isUnread(report)
-  const later = report.questions?.some((q) => q.kind === 'worth' || q.kind === 'column') // the questions about other columns follow its answer
   if (columns.length === 0) return null
   return (
     <Section title={columns.length < report.columns.length ? t.j.l.otherColumns : t.j.columns}>
@@ -102,7 +101,7 @@ function Columns({ report, kept }: { report: Report; kept: string }) {
               <td className="wide">{c.name}</td>
               {examples && <td className="mono dim wide">{c.example}</td>}
               <td className="wide">
-                {!c.field ? <span className="dim">{t.j.nothing}</span> : c.field.startsWith('metadata.') ? (switches.includes(c.name) ? t.j.fields['active'] : later && !c.name.startsWith('metadata.') ? <span className="dim">{t.j.l.unsettled}</span> : kept) : (t.j.fields[c.field] ?? t.j.l.fields[c.field] ?? t.j.q.means[c.field] ?? said(c.field))}
+                {!c.field ? <span className="dim">{t.j.nothing}</span> : c.field.startsWith('metadata.') ? (switches.includes(c.name) ? t.j.fields['active'] : kept) : (t.j.fields[c.field] ?? t.j.l.fields[c.field] ?? t.j.q.means[c.field] ?? said(c.field))}
                 {c.form && !(unread && c.form.startsWith('money')) && <span className="sub sentence">{hint(c.form)}{percents && c.field === 'value' && c.form.startsWith('money') && `. ${t.j.l.unlessPercent}`}</span>}
               </td>
             </tr>

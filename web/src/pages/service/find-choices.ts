@@ -43,7 +43,7 @@ export function useChoices(text: string, pages: Page[]) {
   const found: Found[] = [
     ...(hits ?? []),
     ...(named.data?.customers ?? []).map((c) => ({ object: 'customer' as const, by: 'name' as const, id: c.id, name: c.name, email: c.email, source_id: c.source_id })),
-    ...(inPart.data?.vouchers ?? []).toSorted((a, b) => Number(shows(b)) - Number(shows(a))).map((v) => ({ object: 'voucher' as const, by: 'name' as const, id: v.id, code: v.code, campaign: v.campaign, type: v.type, amount: v.gift?.balance, currency: v.gift?.currency,
+    ...(inPart.data?.vouchers ?? []).toSorted((a, b) => Number(shows(b)) - Number(shows(a)) || Number(a.gift?.balance === 0) - Number(b.gift?.balance === 0)).map((v) => ({ object: 'voucher' as const, by: 'name' as const, id: v.id, code: v.code, campaign: v.campaign, type: v.type, amount: v.gift?.balance, currency: v.gift?.currency,
       related: shows(v) ? undefined : isIn(v.code ?? '', text) ? t.desk.findHidden(text) : t.desk.findElsewhere(text) })),
     ...(numbered.data?.orders ?? []).map((o) => ({ object: 'order' as const, by: 'name' as const, id: o.id, source_id: o.source_id, status: o.status, created_at: o.created_at })),
   ]
