@@ -14,7 +14,7 @@ import (
 type requestsCmd struct {
 	Ls       requestsListCmd     `cmd:"" default:"withargs" help:"List the requests that wait."`
 	Show     requestsShowCmd     `cmd:"" help:"Show what a request would change."`
-	Release  requestsReleaseCmd  `cmd:"" help:"Release a request, as the person who has made the key."`
+	Release  requestsReleaseCmd  `cmd:"" help:"Release a request, as the person who has made the key. It needs the role ADMIN."`
 	Decline  requestsDeclineCmd  `cmd:"" help:"Decline a request."`
 	Withdraw requestsWithdrawCmd `cmd:"" help:"Take back a request of this key."`
 }
@@ -115,7 +115,9 @@ func (c *requestsShowCmd) Run(a *app) error {
 type requestsReleaseCmd struct{ oneRequest }
 
 func (c *requestsReleaseCmd) Run(a *app) error {
-	return c.run(a, func(cl *client.Client) (*wire.Request, error) { return cl.ReleaseRequest(a.ctx, c.ID) })
+	return c.run(a, func(cl *client.Client) (*wire.Request, error) {
+		return withKeyThatDecides(cl.ReleaseRequest(a.ctx, c.ID))
+	})
 }
 
 type requestsDeclineCmd struct {
@@ -124,7 +126,9 @@ type requestsDeclineCmd struct {
 }
 
 func (c *requestsDeclineCmd) Run(a *app) error {
-	return c.run(a, func(cl *client.Client) (*wire.Request, error) { return cl.DeclineRequest(a.ctx, c.ID, c.Reason) })
+	return c.run(a, func(cl *client.Client) (*wire.Request, error) {
+		return withKeyThatDecides(cl.DeclineRequest(a.ctx, c.ID, c.Reason))
+	})
 }
 
 type requestsWithdrawCmd struct{ oneRequest }
@@ -136,6 +140,14 @@ func (c *requestsWithdrawCmd) Run(a *app) error {
 		}
 		return cl.Request(a.ctx, c.ID)
 	})
+}
+
+// withKeyThatDecides says which key would not have been refused.
+func withKeyThatDecides(r *wire.Request, err error) (*wire.Request, error) {
+	if answer := (*wire.Error)(nil); errors.As(err, &answer) && answer.Key == wire.KeyForbidden {
+		err = fmt.Errorf("%w\nTo decide, use a key with the role ADMIN (in the console: Everything), of an owner or admin who has not asked", err)
+	}
+	return r, err
 }
 
 // withWayToAsk says how a change goes on that needs a second person.

@@ -88,6 +88,7 @@ func TestAskAndRelease(t *testing.T) {
 	f(ravi, codeDone, wire.AsyncGenerate, "requests", "show", id)
 	f(ravi, codeDone, "A key of", "requests", "show", id)
 	f(olga, codeNotAllowed, "Nobody releases what she has asked for", "requests", "release", id)
+	f(olga, codeNotAllowed, "a key with the role ADMIN", "requests", "decline", id)
 	f(ravi, codeDone, "done", "requests", "release", id)
 }
 
