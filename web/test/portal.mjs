@@ -65,6 +65,9 @@ await test(async () => {
   await ann.getByRole('heading', { name: /25\.00/ }).waitFor()
   await ann.getByText('Card added').waitFor()
   await ann.goBack()
+  await ann.route('**/portal/v1/claims', (route) => route.abort(), { times: 1 })
+  await ann.getByRole('button', { name: 'Claim: 10% off' }).tap()
+  await ann.getByText('it may be yours already').waitFor() // the page cannot know
   await ann.getByRole('button', { name: 'Claim: 10% off' }).tap()
   await ann.getByText('Show this at the till').waitFor()
   await examine(ann, 'code')

@@ -21,7 +21,7 @@ export function AddCard({ onChange }: { onChange: () => Promise<void> }) {
       go(`codes/${id}`, 'added')
     } catch (failure) {
       const answer = failure instanceof Refused ? failure.answer : undefined
-      setWrong(!answer ? t.noNetwork : answer.key === 'not_applicable' ? t.notAdded : (t.reasons[answer.key] ?? answer.message))
+      setWrong(!answer ? t.unknown : answer.key === 'not_applicable' ? t.notAdded : (t.reasons[answer.key] ?? answer.message))
       setBusy(false)
     }
   }

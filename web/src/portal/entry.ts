@@ -73,3 +73,6 @@ export async function load(): Promise<Known> {
   if (!inFrame) localStorage.setItem(storedProject, session.project_id)
   return known
 }
+
+/** Reports a failure after which what was asked for may be done all the same. */
+export const isUnknown = (e: unknown) => !(e instanceof Refused) || !e.answer || e.answer.outcome === 'unknown'

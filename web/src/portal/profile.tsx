@@ -3,7 +3,7 @@ import { api, ask } from '../api/client'
 import { useDayField } from '../day-field'
 import { dayInWords } from '../days'
 import { picture, takeFocus } from './code'
-import { remember, type Known } from './entry'
+import { isUnknown, remember, type Known } from './entry'
 import { OtherLanguages } from '../text/speech'
 import { stuckSumsOf, sumsOf } from './sorted'
 import { useText } from './text'
@@ -22,7 +22,7 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
   useEffect(() => {
     Promise.all([ask(api.GET('/portal/v1/profile')), ask(api.GET('/portal/v1/consents'))]).then(([c, all]) => {
       const { line_1 = '', postal_code = '', city = '' } = c.address ?? {}
-      setProfile({ name: c.name ?? '', email: c.email ?? '', phone: c.phone ?? '', birthdate: c.birthdate ?? '', line_1: line_1 ?? '', postal_code: postal_code ?? '', city: city ?? '' })
+      setProfile((typed) => typed ?? { name: c.name ?? '', email: c.email ?? '', phone: c.phone ?? '', birthdate: c.birthdate ?? '', line_1: line_1 ?? '', postal_code: postal_code ?? '', city: city ?? '' })
       const metadata = c.metadata as Record<string, unknown>
       setConsents(all.consents.data.map((one) => ({ id: one.id, name: one.display_name || one.name, given: metadata[one.id] === true })))
     }, () => setSaid(t.noNetwork))
@@ -33,8 +33,8 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
     try {
       await act()
       await then()
-    } catch {
-      setSaid(t.failed)
+    } catch (e) {
+      setSaid(isUnknown(e) ? t.unknown : t.failed)
     }
   }
   const set = (field: keyof Profile) => (e: { currentTarget: { value: string } }) => {

@@ -2,7 +2,7 @@ import { useState, type ReactNode } from 'react'
 import { api, ask, Refused, type ApiError } from '../api/client'
 import { AddCard } from './add-card'
 import { Chevron } from './chevron'
-import type { Code, Known, Offer } from './entry'
+import { isUnknown, type Code, type Known, type Offer } from './entry'
 import { go, left, to } from './place'
 import { Points } from './points'
 import { heldSumsOf, isBarred, isWaiting, pays, pointsEndOf, sorted, stuckSumsOf, sumsOf } from './sorted'
@@ -62,8 +62,9 @@ function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'kno
       await onChange()
       if (given.voucher) go(`codes/${given.voucher.id}`)
     } catch (e) {
-      setError((e instanceof Refused && e.answer) || true)
+      setError((e instanceof Refused && !isUnknown(e) && e.answer) || true)
       setBusy(false)
+      if (isUnknown(e)) await onChange() // it may be hers
     }
   }
   const later = offer.refusal && (!words.begins(offer) || isUseless(offer))
@@ -75,7 +76,7 @@ function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'kno
         <p>{offer.display_name || offer.description || offer.name}</p>
         <p>{[...words.conditions(offer), ...words.lasts(offer), words.lastUses(offer.voucher, offer.voucher.redemption?.quantity)].filter(Boolean).join(' · ')}</p>
         {later && <p>{words.why(offer)}</p>}
-        {error && <p className="wrong" role="alert">{t.claimFailed} {error === true ? t.noNetwork : reason(t, error)}</p>}
+        {error && <p className="wrong" role="alert">{error === true ? t.claimUnknown : `${t.claimFailed} ${reason(t, error)}`}</p>}
       </div>
       {!later && <button type="button" className="big" aria-label={`${t.claim}: ${gives}`} disabled={busy} onClick={() => void claim()}>{t.claim}</button>}
     </div>

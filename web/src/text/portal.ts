@@ -14,6 +14,8 @@ export const en = {
   offline: (when: string) => `No network. As of ${when}.`,
   failed: 'That did not work. Nothing was changed.',
   claimFailed: 'You did not get one.',
+  claimUnknown: 'No network, or no answer: it may be yours already. Tap again, you get it only once.',
+  unknown: 'No answer has come, so it may have worked. Try again.',
   again: 'Try again',
 
   cart: cart.en,
@@ -224,6 +226,8 @@ export const de: typeof en = {
   offline: (when) => `Kein Netz. Stand von ${when}.`,
   failed: 'Das ging nicht. Es wurde nichts geändert.',
   claimFailed: 'Sie haben keinen bekommen.',
+  claimUnknown: 'Kein Netz oder keine Antwort: Vielleicht gehört er Ihnen schon. Tippen Sie noch einmal, Sie bekommen ihn nur einmal.',
+  unknown: 'Es kam keine Antwort, vielleicht hat es also geklappt. Versuchen Sie es noch einmal.',
   again: 'Noch einmal',
 
   cart: cart.de,
