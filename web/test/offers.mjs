@@ -63,7 +63,7 @@ await test(async () => {
   const desk = olga.viewportSize()
   await olga.setViewportSize({ width: 360, height: 760 })
   await olga.locator('.tried tbody tr').first().waitFor()
-  await olga.waitForFunction(() => [...document.querySelectorAll('.tried tbody tr')].every((row) => row.firstChild.offsetTop === row.lastChild.offsetTop)) // what is paid stands beside its cart
+  await olga.waitForFunction(() => [...document.querySelectorAll('.tried tbody tr')].every((row) => [...row.children].slice(0, -1).every((cell) => cell.offsetTop < row.lastChild.offsetTop))) // what is paid is the last line of its bill
   await olga.setViewportSize(desk)
   const id = new URL(olga.url()).searchParams.get('draft')
   const draft = await asks(olga, 'GET', `/v1/campaigns/${id}`)

@@ -24,17 +24,17 @@ export function usePreflight(campaignId: string | undefined, asked: Asked) {
 }
 
 /** What would come of a campaign. shared: its one code is no secret. onAlone lets it go with no other discount. gone: its limits leave nothing. */
-export function Preflight({ found, shared, begun = false, gone = false, onAlone, children }: { found: ReturnType<typeof usePreflight>; shared: boolean; begun?: boolean; gone?: boolean; onAlone: () => void; /** It stands below the figures. */ children?: ReactNode }) {
+export function Preflight({ found, shared, begun = false, gone = false, onAlone, children }: { found: ReturnType<typeof usePreflight>; shared: boolean; begun?: boolean; gone?: boolean; onAlone: () => void; /** It stands below all that was found. */ children?: ReactNode }) {
   const { t } = useText()
   const [alone, setAlone] = useState<Found>() // what was found when that was asked for: its warning is outdated
   if (found.error) return <><Failed error={found.error} again={() => void found.refetch()} />{children}</>
   return (
     <>
       {found.data ? <Verdicts found={found.data} shared={shared} gone={gone} /> : <div className="verdicts waiting" aria-busy="true" />}
-      {children}
       {found.data && <Zones begun={begun} start={found.data.start_date} end={found.data.expiration_date} />}
       <p className={alone ? 'pad' : 'hidden'} aria-live="polite">{alone && t.plan.aloneNow}</p>
       {found.data && <Carts found={found.data} asked={found.asked} onAlone={found.data === alone ? undefined : () => { setAlone(found.data); onAlone() }} />}
+      {found.data && children}
     </>
   )
 }
@@ -103,7 +103,7 @@ function Carts({ found, asked, onAlone }: { found: Found; asked: Asked; onAlone:
     <Section title={t.o.meets} aside={t.tried.samples}>
       {onAlone && <AddsUp carts={found.carts} onAlone={onAlone} />}
       <Tried carts={found.carts} />
-      <p className="sub">{t.o.anyCustomer}</p>
+      <p className="sub pad">{t.o.anyCustomer}</p>
       <details className="own-cart">
         <summary>{t.tried.ownCart}</summary>
         <Choice label={t.o.whoBuys} value={who} onChange={setWho} options={[{ value: 'new', label: t.o.newCustomer }, { value: 'known', label: t.o.knownCustomer }]} />
@@ -115,7 +115,7 @@ function Carts({ found, asked, onAlone }: { found: Found; asked: Asked; onAlone:
 }
 
 /** So many campaigns are named: more are counted. */
-const namedMax = 3
+const namedMax = 2
 
 /** The offers with which it adds up, and the cart of which they leave the least. */
 function AddsUp({ carts, onAlone }: { carts: Found['carts']; onAlone: () => void }) {
@@ -152,7 +152,7 @@ function Tried({ carts, known }: { carts: Found['carts']; known?: boolean }) {
               <td className="num wide" data-l={t.o.worth}>{f.money(c.amount)}</td>
               <td className={c.key ? 'wide dim why' : 'num wide'} data-l={t.o.thisOne}>{c.lacks?.not_yet ? t.tried.notYet(w.lacks(c.lacks.needs)) : c.key ? refusal(c.key) : `−${f.money(c.discount_amount)}`}</td>
               <td className="wide" data-l={t.o.alsoShort}>
-                {best ? <span>{best.name}<span className="sub">{best.together_amount === undefined ? t.o.onlyOne : t.o.both(f.money(best.together_amount))}</span></span> : <span className="dim">{t.o.nothingElse}</span>}
+                {best ? <span>{best.name}<span className="sub">{best.together_amount === undefined ? t.o.onlyOne : t.o.both(f.money(Math.max(0, best.together_amount - c.discount_amount)))}</span></span> : <span className="dim">{t.o.nothingElse}</span>}
               </td>
               <td className="num strong wide" data-l={t.o.paysShort}><span>{f.money(pays)}{pays === 0 && <span className="sub free">{t.o.forFree}</span>}</span></td>
             </tr>
