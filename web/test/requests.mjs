@@ -225,6 +225,14 @@ await test(async () => {
   await ravi.getByText('Ravi: „Zu viel“').waitFor()
   await shot(ravi, 'answered')
 
+  // A card has changed since money was asked for it.
+  await asks(olga, 'POST', '/v1/vouchers/MOVING-CARD', { type: 'GIFT_VOUCHER', gift: { amount: 1000 } })
+  const topUp = await (await asking(olga, 'POST', '/v1/vouchers/MOVING-CARD/balance', { amount: 30000 })).json()
+  await asks(olga, 'POST', '/v1/vouchers/MOVING-CARD/balance', { amount: 250 })
+  await ravi.reload()
+  await ravi.getByRole('listitem').filter({ hasText: /Die Karte hat inzwischen 12,50/ }).getByRole('button', { name: 'Freigeben', disabled: true }).waitFor()
+  await asks(ravi, 'POST', `/v1/requests/${topUp.resource_id}/decline`, {})
+
   await ivo.goto(`${address}/console/campaigns/${club}?tab=codes`)
   const [download] = await Promise.all([ivo.waitForEvent('download'), ivo.getByRole('button', { name: 'Load the file' }).press('Enter')])
   const file = readFileSync(await download.path(), 'utf8')

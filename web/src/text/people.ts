@@ -136,7 +136,7 @@ export const en = {
   keyName: 'What is it for?',
   keyMay: 'May',
   keyRoles: {
-    CHECKOUT: 'Checkout', SHOP: 'Shop', USER: 'Everything but keys and settings', VIEWER: 'Read', ADMIN: 'Everything', CLIENT: 'Pages in browsers',
+    CHECKOUT: 'Checkout', SHOP: 'Shop', USER: 'Everything but keys, settings and releases', VIEWER: 'Read', ADMIN: 'Everything', CLIENT: 'Pages in browsers',
   } as Record<string, string>,
   keyRolesHelp: {
     CHECKOUT: 'Validates, reserves, redeems and gives back. It tops up no cards and exports no codes.',
@@ -320,7 +320,7 @@ export const de: typeof en = {
   newKey: 'Neuer Schlüssel',
   keyName: 'Wofür ist er?',
   keyMay: 'Darf',
-  keyRoles: { CHECKOUT: 'Bezahlvorgang', SHOP: 'Shop', USER: 'Alles außer Schlüsseln und Einstellungen', VIEWER: 'Lesen', ADMIN: 'Alles', CLIENT: 'Seiten in Browsern' },
+  keyRoles: { CHECKOUT: 'Bezahlvorgang', SHOP: 'Shop', USER: 'Alles außer Schlüsseln, Einstellungen und Freigaben', VIEWER: 'Lesen', ADMIN: 'Alles', CLIENT: 'Seiten in Browsern' },
   keyRolesHelp: {
     CHECKOUT: 'Prüft, reserviert, löst ein und gibt zurück. Er lädt keine Karten auf und exportiert keine Codes.',
     SHOP: 'Löst ein, gibt zurück und schreibt Bestellungen, Kunden und Produkte. Er legt keine Codes an und lädt keine Karten auf.',

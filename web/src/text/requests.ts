@@ -121,6 +121,7 @@ export const en = {
     goingOnWaits: 'To go on afterwards, a second person has to release it.',
 
     askTitle: 'A second person has to release this.',
+    otherBalance: (money: string) => `The card has ${money} by now, so this cannot be released. Refuse it: who still wants it asks again.`,
     askWhy: 'Why is it needed?',
     ask: 'Ask for release',
     asking: { start: 'Ask for release…', goOn: 'Ask to go on…' },
@@ -332,6 +333,7 @@ export const de: typeof en = {
     goingOnWaits: 'Dass es danach weitergeht, muss eine zweite Person freigeben.',
 
     askTitle: 'Das muss eine zweite Person freigeben.',
+    otherBalance: (money) => `Die Karte hat inzwischen ${money}, darum lässt sich das nicht freigeben. Lehnen Sie es ab: Wer es noch will, fragt neu an.`,
     askWhy: 'Wofür ist es nötig?',
     ask: 'Um Freigabe bitten',
     asking: { start: 'Um Freigabe bitten…', goOn: 'Um Fortsetzung bitten…' },

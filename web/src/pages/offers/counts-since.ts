@@ -32,9 +32,11 @@ export function useCountsSince(c: Campaign) {
   const log = useQuery({ ...audit.page({ resource: c.id, cursor: '' }), enabled: may('audit', 'own') }).data
   const isWhole = may('audit') && log !== undefined && !log.has_more
   /** 0 for a limit that the campaign began with. The history has the newest first. */
-  const setAt = (l: Limit) => {
+  const setAt = (l: Limit): number | undefined => {
     const found = log?.data.find((a) => a.changes.some((one) => one.field === 'draft' || (one.field === fieldOf(l) && one.before === undefined)))
     if (!found) return isWhole ? 0 : undefined
+    const { branch_id: own, ...ofEach } = l
+    if (own && found.changes.some((one) => one.field === fieldOf(ofEach) && one.before !== undefined)) return setAt(ofEach) // it has taken that one's place
     return found.event === 'campaign.updated' ? Date.parse(found.created_at) : 0
   }
   return (l: Usage, branch = webShop) => {

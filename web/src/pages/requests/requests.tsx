@@ -4,6 +4,7 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useEffect, useRef, useState } from 'react'
 import { Refused } from '../../api/client'
+import * as codes from '../../api/codes'
 import * as requests from '../../api/requests'
 import type { Request } from '../../api/requests'
 import { ActButton } from '../../confirm'
@@ -76,6 +77,7 @@ function ToDecide({ request: r, also, rivals, deadline, first, tell }: { request
   const what = subjects(r)
   const release = useMutation({ ...requests.release(r.id), onSuccess: (done) => tell({ text: t.rq.released(hasFile(done) ? `${what} (${t.rq.nCodes(done.codes_count ?? 0)})` : what) }), onError: (error) => tell({ text: t.rq.notDone(what), error }) })
   const empty = useFileNow(r).count === 0
+  const balance = useOtherBalance(r)
   const more = raiseOf(r)
   const [following, outdated] = [rivals.filter((other) => goTogether(r, other)), rivals.filter((other) => !goTogether(r, other))]
   const label = r.kind === 'file' ? t.rq.give(nameOf(r.asked_by)) : more ? t.rq.releaseMore(f.money(more, r.currency)) : t.rq.release
@@ -84,15 +86,23 @@ function ToDecide({ request: r, also, rivals, deadline, first, tell }: { request
       <header><h2 id={r.id}><Subject request={r} /></h2><span className={deadline ? 'state warn' : 'state'}>{deadline ?? t.rq.since(f.near(r.created_at))}</span></header>
       <p className="dim">{people.asked(r)}</p>
       <Facts request={r} />
+      {balance !== undefined && <Note tone="warn">{t.rq.otherBalance(f.money(balance, r.currency))}</Note>}
       {outdated.length > 0 && <p className="outdates">{t.rq.outdates(subjects(...outdated))}</p>}
       {following.length > 0 && <p className="dim">{t.rq.follows(subjects(...following))}</p>}
       {also.length > 0 && <p className="dim">{t.rq.others(people.oneOf(also))}</p>}
       <footer>
-        <Button variant={first ? 'filled' : 'default'} aria-describedby={r.id} loading={release.isPending} disabled={empty} onClick={() => release.mutate()}>{label}</Button>
+        <Button variant={first ? 'filled' : 'default'} aria-describedby={r.id} loading={release.isPending} disabled={empty || balance !== undefined} onClick={() => release.mutate()}>{label}</Button>
         <Refuse request={r} then={() => tell({ text: t.rq.refused(what) })} />
       </footer>
     </li>
   )
+}
+
+/** What a card has now, if its request shows something else: the server releases only what was shown. */
+function useOtherBalance(r: Request) {
+  const shown = r.about.type === 'voucher' && r.about.id ? changeOf(r, 'balance')?.before : undefined
+  const now = useQuery({ ...codes.one(r.about.id ?? ''), enabled: shown !== undefined }).data?.gift?.balance
+  return shown === undefined || now === shown ? undefined : now
 }
 
 function Refuse({ request: r, then }: { request: Request; then: () => void }) {
@@ -137,7 +147,8 @@ function Row({ request: r }: { request: Request }) {
     <li>
       <div>
         <b><Subject request={r} /></b>
-        {[people.asked(r), ...why].filter(Boolean).join(' ')}
+        <p>{people.asked(r)}</p>
+        {why.filter(Boolean).join(' ')}
         {r.decided_by && <span className="sub">{t.rq.by(nameOf(r.decided_by), f.near(r.decided_at))}</span>}
       </div>
       <div className="acts">
