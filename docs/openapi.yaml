@@ -10403,6 +10403,7 @@ components:
         answer: {type: string, description: 'The one that was given, as the parameter answers takes it.'}
         stops: {type: boolean, description: 'While it is open, it stops an import in a project with questions_stop_imports.'}
         remembered: {type: boolean, description: 'It was given with an earlier list.'}
+        digits: {type: integer, description: 'How many the cells of a secret have, if they are numbers of one length.'}
         supposes: {type: string, description: 'The first amount of the list, where the sums of the answers suppose that it is on a gift card.'}
         rows: {type: integer, description: 'How many codes it concerns, where values has the first of them.'}
         more: {type: array, items: {$ref: '#/components/schemas/ImportChoice'}, description: 'The other meanings that the column can be given. One that is chosen stands in answers.'}

@@ -71,6 +71,8 @@ type ImportQuestion struct {
 	Rows int64 `json:"rows,omitempty"`
 	// More are the other meanings that a column can be given. One that is chosen stands in Answers.
 	More []ImportChoice `json:"more,omitempty"`
+	// Digits is how many the cells of a secret have, if they are numbers of one length.
+	Digits int64 `json:"digits,omitempty"`
 	// Supposes is the first amount of the list, where the sums of the answers suppose that it is on a gift card.
 	Supposes string `json:"supposes,omitempty"`
 }

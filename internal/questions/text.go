@@ -59,7 +59,7 @@ func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 		out := wire.ImportQuestion{ID: q.id, Kind: q.kind, Text: q.text(), Values: q.shown(), Remembered: q.remembered, Stops: q.kind != wire.QuestionCommon || q.crowded}
 		switch {
 		case q.of != nil:
-			out.Column = q.of.header
+			out.Column, out.Digits = q.of.header, q.digits()
 		case q.doubt != nil:
 			out.Column, out.Rows = q.doubt.Column, q.doubt.Rows
 			// One use, and a discount, give nothing away.
@@ -84,6 +84,18 @@ func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 		answered = append(answered, out)
 	}
 	return open, answered
+}
+
+// digits is all that is told of the cells of a secret; 0 unless they are numbers of one length.
+func (q *question) digits() int64 {
+	if q.kind != wire.QuestionSecret || len(q.of.values) == 0 {
+		return 0
+	}
+	n := len(q.of.values[0].key)
+	if !q.of.all(func(v *value) bool { return isDigits(v) && len(v.key) == n }) {
+		return 0
+	}
+	return int64(n)
 }
 
 // shown are the values of a question, or samples of its column. Those of people and secrets are not shown (Q4).

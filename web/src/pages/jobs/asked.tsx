@@ -141,13 +141,14 @@ export function Asks({ q, units, answer }: { q: Question; units: Question | unde
         <b>{title(q)}</b>
         {q.rows && <span className="sub">{t.j.l.concerns(q.rows)}</span>}
         {only && <span className="sub">{units && !units.answer ? t.j.q.andUnit : t.j.q.worthHelp}</span>}
-        <span className="sub">{q.kind === 'state' && `${t.j.q.others} `}{q.supposes && !only && q.kind !== 'secret' && t.j.q.supposes(written(q.supposes))}</span>
-        {q.kind === 'secret' && <span className="sub">{t.j.q.secretHelp}</span>}
+        {ticks.length > 0 && q.kind === 'state' && <span className="sub">{t.j.q.others}</span>}
+        {q.supposes && !only && q.kind !== 'secret' && <span className="sub">{t.j.q.supposes(written(q.supposes))}</span>}
+        {q.kind === 'secret' && <span className="sub">{q.digits ? t.j.q.secretDigits(q.digits) : t.j.q.secretHelp}</span>}
         {q.remembered && <span className="sub">{t.j.q.before}</span>}
         {ticks.length > 0 && <Ticks key={given} label={title(q)} given={given} answer={answer} ticks={ticks.map((a) => ({ value: a.id, label: [label(q, a), follows(q, a).join('. ')].filter(Boolean).join(': ') }))} />}
         <div className="ways">
           {waysOf(q, units).filter((a) => !ticks.includes(a) && !rare.includes(a) && a !== nothing).map((a) => (
-            <button key={a.unit?.answer.endsWith('b') ? `${a.id} in cents` : a.id} type="button" className="way" aria-pressed={given.includes(a.id) && (!units || a.unit?.answer === units.answer)} onClick={() => answer(a.id, a.unit?.answer)}>{label(q, a)} {follows(q, a).map((text) => <span key={text} className="sub">{text} </span>)}</button>
+            <button key={a.unit?.answer.endsWith('b') ? `${a.id} in cents` : a.id} type="button" className="way" aria-pressed={given.includes(a.id) && (!units || a.unit?.answer === units.answer)} onClick={() => answer(a.id, a.unit?.answer)}>{label(q, a)} {[...(q.kind === 'state' && a.rows ? [t.j.q.others] : []), ...follows(q, a)].map((text) => <span key={text} className="sub">{text} </span>)}</button>
           ))}
         </div>
         {nothing && <Button className="else" variant="subtle" size="compact-sm" onClick={() => answer(nothing.id)}>{t.j.q.more}</Button>}
