@@ -225,13 +225,28 @@ await test(async () => {
   await ravi.getByText('Ravi: „Zu viel“').waitFor()
   await shot(ravi, 'answered')
 
-  // A card has changed since money was asked for it.
+  // An amount is corrected before it is asked for, and then the card changes.
   await asks(olga, 'POST', '/v1/vouchers/MOVING-CARD', { type: 'GIFT_VOUCHER', gift: { amount: 1000 } })
-  const topUp = await (await asking(olga, 'POST', '/v1/vouchers/MOVING-CARD/balance', { amount: 30000 })).json()
+  await olga.goto(`${address}/console/codes/MOVING-CARD`)
+  await olga.getByRole('button', { name: 'Add goodwill' }).click()
+  const goodwill = await opened(olga)
+  await goodwill.getByRole('textbox', { name: 'Amount' }).fill('3000')
+  await goodwill.getByRole('textbox', { name: 'Reason' }).fill('A broken chain')
+  await olga.keyboard.press('Enter')
+  await goodwill.getByLabel('Why is it needed?').fill('It was new')
+  await goodwill.getByRole('textbox', { name: 'Amount' }).fill('300') // what was refused is not hers any more
+  await goodwill.getByRole('button', { name: 'Ask for release', disabled: true }).waitFor()
+  await olga.keyboard.press('Enter')
+  await goodwill.getByRole('button', { name: 'Ask for release', disabled: false }).click()
+  await goodwill.getByRole('button', { name: 'Take it back' }).waitFor()
+  const [topUp] = (await asks(olga, 'GET', '/v1/requests')).data
+  expect(`she has asked for ${JSON.stringify(topUp)}`, topUp.money === 30000 && topUp.reason === 'It was new')
+  await goodwill.getByRole('button', { name: 'Cancel' }).click()
   await asks(olga, 'POST', '/v1/vouchers/MOVING-CARD/balance', { amount: 250 })
   await ravi.reload()
   await ravi.getByRole('listitem').filter({ hasText: /Die Karte hat inzwischen 12,50/ }).getByRole('button', { name: 'Freigeben', disabled: true }).waitFor()
-  await asks(ravi, 'POST', `/v1/requests/${topUp.resource_id}/decline`, {})
+  await olga.getByRole('main').getByRole('button', { name: 'Take it back' }).click()
+  await olga.getByText('Any other change of the balance').waitFor({ state: 'detached' })
 
   await ivo.goto(`${address}/console/campaigns/${club}?tab=codes`)
   const [download] = await Promise.all([ivo.waitForEvent('download'), ivo.getByRole('button', { name: 'Load the file' }).press('Enter')])
@@ -241,7 +256,7 @@ await test(async () => {
   await ivo.getByRole('row', { name: /0003.*In a file.*January issue/ }).waitFor()
   await asks(olga, 'POST', '/v1/vouchers/TRAIL-0001/redemption', { order: { amount: 5000 } })
   await ivo.evaluate(() => dispatchEvent(new Event('focus'))) // she comes back to the tab
-  await ivo.getByRole('cell', { name: /^2 ?1 used/ }).waitFor()
+  await ivo.getByRole('cell', { name: /^2 codes ?1 used/ }).waitFor()
   await shot(ivo, 'files')
   await ivo.getByRole('link', { name: /0003/ }).click()
   await ivo.getByText('An owner or admin can switch this code off. Ask Olga or Ravi.').waitFor()

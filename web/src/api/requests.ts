@@ -14,16 +14,16 @@ export const all = queryOptions({ queryKey: ['requests'], queryFn: ({ signal }) 
 
 const path = (requestId: string) => ({ params: { path: { requestId } } })
 
-/** Sends a change that was refused once more, and asks for its release. If it needs none by now, it is done. */
+/** Sends a change that was refused once more, and asks for its release. waits is the request; if it needs none by now, it is done. */
 export const askFor = ({ request }: Refused) => change(async (reason: string) => {
   if (!request) throw new Error('the change that was refused is not known')
   const again = request.clone()
   again.headers.set('X-Scrip-Ask', encodeURIComponent(reason || ' '))
   try {
     await ask(fetch(again).then(async (response) => ({ response, error: response.ok ? undefined : ((await response.json()) as unknown) })))
-    return 'done'
+    return { waits: undefined }
   } catch (e) {
-    if (e instanceof Refused && e.answer?.key === 'release_requested') return 'waits'
+    if (e instanceof Refused && e.answer?.key === 'release_requested') return { waits: e.answer.resource_id ?? '' }
     throw e
   }
 }, 'requests')

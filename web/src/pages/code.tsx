@@ -15,6 +15,7 @@ import { useMay, useSession } from '../session'
 import { useText } from '../text'
 import { endOf, usefulEnd } from '../zone'
 import { useWhen } from './offers/sentence'
+import { WaitsForCard } from './requests/waits'
 import { WhoSwitches } from './requests/who-switches'
 import { ChangeCode, Deduct } from './service/change-code'
 import { DeletedCard } from './service/deleted-card'
@@ -75,6 +76,7 @@ function One({ v }: { v: Voucher }) {
         {takesGoodwill && <Goodwill card={v.id} currency={v.gift?.currency} loud />}
       </PageHead>
       {error && <Failed error={error} />}
+      {givesGoodwill && <WaitsForCard card={v.id} />}
       {givesGoodwill && !couldPay && <Note>{t.desk.goodwillLost}</Note>}
       {warnings.length > 0 && <Note tone="warn">{warnings.join(' ')}</Note>}
       {isCard && oneColumn && <Balance v={v} />}

@@ -4,11 +4,14 @@ import { Link } from '@tanstack/react-router'
 import { useState, type ReactNode } from 'react'
 import { isOlderCopy, type Refused } from '../../api/client'
 import * as requests from '../../api/requests'
+import { ActButton } from '../../confirm'
 import { Failed, Note } from '../../parts'
 import { useSaid } from '../../said'
 import { useText } from '../../text'
+import { useAsSent } from './as-sent'
 import './requests.css'
 import { changeOf, outdatedBy, starts, useSubjects } from './shown'
+import { WaitsForCard } from './waits'
 
 /** By the address of a change, the reason that was typed for it: its form may be corrected, and sent once more. */
 const unsent = new Map<string, string>()
@@ -19,6 +22,7 @@ export default function AskForRelease({ refused, kept, readAnew }: { refused: Re
   const said = useSaid()
   const url = refused.request?.url ?? ''
   const [reason, setReason] = useState(unsent.get(url) ?? '')
+  const { box, changed, check } = useAsSent()
   const type = (text: string) => {
     unsent.set(url, text)
     setReason(text)
@@ -33,10 +37,12 @@ export default function AskForRelease({ refused, kept, readAnew }: { refused: Re
   const rivals = outdatedBy(/\/v1\/campaigns\/([^/?]+)/.exec(url)?.[1], list?.data ?? [])
     .filter((r) => !r.mine || changeOf(r, 'job') || starts(r) === url.endsWith('/enable')) // her own change and start go together
   if (list?.deciders.length === 0) return <Note tone="bad"><b>{t.rq.askTitle}</b> {t.rq.alone} {kept ?? t.nothingChanged}</Note>
-  if (ask.data === 'done') return <Note tone="ok">{t.u.saved}</Note>
-  if (ask.data) return <Note tone="ok"><b>{t.rq.askedNow}</b> <Link to="/requests" ref={focus}>{t.rq.seeRequests}</Link></Note>
+  if (ask.data) return ask.data.waits === undefined ? <Note tone="ok">{t.u.saved}</Note> : <Asked request={list?.data.find((r) => r.id === ask.data.waits)} />
+  const card = /\/v1\/vouchers\/([^/?]+)/.exec(url)?.[1]
+  const send = () => check() && ask.mutate(reason)
   return (
-    <>
+    <div ref={box} className="asking">
+      {card && <WaitsForCard card={card} />}
       <Note tone="warn">
         <b>{t.rq.askTitle}</b> {said(refused.answer?.details)}. {kept ?? t.nothingChanged}
         {rivals.length > 0 && <p>{t.rq.alreadyWaits(subjects(...rivals))}</p>}
@@ -45,13 +51,26 @@ export default function AskForRelease({ refused, kept, readAnew }: { refused: Re
             onKeyDown={(e) => {
               if (e.key !== 'Enter') return
               e.preventDefault()
-              ask.mutate(reason)
+              send()
             }} />
-          <Button loading={ask.isPending} onClick={() => ask.mutate(reason)}>{t.rq.ask}</Button>
+          <Button loading={ask.isPending} disabled={changed} onClick={send}>{t.rq.ask}</Button>
         </div>
+        <p aria-live="polite">{changed && <b>{t.rq.formChanged}</b>}</p>
       </Note>
       {ask.error && <Failed error={ask.error} />}
-    </>
+    </div>
+  )
+}
+
+function Asked({ request: r }: { request: requests.Request | undefined }) {
+  const { t } = useText()
+  const subjects = useSubjects()
+  if (r && r.status !== 'waiting') return <Note>{t.rq.cameTo(t.rq.states[r.status], subjects(r))}</Note>
+  return (
+    <div className="asking">
+      <Note tone="ok"><b>{t.rq.askedNow}</b> {r && t.rq.goesOnWaiting(subjects(r))}</Note>
+      <div className="acts"><Link to="/requests" ref={focus}>{t.rq.seeRequests}</Link>{r && <ActButton label={t.rq.takeBack} change={requests.withdraw(r.id)} />}</div>
+    </div>
   )
 }
 

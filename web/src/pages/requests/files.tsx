@@ -97,7 +97,8 @@ function AskForFile({ campaign, kept, deciders, waiting }: { campaign: string; k
 
 export function KeepHelp({ kept }: { kept: exports.Kept }) {
   const { t } = useText()
-  return <>{t.rq.keepHelp} {kept.taken_count > 0 && t.rq.takenOut(kept.taken_count)} {kept.kept_count > 0 && t.rq.keptOut(kept.kept_count)}</>
+  const out = [kept.taken_count > 0 && t.rq.takenOut(kept.taken_count), kept.kept_count > 0 && t.rq.keptOut(kept.kept_count)].filter(Boolean).join(', ')
+  return <>{t.rq.keepHelp} {out && t.rq.leftOut(out)}</>
 }
 
 /** Where the codes of a campaign work once, others are in a file only if somebody ticks them in. */
@@ -114,7 +115,7 @@ function Count({ file, asked }: { file: exports.Kept['files'][number] | undefine
   const f = useFormat()
   const all = file?.first_codes_count ?? asked ?? file?.codes_count ?? 0
   const gone = file ? all - file.codes_count : 0
-  return <td className="num a2" data-l={t.rq.codes}>{f.count(all)}{gone > 0 && <span className="sub">{t.rq.takenOfFile(f.count(gone))}</span>}</td>
+  return <td className="num a2">{all !== undefined && t.rq.nCodes(all)}{gone > 0 && <span className="sub">{t.rq.takenOfFile(f.count(gone))}</span>}</td>
 }
 
 function FileList({ campaign, kept, ready }: { campaign: string; kept: exports.Kept; ready: Request[] }) {

@@ -61,7 +61,7 @@ export function Requests() {
 const hasFile = (r: Request) => r.kind === 'file' && r.status === 'done'
 
 /** The requests that are outdated when this one is released. */
-const rivalsOf = (r: Request, all: Request[]) => (r.kind === 'file' || changeOf(r, 'job') ? [] : outdatedBy(r.about.type === 'campaign' ? r.about.id : undefined, all).filter((other) => other !== r))
+const rivalsOf = (r: Request, all: Request[]) => (r.kind === 'file' || changeOf(r, 'job') ? [] : outdatedBy(r.about.type === 'project' ? undefined : r.about.id, all).filter((other) => other !== r))
 
 function Came({ text, error }: Outcome) {
   const said = useSaid()
@@ -100,7 +100,7 @@ function ToDecide({ request: r, also, rivals, deadline, first, tell }: { request
 
 /** What a card has now, if its request shows something else: the server releases only what was shown. */
 function useOtherBalance(r: Request) {
-  const shown = r.about.type === 'voucher' && r.about.id ? changeOf(r, 'balance')?.before : undefined
+  const shown = r.status === 'waiting' && r.about.type === 'voucher' && r.about.id ? changeOf(r, 'balance')?.before : undefined
   const now = useQuery({ ...codes.one(r.about.id ?? ''), enabled: shown !== undefined }).data?.gift?.balance
   return shown === undefined || now === shown ? undefined : now
 }
@@ -137,7 +137,9 @@ function Row({ request: r }: { request: Request }) {
   const may = useMay()
   const waits = r.status === 'waiting'
   const met = useMet(r)
-  const why = waits ? [r.mine && may('project', 'change') && t.rq.notYou, t.rq.until(f.near(r.expires_at))]
+  const balance = useOtherBalance(r)
+  const why = balance !== undefined ? [t.rq.otherBalance(f.money(balance, r.currency))]
+    : waits ? [r.mine && may('project', 'change') && t.rq.notYou, t.rq.until(f.near(r.expires_at))]
     : met ? [met]
     : hasFile(r) ? [`${t.rq.inFile}: ${t.rq.nCodes(r.codes_count ?? 0)}.`]
     : r.status === 'stale' ? [t.rq.staleWhy]
@@ -149,6 +151,7 @@ function Row({ request: r }: { request: Request }) {
         <b><Subject request={r} /></b>
         <p>{people.asked(r)}</p>
         {why.filter(Boolean).join(' ')}
+        {waits && r.mine && r.kind === 'budget' && <Facts request={r} />}
         {r.decided_by && <span className="sub">{t.rq.by(nameOf(r.decided_by), f.near(r.decided_at))}</span>}
       </div>
       <div className="acts">

@@ -25,7 +25,7 @@ export function raiseOf(r: Request): number | undefined {
   return r.changes.length === 1 && typeof before === 'number' && typeof after === 'number' && after > before ? after - before : undefined
 }
 
-/** The waiting requests that a change of a campaign outdates. */
+/** The waiting requests that a change of a campaign or a card outdates. */
 export const outdatedBy = (campaign: string | undefined, all: Request[]) =>
   all.filter((r) => campaign && r.about.id === campaign && r.status === 'waiting' && r.kind !== 'file' && !isOfList(r))
 
