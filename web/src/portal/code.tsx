@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { isFreeShipping } from '../cart/words'
 import type { Code } from './entry'
 import { Rewards } from './points'
 import { isBarred, isOver, pays, pointsEndSoon } from './sorted'
@@ -62,7 +63,7 @@ function Ticket({ code }: { code: Code }) {
   const copy = () => void navigator.clipboard.writeText(v.code).then(() => setCopied(true), () => undefined) // the code is there to read
   return (
     <>
-      {(refusal ? collects(code) : !offered(program).some((r) => !r.missing)) && <p className="dim">{t.showIt}</p>}
+      {(refusal ? collects(code) : !offered(program).some((r) => !r.missing)) && <p className="dim">{isFreeShipping(v.discount) ? t.typeIt : t.showIt}</p>}
       <div className="ticket">
         {qr && <img src={picture(qr)} alt="" />}
         {barcode && <img className="bars" src={picture(barcode)} alt="" />}
@@ -86,6 +87,7 @@ function GoodToKnow({ code: { voucher: v, terms, uses_left: usesLeft } }: { code
     ...(terms?.collections ?? []).map((c) => t.holds(c.name, [...c.goods, ...(c.more ? [t.cart.others(c.more)] : [])].join('; '))),
     ...(lists.some((goods) => goods?.length === goodsNamedMax) ? [t.mayBeMoreGoods] : []),
     ...(v.gift && usesLeft === undefined ? [t.restStays] : []),
+    ...(v.is_referral_code || v.loyalty_card ? [] : [t.inYourName]),
     ...(v.has_pin ? [t.hasPIN] : []),
   ]
   return lines.length > 0 && <section><h2>{t.goodToKnow}</h2>{lines.map((line) => <p key={line} className="dim">{line}</p>)}</section>

@@ -49,7 +49,7 @@ export const nextChange = ({ codes, offers }: Wallet, now: number) =>
 export const pointsEndSoon = (c: Code, now: number) => Boolean(c.voucher.loyalty_card?.balance) && nextEndOf(c) - now <= cardSoonDays * day
 const nextEndOf = (c: Code) => Math.min(endOf(c), pointsEndOf(c) ?? Infinity)
 
-const endsSoon = (c: Code, now: number) => endOf(c) - now <= (c.voucher.gift ? cardSoonDays : soonDays) * day
+export const endsSoon = (c: Code, now: number) => endOf(c) - now <= (c.voucher.gift ? cardSoonDays : soonDays) * day
 
 /** What she can use stands first, then what she can use later. */
 const rank = (c: Code) => (isUsable(c) ? 0 : pays(c) ? 1 : isBarred(c) ? 3 : 2)

@@ -5,7 +5,7 @@ import { Chevron } from './chevron'
 import { isUnknown, type Code, type Known, type Offer } from './entry'
 import { go, left, to } from './place'
 import { Points } from './points'
-import { heldSumsOf, isBarred, isWaiting, pays, pointsEndOf, sorted, stuckSumsOf, sumsOf } from './sorted'
+import { endsSoon, heldSumsOf, isBarred, isWaiting, pays, pointsEndOf, sorted, stuckSumsOf, sumsOf } from './sorted'
 import { isUseless } from './standing'
 import { tailOf } from './tail'
 import { useText } from './text'
@@ -26,7 +26,7 @@ export function WalletPage({ known, format, onChange }: Page) {
     <>
       <h1 tabIndex={-1}>{t.title}</h1>
       {cards.length > 0 && <Part title={t.money} beside={words.sums(sumsOf(cards))}>{held && <p className="dim held">{t.heldOfSum(held)}</p>}{rows(cards)}</Part>}
-      {soon.length > 0 && <Part title={t.endsSoon}>{rows(soon)}</Part>}
+      {soon.length > 0 && <Part title={cards.some((c) => endsSoon(c, format.now)) ? t.endsSoonToo : t.endsSoon}>{rows(soon)}</Part>}
       {others.length > 0 && <Part title={cards.length + soon.length > 0 ? t.moreOfYours : t.yours}>{rows(others)}</Part>}
       {offers.length > 0 && <Part title={t.toClaim}>{offers.map((o) => <ToClaim key={o.campaign_id} offer={o} format={format} onChange={onChange} />)}</Part>}
       {points.map((c) => <Part key={c.voucher.id} title={<span>{words.name(c)}<Tail code={c} among={codes} name={words.name} /></span>}><Points code={c} format={format} /></Part>)}

@@ -1,5 +1,5 @@
 import type { Voucher } from '../api/client'
-import { capOf, cartWords, capital, isFreeShipping, type Need, type Terms } from '../cart/words'
+import { capOf, cartWords, capital, isFreeShipping, perOf, type Need, type Terms } from '../cart/words'
 import type { formats } from '../formats'
 import { wallAt } from '../zone'
 import { duration } from '../duration'
@@ -37,9 +37,11 @@ export function useWords(f: Format, inFull = false) {
       return { figure, words: `${t.card}, ${figure}` }
     }
     if (card) return { figure: f.count(card.balance ?? card.points), words: t.points(card.balance ?? card.points ?? 0) }
+    if (d?.percent_off === 100 && d.buy && !capOf(d)) return { figure: t.free, words: capital(t.cart.free) } // three for two is not all off
     const words = capital(cart.gives(d)) || t.code
     if (d?.type === 'PERCENT') return { figure: f.percent(d.percent_off ?? 0), words }
-    if (d?.type === 'AMOUNT' || d?.type === 'FIXED') return { figure: f.money(d.amount_off ?? d.fixed_amount, d.currency), words }
+    if (d?.type === 'AMOUNT') return { figure: f.money(d.amount_off, d.currency), words }
+    if (d?.type === 'FIXED') return { figure: words, words } // a bare amount would be what she saves
     return { figure: !d ? '' : isFreeShipping(d) ? t.free : t.gift, words }
   }
 
@@ -84,7 +86,7 @@ export function useWords(f: Format, inFull = false) {
   }
 
   /** What the figure of a discount leaves out. */
-  const cap = ({ discount: d }: Gives) => (capOf(d) ? [t.atMost(f.money(capOf(d), d?.currency))] : [])
+  const cap = ({ discount: d }: Gives) => (isFreeShipping(d) || (d?.type === 'AMOUNT' && t.cart.per[perOf(d) ?? '']) ? [capital(cart.gives(d))] : capOf(d) ? [t.atMost(f.money(capOf(d), d?.currency))] : [])
 
   /** All that the code of a reward would say, but why it is refused. */
   const ofReward = (r: Reward): string[] => {
