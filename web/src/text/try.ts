@@ -130,7 +130,7 @@ export const en = {
   periods: { day: 'today', week: 'this week', month: 'this month' } as Record<string, string>,
   subjects: { order: 'A condition on the cart', customer: 'A condition on the customer', limit: 'A limit', other: 'A further condition' },
 
-  samples: 'Carts of your latest orders or of your products, as they would be at the start',
+  samples: 'From your latest orders or products, priced as at the start',
   ownCart: 'Try a cart of your own',
 }
 
@@ -264,6 +264,6 @@ export const de: typeof en = {
   periods: { day: 'heute', week: 'diese Woche', month: 'diesen Monat' },
   subjects: { order: 'Eine Bedingung an den Warenkorb', customer: 'Eine Bedingung an den Kunden', limit: 'Eine Grenze', other: 'Eine weitere Bedingung' },
 
-  samples: 'Warenkörbe Ihrer letzten Bestellungen oder Ihrer Produkte, wie sie zum Beginn wären',
+  samples: 'Aus Ihren letzten Bestellungen oder Produkten, gerechnet wie zum Beginn',
   ownCart: 'Eigenen Warenkorb ausprobieren',
 }

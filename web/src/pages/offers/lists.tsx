@@ -101,8 +101,8 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
       <tr key={v.id}>
         <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row mono">{whole(v.code).replace(/^…/, '•••• ')}</Link></td>
         <td className="a2">{state(v) === 'running' || beginsWithCampaign(v) ? where(v) : <><StateWord state={state(v)} />{fileOf(v) && <span className="sub">{t.rq.inAFile}</span>}</>}</td>
-        <td className="a3 whom">{!v.holder_id ? <span className="dim">{fileOf(v)?.purpose}</span> : may('customers') ? <Holder id={v.holder_id} /> : t.o.withCustomer}</td>
-        <td className="num a4" data-l={t.used}>{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
+        <td className="a3 whom">{!v.holder_id ? <span className="dim">{fileOf(v)?.purpose}</span> : may('customers') ? <Holder id={v.holder_id} /> : <span className="dim">{t.o.withCustomer}</span>}</td>
+        <td className={v.redemption?.quantity === 1 && !v.redemption.redeemed_quantity ? 'num dim hide-s' : 'num a4'} data-l={t.used}>{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
       </tr>
     ))} />
     </>

@@ -1,4 +1,5 @@
 import { Button } from '@mantine/core'
+import { useMediaQuery } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useState, type ReactNode } from 'react'
 import { preflight } from '../../api/campaigns'
@@ -9,6 +10,7 @@ import { cartWords } from '../../cart/words'
 import { useFormat } from '../../format'
 import { Failed, Note, Section } from '../../parts'
 import { useText } from '../../text'
+import { asideButton } from '../../theme'
 import { endOf, wallAt } from '../../zone'
 import { Choice } from './fields'
 import type { Update } from './form'
@@ -92,17 +94,23 @@ export function Zones({ start, end, begun }: { begun: boolean; start: string | u
   )
 }
 
+/** Each takes five lines there. */
+const cartsOnAPhone = 2
+
 function Carts({ found, asked, onAlone }: { found: Found; asked: Asked; onAlone: (() => void) | undefined }) {
   const { t } = useText()
   const f = useFormat()
   const [lines, setLines] = useState<Line[]>([])
   const [who, setWho] = useState<'new' | 'known'>('new')
   const own = useQuery({ ...preflight(found.campaign_id, { ...asked, orders: [orderOf(lines)], first: who === 'new' }), enabled: lines.length > 0 })
+  const [all, setAll] = useState(false)
+  const folded = useMediaQuery('(max-width: 640px)') && !all ? Math.max(0, found.carts.length - cartsOnAPhone) : 0
   if (found.carts.length === 0) return null
   return (
     <Section title={t.o.meets} aside={t.tried.samples}>
       {onAlone && <AddsUp carts={found.carts} onAlone={onAlone} />}
-      <Tried carts={found.carts} />
+      <Tried carts={found.carts.slice(0, found.carts.length - folded)} />
+      {folded > 0 && <Button {...asideButton} onClick={() => setAll(true)}>{t.o.moreCarts(folded)}</Button>}
       <p className="sub pad">{t.o.anyCustomer}</p>
       <details className="own-cart">
         <summary>{t.tried.ownCart}</summary>
@@ -152,7 +160,7 @@ function Tried({ carts, known }: { carts: Found['carts']; known?: boolean }) {
               <td className="num wide" data-l={t.o.worth}>{f.money(c.amount)}</td>
               <td className={c.key ? 'wide dim why' : 'num wide'} data-l={t.o.thisOne}>{c.lacks?.not_yet ? t.tried.notYet(w.lacks(c.lacks.needs)) : c.key ? refusal(c.key) : `−${f.money(c.discount_amount)}`}</td>
               <td className="wide" data-l={t.o.alsoShort}>
-                {best ? <span>{best.name}<span className="sub">{best.together_amount === undefined ? t.o.onlyOne : t.o.both(f.money(Math.max(0, best.together_amount - c.discount_amount)))}</span></span> : <span className="dim">{t.o.nothingElse}</span>}
+                {best ? <span>{best.name}<span className="sub">{best.together_amount === undefined ? t.o.onlyOne : <><span className="hide-s">{t.o.both} </span>−{f.money(Math.max(0, best.together_amount - c.discount_amount))}</>}</span></span> : <span className="dim">{t.o.nothingElse}</span>}
               </td>
               <td className="num strong wide" data-l={t.o.paysShort}><span>{f.money(pays)}{pays === 0 && <span className="sub free">{t.o.forFree}</span>}</span></td>
             </tr>
