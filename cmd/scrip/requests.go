@@ -90,7 +90,7 @@ func (c *oneRequest) run(a *app, act func(*client.Client) (*wire.Request, error)
 }
 
 // moneyMember is a member of JSON, at any depth of a change, whose number is money.
-var moneyMember = regexp.MustCompile(`("(?:budget|balance|budget_above|card_above|amount_off|\w*amount|\w*amount_limit)":)(\d+)`)
+var moneyMember = regexp.MustCompile(`("(?:budget|balance|largest_card|releases\.(?:budget|card)_above|\w+_a_day|amount_off|\w*amount|\w*amount_limit)":)(\d+)`)
 
 // changedValue writes money as money: who releases must not take cents for euros.
 func changedValue(field string, value []byte, currency string) string {

@@ -104,5 +104,7 @@ func TestARequestShowsMoneyAsMoney(t *testing.T) {
 	f("balance", "", "none")
 	f("limits", `[{"discount_amount":2000},{"redemptions":5}]`, `[{"discount_amount":20.00 EUR},{"redemptions":5}]`)
 	f("gift_amount", "500", "5.00 EUR")
-	f("codes_above", "1000", "1000")
+	f("releases.card_above", "25000", "250.00 EUR")
+	f("goodwill_a_day", "2000", "20.00 EUR")
+	f("releases.codes_above", "1000", "1000")
 }
