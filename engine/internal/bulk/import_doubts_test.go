@@ -171,7 +171,7 @@ func TestASecretIsToldByItsLength(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(last, want string) {
 		t.Helper()
-		w.hasAll(w.question(w.dry("", "Code,Balance,Rubbelfeld\nC-1,$5.00,4471\nC-2,$6.00,0926\nC-3,$7.00,"+last+"\n", ""), wire.QuestionSecret), want, "!4471")
+		w.hasAll(w.question(w.dry("", "Code,Balance,Secret\nC-1,$5.00,4471\nC-2,$6.00,0926\nC-3,$7.00,"+last+"\n", ""), wire.QuestionSecret), want, "!4471")
 	}
 	f("7318", `"digits":4`)
 	f("73185", `!"digits"`)
