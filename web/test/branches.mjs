@@ -98,6 +98,16 @@ await test(async () => {
   await olga.getByRole('dialog').waitFor({ state: 'hidden' })
   const { limits: ofBranches } = await asks(olga, 'GET', '/v1/campaigns/Weekly')
   expect(`the web shop is bound: ${JSON.stringify(ofBranches)}`, ofBranches.length > 0 && ofBranches.every((l) => l.discount_amount === 500 && l.branch_id && l.branch_id !== 'brn_none'))
+  await olga.getByRole('button', { name: 'Change Branches' }).click()
+  await olga.getByRole('radio', { name: 'It has no budget', checked: true }).waitFor()
+  expect('the budget is not where she has typed it', (await olga.getByLabel('Budget of each branch').inputValue()) === '5.00 USD')
+
+  // A till only checks, and is in no list of refusals.
+  await asks(olga, 'POST', '/v1/campaigns', { name: 'Half', voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'PERCENT', percent_off: 50 } }, limits: [{ scope: 'per_branch', period: 'day', discount_amount: 2000 }] })
+  await asks(olga, 'POST', '/v1/campaigns/Half/vouchers/HALF', {})
+  await olga.request.post(`${address}/v1/validations`, { headers: { 'X-Scrip-Console': '1', 'X-Scrip-Branch': 'M' }, data: { order: { amount: 9000 }, redeemables: [{ object: 'voucher', id: 'HALF' }] } })
+  await olga.goto(`${address}/console/home`)
+  await olga.getByRole('heading', { name: 'Half was refused once for the budget of a branch' }).waitFor()
 
   const kim = await person({ locale: 'de-DE' })
   await kim.goto(`${address}/console/welcome#${token}`)

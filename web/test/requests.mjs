@@ -246,7 +246,7 @@ await test(async () => {
   await ravi.reload()
   await ravi.getByRole('listitem').filter({ hasText: /Die Karte hat inzwischen 12,50/ }).getByRole('button', { name: 'Freigeben', disabled: true }).waitFor()
   await olga.getByRole('main').getByRole('button', { name: 'Take it back' }).click()
-  await olga.getByText('Any other change of the balance').waitFor({ state: 'detached' })
+  await olga.getByRole('main').getByText('Waits for a second person').waitFor({ state: 'detached' })
 
   await ivo.goto(`${address}/console/campaigns/${club}?tab=codes`)
   const [download] = await Promise.all([ivo.waitForEvent('download'), ivo.getByRole('button', { name: 'Load the file' }).press('Enter')])

@@ -76,7 +76,7 @@ function One({ v }: { v: Voucher }) {
         {takesGoodwill && <Goodwill card={v.id} currency={v.gift?.currency} loud />}
       </PageHead>
       {error && <Failed error={error} />}
-      {givesGoodwill && <WaitsForCard card={v.id} />}
+      {givesGoodwill && <WaitsForCard card={v.id} balance={v.gift?.balance} />}
       {givesGoodwill && !couldPay && <Note>{t.desk.goodwillLost}</Note>}
       {warnings.length > 0 && <Note tone="warn">{warnings.join(' ')}</Note>}
       {isCard && oneColumn && <Balance v={v} />}

@@ -71,6 +71,15 @@ type Taken = { branch_id?: string; branch?: string; limits: components['schemas'
 /** The budgets that the form always asks for, and that may stay empty: that of each branch, and that of the web shop. */
 const always = ['', webShop]
 
+/** Where each branch has a budget and the web shop none, the most common one, or the smallest of those, is that of each branch. */
+function asTyped(stored: Record<string, number>, all: branches.Branch[]): Record<string, number> {
+  if (always.some((id) => id in stored) || !all.every((b) => b.id in stored)) return stored
+  const sums = Object.values(stored)
+  const often = (sum: number) => sums.filter((one) => one === sum).length
+  const [each = 0] = sums.toSorted((a, b) => often(b) - often(a) || a - b)
+  return { '': each, ...Object.fromEntries(Object.entries(stored).filter(([, sum]) => sum !== each)) }
+}
+
 /** The form has the budgets in money of one period. Other limits stay as they are. */
 function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Taken[]; all: branches.Branch[]; close: () => void }) {
   const { t } = useText()
@@ -85,7 +94,8 @@ function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Take
   const [some, setSome] = useState(Boolean(c.branch_ids?.length))
   const [ids, setIds] = useState(c.branch_ids ?? [])
   const [period, setPeriod] = useState<Period>(first?.period ?? '')
-  const [typed, setTyped] = useState<Record<string, string>>({ '': '', [webShop]: '', ...Object.fromEntries((c.limits ?? []).filter(isAsked).map((l) => [l.branch_id ?? '', f.typed(l[measure] ?? 0, currency)])) })
+  const stored = Object.fromEntries((c.limits ?? []).filter(isAsked).map((l) => [l.branch_id ?? '', l[measure] ?? 0]))
+  const [typed, setTyped] = useState<Record<string, string>>({ '': '', [webShop]: '', ...Object.fromEntries(Object.entries(some ? stored : asTyped(stored, all)).map(([id, sum]) => [id, f.typed(sum, currency)])) })
   const [tried, setTried] = useState(false)
   const readAnew = async (): Promise<void> => {
     setC(await campaigns.read(c.id))
@@ -97,7 +107,7 @@ function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Take
   const wrong = (id: string) => !(some && id === webShop) && (!always.includes(id) || typed[id]?.trim() !== '') && !f.amount(typed[id] ?? '', currency)
   const each = f.amount(typed[''] ?? '', currency)
   // One budget for all binds the web shop, too. Without that, each branch gets it as its own.
-  const [shop, setShop] = useState(typed[''] && !typed[webShop] && !some ? 'same' : '')
+  const [shop, setShop] = useState(typed[''] && !typed[webShop] && !some ? (stored[''] ? 'same' : 'none') : '')
   const asksShop = !some && Boolean(each) && !typed[webShop]?.trim()
   const sums = asksShop && shop === 'none' ? { ...Object.fromEntries(all.map((b) => [b.id, typed[''] ?? ''])), ...typed, '': '' } : typed
   const submit = (e: FormEvent) => {
@@ -128,6 +138,7 @@ function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Take
         {c.voucher?.type !== 'LOYALTY_CARD' && (
           <>
             {budget('', t.br.budgets, t.br.budgetHelp)}
+            {Boolean(each) && own.length > 0 && <Note>{t.br.keepOwn(all.filter((b) => own.includes(b.id)).map((b) => b.name).join(', '))}</Note>}
             {!some && budget(webShop, t.br.ofWebShop, t.br.webShopIs)}
             {asksShop && <OfWebShop each={f.money(each, currency)} value={shop} onChange={setShop} lacks={tried && !shop} />}
             <NativeSelect label={t.br.period} data={Object.entries(t.br.periods).map(([value, label]) => ({ value, label }))} value={period} onChange={(e) => setPeriod(e.currentTarget.value as Period)} />

@@ -62,7 +62,7 @@ export function Places() {
 function EditBranch({ branch, others, close }: { branch: Branch | undefined; others: Branch[]; close: () => void }) {
   const { t } = useText()
   const save = useMutation({ ...branches.save(branch?.id), onSuccess: close })
-  return <Edit title={t.br.addBranch} was={branch} others={others} beside={others} close={close} saving={save} onSave={save.mutate} />
+  return <Edit title={t.br.addBranch} was={branch} others={others} beside={others} close={close} saving={save} onSave={save.mutate}>{!branch && others.length > 0 && <p className="dim">{t.br.newHasNone}</p>}</Edit>
 }
 
 type OfTill = { till: Till | undefined; inBranch: string; others: Till[]; all: Branch[]; cashiers: Choice[]; keys: Choice[]; close: () => void }

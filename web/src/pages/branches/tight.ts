@@ -20,7 +20,7 @@ const littlePart = 10
 
 const freeOf = (l: Usage) => Math.max(0, mostOf(l) - l.used - l.locked)
 
-/** For each campaign with limits of branches, the places that need somebody. */
+/** For each campaign with limits of branches, the places that need somebody. unplaced counts refusals that none of them explains. */
 export function useTightPlaces(campaigns: Campaign[]) {
   const { t } = useText()
   const f = useFormat()
@@ -28,24 +28,29 @@ export function useTightPlaces(campaigns: Campaign[]) {
   const limited = campaigns.filter((c) => c.limits?.some((l) => l.scope === 'per_branch'))
   const budgets = useQueries({ queries: limited.map((c) => ({ ...branches.budgets(c.id), refetchInterval: every })) })
   const refused = useQueries({ queries: limited.map((c) => ({ ...refusals.list({ campaign: c.id, key: 'budget_exceeded', limit: 100 }), enabled: may('redemptions'), refetchInterval: every })) })
+  // A till asks first. What it is refused is counted without its place, and is in no list.
+  const checked = useQueries({ queries: limited.map((c, i) => {
+    const from = Math.max(Date.parse(c.updated_at ?? '') || 0, ...(budgets[i]?.data?.data ?? []).flatMap((b) => b.limits.map(periodBegin)))
+    return { ...refusals.counts(c.id, from ? refusals.countedFrom(from) : ''), enabled: may('redemptions') && budgets[i]?.data !== undefined, refetchInterval: every }
+  }) })
   const all = limited.map((c, i) => {
     const changed = Date.parse(c.updated_at ?? c.created_at) // a budget may have been raised since a refusal
     const turnedAway = (place: string | undefined, l: Usage) => l.redemptions === undefined &&
       Boolean(refused[i]?.data?.data.some((r) => r.cause === 'per_branch' && r.branch_id === place && Date.parse(r.created_at) > Math.max(changed, periodBegin(l))))
-    const places = (budgets[i]?.data?.data ?? []).flatMap((b): Tight[] => {
+    const each = (budgets[i]?.data?.data ?? []).flatMap((b): Tight[] => {
       const l = b.limits.toSorted((x, y) => Number(y.used_up ?? false) - Number(x.used_up ?? false) || freeOf(x) / mostOf(x) - freeOf(y) / mostOf(y))[0]
       if (!l) return []
       const free = freeOf(l)
-      const tooLittle = Boolean(l.used_up || l.all_reserved) // a till asks first, and redeems nothing that would be listed
+      const tooLittle = Boolean(l.used_up || l.all_reserved)
       const hasRefused = turnedAway(b.branch_id, l)
       const gone = free === 0 || tooLittle || hasRefused
-      if (!gone && free * littlePart >= mostOf(l)) return []
       const write = l.redemptions === undefined ? (n: number) => f.money(n, l.gift_amount ? c.voucher?.gift?.currency : undefined) : f.count
       const left = free === 0 ? t.br.noneLeft : (hasRefused ? t.br.didNotFit : tooLittle ? t.br.tooLittle : t.br.littleLeft)(write(free))
       return [{ id: b.branch_id, name: b.branch ?? t.br.webShop, limit: l, gone, taken: t.going.takenOf(write(l.used + l.locked), write(mostOf(l))), left }]
     })
-    return { campaign: c, places }
+    const unplaced = each.some((one) => one.gone) ? 0 : (checked[i]?.data?.data ?? []).reduce((n, r) => n + (r.key === 'budget_exceeded' && r.cause === 'per_branch' ? r.count : 0), 0)
+    return { campaign: c, places: each.filter(({ gone, limit: l }) => gone || freeOf(l) * littlePart < mostOf(l)), unplaced, emptiest: each.toSorted((x, y) => freeOf(x.limit) - freeOf(y.limit))[0] }
   })
-  const asked = [...budgets, ...refused]
+  const asked = [...budgets, ...refused, ...checked]
   return { all, loading: asked.some((q) => q.isLoading), failed: asked.find((q) => q.error) }
 }

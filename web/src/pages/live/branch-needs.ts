@@ -14,6 +14,7 @@ export function useBranchNeeds(running: Progress[]) {
   const who = useWhoChangesOffers()
   const { all, loading, failed } = useTightPlaces(running.map((p) => p.campaign))
   const figures = ({ name, taken, left, limit: l }: Tight) => [`${name}: ${taken}`, left, l.until && g.anew(near.moment(Date.parse(l.until)))].filter(Boolean).join(' ')
+  const way = (id: string) => ({ who, label: g.see, to: `/campaigns/${id}`, search: { tab: 'branches' } })
   const needs = all.flatMap(({ campaign: c, places }) => [true, false].flatMap((gone): Need[] => {
     const some = places.filter((one) => one.gone === gone)
     if (some.length === 0) return []
@@ -21,8 +22,11 @@ export function useBranchNeeds(running: Progress[]) {
     const names = [...told.map((one) => one.name), ...(others.length > 0 ? [g.morePlaces(others.length)] : [])].join(', ')
     return [{
       key: `branches ${gone ? 'gone' : 'low'} ${c.id}`, when: g.now, urgent: true, refuses: gone, what: (gone ? g.placesGone : g.placesLow)(names, c.name),
-      why: [...told.map(figures), ...(others.length > 0 ? [g.alsoPlaces(others.join(', '))] : [])].join(' '), who, label: g.see, to: `/campaigns/${c.id}`, search: { tab: 'branches' },
+      why: [...told.map(figures), ...(others.length > 0 ? [g.alsoPlaces(others.join(', '))] : [])].join(' '), ...way(c.id),
     }]
   }))
-  return { needs, loading, failed }
+  const unexplained = all.flatMap(({ campaign: c, unplaced, emptiest }): Need[] => (unplaced > 0 && emptiest ? [{
+    key: `branches refused ${c.id}`, when: g.now, urgent: true, refuses: true, what: g.placeRefused(unplaced, c.name), why: `${g.emptiest(emptiest.name)} ${emptiest.taken}`, ...way(c.id),
+  }] : []))
+  return { needs: [...needs, ...unexplained], loading, failed }
 }

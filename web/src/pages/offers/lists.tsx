@@ -203,7 +203,7 @@ export function WhyRefused({ campaign, linked }: { campaign: Campaign; linked?: 
 function SinceChange({ campaign, at, all }: { campaign: string; at: string; all: number }) {
   const { t } = useText()
   const f = useFormat()
-  const from = new Date(Math.ceil(Date.parse(at) / 60_000) * 60_000).toISOString()
+  const from = refusals.countedFrom(Date.parse(at))
   const counts = useQuery(refusals.counts(campaign, from))
   if (counts.error) return <Failed error={counts.error} again={() => void counts.refetch()} />
   const since = counts.data?.total ?? all
