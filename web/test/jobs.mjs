@@ -181,7 +181,7 @@ await test(async () => {
   await olga.goto(`${address}/console/jobs/import`)
   await olga.getByLabel('Datei hier ablegen oder auswählen').first().setInputFiles({ name: 'liste.csv', mimeType: 'text/csv', buffer: Buffer.from(list.replaceAll('03/04/2031', '2031-04-03')) })
   await olga.getByText('Den Code gibt es schon').waitFor()
-  await olga.getByText(/^Ein Tag ohne Uhrzeit zählt ganz/).first().waitFor()
+  await olga.getByText(/^Der ganze Tag, in /).first().waitFor()
   await olga.getByLabel('Eine beliebige Zeile: ihr Code').fill('Zeile 3')
   await olga.locator('form.correct button[type=submit]').click()
   await olga.getByText(/^Geschenkkarten, die weder .* mit 1\.000,00\s\$ zum Ausgeben/).waitFor()
