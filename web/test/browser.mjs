@@ -57,7 +57,8 @@ export function expect(what, ok) {
 export async function opened(page) {
   const box = page.getByRole('dialog')
   await box.locator(':focus').waitFor()
-  await page.evaluate(() => new Promise((done) => setTimeout(done))) // it takes it twice, by timers that are set together
+  // It takes it twice, by timers. An effect sets the second one, and runs late if the box had to be loaded first.
+  await page.evaluate(() => new Promise((done) => requestIdleCallback(() => setTimeout(done), { timeout: 2000 })))
   return box
 }
 
