@@ -70,7 +70,7 @@ function Edit({ rules }: { rules: Rules }) {
         {save.isSuccess && <Note tone="ok">{t.p.saved}</Note>}
         <footer className="finish"><Button type="submit" loading={save.isPending}>{t.save}</Button></footer>
       </form>
-      {save.isIdle && JSON.stringify(form) !== JSON.stringify(formOf(rules)) && <AsksWhoLeaves />}
+      {save.isIdle && JSON.stringify(form) !== JSON.stringify(formOf(rules)) && <AsksWhoLeaves wholePage />}
       <Section title={t.p.understood}>{said}</Section>
     </div>
   )
