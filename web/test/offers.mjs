@@ -292,6 +292,10 @@ await test(async () => {
   await press('Add codes')
   await mia.getByText('There would be codes with a blank.').waitFor()
   const { code } = await asks(olga, 'POST', `/v1/campaigns/${sizes.id}/vouchers`, {})
+  await mia.goto(`${address}/console/codes/${(await asks(olga, 'GET', `/v1/vouchers/${encodeURIComponent(code)}`)).id}`)
+  await mia.getByRole('link', { name: 'Try it on a cart' }).click() // she sees only its end
+  await mia.getByRole('button', { name: 'Try it', exact: true }).click()
+  await mia.getByRole('heading', { name: /^Refused: .*2031/ }).waitFor()
   for (const [who, typed, said] of [[mia, code.replace(' ', ''), 'is written otherwise'], [olga, code.replace('-', ' '), `is written “${code}”`], [mia, code.toLowerCase(), undefined]]) {
     await who.goto(`${address}/console/try`)
     await who.getByRole('textbox', { name: /^Code/ }).fill(typed)

@@ -66,6 +66,7 @@ function One({ v }: { v: Voucher }) {
         title={title} state={!loads && !error && <CodeState v={v} state={state} prospect={prospect} word={canceled ? t.story.causes.SALE_CANCELED : state === 'running' ? t.story.usable : undefined} />} lead={<Lead v={v} campaign={campaign} />}>
         {folds && <Button className="unfold" variant="default" aria-expanded={further} onClick={more.toggle}>{t.desk.moreActs}</Button>}
         <div className={folds && !further ? 'further folded' : 'further'}>
+          {!isCard && may('try') && <Button variant="default" renderRoot={(props) => <Link to="/try" state={{ tryCode: sees_codes ? v.code : v.id }} {...props} />}>{t.tried.onACart}</Button>}
           {sees_codes && <Whole v={v} />}
           {may('codes', 'change') && <ActButton label={v.active === false ? t.switchOn : t.switchOff} change={codes.turn(v.id, v.active === false)} />}
           {!may('codes', 'change') && !replaced && <WhoSwitches off={v.active === false} />}

@@ -58,13 +58,13 @@ export function useChoices(text: string, pages: Page[]) {
   const results = [...new Set([...exactly, ...listed])]
 
   const deed = (Sign: Icon, title: string, go: () => unknown, more?: string): Choice => ({ key: title, group: t.desk.findDo, Sign, title, more, go })
-  const code = found.find((o) => o.object === 'voucher' && !find.isDeleted(o) && (o.by === 'code' || sees_codes))
+  const code = found.find((o) => o.object === 'voucher' && !find.isDeleted(o) && (o.by === 'code' || o.by === 'last_four' || sees_codes))
   const always = [
     may('offers', 'change') && deed(IconBolt, t.desk.findCreate, () => navigate({ to: '/campaigns/new', search: { step: 1, draft: '', from: '' } })),
     may('redeem', 'change') && deed(IconBuildingStore, t.desk.findTill, () => location.assign(`${root}till/`)),
   ]
   const deeds = [
-    code && may('try') && deed(IconFlask, t.desk.findTry, () => navigate({ to: '/try', state: { tryCode: sees_codes ? code.code : text } }), t.desk.findTryWhy),
+    code && may('try') && deed(IconFlask, t.desk.findTry, () => navigate({ to: '/try', state: { tryCode: sees_codes ? code.code : code.by === 'code' ? text : code.id } }), t.desk.findTryWhy),
     named.data?.has_more && deed(IconSearch, t.desk.findByName(text), () => navigate({ to: '/customers', search: { q: text, cursor: '' } })),
     inPart.data?.has_more && deed(IconSearch, t.desk.findInCodes(text), () => navigate({ to: '/codes', search: { q: text.replace(/\s+/g, '-'), campaign: '', state: '', cursor: '' } })),
     ...always.filter((one) => one && (results.length > 0 || has(one.title))), // Enter after a miss leads nowhere

@@ -91,7 +91,7 @@ function Form({ code: first }: { code: string }) {
       <PageHead title={t.tryCode} lead={t.tryLead} />
       <div className="try">
         <form onSubmit={submit}>
-          <TextInput label={t.code} description={t.tried.codeHelp} {...field('code')} {...mono} required autoFocus />
+          <TextInput label={t.code} description={form.code.startsWith('v_') ? t.tried.byItsId : t.tried.codeHelp} {...field('code')} {...mono} required autoFocus />
           <TextInput label={t.customer} description={may('customers') ? t.tried.customerHelp : t.customerHelp} {...field('customer')} error={tried.data?.is === 'several customers' && t.tried.severalCustomers} />
           {tried.data?.is === 'several customers' && <Namesakes people={tried.data.people} choose={choose} />}
           {open.length > 0 && (
