@@ -356,6 +356,17 @@ async function cameBack(olga) {
   await olga.setViewportSize(size)
 }
 
+/** No sum is needed to know that a rest is too little. */
+async function spentBudget(olga) {
+  await asks(olga, 'POST', '/v1/campaigns', { name: 'Radio', limits: [{ scope: 'per_campaign', discount_amount: 1500 }], voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: 1000 }, redemption: { quantity: null } } })
+  await asks(olga, 'POST', '/v1/campaigns/Radio/vouchers/RADIO-TEN', {})
+  await asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'RADIO-TEN' }], order: { amount: 5000 } })
+  await nextCaller(olga)
+  await olga.getByRole('textbox', { name: /^Code/ }).fill('RADIO-TEN')
+  await olga.keyboard.press('Enter')
+  await olga.getByRole('heading', { name: 'Refused: The budget is used up' }).waitFor()
+}
+
 /** The last use of a code for everybody may be anybody's. */
 async function herLimit(olga) {
   await asks(olga, 'POST', '/v1/vouchers/ONE-EACH', { discount: { type: 'PERCENT', percent_off: 5 }, redemption: { quantity: null, per_customer: 1 } })
@@ -388,6 +399,7 @@ await test(async () => {
   await tooEarly(olga)
   await tooLarge(olga)
   await cameBack(olga)
+  await spentBudget(olga)
   await herLimit(olga)
   await check(olga)
 })

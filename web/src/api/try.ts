@@ -11,7 +11,7 @@ export type Person = { id?: string; name?: string | null; email?: string | null;
 /** A code that was found by a text which a checkout refuses. Who sees no codes does not learn how it is written. */
 export type Misspelt = { typed: string; written: string | undefined }
 type Asked = { codes: string[]; pin: string; customer: string; order: Schemas['Order'] | undefined; now: string | undefined; branch: string; /** The viewer may look for customers. */ finds: boolean }
-export type Tried = { is: 'answer'; whole: Explanation; codes: Explained[]; misspelt: Misspelt[]; caller: Caller | undefined; /** The id of the first code, if there is such a code. */ voucher: string | undefined; /** It was tried with a cart, and not a sum alone. */ withLines: boolean; /** It was tried for another time. */ now: string | undefined; /** A customer was typed. */ named: boolean; /** What was typed for a customer, where nobody is known by it. */ stranger: string | undefined } | { is: 'several customers'; people: Person[] }
+export type Tried = { is: 'answer'; whole: Explanation; codes: Explained[]; misspelt: Misspelt[]; caller: Caller | undefined; /** The id of the first code, if there is such a code. */ voucher: string | undefined; /** It was tried with a cart, and not a sum alone. */ withLines: boolean; withOrder: boolean; /** It was tried for another time. */ now: string | undefined; /** A customer was typed. */ named: boolean; /** What was typed for a customer, where nobody is known by it. */ stranger: string | undefined } | { is: 'several customers'; people: Person[] }
 
 const find = async (text: string) => (await ask(api.POST('/v1/find', { body: { text } }))).data
 
@@ -47,5 +47,5 @@ export const tryCodes = question(async ({ codes, pin, customer, order, now, bran
     body: { redeemables, ...(customer && { customer: caller ? { id: caller.id } : { source_id: customer } }), ...(order && { order }), ...(now && { now }), ...(ids.length > 1 && { options: { application_mode: 'ALL' } }) },
   }))
   const asTyped = (shown: string) => codes[ids.findIndex((id) => id === shown || (shown === '…' ? !id.startsWith('v_') : shown.startsWith('…') && id.endsWith(shown.slice(1))))] ?? shown
-  return { is: 'answer', whole, misspelt: found.flatMap((one) => one.misspelt ?? []), caller, now, named: customer !== '', stranger: finds && customer && !caller ? customer : undefined, withLines: Boolean(order?.items?.length), voucher: ids.slice(0, 1).find((id) => id.startsWith('v_')), codes: (whole.redeemables ?? [whole]).map((one) => ({ ...one, code: asTyped(one.code) })) }
+  return { is: 'answer', whole, misspelt: found.flatMap((one) => one.misspelt ?? []), caller, now, named: customer !== '', stranger: finds && customer && !caller ? customer : undefined, withOrder: order !== undefined, withLines: Boolean(order?.items?.length), voucher: ids.slice(0, 1).find((id) => id.startsWith('v_')), codes: (whole.redeemables ?? [whole]).map((one) => ({ ...one, code: asTyped(one.code) })) }
 })

@@ -163,7 +163,7 @@ function Edit({ project }: { project: Project }) {
       {fixed ? <p className="dim pad">{t.u.readOnly}</p> : (
         <footer className="saving">
           {save.error && <Failed error={save.error} />}
-          {saveReleases.error && <>{save.isSuccess && <Note>{t.u.savedButReleases}</Note>}<Failed error={saveReleases.error} /></>}
+          {saveReleases.error && <Failed error={saveReleases.error} kept={save.isSuccess ? t.u.savedButReleases : undefined} />}
           {(save.isSuccess || saveReleases.isSuccess) && !unsaved && <Note tone="ok">{t.u.saved}</Note>}
           <Button type="submit" loading={save.isPending || saveReleases.isPending} aria-disabled={!unsaved} data-disabled={!unsaved} /* it keeps the focus */>{t.save}</Button>
         </footer>

@@ -1,11 +1,13 @@
 import { useQuery } from '@tanstack/react-query'
 import { one as codeOf } from '../../api/codes'
+import * as overview from '../../api/overview'
 import type { Explained, Tried } from '../../api/try'
 import type { Line } from '../../cart/lines'
 import { capital, cartWords, type Need } from '../../cart/words'
 import { useFormat } from '../../format'
 import { Section } from '../../parts'
 import { useSaid } from '../../said'
+import { useMay } from '../../session'
 import { useText } from '../../text'
 import { useReplacement } from '../service/replaced'
 import { Checks } from './checks'
@@ -22,7 +24,7 @@ const refuses = (one: Explained) => one.checks?.some((c) => c.passed === false) 
 const failed = (one: Explained, check: string) => one.checks?.find((c) => c.name === check && c.passed === false)
 
 /** The code that stands in the way, if one does, and what is said of it: to the viewer, and in tell to the customer. */
-function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines, named, now }, currency }: Props) {
+function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines, withOrder, named, now }, currency }: Props) {
   const { t } = useText()
   const f = useFormat()
   const inWords = useSaid()
@@ -33,11 +35,16 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
   const first = useQuery({ ...codeOf(voucher), enabled: voucher !== '' }).data
   const replaced = useReplacement(first)
   const whyOf = (one: Explained) => reasonOf(one, named, one === codes[0] && first?.active === true)
+  // Without a sum nothing is held against a budget. The overview knows one whose rest is too little for a use.
+  const asksBudget = useMay()('offers') && !withOrder && !now && Boolean(first?.campaign_id)
+  const going = useQuery({ ...overview.campaigns({ search: first?.campaign_id ?? '' }), enabled: asksBudget }).data?.data
+  const spent = asksBudget && going?.find((p) => p.campaign.id === first?.campaign_id)?.budget?.used_up
   const several = codes.length > 1
   const gives = gift ? t.giftCard(f.money(gift.balance, currency)) : w.gives(terms?.discount)
   const until = terms?.expiration_date && t.tried.until(f.end(terms.expiration_date))
   const needs = stops?.lacks?.not_yet ? stops.lacks.needs : undefined
   const said = (tone: 'ok' | 'warn' | 'bad', title: string, more: (string | false | undefined)[], tell?: string) => ({ stops, terms, needs, replaced, tone, title, sentence: [...more, now && t.tried.triedAt(f.time(now))].filter(Boolean).join(' '), tell })
+  if (spent && (!stops || needs)) return { ...said('bad', `${t.refusedAnswer}: ${t.going.budgetGone}`, [t.tried.withoutCart], t.tried.tellGone), needs: undefined }
   if (!stops) {
     const off = order ? (order.initial_amount ?? order.amount) - order.total_amount : 0
     const title = off > 0 ? (several ? t.tried.takeOff : t.tried.takesOff)(f.money(off, currency)) : gives ? t.tried.gives(gives) : t.validAnswer
