@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 
 	"github.com/scrip-engine/scrip/client"
@@ -39,6 +40,9 @@ func (c *requestsListCmd) Run(a *app) error {
 		if c.All || r.Status == wire.RequestWaiting || r.Status == wire.RequestReleased {
 			shown = append(shown, r)
 		}
+	}
+	if !a.json && !slices.ContainsFunc(list.Data, func(r wire.Request) bool { return !r.Mine }) {
+		a.say("The requests of others are listed only for a key with the role ADMIN (in the console: Everything).")
 	}
 	return a.show(shown, func(t *table) {
 		t.row("ID", "STATUS", "FOR", "ABOUT", "ASKED BY", "SINCE", "REASON")

@@ -76,6 +76,7 @@ func TestAskAndRelease(t *testing.T) {
 		t.Helper()
 		return regexp.MustCompile(`ask_\w+`).FindString(f(olga, codeNotAllowed, "scrip requests show ask_", append(more, "--ask", "for the flyer")...))
 	}
+	f(ravi, codeDone, "only for a key with the role ADMIN", "requests")
 	f(olga, codeNotAllowed, "--ask REASON", more...)
 	f(ravi, codeDone, "declined", "requests", "decline", asked(), "--reason", "not yet")
 	f(olga, codeDone, "withdrawn", "requests", "withdraw", asked())
