@@ -97,7 +97,7 @@ test-system: build bin/scrip-wrongclock bin/first-cluster/scrip ## tests with sm
 	@scripts/browser-deps.sh
 	@scripts/web-deps.sh
 	@scripts/system-deps.sh
-	unshare --mount --propagation private scripts/tests-with.sh '^//go:build system' scripts/gotest.sh -tags system -count=1 -timeout 35m -run '^TestSystem'
+	unshare --mount --propagation private scripts/tests-with.sh '^//go:build system' scripts/gotest.sh -tags e2e,system -count=1 -timeout 35m -run '^TestSystem'
 
 # The program that clusters are upgraded from.
 bin/first-cluster/scrip: build
@@ -110,13 +110,13 @@ bin/scrip-wrongclock:
 
 .PHONY: nemesis-short
 nemesis-short: bin/scrip-wrongclock ## a cluster of three processes under load meets each fault once
-	scripts/nemesis.sh go test -tags nemesis -count=1 -timeout 1h -v -run '^TestNemesisShort' ./test
+	scripts/nemesis.sh go test -tags e2e,nemesis -count=1 -timeout 1h -v -run '^TestNemesisShort' ./test
 
 TIME ?= 30m
 SEED ?=
 .PHONY: nemesis
 nemesis: bin/scrip-wrongclock ## clusters under load meet faults together, for TIME (30m); SEED repeats a round, SHARDS=1 has one shard of memory
-	SCRIP_NEMESIS_TIME=$(TIME) SCRIP_SEED=$(SEED) scripts/nemesis.sh go test -tags nemesis -count=1 -timeout 24h -v -run '^TestNemesis$$' ./test
+	SCRIP_NEMESIS_TIME=$(TIME) SCRIP_SEED=$(SEED) scripts/nemesis.sh go test -tags e2e,nemesis -count=1 -timeout 24h -v -run '^TestNemesis$$' ./test
 
 .PHONY: check
 check: ## gofmt, vet, staticcheck, the rules of internal/lint, tidy, generated files; a clean tree where CI=true
@@ -182,9 +182,9 @@ fuzz: ## run each fuzz target for FUZZTIME (30s)
 
 .PHONY: soak
 soak: build ## a million codes, 64 clients, kill and restart, audit; then 100,000 cancellations from RabbitMQ, which needs root
-	scripts/tests-with.sh '^//go:build soak' go test -tags soak -count=1 -timeout 2h -v -run '^TestSoak'
+	scripts/tests-with.sh '^//go:build soak' go test -tags e2e,soak -count=1 -timeout 2h -v -run '^TestSoak'
 	@scripts/system-deps.sh
-	SCRIP_CANCELLATIONS=100000 go test -tags system -count=1 -timeout 2h -v -run '^TestSystemCancellations$$' ./test
+	SCRIP_CANCELLATIONS=100000 go test -tags e2e,system -count=1 -timeout 2h -v -run '^TestSystemCancellations$$' ./test
 
 .PHONY: vuln
 vuln: bin/govulncheck ## look up known vulnerabilities of what we link (needs the network)

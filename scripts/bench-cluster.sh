@@ -56,7 +56,7 @@ members() { until [ "$(client "$1" cluster status 2>/dev/null | grep -c ' member
 silence() {
 	echo '| seconds to the next success after | times | median | longest |'
 	echo '| --- | ---: | ---: | ---: |'
-	SCRIP_NEMESIS_TIMES=${TIMES:-40} scripts/nemesis.sh go test -tags nemesis -count=1 -timeout 1h -v -run '^TestNemesisFigures$' ./test >"$dir/figures" || { cat "$dir/figures" >&2; exit 1; }
+	SCRIP_NEMESIS_TIMES=${TIMES:-40} scripts/nemesis.sh go test -tags e2e,nemesis -count=1 -timeout 1h -v -run '^TestNemesisFigures$' ./test >"$dir/figures" || { cat "$dir/figures" >&2; exit 1; }
 	sed -n 's/^ *nemesis_[a-z_]*\.go:[0-9]*: \(| .*\)/\1/p' "$dir/figures"
 }
 

@@ -23,7 +23,7 @@ fi
 pattern="^($(echo "$marked" | uniq | paste -sd'|'))\$"
 
 alone=() together=()
-for dir in $(go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./...); do
+for dir in $(go list -tags e2e -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./...); do
 	if grep -qE '^\s*go [a-z]|\.Go\(|\.Parallel\(|httptest\.' "$dir"/*.go; then
 		together+=("$dir")
 	else
@@ -31,8 +31,8 @@ for dir in $(go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./
 	fi
 done
 
-scripts/gotest.sh -vet=off "$@" "${alone[@]}"
-scripts/gotest.sh -vet=off "$@" -run "$pattern" $(files -l '^//test:norace$' . | xargs -n1 dirname | sort -u)
+scripts/gotest.sh -vet=off -tags e2e "$@" "${alone[@]}"
+scripts/gotest.sh -vet=off -tags e2e "$@" -run "$pattern" $(files -l '^//test:norace$' . | xargs -n1 dirname | sort -u)
 # The race detector needs cgo, with which Pebble would link a compressor in C: minutes of
 # building, and not what is released.
-CGO_ENABLED=1 scripts/gotest.sh -vet=off -tags pebblegozstd "$@" -race -skip "$pattern" "${together[@]}"
+CGO_ENABLED=1 scripts/gotest.sh -vet=off -tags e2e,pebblegozstd "$@" -race -skip "$pattern" "${together[@]}"
