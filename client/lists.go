@@ -15,7 +15,7 @@ type Page struct {
 	Cursor string // NextCursor of the page before
 	// Order is the field to sort by, with "-" before it for the newest first.
 	Order string
-	// Filters are conditions on the fields of the elements, in JSON as docs/lists.md has them:
+	// Filters are conditions on the fields of the elements, in JSON as docs/reference/api.md has them:
 	// {"metadata.color": {"conditions": {"$is": ["red"]}}}.
 	Filters string
 	// Search is a text that the elements have somewhere: in a code, a name, an address, …

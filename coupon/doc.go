@@ -38,7 +38,7 @@
 //
 // # The promises
 //
-// Code and tests cite the promises P1 to P10 by number; docs/guarantees.md has them.
+// Code and tests cite the promises P1 to P10 by number; docs/concepts/guarantees.md has them.
 //
 // # Invariants
 //

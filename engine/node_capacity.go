@@ -59,7 +59,7 @@ func linesBytes(lines float64) int {
 	return min(all, max(packedFrom, all/packedPart))
 }
 
-// Capacity is the one formula of what a server needs; docs/capacity.md explains it.
+// Capacity is the one formula of what a server needs; docs/operations/capacity.md explains it.
 func Capacity(q CapacityQuestion) (a CapacityAnswer) {
 	record := shard.AverageRecordBytes + linesBytes(q.Lines)
 	l := shard.Load{Codes: q.Codes, Cards: q.Cards, Customers: q.Customers, CodeBytes: shard.AverageCodeBytes,

@@ -12,10 +12,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A plain, slow reading of docs/promotions.md and docs/stacking.md: every limit is counted again
+// A plain, slow reading of docs/guides/campaigns.md and docs/concepts/rules.md: every limit is counted again
 // from all that was redeemed and not given back.
 
-// plainLimit is a limit as docs/limits.md has it.
+// plainLimit is a limit as docs/concepts/rules.md has it.
 type plainLimit struct {
 	scope  string
 	budget bool // of money, not of uses

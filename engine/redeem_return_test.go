@@ -24,7 +24,7 @@ func goodsOf(product string, units int64, policy string) *wire.ReturnRequest {
 
 const wardrobe = `,"order":{"items":[{"product_id":"jacket","quantity":1,"price":6000},{"product_id":"shirt","quantity":2,"price":2000}]}`
 
-// The examples of docs/returns.md, for codes alone: without it a shop refunds by another
+// The examples of docs/guides/refunds.md, for codes alone: without it a shop refunds by another
 // table than the one that it reads.
 func TestReturnsByPolicy(t *testing.T) {
 	w := newWorld(t, 1)

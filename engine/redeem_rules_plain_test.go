@@ -14,7 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// A plain, slow reading of docs/validation-rules.md: what a shop sells, who orders, what was
+// A plain, slow reading of docs/concepts/rules.md: what a shop sells, who orders, what was
 // redeemed before, and answers that are 1 for met, -1 for not met and 0 where nobody can know.
 
 // plainGoods is what the shop sells, with the collections that have it. Nobody knows the coat.

@@ -16,7 +16,7 @@ import (
 )
 
 // A command from a queue is a request that nobody has sent: it takes the steps of one, with the rights of a key, so there is no
-// second rule for it. docs/queues.md has the same table.
+// second rule for it. docs/guides/webhooks.md has the same table.
 
 // commandRequest is the request that does what a type of command asks for.
 type commandRequest struct {

@@ -1,5 +1,5 @@
 # Alert rules for Prometheus. The job that scrapes the ops addresses is called scrip.
-# The table in docs/metrics.md is made from this file.
+# The table in docs/reference/metrics.md is made from this file.
 groups:
   - name: scrip
     rules:

@@ -1,5 +1,5 @@
 # Three nodes of Scrip, each on another machine, and more for busy hours, which come and go by themselves.
-# docs/deployment.md says what to make before: the image, and the secrets scrip-nodes (certificates) and
+# docs/operations/install.md says what to make before: the image, and the secrets scrip-nodes (certificates) and
 # scrip-key (the first access key).
 apiVersion: v1
 kind: Service

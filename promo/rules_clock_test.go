@@ -25,7 +25,7 @@ func (g *guest) InCollection(string, int) (in, known bool)     { return false, f
 func (g *guest) IsCollection(string) bool                      { return false }
 func (g *guest) Product(int) (m wire.Raw, p int64, known bool) { return nil, 0, false }
 
-// plainClockRule is a rule on the time or the customer as docs/validation-rules.md speaks of it:
+// plainClockRule is a rule on the time or the customer as docs/concepts/rules.md speaks of it:
 // what the clock of the zone shows is read as a person reads it.
 type plainClockRule struct {
 	text   string

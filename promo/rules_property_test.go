@@ -14,7 +14,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// plainRule is a rule as docs/validation-rules.md speaks of it: a text for the request, and
+// plainRule is a rule as docs/concepts/rules.md speaks of it: a text for the request, and
 // a slow answer. 1 is met, -1 is not met, 0 cannot be known.
 type plainRule struct {
 	text   string

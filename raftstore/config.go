@@ -93,7 +93,7 @@ type Config struct {
 const (
 	// One voter has nobody to wait for; this is its restart-to-serve time.
 	defaultHeartbeatTimeout = 150 * time.Millisecond
-	// Followers miss a leader after one and a half of these at most: see missLeader. docs/BENCHMARKS.md says how long
+	// Followers miss a leader after one and a half of these at most: see missLeader. docs/concepts/benchmarks.md says how long
 	// clients wait.
 	clusterHeartbeatTimeout = 650 * time.Millisecond
 	// Above any healthy fsync by two orders, below what a client waits for.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# bench-cluster.sh [PART...]: measures a cluster on this machine, and writes each part into docs/BENCHMARKS.md.
+# bench-cluster.sh [PART...]: measures a cluster on this machine, and writes each part into docs/concepts/benchmarks.md.
 #
 #   silence  how long it is silent when its leader fails, TIMES times
 #   cluster  what processor time a redemption takes in each of three nodes, by which of them clients ask, beside one

@@ -66,7 +66,7 @@ type kind struct {
 // scheme is how an address begins, and its port if it names none.
 type scheme struct{ name, port string }
 
-// kinds are all of them. docs/queues.md has the same table, and web/src/text/sinks.ts says what each needs.
+// kinds are all of them. docs/guides/webhooks.md has the same table, and web/src/text/sinks.ts says what each needs.
 var kinds = []kind{
 	{"NATS JetStream", scheme{"nats", "4222"}, scheme{"tls", "4222"}, "what subjects begin with", openNATS, readNATS},
 	{"RabbitMQ", scheme{"amqp", "5672"}, scheme{"amqps", "5671"}, "the exchange", openRabbitMQ, readRabbitMQ},

@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// clusterFence is a snippet of docs/cluster.md that this test runs. They start servers that go
+// clusterFence is a snippet of docs/operations/high-availability.md that this test runs. They start servers that go
 // on, so that they are one script, on ports of its own.
 var clusterFence = regexp.MustCompile("(?ms)^<!-- cluster: ([a-z]+) -->\n```sh\n(.*?)^```$")
 

@@ -176,7 +176,7 @@ func addNames(v any, own bool, to map[string]bool) {
 }
 
 // requireEffects fails for an operation of Voucherify that is served and whose effect was not
-// seen: docs/compatibility.md counts it.
+// seen: docs/reference/voucherify.md counts it.
 func (c *contract) requireEffects(t *testing.T) {
 	list, err := os.ReadFile("../internal/dev/compatdoc/operations.txt")
 	if err != nil {

@@ -16,7 +16,7 @@ func IsOfRejects(header []string) bool {
 	return strings.Replace(strings.Join(header, ","), "line,", "row,", 1) == RejectsHeader
 }
 
-// codesOfPrograms are the names of the column of codes that docs/codes.md has. Who uses another one did not
+// codesOfPrograms are the names of the column of codes that docs/reference/import-formats.md has. Who uses another one did not
 // write the file for Scrip, and may mean another unit of money.
 const codesOfPrograms = " code vouchercode couponcode promocode cardcode cardnumber "
 

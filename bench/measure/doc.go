@@ -1,4 +1,4 @@
-// Command measure fills docs/BENCHMARKS.md.
+// Command measure fills docs/concepts/benchmarks.md.
 //
 //	make bench-peers [BENCH_FLAGS=-quick]    Scrip beside what it is compared with
 //	make bench-headline [BENCH_FLAGS=-quick] one code on all of them, also into README.md
@@ -18,14 +18,14 @@
 //   - M1 The generator, its scripts, connections, durations and the judging of
 //     answers are the same for all that speak over a socket.
 //   - M2 Every success of every system is synced before it is answered, and what
-//     each leaves out is written in docs/BENCHMARKS.md. Where a system can be
+//     each leaves out is written in docs/concepts/benchmarks.md. Where a system can be
 //     driven in two ways, the better figure is its own.
 //   - M3 After each run the system says how often it redeemed, and that must be
 //     what was acknowledged (and at most what is unknown on top). A run that fails
 //     this is reported as failed, however fast it was.
 //   - M4 It installs nothing, stops only the processes that it started, and writes
 //     only into its own directory under tmp/ and between the markers of
-//     docs/BENCHMARKS.md.
+//     docs/concepts/benchmarks.md.
 //
 // It refuses to measure on a file system in memory: syncing would cost nothing
 // there.

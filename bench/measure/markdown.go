@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/bench"
 )
 
-// The parts of docs/BENCHMARKS.md that are written by measurements.
+// The parts of docs/concepts/benchmarks.md that are written by measurements.
 const (
 	partPeers    = "peers"
 	partScale    = "scale"

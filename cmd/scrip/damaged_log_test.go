@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// Without it the last way out of docs/backup.md, for a damaged table of the log and no backup, leads nowhere.
+// Without it the last way out of docs/operations/backup.md, for a damaged table of the log and no backup, leads nowhere.
 func TestADirectoryWithoutItsLogGoesOnFromItsSnapshots(t *testing.T) {
 	t.Parallel()
 	tmp := t.TempDir()

@@ -104,7 +104,7 @@ func TestAListSaysHowItIsRead(t *testing.T) {
 	}
 }
 
-// The columns that docs/backup.md names.
+// The columns that docs/operations/backup.md names.
 const (
 	ledgerFields     = "id,type,voucher_code,amount,currency,source_id,reason,created_at"
 	redemptionFields = "id,redemption,voucher_code,order.source_id,order.amount,order.currency,amount,rolled_back_amount,status,customer.source_id,date,past"

@@ -75,7 +75,7 @@ const (
 	exampleEnd      = wire.Time(1_893_456_000_000) // when 2030 begins
 )
 
-// table has a row for each type, which docs/events.md lists, too.
+// table has a row for each type, which docs/guides/webhooks.md lists, too.
 var table = []Type{
 	{Name: wire.EventRedemptionSucceeded, When: "an order was redeemed: one event for the order, without voucher_id, if it has several codes, and one for each code",
 		Always: []string{"redemption_id", "amount"}, Sometimes: slices.Concat(ofCode, ofOrder), Example: redeemed("", 1000)},

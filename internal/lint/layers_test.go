@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// layers lists the packages from the lowest layer to the highest, as docs/ARCHITECTURE.md
+// layers lists the packages from the lowest layer to the highest, as docs/concepts/architecture.md
 // shows them. A package may import lower layers, and nothing of its own.
 var layers = [][]string{
 	{"internal/clock", "internal/loglimit", "internal/invariant", "internal/uring", "internal/crew", "internal/machine", "internal/binread", "internal/spelling", "internal/vocabulary", "internal/crc32c", "internal/codeimage", "internal/certfiles", "monitoring"},

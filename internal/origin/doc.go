@@ -1,10 +1,10 @@
 // Package origin translates the files that other shop systems write. It turns rows under their
-// columns into rows under the columns of docs/codes.md.
+// columns into rows under the columns of docs/reference/import-formats.md.
 //
 // What it promises:
 //
 //   - O1 a format is one table (type system): what is recognised, how a cell is read, and what
-//     docs/moving-in.md says about it come from the same rows.
+//     docs/reference/import-formats.md says about it come from the same rows.
 //   - O2 the order and the case of columns, blanks, dashes and underscores in their names mean nothing.
 //   - O3 what limits, ends or locks a code there and cannot be carried over is named by Lost, and for each row by Losing.
 //     It is never kept as metadata and never left out in silence.

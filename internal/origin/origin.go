@@ -266,7 +266,7 @@ func (o *Origin) InTheirs(text string) string {
 	return text
 }
 
-// Columns are the headers of what Row returns, in the names of docs/codes.md.
+// Columns are the headers of what Row returns, in the names of docs/reference/import-formats.md.
 func (o *Origin) Columns() []string { return o.names }
 
 // Lost lists the columns with content that cannot be carried over, as far as rows were read.

@@ -45,7 +45,7 @@ const (
 	targetsEnd
 )
 
-// targetNames are the names in docs/codes.md.
+// targetNames are the names in docs/reference/import-formats.md.
 var targetNames = [targetsEnd]string{
 	code: "Code", kind: "Voucher Type", active: "Active", status: "Status", uses: "Redemption Quantity", used: "Redeemed Quantity", usedBy: "Redeemed By",
 	perCustomer: "Redemption Per Customer", giftAmount: "Gift Amount", giftBalance: "Gift Balance", loyaltyBalance: "Loyalty Balance",

@@ -1,6 +1,6 @@
 package origin
 
-// systems are the formats that are known, in the order of docs/moving-in.md. Of two that a header
+// systems are the formats that are known, in the order of docs/reference/import-formats.md. Of two that a header
 // proves equally the first one counts.
 var systems = []system{
 	voucherify, shopifyDiscounts, shopifyCards,

@@ -16,7 +16,7 @@ import (
 //
 // It is asked only while nearly all codes that are asked for are guesses. For a code
 // that there is, it has to read all its bits, each from another place in memory, and
-// that takes longer than it saves for several guesses (docs/BENCHMARKS.md).
+// that takes longer than it saves for several guesses (docs/concepts/benchmarks.md).
 type bloomFilter struct {
 	F *bloom.Filter
 	// Guesses rises by one with each guess and falls by guessesPerCode with each code

@@ -9,7 +9,7 @@ import (
 )
 
 // Defaults are what holds in a project where nobody says anything else. All that differs between those of Scrip and
-// those of Voucherify is here; docs/compatibility.md has a row for each field.
+// those of Voucherify is here; docs/reference/voucherify.md has a row for each field.
 type Defaults struct {
 	// applicable is how many codes of one request count, perCategory how many of one category.
 	applicable, perCategory int64

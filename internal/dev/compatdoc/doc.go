@@ -1,8 +1,8 @@
-// Compatdoc writes the parts of docs/compatibility.md that say how many operations of Voucherify's API
+// Compatdoc writes the parts of docs/reference/voucherify.md that say how many operations of Voucherify's API
 // are served, and which differ. They come from operations.txt and from the table of routes.
 // Nobody edits those parts of the page.
 //
-//	go run ./internal/dev/compatdoc -page docs/compatibility.md
+//	go run ./internal/dev/compatdoc -page docs/reference/voucherify.md
 //
 // All of it is in main.go.
 package main

@@ -17,7 +17,7 @@ type way struct {
 	channel object
 }
 
-// ways are in docs/webhooks.md and docs/queues.md, too.
+// ways are in docs/guides/webhooks.md and docs/guides/webhooks.md, too.
 func ways() []way {
 	kind := object{"description": "The type of the event.", "enum": wire.EventTypes()}
 	subject := object{"description": "The field subject of the queue.", "default": sinks.DefaultSubject}

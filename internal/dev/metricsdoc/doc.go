@@ -1,7 +1,7 @@
-// Metricsdoc writes docs/metrics.md, the page of all metrics, from what a real
+// Metricsdoc writes docs/reference/metrics.md, the page of all metrics, from what a real
 // engine and server register. Nobody edits the page.
 //
-//	go run ./internal/dev/metricsdoc -out docs/metrics.md
+//	go run ./internal/dev/metricsdoc -out docs/reference/metrics.md
 //
 // What it promises:
 //
