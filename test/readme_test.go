@@ -15,17 +15,18 @@ import (
 	"time"
 )
 
-// How README.md says which of its snippets are run: an HTML comment on the line
-// before the fence names the snippet,
+// An HTML comment before a fenced block marks it as a tested example:
 //
 //	<!-- test: curl -->
 //	```sh
 //
-// and they run in the order of the page, on one server, in one folder that looks
-// like the repository: bin/ and docs/ are there, and data/ is the server's. sh runs
-// under `set -eu -o pipefail`; js and go must print what the comments behind
-// their printing calls say, `fmt.Println(x) // 3600`. A snippet without the
-// comment may only be what starts Scrip or sets the environment.
+// A page's examples run in order against one server, in a directory laid out like the
+// repository (bin/, docs/, data/).
+//
+//   - sh runs under `set -eu -o pipefail`. Variables and functions carry over to later examples.
+//   - js and go must print the values in their comments: `fmt.Println(x) // 3600`.
+//   - json, if marked, is an excerpt of the last JSON value that the previous sh example printed.
+//   - text needs no mark. It lists lines that the previous sh example printed, in order.
 
 // snippet is a fenced block.
 type snippet struct {
@@ -64,11 +65,11 @@ func TestReadme(t *testing.T) {
 			w.environment(t)
 		case s.language == "text":
 			w.printed(t, s)
-		case !strings.HasPrefix(s.text, "make "):
+		case s.language != "mermaid" && !strings.HasPrefix(s.text, "make "):
 			t.Errorf("a snippet that no test runs: put <!-- test: name --> before it\n%s", s.text)
 		}
 	}
-	if !ran["sh"] { // the other languages are in docs/clients.md
+	if !ran["sh"] { // the other languages are in docs/guides/clients.md
 		t.Error("no snippet was run")
 	}
 }
@@ -115,7 +116,11 @@ func (w *workshop) run(t *testing.T, s snippet) {
 	var out string
 	switch s.language {
 	case "sh":
-		w.said = w.command(t, "bash", "-c", "set -eu -o pipefail\n"+w.exports+s.text)
+		const restore, save = "[ ! -f .shell ] || . ./.shell\n", "{ export -p; declare -f; } >.shell\n"
+		w.said = w.command(t, "bash", "-c", "set -aeu -o pipefail\n"+restore+w.exports+s.text+save)
+		return
+	case "json":
+		w.responded(t, s)
 		return
 	case "js":
 		w.write(t, s.name+".cjs", s.text)
