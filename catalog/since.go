@@ -10,10 +10,12 @@ import (
 // needs, and who proposes it waits for that version (raftstore's RaiseVersion).
 //
 // Kinds that are appended need the newest version by themselves. A new field of a command says so by
-// the tag `since:"3"`, and must be left out of the JSON while it is empty.
+// the tag `since:"4"`, and must be left out of the JSON while it is empty.
 const (
 	// NewestVersion is the newest active version that this package can read.
-	NewestVersion = 3
+	NewestVersion = Format4
+	// Format4 gates everything that v1.2.0 cannot read or would apply differently.
+	Format4 = 4
 	// AuditVersion is the one since which the journal says who did what.
 	AuditVersion = 2
 	// OrdersVersion is the one since which an order is spared a second payment under another key.
@@ -26,8 +28,9 @@ var newestKinds = [NewestVersion]struct {
 	command  Kind
 	document DocumentKind
 }{
-	firstVersion: {KindPutDocuments, DocumentStaffSession},
-	AuditVersion: {KindCancelJob, DocumentWebhookState},
+	firstVersion:  {KindPutDocuments, DocumentStaffSession},
+	AuditVersion:  {KindCancelJob, DocumentWebhookState},
+	OrdersVersion: {KindCancelJob, DocumentTill},
 }
 
 // sinceKind returns the first version whose kinds, as newest tells them, go as far as that.

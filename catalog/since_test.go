@@ -23,6 +23,8 @@ func TestCommandsSayWhoCanReadThem(t *testing.T) {
 	f(&PutDocument{Kind: next}, 2)
 	f(&PutDocument{Kind: newestKinds[2].document}, 2)
 	f(&PutDocument{Kind: newestKinds[2].document + 1}, 3)
+	f(&PutDocument{Kind: DocumentTill}, 3)
+	f(&PutDocument{Kind: DocumentTill + 1}, 4)
 	f(&Note{}, 2)
 	f(&DeleteDocument{Kind: next}, 2)
 	f(&PutDocuments{Documents: []DocumentEntry{{Kind: DocumentProduct}, {Kind: next}}}, 2)

@@ -2,21 +2,24 @@ package shard
 
 import "encoding/binary"
 
-// A cluster is upgraded one node after the other. A command that the older ones cannot read must not be
-// committed meanwhile: they would stop. So Since says which active version of the log a kind of command
-// needs. Until the upgrade is finished Core.VersionFor refuses it, as with catalog.Since.
-//
-// Since knows nothing of fields. For a new field, flag or tag of an older kind, whoever builds the command
-// calls VersionFor first: TestWhatOlderNodesCannotReadIsKnown fails until that is done.
+// The last command kind of each released format. Formats 1 and 2 have the same kinds.
 const (
-	kindsOfReleases = KindPending // the newest kind of versions 1 and 2
-	newestVersion   = 3           // as catalog.NewestVersion
+	lastKindOfFormat2 = KindPending
+	lastKindOfFormat3 = KindTakeOver
 )
 
-// Since returns the first active version in which every node can read the command, which has a header.
+// Since returns the first active version in which every node can read cmd, which starts with a
+// header. During a rolling upgrade the engine rejects commands that need a later version, because
+// older nodes would stop at them.
+//
+// Since considers only the kind and header. Code that writes a new field, flag or tag of an
+// existing kind must call Core.VersionFor first.
 func Since(cmd []byte) uint32 {
-	if Kind(binary.LittleEndian.Uint16(cmd[2:])) > kindsOfReleases || cmd[1] == versionWithSpot {
-		return newestVersion
+	switch kind := Kind(binary.LittleEndian.Uint16(cmd[2:])); {
+	case kind > lastKindOfFormat3:
+		return 4
+	case kind > lastKindOfFormat2 || cmd[1] == versionWithSpot:
+		return 3
 	}
 	return 1
 }

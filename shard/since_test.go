@@ -15,7 +15,7 @@ var constants = regexp.MustCompile(`(?m)^(?:\s+|const )((?:Kind|Tag|Flag|Record|
 
 // Without it: somebody adds a field, a flag or a tag, and the first upgrade of a cluster ends its older
 // nodes. testdata/since/version1.txt has what the first version of the cluster knows, and the
-// others what is written only after Core.VersionFor(ctx, 2) or Core.VersionFor(ctx, 3) has allowed it.
+// others what is written only after Core.VersionFor has allowed that version.
 func TestWhatOlderNodesCannotReadIsKnown(t *testing.T) {
 	names := map[string]bool{}
 	files, err := filepath.Glob("*.go")
@@ -44,7 +44,7 @@ func TestWhatOlderNodesCannotReadIsKnown(t *testing.T) {
 		}
 	}
 	var known []string
-	for _, file := range []string{"testdata/since/version1.txt", "testdata/since/version2.txt", "testdata/since/version3.txt"} {
+	for _, file := range []string{"testdata/since/version1.txt", "testdata/since/version2.txt", "testdata/since/version3.txt", "testdata/since/version4.txt"} {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -53,7 +53,7 @@ func TestWhatOlderNodesCannotReadIsKnown(t *testing.T) {
 	}
 	for name := range names {
 		if !slices.Contains(known, name) {
-			t.Errorf("older nodes of a cluster cannot read %s. Unless it is a new kind, or a part of one, call Core.VersionFor(ctx, 3) in the engine before it is written. Then add the name to testdata/since/version3.txt", name)
+			t.Errorf("older nodes of a cluster cannot read %s. Unless it is a new kind, or a part of one, call Core.VersionFor(ctx, catalog.Format4) in the engine before it is written. Then add the name to testdata/since/version4.txt", name)
 		}
 	}
 }
@@ -83,9 +83,11 @@ func TestNewKindsWaitForAllNodes(t *testing.T) {
 		}
 	}
 	for _, c := range formatCommands() {
-		if c.h.Kind <= kindsOfReleases {
+		if c.h.Kind <= lastKindOfFormat2 {
 			f(c.h.Kind, 1)
 		}
 	}
 	f(KindWithdraw, 3)
+	f(KindTakeOver, 3)
+	f(KindTakeOver+1, 4)
 }
