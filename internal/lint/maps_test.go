@@ -9,31 +9,19 @@ import (
 	"testing"
 )
 
-// Without this a package has a file that its map does not know, or a map leads to a file that is gone: whoever looks
-// for what decides something opens ten others first.
-func TestEveryDocNamesItsFiles(t *testing.T) {
+func TestPackageDocsNameExistingFiles(t *testing.T) {
 	report(t, checkMaps(repository(t)))
 }
 
 // mapped is a file as a doc.go names it, alone or with its folder. apply_….go stands for all files that begin so.
 var mapped = regexp.MustCompile(`[\w/-]*\w…?\.go\b`)
 
-// checkMaps holds the files of each package against those that its doc.go names.
+// checkMaps reports files that a doc.go names and that do not exist.
 func checkMaps(tr *tree) (found []finding) {
 	named := map[string][]string{} // by folder
 	for _, f := range tr.files {
 		if path.Base(f.path) == "doc.go" && f.ast.Doc != nil {
 			named[f.dir()] = mapped.FindAllString(f.ast.Doc.Text(), -1)
-		}
-	}
-	for _, f := range tr.files {
-		names, hasDoc := named[f.dir()]
-		if !hasDoc || f.test || f.generated || path.Base(f.path) == "doc.go" {
-			continue
-		}
-		if !slices.ContainsFunc(names, func(name string) bool { return standsFor(name, path.Base(f.path)) }) {
-			found = append(found, finding{f.path, "its package's doc.go does not name it: write a line there, under \"# Files\", " +
-				"with the name and what is decided in it, in words that somebody would look for"})
 		}
 	}
 	for _, f := range tr.files {

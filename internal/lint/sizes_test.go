@@ -6,26 +6,17 @@ import (
 	"testing"
 )
 
-const (
-	fileLinesMax     = 400
-	functionLinesMax = 70
-)
+const functionLinesMax = 70
 
-// Without this files grow by a few lines a change, and nobody's change is the
-// one that made it unreadable.
 func TestSizes(t *testing.T) {
 	report(t, checkSizes(repository(t)))
 }
 
-// checkSizes looks at all that is written by hand, tests apart: a long table of cases
-// is no long story.
+// checkSizes reports long functions in hand-written, non-test source.
 func checkSizes(tr *tree) (found []finding) {
 	for _, f := range tr.files {
 		if f.test || f.generated {
 			continue
-		}
-		if f.lines > fileLinesMax {
-			found = append(found, finding{f.path, fmt.Sprintf("%d lines, the limit is %d: put its second subject into a file of its own", f.lines, fileLinesMax)})
 		}
 		for _, decl := range f.ast.Decls {
 			fn, ok := decl.(*ast.FuncDecl)

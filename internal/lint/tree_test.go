@@ -30,7 +30,6 @@ type goFile struct {
 	test      bool   // named _test.go
 	external  bool   // a test in package x_test
 	generated bool
-	lines     int
 	ast       *ast.File
 }
 
@@ -158,7 +157,6 @@ func parseTree(sources map[string][]byte) (*tree, error) {
 			test:      test,
 			external:  test && strings.HasSuffix(parsed.Name.Name, "_test"),
 			generated: ast.IsGenerated(parsed),
-			lines:     bytes.Count(content, []byte("\n")),
 			ast:       parsed,
 		})
 	}
