@@ -16,7 +16,7 @@ func TestADiscountKeepsWhatAChangeDoesNotName(t *testing.T) {
 		w.shop().Create("CODE", `{"discount":`+now+`}`)
 		got, err := w.update("CODE", `{"discount":`+change+`}`)
 		wanted := basetest.Decode[wire.Discount](t, want)
-		wanted.Evaluation = wire.Some[int64](wire.EvaluationOfGoods)
+		wanted.Evaluation = wire.Some[int64](wire.Evaluation3)
 		if w.ok(err); jsonOf(t, got.Discount) != jsonOf(t, wanted) {
 			t.Errorf("%s and %s: %s", now, change, jsonOf(t, got.Discount))
 		}

@@ -18,7 +18,7 @@ func TestSettingsOfProjects(t *testing.T) {
 	w.ok(err)
 	rules := wire.DefaultStackingRules()
 	rules.GiftCards = wire.CardsLast
-	if want.TimeZone != "UTC" || want.SessionsPerCustomer != 10 || want.Evaluation != wire.EvaluationOfGoods || !reflect.DeepEqual(want.StackingRules, rules) {
+	if want.TimeZone != "UTC" || want.SessionsPerCustomer != 10 || want.Evaluation != wire.Evaluation3 || !reflect.DeepEqual(want.StackingRules, rules) {
 		t.Fatalf("by default %+v", want)
 	}
 	set := func(body string) {

@@ -3,6 +3,8 @@ package promo
 import (
 	"encoding/binary"
 	"fmt"
+
+	"github.com/scrip-engine/scrip/wire"
 )
 
 // A stored discount. All numbers are unsigned LEB128 in their shortest form, all
@@ -17,13 +19,13 @@ import (
 //
 // Format 2 (codec_2.go) says what format 1 has no room for, and format 3 what a discount
 // of several currencies has, and nothing else: one discount has one encoding, so that
-// digests of two replicas agree (M6). Formats 4 to 6 are 1 to 3 of a discount OfGoods. All are
-// read for ever; a change of one is format 7.
+// digests of two replicas agree (M6). Formats 4 to 6 repeat these layouts for evaluation 2, and
+// 7 to 9 for evaluation 3. All of them remain readable.
 const (
 	codecVersion      = 1
 	codecVersionMore  = 2
 	codecVersionMoney = 3
-	codecVersionGoods = 3 // what OfGoods adds to each of them
+	codecLayouts      = 3 // formats per evaluation
 )
 
 // The flags of Unit say which references follow and which of them has a price.
@@ -50,10 +52,7 @@ func AppendDiscount(dst []byte, d *Discount) []byte {
 
 // format is the first byte of the stored form.
 func (d *Discount) format() uint8 {
-	if d.OfGoods {
-		return d.version() + codecVersionGoods
-	}
-	return d.version()
+	return d.version() + (d.evaluation()-1)*codecLayouts
 }
 
 // appendValue appends what the discount takes off.
@@ -112,12 +111,12 @@ func appendText(dst []byte, text string) []byte {
 func DecodeDiscount(src []byte) (d Discount, rest []byte, err error) {
 	r := newReader(src)
 	version := r.U8()
-	if r.Ok() && (version < codecVersion || version > codecVersionMoney+codecVersionGoods) {
+	if r.Ok() && (version < codecVersion || version > wire.Evaluation3*codecLayouts) {
 		return Discount{}, nil, fmt.Errorf("%w: %d", ErrVersion, version)
 	}
-	if d.OfGoods = version > codecVersionMoney; d.OfGoods {
-		version -= codecVersionGoods
-	}
+	evaluation := (version-1)/codecLayouts + 1
+	d.OfGoods, d.mergesLines = evaluation >= wire.EvaluationOfGoods, evaluation >= wire.Evaluation3
+	version -= (evaluation - 1) * codecLayouts
 	d.Kind, d.Effect = Kind(r.U8()), Effect(r.U8())
 	if d.Effect == AddManyItems {
 		r.manyUnits(&d)

@@ -48,7 +48,7 @@ func TestStepRefuses(t *testing.T) {
 	f("", ErrCorrupt)
 	f("02", ErrVersion)
 	f("0102", ErrCorrupt)
-	f("010107", ErrVersion) // of its discount
+	f("01010a", ErrVersion) // of its discount
 	f("010000000000"+"ff7f", ErrCorrupt)
 	f("0100000000"+"00"+"00"+"01"+"00000000"+"02", ErrCorrupt)
 }

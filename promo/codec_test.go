@@ -22,6 +22,7 @@ var golden = []struct {
 	{"010201904edc0b", percent(10000, 1500)},
 	{"01030100", fixed(0)},
 	{"010301bc05", fixed(700)},
+	{"070201904edc0b", with(percent(10000, 1500), func(d *Discount) { d.OfGoods, d.mergesLines = true, true })},
 	{"040201904edc0b", with(percent(10000, 1500), func(d *Discount) { d.OfGoods = true })},
 	{"0502019003" + "00" + "10" + "01" + "02" + "01", with(percent(400, 0), func(d *Discount) { d.OfGoods, d.Roles = true, []LineRole{{2, RoleShipping}} })},
 	{"010403010d70726f645f3568317070316e6700", Discount{Kind: Unit, Effect: AddMissingItems, UnitOff: 1, UnitType: ShippingUnit}},
@@ -85,7 +86,7 @@ func TestCodecRefuses(t *testing.T) {
 	}
 	f("", ErrCorrupt)
 	f("00", ErrVersion)
-	f("07", ErrVersion)
+	f("0a", ErrVersion)
 	f("030101f403"+"00"+"00"+"00", ErrCorrupt) // no currency
 	f("010001f403", ErrCorrupt)                // no kind
 	f("010501f403", ErrCorrupt)                // a kind of the future without a version

@@ -77,6 +77,10 @@ type Discount struct {
 	Kind   Kind
 	Effect Effect
 
+	// mergesLines is set from evaluation 3 on, and implies OfGoods. The discount then treats all
+	// lines of one product as one line, and all shipping lines as one shipment.
+	mergesLines bool
+
 	AmountOff   int64          // Amount: minor units, 1 to coupon.AmountMax
 	PercentOff  coupon.Percent // Percent: above 0, at most coupon.PercentMax
 	FixedAmount int64          // Fixed: minor units, 0 = what it touches becomes free

@@ -39,8 +39,10 @@ func fromRequest(w *wire.Discount) (d Discount, err error) {
 	case wire.EvaluationOfAll:
 	case wire.EvaluationOfGoods:
 		d.OfGoods = true
+	case wire.Evaluation3:
+		d.OfGoods, d.mergesLines = true, true
 	default:
-		return d, invalid("discount.evaluation", "must be 1 or 2")
+		return d, invalid("discount.evaluation", "must be 1, 2 or 3")
 	}
 	if d.Effect, err = ParseEffect("discount.effect", w.Effect); err != nil {
 		return d, err
@@ -122,10 +124,21 @@ func (d *Discount) Wire() *wire.Discount {
 		out.Buy = &wire.DiscountBuy{Quantity: wire.Some(d.Buy.Quantity), Repeat: wire.Some(d.Buy.Repeat), Of: ShownTargets(d.Buy.Of)}
 	}
 	if d.OfGoods {
-		out.Evaluation = wire.Some[int64](wire.EvaluationOfGoods)
+		out.Evaluation = wire.Some(int64(d.evaluation()))
 	}
 	d.showMoney(out)
 	return out
+}
+
+// evaluation returns the version of the pricing rules that the discount follows.
+func (d *Discount) evaluation() uint8 {
+	switch {
+	case !d.OfGoods:
+		return wire.EvaluationOfAll
+	case !d.mergesLines:
+		return wire.EvaluationOfGoods
+	}
+	return wire.Evaluation3
 }
 
 func showLimit(limit int64) wire.Opt[int64] {

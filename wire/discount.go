@@ -57,15 +57,17 @@ type Discount struct {
 	Currency string `json:"currency,omitempty" check:"currency"`
 	// Amounts are ours: what the discount is for orders in other currencies.
 	Amounts []DiscountAmounts `json:"amounts,omitzero" null:"keep"`
-	// Evaluation is ours: 2 means goods that were bought, 1 all that an order costs. A request
-	// without it gets the project's; in an answer absent is 1.
+	// Evaluation is the version of the pricing rules, an addition to the Voucherify API. It defaults
+	// to the project's in a request, and to 1 in a response.
 	Evaluation Opt[int64] `json:"evaluation,omitzero"`
 }
 
-// Values of Discount.Evaluation.
+// Values of Discount.Evaluation and Project.Evaluation. Each version builds on the previous one,
+// so compare them with < and >=.
 const (
-	EvaluationOfAll   = 1
-	EvaluationOfGoods = 2
+	EvaluationOfAll   = 1 // discounts and conditions cover the whole order, shipping included
+	EvaluationOfGoods = 2 // they cover purchased goods only
+	Evaluation3       = 3 // free shipping covers every parcel; per-line amounts apply per product
 )
 
 // HasAmounts reports money in the discount, which is in Currency.

@@ -88,7 +88,7 @@ const withoutCoins = new Set('AFN ALL AMD COP CRC CZK GYD HUF IDR IRR KPW LAK LB
 export const coins: Readonly<Record<string, number>> = { HUF: 100, TWD: 100 }
 
 /** Reports an amount that nobody can pay in a project that keeps such money whole. */
-export const isBelowCoin = (minor: number, currency: string, evaluation: number | undefined) => evaluation === 2 && minor % (coins[currency] ?? 1) !== 0
+export const isBelowCoin = (minor: number, currency: string, evaluation: number | undefined) => (evaluation ?? 1) >= 2 && minor % (coins[currency] ?? 1) !== 0
 
 /** Signs that people type and no browser knows. */
 const moreMarks: Readonly<Record<string, string[]>> = { CHF: ['fr', 'sfr'], INR: ['rs'], TRY: ['tl'] }

@@ -78,7 +78,7 @@ function projectFindings(project: Body, currency: string, currencies: readonly s
     findings.push(warning('currency', `The project counts in ${currency}, and the shop sells in ${others.join(', ')}. Percentages work there; amounts and gift cards `
       + `only if they name that currency. If that is all that the shop sells in, make a project for it: scrip projects create shop --currency ${others[0]}`))
   }
-  if (project.evaluation !== 2) {
+  if (Number(project.evaluation ?? 1) < 2) {
     findings.push(warning('evaluation', 'This project takes percentages off shipping, too. Change that in the settings of the console.'))
   }
   if (project.sessions_take_over !== true) {

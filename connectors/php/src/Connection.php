@@ -59,7 +59,7 @@ final class Connection
         $texts = array_filter([
             'currency' => $others === '' ? null : "The project counts in {$project['currency']}, and the shop sells in $others. Percentages work there; "
                 . 'amounts and gift cards only if they name that currency.',
-            'evaluation' => ($project['evaluation'] ?? null) === 2 ? null : 'This project takes percentages off shipping, too. Change that in the settings of the console.',
+            'evaluation' => ($project['evaluation'] ?? 1) >= 2 ? null : 'This project takes percentages off shipping, too. Change that in the settings of the console.',
             'sessions_take_over' => ($project['sessions_take_over'] ?? false) ? null
                 : 'A code in the cart on her phone keeps a customer from using it on her laptop. Switch on sessions_take_over of the project.',
         ]);

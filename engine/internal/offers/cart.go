@@ -37,7 +37,7 @@ func (c *cart) fill(p *catalog.Project, o *wire.Order) {
 			c.currency = unknownCurrency
 		}
 	}
-	c.order.Currency, c.order.Coin, c.order.CardsInCoins = c.currency, c.currency.Coin(), EvaluationOf(p) == wire.EvaluationOfGoods
+	c.order.Currency, c.order.Coin, c.order.CardsInCoins = c.currency, c.currency.Coin(), EvaluationOf(p) >= wire.EvaluationOfGoods
 	c.order.Amount, c.order.HasAmount = o.Amount.Get()
 	for i := range o.Items {
 		it := toItem(&o.Items[i])

@@ -2,6 +2,7 @@ package offers
 
 import (
 	"context"
+	"errors"
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
@@ -35,5 +36,14 @@ func (e *Offers) NewProject(ctx context.Context, p *catalog.CreateProject) error
 		p.IdempotencySource, p.Evaluation, p.GiftCards = core.SourceOrder, wire.EvaluationOfGoods, wire.CardsLast
 		p.SessionsTakeOver = true
 	}
-	return err
+	if err != nil {
+		return err
+	}
+	switch err := e.core.VersionFor(ctx, catalog.Format4); {
+	case err == nil:
+		p.Evaluation = wire.Evaluation3
+	case !errors.Is(err, core.ErrOlderNodes):
+		return core.Replication(&core.Call{}, err)
+	}
+	return nil
 }

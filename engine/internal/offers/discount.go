@@ -19,8 +19,8 @@ func (e *Offers) compileDiscount(c *core.Call, w *wire.Discount, field, key stri
 		own := *w
 		own.Evaluation = wire.Some(evaluation)
 		w = &own
-	} else if evaluation == wire.EvaluationOfGoods && evaluation != ofProject {
-		return nil, core.Field(c, key, field+"discount.evaluation", "is for projects that have it: set evaluation to 2 in the project first")
+	} else if evaluation > ofProject && evaluation <= wire.Evaluation3 {
+		return nil, core.Field(c, key, field+"discount.evaluation", "is newer than the project's: raise evaluation in the project first")
 	}
 	d, err := promo.FromRequest(w)
 	var invalid *wire.FieldError

@@ -16,7 +16,7 @@ func (r *Redemption) isOfGoods(p *part) bool {
 	if d, ok := r.discountOf(p); ok {
 		return d.OfGoods
 	}
-	return p.pays() || EvaluationOf(r.project) == wire.EvaluationOfGoods
+	return p.pays() || EvaluationOf(r.project) >= wire.EvaluationOfGoods
 }
 
 // roleOf is what a line is by the project's word.

@@ -78,7 +78,7 @@ func (e *Offers) hasProducts(v catalog.View, project uint32) bool {
 
 // hasCollections reports collections that a line may belong to by what it says itself.
 func (e *Offers) hasCollections(v catalog.View, p *catalog.Project) bool {
-	return EvaluationOf(p) == wire.EvaluationOfGoods && v.HasDocuments() && v.CountDocuments(p.Ordinal, catalog.DocumentCollection) > 0
+	return EvaluationOf(p) >= wire.EvaluationOfGoods && v.HasDocuments() && v.CountDocuments(p.Ordinal, catalog.DocumentCollection) > 0
 }
 
 // pricedItems are lines of an order with the prices that are known, where they say none.
@@ -122,7 +122,7 @@ func (e *Offers) atPricesOf(p *catalog.Project, items, before []wire.OrderItem, 
 	items = slices.Clone(items) // the request stays as it is
 	for i := range items {
 		g, it := e.goodsOfLine(v, p.Ordinal, &items[i]), toItem(&items[i])
-		if it.HasPrice || it.HasAmount || g.Product == nil || !g.isCard() && (!isSold || EvaluationOf(p) != wire.EvaluationOfGoods) {
+		if it.HasPrice || it.HasAmount || g.Product == nil || !g.isCard() && (!isSold || EvaluationOf(p) < wire.EvaluationOfGoods) {
 			continue
 		}
 		for k := range before { // the line at the same place first
@@ -155,7 +155,7 @@ func (e *Offers) checkPriced(c *core.Call, p *catalog.Project, items []wire.Orde
 func (e *Offers) goodsOfLine(v catalog.View, project uint32, said *wire.OrderItem) goods {
 	it := toItem(said)
 	g := e.FindGoods(v, project, it.ProductID, it.SKUID, said.SourceID, said.RelatedObject)
-	if g.Product == nil && said.Product.SourceID+said.SKU.SourceID != "" && EvaluationOf(v.Project(project)) == wire.EvaluationOfGoods {
+	if g.Product == nil && said.Product.SourceID+said.SKU.SourceID != "" && EvaluationOf(v.Project(project)) >= wire.EvaluationOfGoods {
 		return e.FindGoods(v, project, said.Product.SourceID, said.SKU.SourceID, "", "")
 	}
 	return g

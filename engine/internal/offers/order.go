@@ -83,7 +83,7 @@ func (e *Offers) changedOrder(ctx context.Context, c *core.Call, ch *OrderChange
 	}
 	said, named := *ch, *ch.Req
 	named.Items = e.withIDs(p, named.Items)
-	if said.Req, err = was.writtenAs(&named); err == nil && EvaluationOf(p) == wire.EvaluationOfGoods {
+	if said.Req, err = was.writtenAs(&named); err == nil && EvaluationOf(p) >= wire.EvaluationOfGoods {
 		said.Req, err = was.withReturned(said.Req)
 	}
 	if err != nil {

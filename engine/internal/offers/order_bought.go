@@ -154,7 +154,7 @@ func (r *Redemption) followBought(o *ShopOrder, b *boughtOrder) {
 	meant, isLess := b.meant(r.order)
 	if isLess && !r.validates { // whoever asks what a code would give may ask for another order
 		// A project of v1.1.0 may say a part of what is left.
-		r.paid.isLess = EvaluationOf(r.project) == wire.EvaluationOfGoods || len(r.order.Items) > 0 || saidAmount(r.order) > b.order.Amount.Value-slices.Max(b.taken)
+		r.paid.isLess = EvaluationOf(r.project) >= wire.EvaluationOfGoods || len(r.order.Items) > 0 || saidAmount(r.order) > b.order.Amount.Value-slices.Max(b.taken)
 	}
 	if meant != nil && len(r.buffers.order)+len(r.req.Metadata)+len(r.req.TrackingID)+len(wire.AppendItems(nil, meant.Items)) > coupon.KeptBytesMax {
 		meant.Items = r.req.Order.Items // more could not be kept with the redemption

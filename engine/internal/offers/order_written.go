@@ -26,7 +26,7 @@ func (o *ShopOrder) written() (lines []wire.OrderItem, amount int64, err error) 
 // readNewerCart finds a redemption that has other lines than the order was written down with before. Gift cards stay with
 // the order: a shop may leave them out of what it asks a discount for.
 func (e *Offers) readNewerCart(p *catalog.Project, o *ShopOrder) error {
-	if EvaluationOf(p) != wire.EvaluationOfGoods || o.Sale == nil || o.Sale.Counted().Settled || len(o.Redemptions) == 0 {
+	if EvaluationOf(p) < wire.EvaluationOfGoods || o.Sale == nil || o.Sale.Counted().Settled || len(o.Redemptions) == 0 {
 		return nil
 	}
 	b, err := o.bought()
@@ -81,7 +81,7 @@ func (r *Redemption) withLinesOf(o *ShopOrder) (*wire.Order, error) {
 		own.Items = r.E.atPricesOf(r.project, own.Items, lines, o.Sale.Uses > 0)
 		return &own, nil
 	}
-	byNumber := !own.Amount.Set && len(o.Redemptions) == 0 && EvaluationOf(r.project) == wire.EvaluationOfGoods
+	byNumber := !own.Amount.Set && len(o.Redemptions) == 0 && EvaluationOf(r.project) >= wire.EvaluationOfGoods
 	own.Items, own.Amount = lines, wire.Some(own.Amount.Or(amount))
 	if withCards := r.known.sellsCards && own.Amount.Value > goods; !byNumber && !withCards {
 		return nil, nil
@@ -91,7 +91,7 @@ func (r *Redemption) withLinesOf(o *ShopOrder) (*wire.Order, error) {
 
 // sayIgnored tells a shop that writes codes down with an order that nothing became of them. out is nil for a refusal.
 func (e *Offers) sayIgnored(c *core.Call, req *wire.OrderPut, out *wire.OrderCalculated) *wire.OrderCalculated {
-	if out != nil && req.HasRedeemables() && EvaluationOf(ProjectOf(c, e.core.Catalog.View())) == wire.EvaluationOfGoods {
+	if out != nil && req.HasRedeemables() && EvaluationOf(ProjectOf(c, e.core.Catalog.View())) >= wire.EvaluationOfGoods {
 		out.Notice = sentences(out.Notice, "The field redeemables is ignored here. POST /v1/redemptions redeems codes, and POST /v1/orders/{id}/changes changes those of an order.")
 	}
 	return out

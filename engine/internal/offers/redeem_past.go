@@ -96,7 +96,7 @@ func (r *Redemption) discountPast(p *part) error {
 func (r *Redemption) pastDiscount(off int64) promo.Discount {
 	var goods promo.Goods
 	r.stack.Goods(&goods, nil)
-	ofGoods := EvaluationOf(r.project) == wire.EvaluationOfGoods && off <= goods.Left // else it was off the shipping, too
+	ofGoods := EvaluationOf(r.project) >= wire.EvaluationOfGoods && off <= goods.Left // else it was off the shipping, too
 	return promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(off, 1), OfGoods: ofGoods}
 }
 

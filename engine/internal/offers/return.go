@@ -170,7 +170,7 @@ func (r *GoodsReturn) insteadOf(refusal error) (shard.Reply, error) {
 func (r *GoodsReturn) coin() int64 {
 	p := ProjectOf(r.C, r.E.core.Catalog.View())
 	currency, err := coupon.ParseCurrency(cmp.Or(r.Sold.head.Currency, p.Currency))
-	if err != nil || EvaluationOf(p) != wire.EvaluationOfGoods {
+	if err != nil || EvaluationOf(p) < wire.EvaluationOfGoods {
 		return 1
 	}
 	return currency.Coin()

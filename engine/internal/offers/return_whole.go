@@ -53,7 +53,7 @@ func (r *GoodsReturn) wholeSale(ctx context.Context) error {
 // computed anew, so a return would refund what nobody has paid. Older projects refund by the redemption.
 func (r *GoodsReturn) paidAsSold(all []*soldOnOrder) error {
 	p := ProjectOf(r.C, r.E.core.Catalog.View())
-	if EvaluationOf(p) != wire.EvaluationOfGoods || len(all) == 0 || lastReturn(all, nil) != nil {
+	if EvaluationOf(p) < wire.EvaluationOfGoods || len(all) == 0 || lastReturn(all, nil) != nil {
 		return nil
 	}
 	said, err := r.E.saidPaid(p.Ordinal, r.named.parent.OrderName())

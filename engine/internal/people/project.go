@@ -62,7 +62,7 @@ func (e *People) UpdateProject(ctx context.Context, c core.Call, req *wire.Proje
 	if err := e.patchReleases(&c, req.Releases, body); err != nil {
 		return nil, err
 	}
-	if err := patchEvaluation(&c, offers.ProjectOf(&c, e.core.Catalog.View()), req, body); err != nil {
+	if err := e.patchEvaluation(ctx, &c, offers.ProjectOf(&c, e.core.Catalog.View()), req, body); err != nil {
 		return nil, err
 	}
 	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpUpdate, req, body)

@@ -1,6 +1,7 @@
 package people
 
 import (
+	"context"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -11,11 +12,16 @@ import (
 
 // patchEvaluation adds to body by which rules discounts are computed. What stays as it is is left out: clients send back all
 // that they have read, and older nodes do not know these settings.
-func patchEvaluation(c *core.Call, p *catalog.Project, req *wire.ProjectUpdate, body *catalog.UpdateProject) error {
+func (e *People) patchEvaluation(ctx context.Context, c *core.Call, p *catalog.Project, req *wire.ProjectUpdate, body *catalog.UpdateProject) error {
 	switch n, ok := req.Evaluation.Get(); {
 	case !ok || n == offers.EvaluationOf(p):
-	case n != wire.EvaluationOfAll && n != wire.EvaluationOfGoods:
-		return core.Field(c, wire.KeyInvalidPayload, "evaluation", "must be 1 or 2")
+	case n < wire.EvaluationOfAll || n > wire.Evaluation3:
+		return core.Field(c, wire.KeyInvalidPayload, "evaluation", "must be 1, 2 or 3")
+	case n == wire.Evaluation3:
+		if err := e.core.VersionFor(ctx, catalog.Format4); err != nil {
+			return core.Replication(c, err)
+		}
+		fallthrough
 	default:
 		body.Evaluation = catalog.Set(uint8(n))
 	}

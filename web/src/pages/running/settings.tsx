@@ -32,7 +32,7 @@ const formOf = (p: Project, f: Formats) => ({
   goodwill: p.goodwill_a_day ? 'some' : 'none', aDay: p.goodwill_a_day ? f.field(p.goodwill_a_day) : '',
   sales: p.card_sales_a_day ? 'some' : 'none', sold: p.card_sales_a_day ? f.field(p.card_sales_a_day) : '',
   origins: p.public_keys.origins, allow: p.public_keys.allow,
-  counts: p.evaluation === 2 ? 'goods' : 'all', shipping: p.not_goods.shipping, fees: p.not_goods.fees,
+  counts: p.evaluation >= 2 ? 'goods' : 'all', shipping: p.not_goods.shipping, fees: p.not_goods.fees,
   releases: releasesFormOf(p.releases, f),
 })
 type Form = ReturnType<typeof formOf>
