@@ -87,6 +87,9 @@ type Project struct {
 	Evaluation uint8 `json:"evaluation,omitempty" since:"3"`
 	// Defaults says whose defaults hold where a request says nothing, in the API's word; empty is Scrip's.
 	Defaults string `json:"defaults,omitempty" since:"3"`
+	// Compatibility is the release whose behaviour an administrator has chosen. Empty means the
+	// one that the engine determined from the data.
+	Compatibility string `json:"compatibility,omitempty" since:"4"`
 	// Shipping and Fees name lines of orders that are no goods.
 	Shipping []string `json:"shipping,omitempty" since:"3"`
 	Fees     []string `json:"fees,omitempty" since:"3"`

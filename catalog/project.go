@@ -53,6 +53,7 @@ type UpdateProject struct {
 	SessionsTakeOver    Patch[bool]     `json:"sessions_take_over,omitzero" since:"3"`
 	Releases            Patch[Releases] `json:"releases,omitzero" since:"3"`
 	DisplayName         Patch[string]   `json:"display_name,omitzero" since:"3"`
+	Compatibility       Patch[string]   `json:"compatibility,omitzero" since:"4"`
 }
 
 func (*Init) kind() Kind          { return KindInit }
@@ -106,6 +107,7 @@ func (b *UpdateProject) check() error {
 	c.wordOrNone("time_zone", b.TimeZone.value)
 	c.text("display_name", b.DisplayName.value, 0, DescriptionBytesMax)
 	c.wordOrNone("defaults", b.Defaults.value)
+	c.wordOrNone("compatibility", b.Compatibility.value)
 	c.atLeast("sessions_per_customer", b.SessionsPerCustomer.value, 0)
 	c.names("shipping", b.Shipping.value, NotGoodsMax)
 	c.names("fees", b.Fees.value, NotGoodsMax)
@@ -175,6 +177,7 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	b.Releases.onto(&p.Releases, "releases", &changed)
 	b.Evaluation.onto(&p.Evaluation, "evaluation", &changed)
 	b.Defaults.onto(&p.Defaults, "defaults", &changed)
+	b.Compatibility.onto(&p.Compatibility, "compatibility", &changed)
 	switches := len(changed)
 	b.DisplayName.onto(&p.DisplayName, "display_name", &changed)
 	b.Shipping.onto(&p.Shipping, "not_goods.shipping", &changed)

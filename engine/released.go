@@ -193,8 +193,9 @@ func (e *Engine) ClusterStatus(ctx context.Context) (ClusterStatus, error) {
 	return e.node.ClusterStatus(ctx)
 }
 
-// Zone is the time zone of the caller's project: days that a question names are its days.
-func (e *Engine) Zone(c Call) *time.Location { return e.offers.Zone(c) }
+// Zone returns the time zone of dates without a time in the caller's queries: the project's, or
+// UTC if the project has the behaviour of v1.1.0.
+func (e *Engine) Zone(c Call) *time.Location { return e.offers.QueryZone(&c) }
 
 // Defaults says whose defaults hold in the caller's project: wire.DefaultsScrip or wire.DefaultsVoucherify.
 func (e *Engine) Defaults(c Call) string { return e.offers.WhoseDefaults(c) }

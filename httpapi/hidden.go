@@ -11,7 +11,12 @@ import (
 )
 
 // hides says what an answer leaves out for who asks.
-type hides struct{ codes, customers bool }
+type hides struct {
+	codes, customers bool
+	// legacy limits customers to what v1.1.0 hid: the customer object, but not the metadata and
+	// tracking IDs around it.
+	legacy bool
+}
 
 func hiddenFrom(r staff.Role) hides {
 	return hides{codes: !r.SeesCodes(), customers: !r.May(staff.Customers, staff.Read)}
@@ -59,6 +64,9 @@ var harmless = map[string]bool{
 
 // mayAskFor reports whether a parameter of a list tells nothing that is hidden.
 func (h hides) mayAskFor(name, value string) bool {
+	if h.legacy && !h.codes {
+		return true
+	}
 	if name == "order" {
 		return !(h.codes && strings.Contains(value, "code")) && !(h.customers && strings.Contains(value, "customer"))
 	}
@@ -134,14 +142,16 @@ func (h hides) walk(v any) any {
 			switch {
 			case h.customers && name == "customer":
 				v[name] = onlyID(field)
-			case h.customers && tellsCustomer(v, name):
+			case h.legacy && name == "stop_url": // added in v1.2.0
+				delete(v, name)
+			case h.customers && !h.legacy && tellsCustomer(v, name):
 				switch delete(v, name); name {
 				case "metadata":
 					v[name] = map[string]any{}
 				case "tracking_id":
 					v[name] = nil
 				}
-			case h.customers && name == "metadata" && ofVoucher(v):
+			case h.customers && !h.legacy && name == "metadata" && ofVoucher(v):
 				withoutPersons(field)
 			case !h.codes:
 				v[name] = h.walk(field)

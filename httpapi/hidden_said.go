@@ -15,7 +15,7 @@ import (
 // repeatsOnly reports that answers to changes have of a customer only what the request has said.
 func (x *exchange) repeatsOnly() bool {
 	c := &x.call.Caller
-	return c.Limits != 0 && !c.May(staff.Customers, staff.Read)
+	return c.Limits != 0 && !c.LegacyRights && !c.May(staff.Customers, staff.Read)
 }
 
 // repeat leaves in the answer to a redemption what its request has said. An order that is sent again gets the answer of then,

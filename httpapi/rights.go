@@ -43,6 +43,10 @@ func (x *exchange) admitLimited() error {
 		return nil
 	}
 	x.hidden = hides{codes: !redeems && !c.May(staff.Codes, staff.Read) && x.route.area != staff.HandOut, customers: !c.May(staff.Customers, staff.Read)}
+	if c.LegacyRights && x.hidden.customers {
+		x.hidden.legacy = true
+		x.hidden.customers = !redeems
+	}
 	return x.guessable()
 }
 

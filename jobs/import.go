@@ -22,6 +22,9 @@ func (w *work) importFile(ctx context.Context) error {
 	if p.Refused != "" {
 		return failf(wire.KeyInvalidPayload, "%s", p.Refused)
 	}
+	if p.Reading != nil {
+		p.Reading.Legacy = isLegacy(w.r.cfg.Host, w.job.Project)
+	}
 	w.file = &p
 	if !spoolName(w.job.Spool) {
 		return failf(wire.KeyInternalError, "the job names no spooled file")

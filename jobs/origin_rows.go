@@ -61,6 +61,9 @@ func translate(header []string, rows wire.Rows, how *wire.ImportReading) (*trans
 	case from.Bare() && how.Type == "":
 		return nil, failf(wire.KeyInvalidPayload, "%s: the file does not say what its codes give. Name a campaign that gives the same, with --campaign", from.Title())
 	}
+	if how.Legacy {
+		from = from.KeepingPersons()
+	}
 	how.From = from.Name()
 	switch from.Unit() {
 	case origin.Major:

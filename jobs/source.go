@@ -39,6 +39,8 @@ type source struct {
 	header func(column string) string
 	// unclear is why nobody can say what the file means. One that was begun is finished as it was.
 	unclear error
+	// droppedPIN is set once dropLegacyPIN has changed a row.
+	droppedPIN bool
 
 	// talk is what is asked about a table that is studied, doubts what its last reading has left open, and watched its rows.
 	talk    *questions.Talk
@@ -219,6 +221,7 @@ func (s *source) eachJSON(yield func(record) error) error {
 		rec := record{row: int64(i) + 1, bad: bad, code: item.Code}
 		if bad == nil {
 			rec.item = keep(item)
+			s.dropLegacyPIN(rec.item)
 			if s.how != nil && s.how.Drops("campaign") {
 				rec.item.Campaign, rec.item.CampaignID = "", ""
 			}

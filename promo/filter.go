@@ -16,6 +16,9 @@ import (
 // conditions on their fields, of which all must be met, or one. It never changes, and any number
 // of goroutines may ask it.
 type Filter struct {
+	// UTCBounds makes $after and $before read dates without a time as UTC days.
+	UTCBounds bool
+
 	any        bool // one is enough
 	conditions []filterCondition
 }
@@ -212,7 +215,7 @@ func (f *Filter) Meets(now int64, zone *time.Location, of func(field string) []b
 	at := time.UnixMilli(now).In(zone)
 	for i := range f.conditions {
 		c := &f.conditions[i]
-		if c.meets(at, of(c.field)) == f.any {
+		if c.meets(at, boundsZone(zone, f.UTCBounds), of(c.field)) == f.any {
 			return f.any
 		}
 	}
@@ -226,18 +229,26 @@ func (f *Filter) Dated() bool {
 	})
 }
 
-func (c *filterCondition) meets(now time.Time, member []byte) bool {
+// boundsZone returns the time zone of dates in $after and $before.
+func boundsZone(zone *time.Location, utc bool) *time.Location {
+	if utc {
+		return time.UTC
+	}
+	return zone
+}
+
+func (c *filterCondition) meets(now time.Time, bounds *time.Location, member []byte) bool {
 	if c.fold {
 		member = bytes.ToLower(member)
 	}
 	for i := range c.tests {
-		if t := &c.tests[i]; t.operator == opIsNot && t.namesDay(now, member) || !t.meets(now.Location(), member) && !t.meetsAge(now, member) {
+		if t := &c.tests[i]; t.operator == opIsNot && t.namesDay(now, member) || !t.meets(bounds, member) && !t.meetsAge(now, member) {
 			return false
 		}
 	}
 	for i := range c.state {
 		is := test{operator: opIs, values: []value{{text: c.state[i].state, quoted: true}}}
-		if is.meets(now.Location(), member) == c.state[i].not {
+		if is.meets(bounds, member) == c.state[i].not {
 			return false
 		}
 	}
@@ -277,7 +288,7 @@ func (f *Filter) Between(field string, zone *time.Location) (from, until int64) 
 		if t.operator != opAfter && t.operator != opBefore {
 			return
 		}
-		switch at := int64(t.values[0].time.In(zone, false)); {
+		switch at := int64(t.values[0].time.In(boundsZone(zone, f.UTCBounds), false)); {
 		case t.operator == opAfter:
 			from = max(from, at+1)
 		case until == 0 || at < until:

@@ -35,6 +35,8 @@ type RuleRequest struct {
 	// clocks they mean.
 	Now  int64
 	Zone *time.Location
+	// UTCBounds makes $after and $before read dates without a time as UTC days.
+	UTCBounds bool
 	// Context knows what the request does not say. Without one nothing of that is known.
 	Context RuleContext
 	// Room has an entry for each of Rules.Limits.
@@ -335,7 +337,7 @@ func (c *condition) meetsMember(q *RuleRequest, metadata wire.Raw) bool {
 // meetsValue asks a value as canonical JSON; empty where there is none.
 func (c *condition) meetsValue(q *RuleRequest, value []byte) bool {
 	for i := range c.tests {
-		if !c.tests[i].meets(q.zone(), value) {
+		if !c.tests[i].meets(boundsZone(q.zone(), q.UTCBounds), value) {
 			return false
 		}
 	}

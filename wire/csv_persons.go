@@ -40,10 +40,15 @@ func NamesSomebody(name string) (yes bool) {
 // TellsSomebody is NamesSomebody for metadata that is there: Mobile may be yes, and then nobody's number.
 func TellsSomebody(name, value string) bool { return NamesSomebody(name) && isPerson(name, value) }
 
+// omits reports whether a column is excluded from metadata because it holds personal data.
+func (v *VoucherCSV) omits(c *csvColumn) bool {
+	return c.somebody && (v.how == nil || !v.how.Legacy)
+}
+
 // Metadata lists the columns that are kept as metadata.
 func (v *VoucherCSV) Metadata() (headers []string) {
 	for _, c := range v.columns {
-		if c.set == nil && !c.somebody {
+		if c.set == nil && !v.omits(&c) {
 			headers = append(headers, c.header)
 		}
 	}
@@ -54,7 +59,7 @@ func (v *VoucherCSV) Metadata() (headers []string) {
 // the customer was erased.
 func (v *VoucherCSV) leftOut() (headers []string) {
 	for i := range v.columns {
-		if c := &v.columns[i]; c.set == nil && c.somebody {
+		if c := &v.columns[i]; c.set == nil && v.omits(c) {
 			headers = append(headers, c.header)
 		}
 	}

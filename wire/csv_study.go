@@ -97,7 +97,7 @@ func (v *VoucherCSV) Columns() (all []ImportColumn) {
 		switch {
 		case c.header == "":
 			continue
-		case c.set == nil && c.somebody:
+		case c.set == nil && v.omits(c):
 			one.Field = ""
 		case c.set == nil:
 			one.Field = "metadata." + c.key

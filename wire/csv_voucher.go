@@ -330,7 +330,7 @@ func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, refused [
 			if v.how != nil && column.key != column.header { // as an export names metadata
 				cell = FromSheet(cell)
 			}
-			if !column.somebody {
+			if !v.omits(column) {
 				row.metadata = append(row.metadata, csvMember{column.key, cell})
 			}
 			row.began = row.began || column.name == "began"

@@ -69,6 +69,9 @@ type ImportReading struct {
 	Minus string `json:"minus,omitempty"`
 	// Kinds are what was answered about words for kinds of codes, each of which stands in Works.
 	Kinds []ColumnMeaning `json:"kinds,omitempty"`
+	// Legacy keeps names and addresses as metadata and ignores the JSON field pin, as v1.1.0 did.
+	// It follows the project's compatibility setting and is not stored with a job.
+	Legacy bool `json:"-"`
 }
 
 // Answered reports that somebody has said more of the file than the first releases could be told.

@@ -45,6 +45,8 @@ type APIKey struct {
 	CreatedAt Time      `json:"created_at"`
 	RevokedAt Time      `json:"revoked_at,omitzero"`
 	ExpiresAt Time      `json:"expires_at,omitzero"`
+	// LegacyRights marks, in lists, a key that keeps the wider rights its scopes had in v1.1.0.
+	LegacyRights bool `json:"legacy_rights,omitempty"`
 	// MakerID is ours: the member of the team who has made the key, where that is known. Lists have it.
 	MakerID string `json:"maker_id,omitempty"`
 	// LastUsedAt is ours: the beginning of the hour in which the key was used last. Lists have it.

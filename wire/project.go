@@ -47,6 +47,8 @@ type Project struct {
 	Object     string     `json:"object"` // project
 	// SessionsTakeOver: a session takes over what others of the same customer have reserved, unless these are being paid.
 	SessionsTakeOver bool `json:"sessions_take_over"`
+	// Compatibility is the release whose behaviour the project has where v1.1.0 and v1.2.0 differ.
+	Compatibility string `json:"compatibility,omitempty"`
 	// Releases say what a second person has to release.
 	Releases Releases `json:"releases"`
 	// DisplayName is what customers and the team call the shop.
@@ -73,6 +75,7 @@ type ProjectUpdate struct {
 	SessionsTakeOver      Opt[bool]                `json:"sessions_take_over,omitzero" null:"keep"`
 	Releases              Opt[ReleasesUpdate]      `json:"releases,omitzero" null:"keep"`
 	DisplayName           Opt[string]              `json:"display_name,omitzero" null:"keep" max:"255"`
+	Compatibility         string                   `json:"compatibility,omitempty" enum:"v1.1.0,v1.2.0"`
 	// Currency and CaseSensitive cannot change. They are here for who sends back what was read.
 	Currency      string    `json:"currency,omitempty"`
 	CaseSensitive Opt[bool] `json:"case_sensitive,omitzero"`

@@ -100,6 +100,19 @@ func Names() (names []string) {
 // SameName reports that two headers are the same but for case and the signs between words.
 func SameName(a, b string) bool { return fold(a) == fold(b) }
 
+// KeepingPersons returns a reader of the same file that keeps names and addresses as metadata.
+// Call it before Skip and Drop.
+func (o *Origin) KeepingPersons() *Origin {
+	s := *o.sys
+	s.columns = slices.Clone(s.columns)
+	for i := range s.columns {
+		if c := &s.columns[i]; c.how == somebody {
+			c.how, c.says = kept, "kept as metadata"
+		}
+	}
+	return open(&s, o.header)
+}
+
 func open(s *system, header []string) *Origin {
 	o := &Origin{sys: s, header: header, at: map[string]int{}, lost: make([]Loss, len(header)), skipped: make([]bool, len(header)), dropped: make([]bool, len(header))}
 	o.row.o = o

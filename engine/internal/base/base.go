@@ -76,6 +76,7 @@ func (e *Base) Open() error {
 	if err := e.openShards(); err != nil {
 		return err
 	}
+	e.logLegacyProjects()
 	return e.openViews()
 }
 

@@ -34,6 +34,9 @@ func (e *Base) openCatalog() error {
 	}
 	ctx, cancel := e.Node.StartWait()
 	defer cancel()
+	if err := e.recordUpgrade(ctx); err != nil {
+		return fmt.Errorf("record which release last served the data: %w", err)
+	}
 	return e.bootstrap(ctx)
 }
 

@@ -265,7 +265,7 @@ func (e *Bulk) madeBy(job uint32) (made []wire.CampaignMade) {
 // asked adds what the campaign and the project say to the request.
 func (e *Bulk) asked(ctx context.Context, c *core.Call, req *ImportRequest, campaign *catalog.Campaign) *jobs.Asked {
 	p := offers.ProjectOf(c, e.core.Catalog.View())
-	how := wire.ImportReading{ImportHints: req.ImportHints, Currency: p.Currency}
+	how := wire.ImportReading{ImportHints: req.ImportHints, Currency: p.Currency, Legacy: e.core.IsLegacy(p)}
 	if campaign == nil {
 		how.Zone = e.offers.ZoneOf(p, &catalog.Campaign{}).String()
 	} else {

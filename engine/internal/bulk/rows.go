@@ -264,7 +264,8 @@ func (e *Bulk) mayChangeCards(ctx context.Context, c *core.Call, put *catalog.Pu
 		if r.Look(&l); !l.View.Found {
 			return nil
 		}
-		if req.HolderID.Value != "" || req.Holder != nil || req.PIN.Set && !l.View.PIN.IsZero() {
+		setsHolder := req.HolderID.Value != "" || req.Holder != nil
+		if setsHolder && !c.Caller.LegacyRights || req.PIN.Set && !l.View.PIN.IsZero() {
 			return offers.MayGiveCards(c, l.View.IsGift && l.View.Balance > 0)
 		}
 		return offers.MayChangeCard(c, &l.View, wire.CodeFields{Active: req.Active, StartDate: req.StartDate, ExpirationDate: req.ExpirationDate})

@@ -20,6 +20,8 @@ type Caller struct {
 	Limits staff.Limits
 	// Bound says that the key opens from some networks only: Engine.OpensFrom knows which.
 	Bound bool
+	// LegacyRights marks a key that keeps the wider rights its scopes had in v1.1.0.
+	LegacyRights bool
 
 	proven proven
 }

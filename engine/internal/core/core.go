@@ -32,8 +32,9 @@ type Core struct {
 	Catalog *catalog.Catalog
 	CatLog  *raftstore.Group[catalog.Reply]
 	Shards  []*ShardGroup
-	Applied Signal        // rings after every entry of a shard
-	Proof   *CatalogProof // nil on a node that is alone
+	upgrade atomic.Pointer[UpgradeRecord] // nil while another node may still write it
+	Applied Signal                        // rings after every entry of a shard
+	Proof   *CatalogProof                 // nil on a node that is alone
 	Gate    gate
 
 	Alone     bool   // there is no other node, and cannot be

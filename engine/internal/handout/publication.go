@@ -164,7 +164,7 @@ func (n *Publishing) named(ctx context.Context) error {
 		return err
 	}
 	v := &l.View
-	if err := offers.MayGiveCards(n.C, v.IsGift && (v.Balance > 0 || !n.Joins)); err != nil {
+	if err := offers.MayPublishCards(n.C, v.IsGift && (v.Balance > 0 || !n.Joins)); err != nil {
 		return err
 	}
 	if r.Group != n.Group {
@@ -198,7 +198,7 @@ func (n *Publishing) ofCampaign(ctx context.Context) (err error) {
 	if offers.IsPromotion(n.campaign) {
 		return offers.NoVouchers(n.C)
 	}
-	if err = offers.MayGiveCards(n.C, offers.IsOfCards(n.campaign) && !n.Joins); err != nil {
+	if err = offers.MayPublishCards(n.C, offers.IsOfCards(n.campaign) && !n.Joins); err != nil {
 		return err
 	}
 	n.want = int(said.Count.Or(1))

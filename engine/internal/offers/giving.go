@@ -56,6 +56,9 @@ func (e *Offers) MayGiveBy(c *core.Call, body catalog.Body) error {
 		return nil
 	}
 	v := e.core.Catalog.View()
+	if c.Caller.LegacyRights && legacyRightsCover(v, body) {
+		return nil
+	}
 	switch b := body.(type) {
 	case *catalog.CreateCampaign:
 		return mayGive(c, nil, campaignGives(v, &catalog.Campaign{Project: b.Project, Voucher: b.Voucher, Publishing: b.Publishing}))

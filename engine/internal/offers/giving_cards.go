@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,6 +20,14 @@ func MayGiveCards(c *core.Call, some bool) error {
 		return nil
 	}
 	return mayGive(c, nil, new(giving))
+}
+
+// MayPublishCards is MayGiveCards for a publication, which v1.1.0 allowed with the scope codes.
+func MayPublishCards(c *core.Call, some bool) error {
+	if c.Caller.LegacyRights && c.Caller.May(staff.Codes, staff.Change) {
+		return nil
+	}
+	return MayGiveCards(c, some)
 }
 
 // cardGives is what a card gives after a change.
@@ -51,7 +60,7 @@ func (e *Offers) hasMoney(p *catalog.Project, code string) bool {
 // mayChangeTerms refuses to take away what a card with money or points was bound by.
 func (e *Offers) mayChangeTerms(c *core.Call, p *catalog.Project, was, now *codeTerms) error {
 	dropped := was.Rule != "" && was.Rule != now.Rule || len(was.Schedule) > 0 && !bytes.Equal(was.Schedule, now.Schedule)
-	if !dropped || GivesFreely(c) {
+	if !dropped || GivesFreely(c) || c.Caller.LegacyRights {
 		return nil
 	}
 	return MayGiveCards(c, e.hasMoney(p, was.Code))
@@ -68,7 +77,7 @@ func MayChangeCard(c *core.Call, v *shard.CodeView, set wire.CodeFields) error {
 	if on, ok := set.Active.Get(); ok && on {
 		q.Clear |= shard.SpecDisabled
 	}
-	return mayGive(c, cardGives(v, &shard.Update{}), cardGives(v, &q))
+	return mayUpdateCard(c, v, &q)
 }
 
 // MayRestoreCard is MayChangeCard for a code that gets back what was there before.

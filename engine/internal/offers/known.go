@@ -213,7 +213,7 @@ func (k *knownLine) In(collection string) promo.Answer {
 		if !k.isGoods() {
 			return promo.No // "all that is not on sale" means no shipping
 		}
-		return promo.AnswerOf(set.filter.Meets(k.r.Now, k.r.E.ZoneOf(k.r.project, &catalog.Campaign{}), k.field))
+		return promo.AnswerOf(k.r.E.meetsFilter(k.r.project, set.filter, k.r.Now, k.field))
 	}
 	return promo.AnswerOf(k.r.E.inSet(k.r.project, set, &k.goods, k.r.Now))
 }
@@ -280,7 +280,7 @@ func (e *Offers) inSet(p *catalog.Project, set *memberSet, g *goods, now int64) 
 		return false
 	}
 	if set.filter != nil {
-		return set.filter.Meets(now, e.ZoneOf(p, &catalog.Campaign{}), g.field)
+		return e.meetsFilter(p, set.filter, now, g.field)
 	}
 	return g.Sku != nil && set.members.has(uint64(g.Sku.Ordinal)) || g.Product != nil && set.members.has(uint64(g.Product.Ordinal))
 }
@@ -358,7 +358,7 @@ func (e *Offers) inSegment(v catalog.View, p *catalog.Project, segment *catalog.
 			return false, false
 		}
 	}
-	return set.filter.Meets(who.now, e.ZoneOf(p, &catalog.Campaign{}), facts.field), true
+	return e.meetsFilter(p, set.filter, who.now, facts.field), true
 }
 
 // IsMember looks for a customer under every id that leads to the same person.

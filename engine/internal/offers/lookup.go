@@ -205,7 +205,7 @@ func (r *Redemption) simulatedFor() int64 {
 	if !r.req.Now.IsDay() {
 		return int64(r.req.Now)
 	}
-	return int64(r.req.Now.In(r.E.ZoneOf(r.project, new(catalog.Campaign)), false))
+	return int64(r.req.Now.In(r.E.QueryZone(r.C), false))
 }
 
 func (r *Redemption) read() {

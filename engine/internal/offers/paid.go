@@ -62,7 +62,7 @@ func (r *Redemption) readPaid(ctx context.Context) error {
 		return nil
 	}
 	follows := r.followsOthers()
-	if !follows && (r.validates || !r.namesCard()) {
+	if !follows && (r.validates || !r.namesCard() || r.paysPerRequest()) {
 		return nil
 	}
 	if known, err := r.E.sparesOrders(ctx); !known {
@@ -332,6 +332,9 @@ func (r *Redemption) leftToPay() int64 {
 // repeats finds the payment that the request would make twice; nil where it pays for the first time, or
 // what is left.
 func (r *Redemption) repeats() *shard.Record {
+	if len(r.paid.cards) == 0 || r.paysPerRequest() {
+		return nil
+	}
 	if r.listed() != nil {
 		return nil // whoever wrote the list tells payments apart
 	}

@@ -34,6 +34,7 @@ func (e *Offers) givenPIN(c *core.Call, text string, draws bool) (coupon.PIN, er
 // compilePINUpdate reads what an update says of the PIN. by names the request, for a PIN that it draws.
 func (e *Offers) compilePINUpdate(c *core.Call, v *shard.CodeView, w *wire.VoucherUpdate, by coupon.Hash, q *shard.Update) (err error) {
 	switch {
+	case w.PIN.Set && !w.DrawPIN && v.PIN.IsZero() && e.ignoresPIN(c):
 	case w.PIN.Set && (!w.PIN.Null || w.DrawPIN):
 		q.Set.PIN, err = e.givenPIN(c, w.PIN.Value, w.DrawPIN)
 	case w.DrawPIN:

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 	"unicode/utf8"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -300,9 +301,9 @@ var steps = map[string]uint32{"": 0, "minute": 1, "hour": 60, "day": 24 * 60}
 var operations = map[string]refusals.Operation{"": 0,
 	wire.OperationRedemption: refusals.Redemption, wire.OperationValidation: refusals.Validation}
 
-// daysOfRefusals are when the days begin, by the clocks of the project, of which counters may be kept.
-func (e *Offers) daysOfRefusals(p *catalog.Project) (begins []int64) {
-	now, zone := e.core.Clock.Now(), e.ZoneOf(p, new(catalog.Campaign))
+// daysOfRefusals returns the start of each day for which counters may be kept.
+func (e *Offers) daysOfRefusals(zone *time.Location) (begins []int64) {
+	now := e.core.Clock.Now()
 	day, _ := promo.Day.At(now.AddDate(0, 0, -refusals.RetentionDays-1).UnixMilli(), zone)
 	for ; day.From <= now.UnixMilli(); day, _ = promo.Day.At(day.Until, zone) {
 		begins = append(begins, day.From)
@@ -330,7 +331,7 @@ func (e *Offers) RefusalCounts(ctx context.Context, c core.Call, q RefusalCountQ
 	cq := refusals.CountQuery{Project: p.Ordinal, Key: q.Key, Operation: op, StepMinutes: step, ByCause: q.ByCause,
 		From: int64(q.After), Until: int64(q.Before)}
 	if q.Step == "day" {
-		cq.Days = e.daysOfRefusals(p)
+		cq.Days = e.daysOfRefusals(e.QueryZone(&c))
 	}
 	known := true
 	if q.Campaign != "" {

@@ -102,7 +102,7 @@ func (r *GoodsReturn) meets(p *part, kept *promo.Goods) bool {
 	}
 	for i := range p.rules {
 		asked := promo.RuleRequest{Order: q.order, Items: kept.Items, Amount: kept.Amount, InitialAmount: kept.Amount, TotalAmount: kept.Left,
-			Now: q.Now, Zone: q.zoneOf(p), Context: &ruleContext{q, p}, OfGoods: true, OrderAlone: true}
+			Now: q.Now, Zone: q.zoneOf(p), UTCBounds: q.E.core.IsLegacy(q.project), Context: &ruleContext{q, p}, OfGoods: true, OrderAlone: true}
 		if refusal, _ := p.rules[i].rules.Check(&asked); refusal != coupon.OK {
 			return false
 		}

@@ -135,7 +135,7 @@ func (r *Redemption) ruleRequest(p *part, rule *partRule) promo.RuleRequest {
 	q := promo.RuleRequest{Order: r.order, Items: r.cart.order.Items, Metadata: r.req.Metadata, Unpriced: r.priced,
 		Amount: p.before.amount, InitialAmount: p.before.initial, TotalAmount: p.before.total,
 		Languages: Languages(r.C), Now: r.Now, Zone: r.zoneOf(p), Context: &ruleContext{r, p}, Room: r.roomOf(p, rule), AnyOrder: r.AnyOrder, AnyCustomer: r.anyCustomer,
-		AnySale: r.anySale, FirstOrder: r.firstOrder, HideCustomer: core.AsShopper(r.C) != nil || !r.C.Caller.May(staff.Customers, staff.Read)}
+		UTCBounds: r.E.core.IsLegacy(r.project), AnySale: r.anySale, FirstOrder: r.firstOrder, HideCustomer: core.AsShopper(r.C) != nil || !r.C.Caller.May(staff.Customers, staff.Read)}
 	if q.OfGoods = r.isOfGoods(p); q.OfGoods {
 		q.Items = r.goods.Items
 	}

@@ -74,6 +74,7 @@ func (e *Offers) ReadFilters(c *core.Call, p *catalog.Project, s *Shape, said st
 				f.Fold(name)
 			}
 		}
+		f.UTCBounds = e.queriesInUTC(c, p)
 		w.filters = append(w.filters, f)
 	}
 	return w, nil

@@ -22,6 +22,9 @@ func (e *Offers) UpdateVoucher(ctx context.Context, c core.Call, ref string, req
 		if err == nil && req.DrawPIN {
 			e.showDrawn(&c, out, drawnBy)
 		}
+		if err == nil && req.PIN.Value != "" && !out.HasPIN && e.ignoresPIN(&c) {
+			out.Notices = append(out.Notices, pinIgnoredNotice)
+		}
 		if !core.IsReevaluate(err) {
 			return out, err
 		}
@@ -115,7 +118,7 @@ func (e *Offers) mayLeave(ctx context.Context, c *core.Call, v *shard.CodeView, 
 	if !datesInOrder(v, q) {
 		return core.Field(c, wire.KeyInvalidVoucher, "expiration_date", "must be after start_date")
 	}
-	if err := mayGive(c, cardGives(v, &shard.Update{}), cardGives(v, q)); err != nil {
+	if err := mayUpdateCard(c, v, q); err != nil {
 		return err
 	}
 	return e.MayWritePIN(ctx, c, changesPIN(q))
@@ -236,7 +239,7 @@ func (e *Offers) SetVoucherEnabled(ctx context.Context, c core.Call, ref string,
 		return nil, err
 	}
 	if on && !l.HasReceipt {
-		if err := mayGive(&c, cardGives(&l.View, &shard.Update{}), cardGives(&l.View, &shard.Update{Clear: shard.SpecDisabled})); err != nil {
+		if err := mayUpdateCard(&c, &l.View, &shard.Update{Clear: shard.SpecDisabled}); err != nil {
 			return nil, err
 		}
 	}

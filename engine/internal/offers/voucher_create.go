@@ -54,6 +54,12 @@ func (e *Offers) issue(ctx context.Context, c *core.Call, ref, code string, req 
 	if p := ProjectOf(c, v); !p.WholeDays {
 		e.SettleDaysOf(p, nil, &req.StartDate, &req.ExpirationDate)
 	}
+	pinIgnored := req.PIN != "" && !req.HasPIN && !req.DrawPIN && e.ignoresPIN(c)
+	if pinIgnored {
+		without := *req
+		without.PIN = ""
+		req = &without
+	}
 	said, err := json.Marshal(req)
 	if err != nil {
 		return nil, core.AsWire(c, err)
@@ -76,6 +82,9 @@ func (e *Offers) issue(ctx context.Context, c *core.Call, ref, code string, req 
 	if err == nil {
 		campaign, _ := e.core.Catalog.View().CampaignByRef(n.p.Ordinal, out.CampaignID)
 		out.Notices = append(e.closedNotices(out, campaign, false), usesAtFirst(out, copied)...)
+		if pinIgnored {
+			out.Notices = append(out.Notices, pinIgnoredNotice)
+		}
 		if parts := giftInParts(out.Gift); parts != "" {
 			out.Notices = append(out.Notices, parts)
 		}

@@ -24,6 +24,9 @@ type AuditQuery struct {
 	After, Before wire.Time
 	Cursor        string
 	Limit         int
+	// Readable selects the console's view: no bookkeeping entries, and changes formatted for
+	// people whatever the project's compatibility setting is.
+	Readable bool
 }
 
 // Audit lists who has changed what, the newest first. Some roles see what they have done themselves.
@@ -40,14 +43,19 @@ func (e *People) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.Li
 	out := offers.EmptyList[wire.AuditEntry](wire.ListData)
 	v, releasers := e.core.Catalog.View(), e.releasers(&c)
 	isBy := e.madeBy(v, q.By)
+	legacy := !q.Readable && e.core.IsLegacy(offers.ProjectOf(&c, v))
 	v.JournalBefore(before, func(r *catalog.Record) bool {
-		if r.Project != c.Caller.Project && r.Project != 0 || own && r.Actor != me || !q.wants(r) || !isBy(r) || onlyCounts(r) {
+		if r.Project != c.Caller.Project && r.Project != 0 || own && r.Actor != me || !q.wants(r) || !isBy(r) || q.Readable && onlyCounts(r) {
 			return true
 		}
 		out.Total++
 		if len(out.Data) < limit {
 			entry := e.renderAudit(v, r)
-			entry.Changes = append(append(entry.Changes, e.whyChanged(r)...), releasers.of(r)...)
+			if legacy {
+				entry.Changes = e.legacyChanges(v, r)
+			} else {
+				entry.Changes = append(append(e.shownChanges(v, r), e.whyChanged(r)...), releasers.of(r)...)
+			}
 			out.Data = append(out.Data, entry)
 			out.NextCursor = strconv.FormatUint(r.Seq, 10)
 		}
@@ -83,7 +91,7 @@ func (e *People) madeBy(v catalog.View, text string) func(*catalog.Record) bool 
 
 func (e *People) renderAudit(v catalog.View, r *catalog.Record) wire.AuditEntry {
 	out := wire.AuditEntry{ID: strconv.FormatUint(r.Seq, 10), CreatedAt: wire.Time(r.Stamp), By: r.By, ByType: wire.AuditByServer,
-		Event: r.Kind, ResourceID: r.Object, Changes: e.shownChanges(v, r), Object: "audit_entry"}
+		Event: r.Kind, ResourceID: r.Object, Object: "audit_entry"}
 	switch {
 	case r.Actor&catalog.ActorStaff != 0:
 		out.ByType = wire.AuditByStaff

@@ -73,6 +73,7 @@ func (e *People) caller(v catalog.View, k *catalog.Key, token *catalog.Digest256
 	core.Proof(&caller).Token = token.Mark()
 	if tableRole(k.Role) != 0 || len(k.Scopes)+len(k.Networks) > 0 {
 		caller.Limits, caller.Bound = limitsOf(k), len(k.Networks) > 0
+		caller.LegacyRights = e.core.HasLegacyRights(p, k)
 	}
 	if class == catalog.ManagementKey {
 		caller.Role = core.RoleAdmin
@@ -90,6 +91,7 @@ func (e *People) ActsAs(project uint32, key string) (core.Caller, bool) {
 	}
 	caller, ok := e.caller(v, k, new(catalog.Digest256), catalog.ServerKey)
 	core.Proof(&caller).Token, caller.Bound = 0, false
+	caller.LegacyRights = false // v1.1.0 had no queue sources
 	if ok {
 		e.keyUses.note(k.Ordinal, e.core.Clock.UnixMilli())
 	}

@@ -139,6 +139,7 @@ func (e *People) FilteredKeys(ctx context.Context, c core.Call, filters string) 
 	for _, k := range v.Keys(c.Caller.Project) {
 		shown := renderKey(k)
 		shown.LastUsedAt = e.lastUsed(v, k)
+		shown.LegacyRights = e.core.HasLegacyRights(v.Project(k.Project), k)
 		if k.Maker != 0 {
 			shown.MakerID = e.named(&c, k.Maker|catalog.ActorStaff).ID
 		}

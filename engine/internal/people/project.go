@@ -23,7 +23,7 @@ func (e *People) Project(ctx context.Context, c core.Call) (*wire.Project, error
 	if err := core.StillAllowed(&c, v); err != nil {
 		return nil, err
 	}
-	return renderProject(offers.ProjectOf(&c, v)), nil
+	return e.renderProject(offers.ProjectOf(&c, v)), nil
 }
 
 // UpdateProject changes settings of the caller's project. When it returns, redemptions
@@ -59,6 +59,9 @@ func (e *People) UpdateProject(ctx context.Context, c core.Call, req *wire.Proje
 	if err := e.patchSettings(&c, req, body); err != nil {
 		return nil, err
 	}
+	if err := e.patchCompatibility(&c, req.Compatibility, body); err != nil {
+		return nil, err
+	}
 	if err := e.patchReleases(&c, req.Releases, body); err != nil {
 		return nil, err
 	}
@@ -72,7 +75,7 @@ func (e *People) UpdateProject(ctx context.Context, c core.Call, req *wire.Proje
 	if err := e.core.Raise(ctx, &c, reply.Fence); err != nil {
 		return nil, err
 	}
-	return renderProject(e.core.Catalog.View().Project(c.Caller.Project)), nil
+	return e.renderProject(e.core.Catalog.View().Project(c.Caller.Project)), nil
 }
 
 // checkFixed refuses another value for what a project was made with: who sends it would rely on it.
@@ -147,7 +150,7 @@ func sessionsPerCustomer(p *catalog.Project) int64 {
 	return cmp.Or(p.SessionsPerCustomer, coupon.SessionsPerCustomerDefault)
 }
 
-func renderProject(p *catalog.Project) *wire.Project {
+func (e *People) renderProject(p *catalog.Project) *wire.Project {
 	out := &wire.Project{ID: p.ID, Name: p.Name, Currency: p.Currency, CaseSensitive: p.CaseSensitive, Defaults: offers.DefaultsShown(p),
 		EmailIdentity:     cmp.Or(p.EmailIdentity, offers.EmailAddress),
 		IdempotencySource: p.IdempotencySource, RollbackWindowSeconds: wire.Cleared[int64](),
@@ -158,6 +161,7 @@ func renderProject(p *catalog.Project) *wire.Project {
 		CreatedAt: wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
 	out.QuestionsStopImports, out.SessionsTakeOver = p.QuestionsStop, p.SessionsTakeOver
 	out.Releases, out.DisplayName = offers.ReleasesShown(p.Releases), p.DisplayName
+	out.Compatibility = e.core.CompatibilityOf(p)
 	if p.GoodwillADay != 0 {
 		out.GoodwillADay = wire.Some(p.GoodwillADay)
 	}

@@ -8,6 +8,6 @@ const keys = { page: (asked: Asked): Key => ['audit', asked] }
 
 export const page = (asked: Asked) => {
   const { by, event, resource, cursor } = asked
-  const query = { limit: 50, ...(by && { by }), ...(event && { event }), ...(resource && { resource }), ...(cursor && { cursor }) }
+  const query = { limit: 50, view: 'readable' as const, ...(by && { by }), ...(event && { event }), ...(resource && { resource }), ...(cursor && { cursor }) }
   return queryOptions({ queryKey: keys.page(asked), queryFn: ({ signal }) => ask(api.GET('/staff/v1/audit', { signal, params: { query } })) })
 }
