@@ -6158,6 +6158,7 @@ paths:
         - {name: by, in: query, schema: {type: string}, description: 'A part of the e-mail address of a member, or of the name of a key.'}
         - {name: event, in: query, schema: {type: string}, description: 'What happened, as campaign.updated, or its first word.'}
         - {name: resource, in: query, schema: {type: string}, description: 'The id of what was changed.'}
+        - {name: view, in: query, schema: {type: string, enum: [readable]}, description: 'Omit bookkeeping entries, which leaves gaps in the ids, and format changes for people. Without it, projects with compatibility v1.1.0 list changes with their stored names and types.'}
         - {$ref: '#/components/parameters/CreatedAfter'}
         - {$ref: '#/components/parameters/CreatedBefore'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -10914,6 +10915,7 @@ components:
         created_at: {type: string, format: date-time}
         revoked_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
+        legacy_rights: {type: boolean, description: 'The key keeps the wider rights that its scopes had in v1.1.0. Only present in lists.'}
         maker_id: {type: string, description: 'The member of the team who has made the key, where that is known. Only lists have it.'}
         last_used_at: {type: string, format: date-time, description: 'The beginning of the hour in which the key was used last. Only lists have it.'}
         object: {type: string, const: api_key}
@@ -10944,6 +10946,7 @@ components:
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: project}
+        compatibility: {type: string, enum: [v1.1.0, v1.2.0], description: 'The release whose behaviour the project has where the two differ. Initially the release that last served it.'}
         sessions_take_over: {type: boolean, description: 'A session takes over what others of the same customer have reserved, unless these are being paid.'}
         releases: {$ref: '#/components/schemas/Releases'}
     NotGoods:
@@ -10980,6 +10983,7 @@ components:
         not_goods: {oneOf: [{$ref: '#/components/schemas/NotGoodsUpdate'}, {type: 'null'}]}
         stacking_rules: {oneOf: [{$ref: '#/components/schemas/StackingRulesUpdate'}, {type: 'null'}]}
         public_keys: {oneOf: [{$ref: '#/components/schemas/PublicKeysUpdate'}, {type: 'null'}]}
+        compatibility: {type: string, enum: [v1.1.0, v1.2.0], description: 'Changing it requires an ADMIN key without scopes. It never disables a stored PIN or widens a key created since v1.2.0.'}
         sessions_take_over: {type: [boolean, 'null']}
         releases: {oneOf: [{$ref: '#/components/schemas/ReleasesUpdate'}, {type: 'null'}]}
     PublicKeys:
@@ -11108,7 +11112,7 @@ components:
         changes: {type: array, items: {$ref: '#/components/schemas/AuditChange'}}
         object: {type: string, const: audit_entry}
     AuditChange:
-      description: 'AuditChange is what became of a field, in the words of the API: a text, a number, true or false. Of customers only the names of fields are kept.'
+      description: 'A change to one field. Values are strings, numbers or booleans; projects with compatibility v1.1.0 return the stored JSON value. For customers, only field names are recorded.'
       type: object
       required: [field]
       properties:
