@@ -215,7 +215,7 @@ func (s *Shard) applyBalance(h *Header, body []byte, r *Reply) error {
 	v := &s.codeView
 	// The decoder and this line keep all three within AmountMax: no sum wraps.
 	sum, issued := v.Balance+q.Amount, v.Issued+q.Amount
-	if !v.IsGift || sum < 0 || issued > coupon.AmountMax || q.Until != 0 && !v.InPoints() {
+	if !v.IsGift || sum < 0 || issued > coupon.AmountMax || q.Until != 0 && !v.InPoints() || q.Debt > 0 && sum > 0 {
 		r.Outcome, r.Balance = coupon.InvalidAmount, v.Balance
 		return nil
 	}
@@ -232,7 +232,13 @@ func (s *Shard) applyBalance(h *Header, body []byte, r *Reply) error {
 	moved := s.moveLots(row, v, &q)
 	rec := s.newRecord(h)
 	rec.Gift, rec.Details = q.Amount, appendLots(q.Details[:len(q.Details):len(q.Details)], moved)
+	debt := min(v.Debt+q.Debt, coupon.AmountMax)
+	rec.Details = appendDebt(rec.Details, debt-v.Debt, debt)
+	if debt != v.Debt {
+		s.setDebt(h.Slot, q.Ordinal, row, debt)
+	}
 	s.finish(h, q.Ordinal, row, rec, r)
+	s.repay(h, h.Slot, q.Ordinal)
 	s.countCampaign(v.Campaign, func(c *campaignState) {
 		if q.Amount > 0 {
 			count(&c.creditsIn, q.Amount)

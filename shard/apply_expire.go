@@ -72,6 +72,9 @@ func (s *Shard) noteEnded(h *Header, row codeRow, v *CodeView) *Record {
 		count(&c.creditsOut, v.Ended)
 	})
 	s.setEnds(v.Slot, v.Ordinal, row, left, append(pendings(nil), v.pending...))
+	if s.extraOf(v.Slot, row).debt() != v.Debt {
+		s.setDebt(v.Slot, v.Ordinal, row, v.Debt)
+	}
 	extra = s.extraOf(v.Slot, row)
 	v.Ended, v.Come, v.lots, v.pending = 0, 0, extra.lots(), extra.pendings()
 	return rec
@@ -83,6 +86,7 @@ func (s *Shard) noteCome(h *Header, row codeRow, v *CodeView) (rec *Record) {
 		return nil
 	}
 	balance := s.extraOf(v.Slot, row).i64(extraBalance)
+	debt := s.extraOf(v.Slot, row).debt()
 	for e, rest, ok := s.extraOf(v.Slot, row).pendings().first(); ok && e.From <= s.now; e, rest, ok = rest.first() {
 		balance += e.Amount
 		rec = s.byItself(h, v, KindBalance)
@@ -90,7 +94,12 @@ func (s *Shard) noteCome(h *Header, row codeRow, v *CodeView) (rec *Record) {
 		if e.Until != 0 {
 			rec.Details = appendLots(rec.Details, lots(nil).with(e.Until, e.Amount))
 		}
+		rec.Details = appendDebt(rec.Details, 0, debt)
 		s.commit(v.Slot, rec)
+		if repaid := min(e.Amount, debt); repaid > 0 {
+			balance, debt = balance-repaid, debt-repaid
+			rec = s.recordRepayment(h, v, repaid, balance, debt)
+		}
 	}
 	return rec
 }
@@ -133,6 +142,7 @@ func lotsOf(rec *Record) (l lots) {
 }
 
 // EndedAtOnce is how many of the points that a record put on a card had ended by then.
+// Points that repay a debt do not count.
 func (r *Record) EndedAtOnce() (n int64) {
 	if r.Kind == KindRollback || r.Kind == KindBalance && r.Gift > 0 {
 		EachLot(r, func(until, points int64) {
@@ -140,6 +150,8 @@ func (r *Record) EndedAtOnce() (n int64) {
 				n += points
 			}
 		})
+		_, debt := r.Debt()
+		n = max(n-debt, 0)
 	}
 	return n
 }

@@ -79,6 +79,7 @@ func (s *Shard) useAll(h *Header, o *redemption, r *Reply) {
 	if o.replaces != nil {
 		s.writeSale(h, o.replaces)
 		s.countReversals()
+		s.repayFromRefunds(h)
 	}
 	s.meta.Lock()
 	defer s.meta.Unlock()
@@ -186,7 +187,7 @@ func (s *Shard) useOne(h *Header, o *redemption, i int, parent coupon.ID, r *Rep
 		o.details = appendTaken(o.details, o.takes)
 	}
 	if o.replaces != nil {
-		o.details = s.appendGoesOn(o.details, p)
+		o.details = appendDebt(s.appendGoesOn(o.details, p), 0, c.view.Debt)
 	}
 	var left lots
 	past := o.tellsPast(p)

@@ -165,6 +165,7 @@ func (s *Shard) reverseAll(h *Header, q *Reversal, order *Record, r *Reply) {
 		}
 	}
 	s.countReversals()
+	s.repayFromRefunds(h)
 }
 
 // countReversals changes the campaigns' counters for all refunds at one instant.

@@ -46,6 +46,7 @@ func (s *Shard) applyRollback(h *Header, body []byte, r *Reply) error {
 	s.countCampaign(b.red.Campaign, func(c *campaignState) { c.giveBack(b) })
 	r.fill(rec)
 	r.Version = row.version()
+	s.repay(h, b.red.ID.Slot, b.red.Ordinal)
 	return nil
 }
 
@@ -211,6 +212,7 @@ func (s *Shard) giveBack(b *refund, q *Rollback, rec *Record) codeRow {
 	invariant.Check(rec.Uses >= 0, "S5: more uses given back than taken")
 	back := lotsOf(red).back(red.Gift, b.done, b.credits())
 	rec.Details = appendLots(rec.Details[:len(rec.Details):len(rec.Details)], back)
+	rec.Details = appendDebt(rec.Details, 0, v.Debt)
 	s.commit(slot, rec)
 	s.restoreUse(slot, row, v, rec)
 	if len(back) > 0 {

@@ -11,6 +11,8 @@ const TransferVersion = 3
 
 // Transfer moves points to the loyalty card at (Header.Slot, Ordinal) from another card of the same program and customer.
 // It says how many the card is to have, and not how many move. So it needs no key: sent twice, it moves nothing twice.
+//
+// A card with debt also receives what repays it. For that purpose money moves between gift cards, too.
 type Transfer struct {
 	Project     uint32
 	Ordinal     uint32
@@ -98,24 +100,33 @@ func (s *Shard) applyTransfer(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 	// ---- nothing refuses below this line ----
+	if !q.Replaces && !to.InPoints() {
+		q.Details = AppendDetail(nil, TagRepays, []byte{1})
+	}
 	s.noteEnded(h, fromRow, &from)
 	left, moved := from.lots.take(amount, 0)
 	s.transferred(h, fromRow, &from, left, -amount, appendLots(appendOtherCard(q.Details, &to), moved))
 	s.noteEnded(h, toRow, &to)
 	r.fill(s.transferred(h, toRow, &to, to.lots.and(moved), amount, appendLots(appendOtherCard(q.Details, &from), moved)))
+	s.repay(h, h.Slot, q.Ordinal)
 	return nil
 }
 
 // moving is how much a transfer moves, or why it moves nothing.
 func (s *Shard) moving(q *Transfer, to, from *CodeView) (int64, coupon.Outcome) {
 	room := coupon.AmountMax - to.Issued
+	repaysMoney := !q.Replaces && !to.InPoints() && to.Debt > 0
 	switch {
-	case to.Deleted || to.Project != q.Project || !to.IsGift || to.InPoints() == q.Replaces:
+	case to.Deleted || to.Project != q.Project || !to.IsGift || to.InPoints() == q.Replaces && !repaysMoney:
 		return 0, coupon.NotFound
 	case !q.Replaces && !s.ofOneMember(to, from):
 		return 0, coupon.NotTheHolder
+	case repaysMoney && (from.Deleted || from.Disabled || from.Currency != to.Currency):
+		return 0, coupon.OK
+	case repaysMoney:
+		return min(to.Debt, from.free(), room), coupon.OK
 	case !q.Replaces:
-		return min(q.Free-(to.Balance-to.ReservedBalance), from.Spare(s.now), room), coupon.OK
+		return min(to.Debt+q.Free-(to.Balance-to.ReservedBalance), from.Spare(s.now), room), coupon.OK
 	case from.Deleted || from.Project != q.Project || !from.IsGift || from.ID == to.ID:
 		return 0, coupon.NotFound
 	case from.Currency != to.Currency:
@@ -148,7 +159,7 @@ func (s *Shard) transferred(h *Header, row codeRow, v *CodeView, all lots, amoun
 	s.touch(v.Slot, tableCodes, v.Ordinal, row)
 	row.bump()
 	rec := s.byItself(h, v, KindBalance)
-	rec.Actor, rec.Gift, rec.Balance, rec.Details = h.Actor, amount, v.Balance+amount, details
+	rec.Actor, rec.Gift, rec.Balance, rec.Details = h.Actor, amount, v.Balance+amount, appendDebt(details, 0, v.Debt)
 	s.commit(v.Slot, rec)
 	s.countCampaign(v.Campaign, func(c *campaignState) {
 		count(&c.creditsIn, max(amount, 0))

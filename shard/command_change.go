@@ -106,15 +106,21 @@ type Balance struct {
 	// Until is when points end that are added; 0: never. Of points that are taken away, those with
 	// this end go first.
 	Until int64
+	// Debt is added to the card's debt. Amount must then take the whole balance. It needs format 4.
+	Debt int64
 }
 
 func (r *Balance) fields(c *coder) *coder {
 	c.u32(&r.Ordinal, &r.Project)
 	c.varint(&r.Amount)
 	c.bytes(&r.Details, coupon.TailBytesMax)
-	if c.more(r.Until != 0) {
+	if c.more(r.Until != 0 || r.Debt != 0) {
 		c.varint(&r.Until)
-		c.check(r.Until > 0 && r.Until <= stampMax, "end of points")
+		if c.more(r.Debt != 0) {
+			c.varint(&r.Debt)
+			c.check(r.Debt > 0 && r.Debt <= coupon.AmountMax, "debt")
+		}
+		c.check((r.Until > 0 || r.Until == 0 && r.Debt > 0) && r.Until <= stampMax, "end of points")
 	}
 	c.check(r.Amount >= -coupon.AmountMax && r.Amount <= coupon.AmountMax, "amount of a balance change")
 	return c

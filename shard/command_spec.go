@@ -53,6 +53,7 @@ type Spec struct {
 	lots    lots     // the same
 	pending pendings // the same
 	tries   pinTries // the same
+	debt    int64    // the same
 	Opening *Opening // only in commands
 }
 

@@ -35,7 +35,7 @@ func formatCommands() []*command {
 		&Rollback{coupon.ID{Slot: 0x123, Seq: 9}, 2, RollbackAll, details, AppendArchived(nil, &archived), AppendArchived(nil, &back)},
 		&Create{2, 3, testRules, code, details},
 		&Import{2, 3, testRules, 77, 1, 70, []NewCode{code, {Hash: source, Issued: []byte("B")}}},
-		&Enable{1, 2, true}, &Update{Ordinal: 1, Project: 2, Clear: SpecFrom, Set: patch, Details: details}, &Delete{Ordinal: 1, Project: 2}, &Balance{1, 2, -5, details, 0},
+		&Enable{1, 2, true}, &Update{Ordinal: 1, Project: 2, Clear: SpecFrom, Set: patch, Details: details}, &Delete{Ordinal: 1, Project: 2}, &Balance{1, 2, -5, details, 0, 0},
 		&Fence{Scope: FenceCampaign, Ordinal: 3, Index: 100}, &creation, &Forget{Project: 1, ID: coupon.ID{Slot: 0x123, Seq: 2}},
 		&Campaign{3, 2, 99, Unlimited, 1, 500, true, 978, true, false},
 	} {
@@ -68,7 +68,7 @@ func formatCommands() []*command {
 		&command{formatHeader(KindOrder), &Order{Project: 1, Shared: true, Parts: []Part{{Slot: 0x123, Details: details}}, Details: details}},
 		&command{formatHeader(KindOrder), &Order{Project: 1, Currency: 978, Amount: 1000, Details: details, Parts: []Part{
 			{Slot: 0x123, Takes: []Take{{source, MeasureOrder, ScopeCampaign, false, 5000, AlwaysUntil, false}}, Details: details}}}},
-		&command{formatHeader(KindBalance), &Balance{1, 2, 5, details, 7}}, &command{formatHeader(KindExpire), &Expire{1}},
+		&command{formatHeader(KindBalance), &Balance{1, 2, 5, details, 7, 0}}, &command{formatHeader(KindExpire), &Expire{1}},
 		&command{formatHeader(KindPending), &ChangePending{1, 2, coupon.ID{}, 5, 6, 7, false, details}},
 		&command{formatHeader(KindWithdraw), &Withdraw{1, true, false, []CodePlace{{0x123, 4}, {1, 2}}}},
 		&command{formatHeader(KindReplace), &Replace{BackUntil: 9_000, Was: []Rollback{{archived.ID, 2, RollbackAll, details, AppendArchived(nil, &archived), AppendArchived(nil, &back)}},

@@ -305,7 +305,7 @@ func (g *generator) change(kind Kind) *command {
 	case KindDelete:
 		return &command{h, &Delete{ordinal, 1, pick(g, "untouched", false, false, true)}}
 	case KindBalance:
-		return &command{h, &Balance{ordinal, 1, pick(g, "by", int64(5), 40, -5, -80, coupon.AmountMax), nil, g.end(c)}}
+		return &command{h, &Balance{ordinal, 1, pick(g, "by", int64(5), 40, -5, -80, coupon.AmountMax), nil, g.end(c), 0}}
 	case KindExpire:
 		return &command{h, &Expire{ordinal}}
 	case KindPending:

@@ -301,6 +301,8 @@ const (
 	TagCameBack      Tag = 65 // of a sale: the numbers of its cards that returns have ended, a byte each
 	TagSpot          Tag = 70 // of what was redeemed, given back or sold in a branch: see Spot
 	TagCause         Tag = 75 // of a balance change: why the money has moved, see Cause
+	TagDebt          Tag = 83 // of a ledger entry of a card with debt, see Debt
+	TagRepays        Tag = 84 // of a transfer of money that repays a debt and replaces no card
 )
 
 // The details are the variable end of a record: fields of one tag byte, a length and

@@ -34,7 +34,7 @@ func (r *Record) Cause() (cause Cause, order coupon.ID) {
 	if r.Kind != KindBalance || r.Currency == coupon.Points.Numeric() {
 		return CauseUnsaid, order
 	}
-	if r.IsTransfer() {
+	if r.IsTransfer() && !HasField(r.Details, TagRepays) {
 		return CauseReplacement, order
 	}
 	b := DetailOf(r.Details, TagCause)

@@ -15,12 +15,18 @@ type Earned struct {
 	Stands int64
 	// ByHand is what somebody had taken off the card already when it was to go back.
 	ByHand int64
+	// Expired is the part of a reversal that created no debt because the points had expired
+	// unspent, and ExpiredAt is their expiration time. Both need format 4.
+	Expired, ExpiredAt int64
 }
 
 func (e *Earned) fields(c *coder) *coder {
 	c.u32(&e.Rule)
 	c.id(&e.Cause)
 	c.varint(&e.First, &e.Of, &e.Stands, &e.ByHand)
+	if c.more(e.Expired != 0) {
+		c.varint(&e.Expired, &e.ExpiredAt)
+	}
 	return c
 }
 

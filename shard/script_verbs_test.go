@@ -165,7 +165,7 @@ func (sc *script) change(verb string, a args) string {
 	case "delete":
 		return sc.send(AppendDelete(sc.head(KindDelete, slot, a), &Delete{ordinal, project, a.has("untouched")}), "")
 	case "balance":
-		return sc.send(AppendBalance(sc.head(KindBalance, slot, a), &Balance{ordinal, project, a.num("add", 0), earnedBy(a), sc.end(a)}), "")
+		return sc.send(AppendBalance(sc.head(KindBalance, slot, a), &Balance{ordinal, project, a.num("add", 0), earnedBy(a), sc.end(a), 0}), "")
 	case "expire":
 		return sc.send(AppendExpire(sc.head(KindExpire, slot, a), &Expire{ordinal}), "")
 	case "update":

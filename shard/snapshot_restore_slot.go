@@ -100,7 +100,7 @@ func (s *Shard) readCode(r *snapshotReader, slot uint16) {
 func (s *Shard) readExtra(r *snapshotReader, slot uint16) uint32 {
 	marked := r.u32()
 	size := marked &^ extraMarks
-	if size < extraFixedBytes || size > extraFixedBytes+discountBytesMax+2*coupon.MetadataBytesMax+coupon.NameBytesMax+pastBytesMax+pinRowBytes+pendingsBytesMax+lotsBytesMax {
+	if size < extraFixedBytes || size > extraFixedBytes+discountBytesMax+2*coupon.MetadataBytesMax+coupon.NameBytesMax+pastBytesMax+debtBytes+pinRowBytes+pendingsBytesMax+lotsBytesMax {
 		r.fail("extra")
 		return 0
 	}
@@ -123,7 +123,7 @@ const worthMax = 1 << 62
 // refund of the past has come to a card, and was taken off it.
 func (b extraBlock) sound() bool {
 	past, lots, pending := b.past(), b.lots(), b.pendings()
-	size := extraFixedBytes + len(past) + len(b.pin()) + pending.size() + lots.size()
+	size := extraFixedBytes + len(past) + len(b.debtField()) + len(b.pin()) + pending.size() + lots.size()
 	for i := range 4 {
 		size += int(binary.LittleEndian.Uint16(b[extraLengths+2*i:]))
 	}
@@ -131,7 +131,7 @@ func (b extraBlock) sound() bool {
 	if binary.LittleEndian.Uint32(b)&hasLots != 0 && !lots.sound(balance) || binary.LittleEndian.Uint32(b)&hasPending != 0 && !pending.sound() {
 		return false
 	}
-	if binary.LittleEndian.Uint32(b)&hasPIN != 0 && !b.pin().sound() {
+	if binary.LittleEndian.Uint32(b)&hasPIN != 0 && !b.pin().sound() || !b.validDebt() {
 		return false
 	}
 	return size == b.size() && b.mask()&^(specMaskAll|specPast) == 0 && (b.mask()&specPast == 0 || past.sound()) && boundedLimits(b.i64(extraLimit), b.i64(extraPerCustomer), min(max(issued, 0), coupon.AmountMax)) &&

@@ -14,7 +14,7 @@ import (
 //	24 per customer i64              32 balance i64   40 issued i64
 //	48 from i64       56 until i64   64 holder u64    72 updated i64
 //	80 four blob lengths u16: discount, metadata, info, category; then the blobs,
-//	   and the past where the terms have changed: see table_terms.go; the PIN, see table_pin.go; and the lots, see table_lots.go
+//	   and the past where the terms have changed: see table_terms.go; the debt, see debt.go; the PIN, see table_pin.go; and the lots, see table_lots.go
 //
 // The mask says which fields the code has of its own; for the others its
 // campaign speaks. The fixed part is changed in place; another length of a blob
@@ -24,7 +24,7 @@ type extraBlock []byte
 const (
 	extraFixedBytes = 88
 	// extraMarks are the bits of the size that say what else a block has.
-	extraMarks = hasLots | hasPending | hasPIN
+	extraMarks = hasLots | hasPending | hasPIN | hasDebt
 )
 
 func (b extraBlock) size() int            { return int(binary.LittleEndian.Uint32(b) &^ extraMarks) }
@@ -66,7 +66,7 @@ func (b extraBlock) past() past {
 	for i := range 4 {
 		off += int(binary.LittleEndian.Uint16(b[extraLengths+2*i:]))
 	}
-	end := len(b) - b.lots().size() - b.pendings().size() - len(b.pin())
+	end := len(b) - b.lots().size() - b.pendings().size() - len(b.pin()) - len(b.debtField())
 	return past(b[min(off, end):end:end])
 }
 
@@ -79,6 +79,9 @@ func (b extraBlock) spec(sp *Spec) {
 	}
 	if pin := b.pin(); pin != nil {
 		sp.PIN, sp.tries = pin.read()
+	}
+	if b.owes() {
+		sp.debt = b.debt()
 	}
 	for i, f := range sp.blobs() {
 		if sp.has(f.bit) {
@@ -99,6 +102,9 @@ func (sp *Spec) needsExtra(used int64) bool {
 // extraBytes is how long the block will be.
 func (sp *Spec) extraBytes() int {
 	size := extraFixedBytes + len(sp.past) + sp.pinBytes() + sp.pending.size() + sp.lots.size()
+	if sp.debt > 0 {
+		size += debtBytes
+	}
 	for _, f := range sp.blobs() {
 		if sp.has(f.bit) {
 			size += len(*f.b)
@@ -119,6 +125,9 @@ func (s *Shard) newExtra(slot uint16, sp *Spec, used, balance, updated int64) ar
 	}
 	if !sp.PIN.IsZero() {
 		marked |= hasPIN
+	}
+	if sp.debt > 0 {
+		marked |= hasDebt
 	}
 	ref := s.allocBlob(slot, size)
 	s.grow(size)
@@ -144,6 +153,10 @@ func (s *Shard) newExtra(slot uint16, sp *Spec, used, balance, updated int64) ar
 		}
 	}
 	off += copy(b[off:], sp.past)
+	if sp.debt > 0 {
+		b.put(off, sp.debt)
+		off += debtBytes
+	}
 	if !sp.PIN.IsZero() {
 		pinRow(b[off:]).write(sp.PIN, sp.tries)
 		off += pinRowBytes
@@ -279,6 +292,8 @@ type CodeView struct {
 	EndedByClock bool
 	// Come is what of the balance was pending and has come; its records follow.
 	Come int64
+	// Debt is repaid from later credits before they can be spent. Balance is zero while it lasts.
+	Debt int64
 
 	past    past // for readers: see At
 	lots    lots // points that end
@@ -332,6 +347,7 @@ func (v *CodeView) applyExtra(extra extraBlock) {
 	}
 	if sp.has(SpecGift) {
 		v.IsGift, v.Currency, v.Issued, v.Balance = true, sp.Currency, sp.Gift, extra.i64(extraBalance)
+		v.Debt = sp.debt
 	}
 	if sp.has(SpecFrom) {
 		v.From = sp.From

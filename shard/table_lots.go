@@ -174,9 +174,13 @@ func (l lots) size() int {
 func (v *CodeView) leaveOut(now int64) {
 	for e, rest, ok := v.pending.first(); ok && e.From <= now; e, rest, ok = rest.first() {
 		v.pending = rest
-		v.Balance, v.Issued, v.Come = v.Balance+e.Amount, v.Issued+e.Amount, v.Come+e.Amount
-		if v.Updated = max(v.Updated, e.From); e.Until != 0 {
-			v.lots = v.lots.with(e.Until, e.Amount)
+		repaid := min(e.Amount, v.Debt)
+		kept := e.Amount - repaid
+		v.Debt -= repaid
+		v.Balance, v.Issued, v.Come = v.Balance+kept, v.Issued+kept, v.Come+e.Amount
+		v.Updated = max(v.Updated, e.From)
+		if e.Until != 0 && kept > 0 {
+			v.lots = v.lots.with(e.Until, kept)
 		}
 	}
 	n, ended := v.lots.ended(now)
