@@ -162,4 +162,6 @@ type Gift struct {
 	Currency string `json:"currency,omitempty" check:"currency"`
 	// Origin is ours: where the money came from. Absent means that it was sold with the card.
 	Origin string `json:"origin,omitempty" enum:"SOLD,GIVEN_AWAY,GOODWILL,BROUGHT_ALONG"`
+	// Debt is what later credits repay before they can be spent. It is absent without debt.
+	Debt int64 `json:"debt,omitempty"`
 }

@@ -182,6 +182,14 @@ func (v *Rollback) append(w *writer) {
 	w.ifTrue("replayed", v.Replayed)
 	w.optStr("branch_id", v.BranchID)
 	w.optStr("till_id", v.TillID)
+	if len(v.Debts) > 0 {
+		w.openList("debts")
+		for i := range v.Debts {
+			w.comma()
+			v.Debts[i].append(w)
+		}
+		w.closeList()
+	}
 	w.close()
 }
 
@@ -697,6 +705,14 @@ func (v *OrderCalculated) append(w *writer) {
 	}
 	w.optStr("notice", v.Notice)
 	w.optInt("applied_payment_amount", v.AppliedPaymentAmount)
+	if len(v.Debts) > 0 {
+		w.openList("debts")
+		for i := range v.Debts {
+			w.comma()
+			v.Debts[i].append(w)
+		}
+		w.closeList()
+	}
 	w.close()
 }
 
@@ -737,6 +753,7 @@ func (v *LoyaltyCard) append(w *writer) {
 		w.name("expiration_rules")
 		v.ExpirationRules.append(w)
 	}
+	w.nonZero("debt", v.Debt)
 	w.close()
 }
 
@@ -789,6 +806,15 @@ func (v *BeyondLimit) append(w *writer) {
 	w.close()
 }
 
+func (v *Debt) append(w *writer) {
+	w.open()
+	w.str("voucher_id", v.VoucherID)
+	w.str("type", v.Type)
+	w.int("amount", v.Amount)
+	w.optStr("currency", v.Currency)
+	w.close()
+}
+
 func (v *SessionGranted) append(w *writer) {
 	w.open()
 	w.str("key", v.Key)
@@ -830,6 +856,7 @@ func (v *Gift) append(w *writer) {
 	w.optStr("effect", v.Effect)
 	w.optStr("currency", v.Currency)
 	w.optStr("origin", v.Origin)
+	w.nonZero("debt", v.Debt)
 	w.close()
 }
 

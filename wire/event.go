@@ -43,6 +43,8 @@ const (
 	EventCardDue              = "gift_card.due"
 	EventCardEnded            = "gift_card.ended"
 	EventCardFailed           = "gift_card.failed"
+	EventCanceledCardRefunded = "gift_card.refunded_after_cancel"
+	EventRewardOwed           = "referral.reward_owed"
 
 	// EventOfAutomation begins the types of what happens by itself.
 	EventOfAutomation = "automation."
@@ -65,7 +67,7 @@ func EventTypes() []string {
 		EventCustomerCreated, EventCustomerUpdated, EventCustomerDeleted, EventCustom,
 		EventOrderCreated, EventOrderUpdated, EventOrderPaid, EventOrderCanceled,
 		EventMessageRefused,
-		EventCardSold, EventCardDue, EventCardEnded, EventCardFailed,
+		EventCardSold, EventCardDue, EventCardEnded, EventCardFailed, EventCanceledCardRefunded, EventRewardOwed,
 		EventBirthday, EventAfterOrder, EventAbsence, EventBalanceEnds, EventPointsEnd, EventCodeEnds, EventBudget,
 	}
 }
@@ -160,4 +162,7 @@ type EventData struct {
 	DifferenceDue Opt[int64] `json:"difference_due,omitzero"`   // after a change of the order, as in its answer
 	SpentAmount   Opt[int64] `json:"spent_amount,omitzero"`     // of a gift card that has ended
 	Measure       string     `json:"measure,omitempty"`         // what it counts: redemptions, discount_amount, gift_amount or order_amount
+	// Debt is the card's debt afterwards. DebtChange is negative for a repayment.
+	Debt       Opt[int64] `json:"debt,omitzero"`
+	DebtChange Opt[int64] `json:"debt_change,omitzero"`
 }

@@ -20,6 +20,8 @@ type LoyaltyCard struct {
 	ExpiredPoints Opt[int64] `json:"expired_points,omitzero"`
 	// ExpirationRules are those of a program: when the points of its members end.
 	ExpirationRules *PointsExpiration `json:"expiration_rules,omitempty"`
+	// Debt is what later credits repay before they can be spent. It is absent without debt.
+	Debt int64 `json:"debt,omitempty"`
 }
 
 // Values of PointsExpiration.PeriodType and RoundingType.

@@ -37,6 +37,8 @@ type OrderCalculated struct {
 	Notice string `json:"notice,omitempty"`
 	// AppliedPaymentAmount is ours: the part of TotalAppliedDiscountAmount that gift cards and points have paid. It lowers no tax.
 	AppliedPaymentAmount Opt[int64] `json:"applied_payment_amount,omitzero"`
+	// Debts is as in Return. Only the response to an update or a change of the order has it.
+	Debts []Debt `json:"debts,omitempty"`
 }
 
 // OrderCustomer names the customer of an order.

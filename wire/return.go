@@ -64,6 +64,8 @@ type Return struct {
 	// BranchID and TillID are ours: where it was done.
 	BranchID string `json:"branch_id,omitempty"`
 	TillID   string `json:"till_id,omitempty"`
+	// Debts lists what was spent of the points and rewards that the request reverses.
+	Debts []Debt `json:"debts,omitempty"`
 }
 
 // ReturnedItem is a line of which units came back, or whose price was refunded in part.

@@ -36,6 +36,8 @@ type Rollback struct {
 	// BranchID and TillID are ours: where it was done.
 	BranchID string `json:"branch_id,omitempty"`
 	TillID   string `json:"till_id,omitempty"`
+	// Debts lists what was spent of the points and rewards that the request reverses.
+	Debts []Debt `json:"debts,omitempty"`
 }
 
 // RollbacksResponse is the answer of POST /v1/redemptions/{id}/rollbacks.

@@ -73,6 +73,9 @@ type TransactionBalance struct {
 	Balance       int64      `json:"balance"`
 	OperationType string     `json:"operation_type,omitempty"`
 	RelatedObject ObjectRef  `json:"related_object"`
+	// Debt is the card's debt afterwards. DebtChange is negative for a repayment.
+	Debt       Opt[int64] `json:"debt,omitzero"`
+	DebtChange Opt[int64] `json:"debt_change,omitzero"`
 }
 
 // OrderRef points at an order.

@@ -283,6 +283,8 @@ type BalanceResponse struct {
 	Replayed bool `json:"replayed,omitempty"`
 	// Notice is ours: why the money cannot be spent as the card is now.
 	Notice string `json:"notice,omitempty"`
+	// Debt is what later credits repay before they can be spent. It is absent without debt.
+	Debt int64 `json:"debt,omitempty"`
 }
 
 // ObjectRef points at something by type and id.

@@ -48,7 +48,7 @@ func Test(t *Type, project string, now time.Time) wire.Event {
 // What the data of several types has.
 var (
 	// A promotion has no code, but a tier. A card has a balance.
-	ofCode = []string{"voucher_id", "code", "promotion_tier_id", "campaign_id", "customer_id", "balance", "currency"}
+	ofCode = []string{"voucher_id", "code", "promotion_tier_id", "campaign_id", "customer_id", "balance", "currency", "debt", "debt_change"}
 	// An order as a whole names no code.
 	ofOrder = []string{"order_id", "customer_id", "past"}
 	// One that the shop has written down.
@@ -132,6 +132,11 @@ var table = []Type{
 		Always: ofSold, Sometimes: slices.Concat(ofSoldCode, []string{"spent_amount"}), Example: sold(func(d *wire.EventData) { d.Amount = wire.Some[int64](2000) })},
 	{Name: wire.EventCardFailed, When: "a gift card that was paid for cannot be made",
 		Always: slices.Concat(ofSold, []string{"error"}), Sometimes: ofSoldCode, Example: sold(func(d *wire.EventData) { d.Error = "The code is a card that was sold already" })},
+	{Name: wire.EventCanceledCardRefunded, When: "a refund went to a gift card whose sale was canceled; amount is the refund, and order_id the order that sold the card",
+		Always: ofSold, Sometimes: ofSoldCode, Example: sold(func(d *wire.EventData) { d.Amount = wire.Some[int64](3000) })},
+	{Name: wire.EventRewardOwed, When: "a referral was reversed after the referrer used the discount code it earned; another reward is withheld",
+		Always:  []string{"voucher_id", "code", "campaign_id", "customer_id"},
+		Example: wire.EventData{VoucherID: exampleVoucher, Code: exampleCode, CampaignID: exampleCampaign, CustomerID: exampleCustomer}},
 
 	{Name: wire.EventBirthday, When: "a customer was given a code on her birthday", Always: ofMessage, Sometimes: ofItsCode, Example: message(nil)},
 	{Name: wire.EventAfterOrder, When: "a customer was given a code after an order", Always: slices.Concat(ofMessage, []string{"order_id"}), Sometimes: ofItsCode,
