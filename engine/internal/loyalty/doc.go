@@ -4,6 +4,7 @@
 //     depend on when the worker comes by: earnings.go.
 //   - L2 A reward is given once for the points that were paid for it, or the points go back: reward_give.go.
 //   - L3 A referral is rewarded once, and a customer has one referrer: referral_reward.go.
+//   - L4 Reversing points or a reward that was spent leaves a debt, which later credits repay: debt.go.
 //
 // The leader does most of it behind the redemption, which does not wait. It stands on offers and handout. Points are
 // spent where money of a gift card is: in offers. Which of them are spent first: shard/table_lots.go.

@@ -64,7 +64,13 @@ func (e *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder,
 			continue
 		}
 		entry := &shard.Earned{Rule: d.Ordinal, Cause: rec.ID, First: points, Of: then.amount}
-		if entry.Stands = o.due(entry); entry.Stands == 0 {
+		entry.Stands = o.due(entry)
+		if e.reevaluates(c, o, entry) {
+			if entry.Stands, _, err = e.pointsKept(ctx, c, o, entry, rec); err != nil {
+				return err
+			}
+		}
+		if entry.Stands == 0 {
 			continue
 		}
 		from := e.comeAt(program, r, rec.Stamp)
@@ -113,6 +119,7 @@ func (e *Loyalty) earnAnew(ctx context.Context, c *core.Call, then *earningOrder
 	}
 	if err == nil {
 		by.anew, by.newest.First, by.newest.Of = true, points, then.amount
+		by.basis = rec.ID
 	}
 	return err
 }
@@ -219,15 +226,18 @@ func wholeMember(metadata wire.Raw, name string) int64 {
 	return int64(math.Min(n, coupon.AmountMax))
 }
 
-// isFor reports whether a line is of the products that a rate names; none are all.
+// isFor reports whether a line is of the products that a rate names. From evaluation 3, lines
+// that are not goods count only if the rate names their product or SKU.
 func (e *Loyalty) isFor(rate *wire.EarningRate, item *wire.OrderItem, rec *shard.Record) bool {
 	targets := targetsOf(rate)
 	it := e.offers.ItemAt(rec.Project, item, rec.Stamp)
+	project := e.core.Catalog.View().Project(rec.Project)
+	eligible := offers.EvaluationOf(project) < wire.Evaluation3 || e.offers.IsGoods(rec.Project, item)
 	for _, t := range targets {
 		of := promo.Target{ID: t.ID, SourceID: t.ID, SKU: t.Object == wire.ObjectSKU, Collection: t.Object == "products_collection"}
-		if of.Covers(&it) {
+		if of.Covers(&it) && (eligible || !of.Collection) {
 			return true
 		}
 	}
-	return len(targets) == 0
+	return len(targets) == 0 && eligible
 }

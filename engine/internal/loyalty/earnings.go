@@ -34,6 +34,7 @@ type earningOrder struct {
 	counts   bool           // among the orders of its customer
 	amount   int64          // before discounts
 	returned int64          // of it, the goods that came back
+	emptied  bool           // all goods came back, though shipping or fees may remain
 	earned   []*earnedBy
 	// seen is, by shard, the record up to which earned was read; wrote what was written since by whoever
 	// has the order in hand, by card.
@@ -45,7 +46,7 @@ type earningOrder struct {
 type earnedBy struct {
 	card   shard.CodeView
 	newest shard.Earned
-	sum    int64 // of the entries
+	sum    int64 // of the entries, minus the debt they created
 	causes []coupon.ID
 	since  int64 // when the first entry was made
 	until  int64 // when its points end; 0: never
@@ -55,12 +56,18 @@ type earnedBy struct {
 	waited bool
 	// anew: the order was placed again, and First and Of of newest are no entry's yet.
 	anew bool
+
+	basis    coupon.ID // the order's record for which newest.First was evaluated
+	canceled bool      // the newest entry reversed a cancelled order
+	indebted bool      // an entry created debt
 }
 
 // settleOrder makes the ledgers agree with an order after one of its records. The order may be
 // further by then: what it earned at first is that of its last turn (earnings_again.go), and what
 // of it stands is that of now. So it does not matter which of its states somebody has looked at.
 func (e *Loyalty) settleOrder(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) error {
+	e.rewarding.RLock()
+	defer e.rewarding.RUnlock()
 	return e.again(ctx, c, func() error { return e.settleOnce(ctx, c, g, rec) })
 }
 
@@ -132,6 +139,7 @@ func (e *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardGr
 	if err := e.weighOrder(c, o); err != nil || o.customer == (coupon.ID{}) {
 		return nil, err
 	}
+	o.emptied = o.returned > 0 && e.allGoodsReturned(rec.Project, o.shown.Items)
 	return o, nil
 }
 
@@ -255,7 +263,12 @@ func (e *Loyalty) readEarned(project uint32, o *earningOrder) error {
 		by := o.earned[i]
 		by.card.Slot, by.card.Ordinal, by.card.Project = rec.ID.Slot, rec.Ordinal, rec.Project
 		by.notePending(&rec)
-		by.newest, by.sum, by.causes = entry, by.sum+rec.Gift, append(by.causes, entry.Cause)
+		if entry.First != by.newest.First || entry.Of != by.newest.Of {
+			by.basis = entry.Cause
+		}
+		by.canceled = string(shard.DetailOf(rec.Details, shard.TagReason)) == reasonCanceled
+		by.indebted = by.indebted || offers.NetCredit(&rec) != rec.Gift
+		by.newest, by.sum, by.causes = entry, by.sum+offers.NetCredit(&rec), append(by.causes, entry.Cause)
 	}
 	return nil
 }
@@ -271,30 +284,39 @@ func (o *earningOrder) due(first *shard.Earned) int64 {
 
 // adjust gives points back that an order has not earned any more, or returns them to the customer.
 func (e *Loyalty) adjust(ctx context.Context, c *core.Call, o *earningOrder, by *earnedBy, cause *shard.Record) error {
-	next := by.newest
-	next.Cause, next.ByHand = cause.ID, 0
-	next.Stands = o.due(&by.newest)
-	if next.Stands == by.newest.Stands && (!by.anew || by.waits.Amount > 0) {
-		return nil
-	}
-	if by.waits.Amount > 0 {
-		return e.changeEarned(ctx, c, o, by, max(next.Stands-by.newest.Stands, -by.waits.Amount), &next)
-	}
-	if next.Stands > by.newest.Stands {
-		if by.waited && by.sum == 0 { // as at first
-			by.from, by.until = e.comeAgain(by.newest.Rule, cause.Stamp)
-		}
-		return e.changeEarned(ctx, c, o, by, max(next.Stands-by.sum, 0), &next)
-	}
-	back := min(by.newest.Stands-next.Stands, by.sum)
-	byHand, err := e.takenByHand(by, back)
-	if err != nil {
+	points, entry, err := e.adjustment(ctx, c, o, by, cause)
+	if entry == nil || err != nil {
 		return err
 	}
-	if byHand {
-		back, next.ByHand = 0, back
+	if entry.Stands > by.newest.Stands && by.waits.Amount == 0 && by.waited && by.sum == 0 { // as at first
+		by.from, by.until = e.comeAgain(by.newest.Rule, cause.Stamp)
 	}
-	return e.changeEarned(ctx, c, o, by, -back, &next)
+	return e.changeEarned(ctx, c, o, by, points, entry)
+}
+
+// adjustment returns the ledger entry that brings an order's points up to date, or nil if they are.
+func (e *Loyalty) adjustment(ctx context.Context, c *core.Call, o *earningOrder, by *earnedBy, cause *shard.Record) (points int64, entry *shard.Earned, err error) {
+	due, err := e.pointsDue(ctx, c, o, by, cause)
+	last := &by.newest
+	entry = &shard.Earned{Rule: last.Rule, Cause: cause.ID, First: last.First, Of: last.Of, Stands: due}
+	switch {
+	case err != nil:
+		return 0, nil, err
+	case due == last.Stands && due > o.due(last) && cause.Kind == shard.KindReturn && by.waits.Amount == 0:
+		return 0, entry, nil // marks the return as settled, in case it is replayed after the rule is deleted
+	case due == last.Stands && (!by.anew || by.waits.Amount > 0):
+		return 0, nil, nil
+	case by.waits.Amount > 0:
+		return max(due-last.Stands, -by.waits.Amount), entry, nil
+	case due > last.Stands:
+		return max(due-by.sum, 0), entry, nil
+	}
+	back := min(last.Stands-due, by.sum)
+	byHand, err := e.takenByHand(by, back)
+	if byHand {
+		back, entry.ByHand = 0, back
+	}
+	return -back, entry, err
 }
 
 // takenByHand reports whether the shop has taken just as many points off the card since the order
@@ -314,7 +336,7 @@ func (e *Loyalty) takenByHand(by *earnedBy, points int64) (bool, error) {
 		}
 		entry, earned := rec.Earned()
 		switch {
-		case rec.Kind != shard.KindBalance || rec.IsTransfer():
+		case rec.Kind != shard.KindBalance || rec.IsTransfer() || offers.IsRepayment(&rec):
 		case earned && entry.ByHand == points:
 			free--
 		case !earned && rec.Gift == -points:

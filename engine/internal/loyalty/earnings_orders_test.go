@@ -110,9 +110,9 @@ func TestPointsOfRedeemedOrders(t *testing.T) {
 	}
 }
 
-// Without it a card falls below zero, later points pay for an old order, or an application that
+// Without it a card falls below zero, spent points are forgotten, or an application that
 // takes points back itself takes them twice.
-func TestSpentPointsAreNotTakenFromLaterOnes(t *testing.T) {
+func TestSpentPointsAreTakenFromLaterOnes(t *testing.T) {
 	w := newWorld(t, 1)
 	card := w.club(pointForEuro)
 	w.sell("o-1", `,"status":"PAID","amount":10000`)
@@ -122,7 +122,8 @@ func TestSpentPointsAreNotTakenFromLaterOnes(t *testing.T) {
 	w.points(0)
 	w.sell("o-2", `,"status":"PAID","amount":5000`)
 	w.sell("o-1", `,"metadata":{"late":true}`)
-	w.points(50)
+	w.points(0)
+	w.wantCard(card, 0, 20)
 	w.sell("o-1", `,"status":"PAID"`) // she has spent 70 of its 100 already
 	w.points(80)
 

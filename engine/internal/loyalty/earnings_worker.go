@@ -37,6 +37,9 @@ const (
 // orderKinds are the records that change what an order has earned, and the events that earn something.
 var orderKinds = []shard.Kind{shard.KindSale, shard.KindRedeem, shard.KindOrder, shard.KindRollback, shard.KindOrderRollback, shard.KindReturn, shard.KindHappening}
 
+// followedKinds adds the credits and merges that can repay a debt on another card.
+var followedKinds = slices.Concat(orderKinds, []shard.Kind{shard.KindBalance, shard.KindCustomer})
+
 // followOrders has the orders of a project settled from now on.
 func (e *Loyalty) followOrders(ctx context.Context, c *core.Call) error {
 	if _, ok := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentEarnings, earningsKey); ok {
@@ -158,7 +161,7 @@ func (e *Loyalty) settleSome(ctx context.Context, run *earningsRun, g *core.Shar
 	after := run.after[g.Index]
 	found, upTo := []uint64{after + 1}, after+1
 	if archived, _ := g.State.Archived(); after >= archived {
-		found, upTo = g.State.RecordsOf(nil, after, orderKinds...)
+		found, upTo = g.State.RecordsOf(nil, after, followedKinds...)
 	}
 	if len(found) > 0 {
 		if err := e.offers.AwaitViews(ctx); err != nil {
@@ -171,7 +174,13 @@ func (e *Loyalty) settleSome(ctx context.Context, run *earningsRun, g *core.Shar
 		if ok, err := offers.Record(g, seq, &rec); !ok {
 			return offers.HistoryError((&core.Call{}), err)
 		}
-		if !run.projects[rec.Project] || !slices.Contains(orderKinds, rec.Kind) || rec.IsEarlierOrders() {
+		if !run.projects[rec.Project] {
+			continue
+		}
+		if err := e.settleDebts(ctx, &rec); err != nil {
+			return err
+		}
+		if !slices.Contains(orderKinds, rec.Kind) || rec.IsEarlierOrders() {
 			continue // of what was ordered elsewhere the cards brought their points along
 		}
 		if rec.Kind == shard.KindHappening {

@@ -20,6 +20,9 @@ import (
 // this one, since it was read.
 var errEarnedMeanwhile = errors.New("what orders have earned on the card has changed")
 
+// reasonCanceled is stored in ledger entries and compared by readEarned. Do not reword it.
+const reasonCanceled = "the order was cancelled"
+
 // again calls settle until it has seen what the card's shard has.
 func (e *Loyalty) again(ctx context.Context, c *core.Call, settle func() error) error {
 	for range offers.AttemptsMax {
@@ -46,7 +49,7 @@ func (o *earningOrder) note(card *shard.CodeView, seq uint64) {
 }
 
 // changeEarned writes an entry of what an order earned. A card that has less than what is to be
-// taken loses what is free of it.
+// taken loses its balance and owes the rest.
 func (e *Loyalty) changeEarned(ctx context.Context, c *core.Call, o *earningOrder, by *earnedBy, points int64, entry *shard.Earned) error {
 	g := e.core.ShardOf(by.card.Slot)
 	key := binary.LittleEndian.AppendUint32([]byte(e.offers.RedemptionID(entry.Cause)), entry.Rule)
@@ -55,14 +58,18 @@ func (e *Loyalty) changeEarned(ctx context.Context, c *core.Call, o *earningOrde
 		return e.changeWaiting(ctx, c, o, by, points, entry, id)
 	}
 	for range offers.AttemptsMax {
-		q := shard.Balance{Ordinal: by.card.Ordinal, Project: by.card.Project, Amount: points, Details: e.detailsOfEarned(o, points, entry), Until: by.until}
+		q := shard.Balance{Ordinal: by.card.Ordinal, Project: by.card.Project, Amount: points, Until: by.until}
 		if points < 0 {
-			free, err := e.freeOn(ctx, c, &by.card, -points)
+			shortfall, err := e.debit(ctx, c, &by.card, -points, &q)
+			if err == nil {
+				entry.Expired, err = e.expiredUnspent(ctx, by, shortfall)
+			}
 			if err != nil {
 				return err
 			}
-			q.Amount = -min(-points, free)
+			q.Debt, entry.ExpiredAt = shortfall-entry.Expired, by.until
 		}
+		q.Details = e.detailsOfEarned(o, points, entry)
 		reply, err := e.offers.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
 			return shard.AppendBalance(e.commandSeen(c, shard.KindBalance, by.card.Slot, id, index, o.seenOn(g, &by.card)), &q)
 		})
@@ -119,7 +126,7 @@ func (e *Loyalty) detailsOfEarned(o *earningOrder, points int64, entry *shard.Ea
 		d = shard.AppendDetail(d, shard.TagOrderSource, o.Name)
 	}
 	if !o.counts {
-		d = shard.AppendDetail(d, shard.TagReason, []byte("the order was cancelled"))
+		d = shard.AppendDetail(d, shard.TagReason, []byte(reasonCanceled))
 	} else if points <= 0 {
 		d = shard.AppendDetail(d, shard.TagReason, []byte("a part of the order came back"))
 	}

@@ -23,7 +23,9 @@ func newWorld(t testing.TB, shards int) *world {
 // begin makes the part anew for a directory that was opened.
 func begin(on *basetest.World) *world {
 	h := handout.New(on.Core, on.Node, on.Offers)
-	return &world{on, New(on.Core, on.Node, on.Offers, h), h}
+	part := New(on.Core, on.Node, on.Offers, h)
+	on.Offers.Above.Debts = part.Debts
+	return &world{on, part, h}
 }
 
 // reopen closes the directory and opens it again.

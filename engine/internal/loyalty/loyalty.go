@@ -20,6 +20,11 @@ type Loyalty struct {
 
 	referrals    sync.Mutex // held while rewards are given
 	ordersEarned prometheus.Counter
+
+	// rewarding keeps a cancellation from being settled between the check that a referral's order is
+	// valid and its rewards, which would then never be revoked.
+	rewarding   sync.RWMutex
+	withholding sync.Mutex // serializes withholdRewards
 }
 
 // New returns it for what is on offer.

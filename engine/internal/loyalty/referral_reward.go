@@ -1,6 +1,7 @@
 package loyalty
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -20,9 +21,11 @@ import (
 
 // referralRule marks credits of a referral program among what an order has earned. No document of
 // the catalog has such an ordinal, so whoever looks for the earning rule finds that it is none.
-func referralRule(program *catalog.Campaign) uint32 { return 1<<31 | program.Ordinal }
+func referralRule(program *catalog.Campaign) uint32 { return referralBit | program.Ordinal }
 
-func isReferral(rule uint32) bool { return rule&(1<<31) != 0 }
+func isReferral(rule uint32) bool { return rule&referralBit != 0 }
+
+const referralBit = 1 << 31
 
 // settleReferral rewards one referral of a program, or takes the rewards back. The node that leads calls it a moment after the
 // order (runReferrals).
@@ -48,7 +51,10 @@ func (e *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *ca
 	case rec.IsPast(): // it was rewarded then, or never
 		return nil
 	case rec.Kind == shard.KindRedeem:
-		return e.again(ctx, c, func() error { return e.rewardRedemption(ctx, c, campaign, program, g, rec) })
+		e.rewarding.Lock()
+		defer e.rewarding.Unlock()
+		err := e.again(ctx, c, func() error { return e.rewardRedemption(ctx, c, campaign, program, g, rec) })
+		return cmp.Or(err, e.offers.AwaitViews(ctx)) // the next holder of the lock reads these rewards
 	case rec.Kind == shard.KindRollback && rec.Flags&shard.RecordEnd != 0:
 		return e.again(ctx, c, func() error { return e.takeRewardsBack(ctx, c, campaign, program, g, rec) })
 	}
@@ -86,6 +92,12 @@ func (e *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign *
 	if returned, err := offers.NewestRollback(g, rec, &back); err != nil || o != nil && returned && back.Flags&shard.RecordEnd != 0 {
 		return err // the order was placed again
 	}
+	if o != nil { // an older node accepts several referral codes on one order
+		active, err := e.referralsOn(o, campaign.Ordinal)
+		if err != nil || len(active) > 0 && active[0].ID != rec.ID {
+			return err
+		}
+	}
 	name := e.offers.RedemptionID(rec.ID)
 	if err := e.rewardReferrer(ctx, c, program, shard.CodePlace{Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, name); err != nil {
 		return err
@@ -113,7 +125,9 @@ func (e *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign *
 }
 
 // stands reports whether there is something left of an order.
-func (o *earningOrder) stands() bool { return o.counts && (o.amount == 0 || o.returned < o.amount) }
+func (o *earningOrder) stands() bool {
+	return o.counts && !o.emptied && (o.amount == 0 || o.returned < o.amount)
+}
 
 // rewardReferrer gives a code to who has the referral code.
 func (e *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wire.ReferralProgram, code shard.CodePlace, name string) error {
@@ -127,7 +141,10 @@ func (e *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wir
 	}
 	_, err := e.handout.Publish(ctx, *c, &wire.PublicationCreate{Customer: &wire.Customer{ID: e.offers.CustomerID(l.View.Holder)},
 		Campaign: &wire.PublishedCampaign{ID: program.ReferrerReward.Campaign}, SourceID: name, Channel: referralChannel})
-	return err
+	if err != nil {
+		return err
+	}
+	return e.repayFromReward(ctx, c, program.ReferrerReward.Campaign, name)
 }
 
 // creditReferee puts the reward of who was invited on a card, where there is no order that it could
@@ -206,19 +223,13 @@ func (e *Loyalty) takeRewardsBack(ctx context.Context, c *core.Call, campaign *c
 	return e.changeEarned(ctx, c, o, by, -min(by.newest.Stands, by.sum), &ended)
 }
 
-// debitReferee takes back what creditReferee gave, as far as it is still on the card.
+// debitReferee takes back what creditReferee gave.
 func (e *Loyalty) debitReferee(ctx context.Context, c *core.Call, reward *wire.RefereeReward, rec *shard.Record) error {
-	card, err := e.cardOfReferee(ctx, c, reward, rec.Customer)
+	red, err := e.record(rec.Ref)
 	if err != nil {
 		return err
 	}
-	back := min(reward.Amount.Value, card.Balance-card.ReservedBalance)
-	if back <= 0 {
-		return nil
-	}
-	_, err = e.offers.ChangeBalance(ctx, *c, e.offers.VoucherID(card.Slot, card.Ordinal), &wire.BalanceChange{Amount: wire.Some(-back),
-		SourceID: e.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), Reason: "the referral was rolled back"})
-	return err
+	return e.settleCharge(ctx, c, func() (*charge, error) { return e.chargeForFriendCredit(ctx, reward, red) })
 }
 
 // settleReferrers switches the rewards of referrers off when nothing is left of an order, and on
@@ -240,16 +251,18 @@ func (e *Loyalty) settleReferrers(ctx context.Context, c *core.Call, o *earningO
 
 // switchRewardOf switches what a referrer got for a redemption. It came with the one by which the code came to the order.
 func (e *Loyalty) switchRewardOf(ctx context.Context, c *core.Call, program *wire.ReferralProgram, id coupon.ID, on bool) error {
-	var red shard.Record
-	g := e.core.ShardOf(id.Slot)
-	if ok, err := offers.Event(g, id, &red); !ok {
-		return offers.HistoryError(c, err)
+	red, err := e.record(id)
+	if err == nil {
+		red, err = e.original(red)
 	}
-	first, _, err := offers.FirstOf(g, &red)
 	if err != nil {
 		return offers.HistoryError(c, err)
 	}
-	return e.switchReward(ctx, c, program.ReferrerReward.Campaign, e.offers.RedemptionID(first), on)
+	campaign := program.ReferrerReward.Campaign
+	if err := e.switchReward(ctx, c, campaign, e.offers.RedemptionID(red.ID), on); err != nil {
+		return err
+	}
+	return e.settleReferrerDebt(ctx, c, campaign, red, !on)
 }
 
 // switchReward switches what a referrer got for a redemption, if there is something.

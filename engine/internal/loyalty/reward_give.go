@@ -71,7 +71,10 @@ func (e *Loyalty) settleReward(ctx context.Context, g *core.ShardGroup, rec *sha
 		}
 		if campaign := e.offers.RewardCampaign(e.core.Catalog.View(), &red); campaign != "" {
 			c := core.OwnCall(rec.Project)
-			return e.switchReward(ctx, &c, campaign, e.offers.RedemptionID(red.ID), false)
+			if err := e.switchReward(ctx, &c, campaign, e.offers.RedemptionID(red.ID), false); err != nil {
+				return err
+			}
+			return e.settleCharge(ctx, &c, func() (*charge, error) { return e.chargeForPointsReward(ctx, &red) })
 		}
 	}
 	return nil

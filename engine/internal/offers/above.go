@@ -31,6 +31,10 @@ type Above struct {
 	EndCards func(ctx context.Context, o *ShopOrder) error
 	// SpentOfCards is how much their holders have spent of some of the cards that an order has sold, by their places in the list.
 	SpentOfCards func(o *ShopOrder, cards []shard.SoldCard, which []int) (int64, error)
+	// RefundsCanceledCard reports whether a rollback put money on a card whose sale was cancelled.
+	RefundsCanceledCard func(rollback *shard.Record) (bool, error)
+	// Debts lists what was spent of the points and rewards that a journal record reverses.
+	Debts func(ctx context.Context, g *core.ShardGroup, seq uint64) ([]wire.Debt, error)
 	// Deciders counts the people who can release.
 	Deciders func() int
 	// SentAgain reports a call that brings a file which was released, and JobBegun is told of every job that a caller begins.

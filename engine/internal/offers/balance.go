@@ -177,7 +177,7 @@ func (e *Offers) backOnCard(g *core.ShardGroup, rec *shard.Record) string {
 	if !l.View.Found || l.View.Deleted {
 		return "What is on the card cannot be spent: it was deleted."
 	}
-	return e.notSpendable(&l.View)
+	return sentences(e.canceledCardNotice(rec), e.notSpendable(&l.View))
 }
 
 func (e *Offers) renderBalance(c *core.Call, g *core.ShardGroup, seq uint64) (*wire.BalanceResponse, coupon.ID, error) {
@@ -185,8 +185,8 @@ func (e *Offers) renderBalance(c *core.Call, g *core.ShardGroup, seq uint64) (*w
 	if ok, err := Record(g, seq, &rec); !ok {
 		return nil, coupon.ID{}, HistoryError(c, err)
 	}
-	balance := rec.Balance - rec.EndedAtOnce()
-	return &wire.BalanceResponse{Amount: rec.Gift, Total: balance, Balance: balance,
+	balance, debt := netBalance(&rec)
+	return &wire.BalanceResponse{Amount: rec.Gift, Total: balance, Balance: balance, Debt: debt,
 		Type: balanceType(&rec), Object: "balance", OperationType: "MANUAL",
 		RelatedObject: wire.ObjectRef{Type: "voucher", ID: e.VoucherID(rec.ID.Slot, rec.Ordinal)}}, rec.ID, nil
 }
@@ -210,6 +210,9 @@ func (e *Offers) TransactionOf(g *core.ShardGroup, rec *shard.Record) (wire.Tran
 	operation := "MANUAL"
 	if e.nameCause(rec, &out.Details); rec.IsTransfer() && out.Details.Cause == "" {
 		operation, out.Reason = "AUTOMATIC", "moved between the cards of one customer"
+	}
+	if IsRepayment(rec) {
+		operation, out.Reason = "AUTOMATIC", "debt repayment"
 	}
 	switch {
 	case rec.Kind == shard.KindBalance && rec.Gift >= 0, rec.Kind == shard.KindCreate:
@@ -238,6 +241,7 @@ func (e *Offers) TransactionOf(g *core.ShardGroup, rec *shard.Record) (wire.Tran
 	}
 	out.Details.Balance = wire.TransactionBalance{Type: balanceType(rec), Total: rec.Balance, Amount: creditsOf(rec), Object: "balance",
 		Balance: rec.Balance, OperationType: operation, RelatedObject: wire.ObjectRef{Type: "voucher", ID: out.VoucherID}}
+	out.Details.Balance.Debt, out.Details.Balance.DebtChange = renderDebt(rec)
 	if rec.Currency == coupon.Points.Numeric() {
 		out.Type = pointEntries[out.Type]
 		out.Details.Balance.Points = wire.Some(out.Details.Balance.Amount)

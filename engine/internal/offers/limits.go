@@ -63,7 +63,7 @@ func (r *Redemption) readLimits(p *part) {
 		return
 	}
 	own := p.limitsOf(r.Reads)
-	if len(own)+len(p.rules) == 0 {
+	if len(own)+len(p.rules) == 0 && !p.Look.View.Referral {
 		return
 	}
 	zone := r.zoneOf(p)
@@ -89,6 +89,9 @@ func (r *Redemption) readLimits(p *part) {
 		r.addLimit(p, LimitAt(l, r.countsAt(), zone), subject)
 	}
 	r.readRuleLimits(p)
+	if p.Look.View.Referral {
+		r.addReferralLimits(p)
+	}
 	if len(p.takes) == 0 {
 		return
 	}
@@ -181,6 +184,8 @@ func (r *Redemption) refusalOf(p *part, c *shard.Check) *wire.Error {
 	case c.Outcome == coupon.RedemptionRules && p.lacks != "":
 		e.Field, e.LimitScope = "identifiers."+p.lacks, wire.ScopePerIdentifier
 		e.Details = fmt.Sprintf("The campaign has a limit for each %s, and the request does not name one", p.lacks)
+	case c.Outcome == coupon.QuantityExceeded && r.exceedsReferrals(p):
+		e.LimitScope, e.Details = "", secondReferral
 	case p.take > 0:
 		l := p.limits[p.take-1]
 		e.LimitScope, e.LimitPeriod = l.Scope, l.Period

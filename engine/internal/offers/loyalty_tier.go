@@ -240,15 +240,18 @@ func (e *Offers) isLater(entry, cause *shard.Record) (bool, error) {
 
 // add takes note of an entry, and reports whether older ones may matter.
 func (s *standing) add(rec *shard.Record) bool {
-	switch _, earned := rec.Earned(); {
+	_, debt := rec.Debt()
+	switch entry, earned := rec.Earned(); {
 	case s.clock == nil:
 		return rec.Stamp >= s.at
 	case s.clock.until(rec.Stamp) <= s.at:
 		return false
+	case IsRepayment(rec): // the balance before it was never available
 	case s.clock.months == 0:
-		s.kept = append(s.kept, rec.Balance, rec.Balance-creditsOf(rec))
+		s.kept = append(s.kept, max(rec.Balance-debt, 0), rec.Balance-creditsOf(rec))
+	case earned && entry.Rule == 0: // a charge for a reward is spending
 	case rec.Kind == shard.KindPending, rec.Kind == shard.KindBalance && !rec.IsTransfer() && (earned || rec.Gift > 0):
-		s.sums[s.clock.periodOf(min(rec.Stamp, s.at))] += rec.Gift
+		s.sums[s.clock.periodOf(min(rec.Stamp, s.at))] += NetCredit(rec)
 	}
 	return true
 }

@@ -83,4 +83,7 @@ var alone = Above{
 	SellsCards:   func(context.Context, uint32) error { return nil },
 	EndCards:     func(context.Context, *ShopOrder) error { return nil },
 	SpentOfCards: func(*ShopOrder, []shard.SoldCard, []int) (int64, error) { return 0, nil },
+
+	RefundsCanceledCard: func(*shard.Record) (bool, error) { return false, nil },
+	Debts:               func(context.Context, *core.ShardGroup, uint64) ([]wire.Debt, error) { return nil, nil },
 }

@@ -149,11 +149,16 @@ func (e *Offers) writtenOrder(ctx context.Context, c *core.Call, p *catalog.Proj
 	out, err := e.ShowOrder(o)
 	if err == nil && out.Status == wire.OrderCanceled && !rec.GivesBack() {
 		out.Notice, err = o.staysCharged()
+	} else if err == nil && rec.GivesBack() {
+		out.Notice, err = e.cancellationNotice(o)
 	} else if err == nil {
 		out.Notice, err = o.costsAnother(rec)
 	}
 	if err != nil {
 		return nil, core.AsWire(c, err)
+	}
+	if rec.Ref != (coupon.ID{}) || len(o.Redemptions) > 0 { // a new order reverses nothing
+		out.Debts = e.debtsAfter(ctx, g, rec.Seq)
 	}
 	spent, err := e.endWritten(ctx, c, was, o)
 	out.Notice = sentences(out.Notice, spent)

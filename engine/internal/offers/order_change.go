@@ -126,7 +126,7 @@ func (x *replacement) run(ctx context.Context, e *Offers, c *core.Call, out *wir
 		if err != nil {
 			return true, OrNil(c, err)
 		}
-		return true, e.answerChange(c, x.g, told, true, out)
+		return true, e.answerChange(ctx, c, x.g, told, true, out)
 	}
 	return x.runUntold(ctx, e, c, out)
 }
@@ -194,7 +194,7 @@ func (x *replacement) attempt(ctx context.Context, e *Offers, c *core.Call, out 
 	if ok, err := Record(x.g, reply.Seq, &rec); !ok {
 		return true, HistoryError(c, err)
 	}
-	if err := e.answerChange(c, x.g, &rec, reply.Replayed, out); err != nil {
+	if err := e.answerChange(ctx, c, x.g, &rec, reply.Replayed, out); err != nil {
 		return true, err
 	}
 	return true, x.endCards(ctx, e, c, out)

@@ -1,6 +1,7 @@
 package offers
 
 import (
+	"context"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -95,7 +96,7 @@ func (r *Redemption) withOrderName(details []byte) []byte {
 }
 
 // answerChange renders a change from its records.
-func (e *Offers) answerChange(c *core.Call, g *core.ShardGroup, rec *shard.Record, replayed bool, out *wire.RedeemResponse) error {
+func (e *Offers) answerChange(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record, replayed bool, out *wire.RedeemResponse) error {
 	s, err := readOrder(g, rec)
 	if err == nil {
 		err = e.fillStack(out, c, g, s, replayed)
@@ -109,6 +110,12 @@ func (e *Offers) answerChange(c *core.Call, g *core.ShardGroup, rec *shard.Recor
 	}
 	d.fill(out)
 	asFirst(out)
+	if out.Order != nil {
+		out.Order.Debts = e.debtsAfter(ctx, g, rec.Seq)
+		if out.Order.Notice, err = e.changeNotice(g, rec); err != nil {
+			return HistoryError(c, err)
+		}
+	}
 	out.Inapplicable, out.Skipped, err = e.leftOutOf(c, rec)
 	return err
 }

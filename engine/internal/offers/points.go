@@ -94,7 +94,7 @@ func compilePoints(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCrea
 
 // loyaltyCardOf shows a card of a campaign, or of none.
 func (e *Offers) loyaltyCardOf(v catalog.View, code *shard.CodeView) *wire.LoyaltyCard {
-	out := &wire.LoyaltyCard{Points: wire.Some(code.Issued), Balance: wire.Some(code.Balance), LockedBalance: wire.Some(code.ReservedBalance)}
+	out := &wire.LoyaltyCard{Points: wire.Some(code.Issued), Balance: wire.Some(code.Balance), LockedBalance: wire.Some(code.ReservedBalance), Debt: code.Debt}
 	pending := int64(0)
 	if code.EachPending(func(p shard.Pending) { pending += p.Amount }); pending > 0 {
 		out.PendingPoints = wire.Some(pending)

@@ -40,7 +40,7 @@ func (r *Redemption) lendPoints(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if spare < missing {
+		if spare < missing+v.Debt {
 			continue
 		}
 		if !r.Reads {

@@ -109,6 +109,7 @@ func (e *Offers) EventData(v catalog.View, p *catalog.Project, g *core.ShardGrou
 	}
 	if rec.Flags&shard.RecordIsGift != 0 {
 		d.Balance, d.Currency = wire.Some(rec.Balance), coupon.Currency(rec.Currency).String()
+		d.Debt, d.DebtChange = renderDebt(rec)
 	}
 	return d
 }

@@ -18,7 +18,8 @@ func (e *Offers) voucherThen(v catalog.View, g *core.ShardGroup, rec *shard.Reco
 	if !l.View.Found {
 		return nil
 	}
-	l.View.Used, l.View.Balance = rec.Uses, rec.Balance-rec.EndedAtOnce()
+	l.View.Used = rec.Uses
+	l.View.Balance, l.View.Debt = netBalance(rec)
 	switch {
 	case rec.Kind == shard.KindRedeem:
 		l.View.Disabled = false // else it would have been refused; that it was deleted since is told
@@ -134,7 +135,7 @@ func redemptionSummary(id string, code *shard.CodeView) *wire.RedemptionSummary 
 func giftOf(code *shard.CodeView, c *catalog.Campaign) *wire.Gift {
 	issued := max(code.Issued, 0) // a refund of the past can be taken off, and was never issued
 	out := &wire.Gift{
-		Amount: wire.Some(issued), Balance: wire.Some(code.Balance),
+		Amount: wire.Some(issued), Balance: wire.Some(code.Balance), Debt: code.Debt,
 		SubtractedAmount: wire.Some(issued - code.Balance), LockedBalance: wire.Some(code.ReservedBalance),
 		Effect: "APPLY_TO_ORDER", Currency: coupon.Currency(code.Currency).String(), Origin: originShown(code.Mask),
 	}

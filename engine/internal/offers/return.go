@@ -77,6 +77,7 @@ func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.R
 		return nil, err
 	}
 	out.Replayed = reply.Replayed
+	out.Debts = e.debtsAfter(ctx, g, rec.Seq)
 	e.Metrics.returns.Inc()
 	if err := r.tellSpent(ctx, out); err != nil {
 		return nil, cardsUnknown(&c, err)

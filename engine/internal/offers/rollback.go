@@ -92,7 +92,7 @@ func (e *Offers) rollback(ctx context.Context, call *core.Call, id string, red c
 		if err := SameRequest(&c, told, said); err != nil {
 			return nil, err
 		}
-		return e.renderRollbacks(&c, g, &shard.Reply{Seq: told.Seq, Replayed: true})
+		return e.renderRollbacks(ctx, &c, g, &shard.Reply{Seq: told.Seq, Replayed: true})
 	}
 	var rec shard.Record
 	var err error
@@ -132,7 +132,7 @@ func (e *Offers) rollback(ctx context.Context, call *core.Call, id string, red c
 	if reply.Outcome != coupon.OK {
 		return nil, rollbackRefused(&c, reply.Outcome, id, false)
 	}
-	out, err := e.renderRollbacks(&c, g, &reply)
+	out, err := e.renderRollbacks(ctx, &c, g, &reply)
 	if err == nil {
 		out.Rollbacks = append(out.Rollbacks, points...)
 		e.Metrics.rollbacks.Inc()

@@ -49,7 +49,7 @@ func (e *Offers) proposeOrderRollback(ctx context.Context, c *core.Call, g *core
 
 // renderRollbacks answers from the record of one rollback, or of the return of an order
 // with those that it made.
-func (e *Offers) renderRollbacks(c *core.Call, g *core.ShardGroup, reply *shard.Reply) (*wire.RollbacksResponse, error) {
+func (e *Offers) renderRollbacks(ctx context.Context, c *core.Call, g *core.ShardGroup, reply *shard.Reply) (*wire.RollbacksResponse, error) {
 	var rec shard.Record
 	if ok, err := Record(g, reply.Seq, &rec); !ok {
 		return nil, HistoryError(c, err)
@@ -59,6 +59,7 @@ func (e *Offers) renderRollbacks(c *core.Call, g *core.ShardGroup, reply *shard.
 		return nil, err
 	}
 	whole.Replayed = reply.Replayed
+	whole.Debts = e.debtsAfter(ctx, g, rec.Seq)
 	out := &wire.RollbacksResponse{Rollbacks: []wire.Rollback{}, Order: whole.Order}
 	if rec.Kind == shard.KindRollback {
 		out.Rollbacks = append(out.Rollbacks, *whole)

@@ -1,0 +1,125 @@
+package due
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Cancelling the sale of a card removes only its unspent balance, and the shop is asked to refund
+// no more than that. A later refund onto the card therefore stays spendable. Scrip cannot see what
+// the shop really paid back, so it reports such a refund.
+
+// RefundsCanceledCard satisfies offers.Above.
+func (e *Due) RefundsCanceledCard(rollback *shard.Record) (bool, error) {
+	if _, sells := e.core.Catalog.View().DocumentByRef(rollback.Project, catalog.DocumentDueState, forOrders); !sells {
+		return false, nil
+	}
+	deed, err := e.project(rollback.Project).canceledRefund(rollback)
+	return deed != nil, err
+}
+
+// reportRefund emits one event if a rollback put money on a card whose sale was cancelled.
+func (p *project) reportRefund(ctx context.Context, rollback *shard.Record) error {
+	if rollback.Money() <= 0 {
+		return nil
+	}
+	if err := p.offers.AwaitViews(ctx); err != nil {
+		return err
+	}
+	deed, err := p.canceledRefund(rollback)
+	if deed == nil || err != nil {
+		return err
+	}
+	name := fmt.Sprintf("refund %d %d", rollback.ID.Slot, rollback.ID.Seq)
+	if reported, err := p.find(name); reported != nil || err != nil {
+		return err
+	}
+	return p.note(ctx, name, deed)
+}
+
+// canceledRefund returns the event for a rollback, or nil unless it put money on a card whose sale
+// was cancelled at that time.
+func (p *project) canceledRefund(rollback *shard.Record) (*shard.Deed, error) {
+	amount, err := p.netRefund(rollback)
+	if amount <= 0 || err != nil {
+		return nil, err
+	}
+	code := p.cardAt(rollback.ID.Slot, rollback.Ordinal)
+	sold, err := p.saleBefore(code, rollback.Seq)
+	if sold == nil || err != nil {
+		return nil, err
+	}
+	sale, item, err := p.offers.CardOfDeed(sold)
+	if err != nil {
+		return nil, err
+	}
+	k := &card{SoldCard: *item, order: &offers.ShopOrder{Name: sale.OrderName(), Sale: sale}, number: sold.Card}
+	var deed *shard.Deed
+	for turn := 0; ; turn++ {
+		d, err := p.find(k.name(turn))
+		switch {
+		case err != nil:
+			return nil, err
+		case d == nil || offers.MomentOf(rollback).IsBefore(&d.rec):
+			return deed, nil
+		case d.Event == wire.EventCardEnded:
+			deed = k.deed(wire.EventCanceledCardRefunded, amount, code)
+		case d.Event == wire.EventCardSold:
+			deed = nil
+		}
+	}
+}
+
+// netRefund returns the money of a rollback, minus what the same order change charged again.
+func (p *project) netRefund(rollback *shard.Record) (int64, error) {
+	by, _ := rollback.Replaced()
+	if rollback.Money() == 0 || by.Next == (coupon.ID{}) {
+		return rollback.Money(), nil
+	}
+	var next shard.Record
+	if ok, err := offers.Event(p.core.ShardOf(by.Next.Slot), by.Next, &next); !ok {
+		return 0, errors.Join(node.ErrHistory, err)
+	}
+	return rollback.Money() - next.Money(), nil
+}
+
+// saleBefore returns the deed that last sold a card, or the card it replaced, before a journal
+// position. It is nil for a card that no order sold.
+func (p *project) saleBefore(code *shard.CodeView, before uint64) (*shard.Deed, error) {
+	if !code.Found {
+		return nil, nil
+	}
+	funding := &shard.Record{Seq: code.IssueSeq}
+	err := p.offers.EachRecordOf(code, views.ListQuery{Kind: views.Transactions, Descending: true}, func(rec *shard.Record) bool {
+		cause, _ := rec.Cause()
+		funds := rec.Seq < before && rec.Gift > 0 && (cause == shard.CauseSale || cause == shard.CauseReplacement)
+		if funds {
+			funding = rec
+		}
+		return !funds
+	})
+	if err != nil {
+		return nil, err
+	}
+	if lost, ok := funding.OtherCard(); ok {
+		return p.saleBefore(p.cardAt(lost.Slot, lost.Ordinal), funding.Seq)
+	}
+	// The command that funds a sold card writes its deed as the next record.
+	var next shard.Record
+	if ok, err := offers.Record(p.core.ShardOf(code.Slot), funding.Seq+1, &next); !ok {
+		return nil, err
+	}
+	if deed, ok := next.Deed(); ok && deed.Event == wire.EventCardSold && next.Ref != (coupon.ID{}) {
+		return &deed, nil
+	}
+	return nil, nil
+}

@@ -1,0 +1,83 @@
+package loyalty
+
+import (
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// reevaluates reports whether the order's returns re-evaluate an earning rule. Before evaluation 3,
+// and for referral credits, a return removes points in proportion to its amount.
+func (e *Loyalty) reevaluates(c *core.Call, o *earningOrder, entry *shard.Earned) bool {
+	project := offers.ProjectOf(c, e.core.Catalog.View())
+	return o.returned > 0 && o.due(entry) > 0 && !isReferral(entry.Rule) && offers.EvaluationOf(project) >= wire.Evaluation3
+}
+
+// pointsDue returns how many points an order retains under a rule by which it has earned before.
+func (e *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder, by *earnedBy, cause *shard.Record) (int64, error) {
+	if !e.reevaluates(c, o, &by.newest) {
+		return o.due(&by.newest), nil
+	}
+	basis, err := e.record(by.basis)
+	if err != nil {
+		return 0, err
+	}
+	points, exact, err := e.pointsKept(ctx, c, o, &by.newest, basis)
+	if err != nil || exact || by.anew || by.canceled {
+		return points, err
+	}
+	// An estimate must not overturn the result of an earlier return.
+	if cause.Kind != shard.KindReturn && by.newest.Of-o.amount <= o.returned {
+		return by.newest.Stands, nil
+	}
+	return min(points, by.newest.Stands), nil
+}
+
+// pointsKept evaluates a rule for the goods that the customer keeps. It scales the points earned at
+// basis by the ratio of the rule's results with and without the returns, which preserves the tier
+// and rate of the purchase. exact is false if the original evaluation cannot be reproduced.
+func (e *Loyalty) pointsKept(ctx context.Context, c *core.Call, o *earningOrder, entry *shard.Earned, basis *shard.Record) (points int64, exact bool, err error) {
+	d := e.core.Catalog.View().Document(entry.Rule)
+	rule, ok := e.offers.Earnings.Of(d)
+	if !ok || o.amount != entry.Of {
+		return o.due(entry), false, nil
+	}
+	sold, err := e.orderAsOf(c, o, basis)
+	if err != nil {
+		return 0, false, err
+	}
+	whole, err := e.pointsOfOrder(ctx, c, rule, sold, basis)
+	if err != nil || whole == 0 {
+		return o.due(entry), false, err
+	}
+	kept, err := e.pointsOfOrder(ctx, c, rule, o.kept(sold), basis)
+	points = entry.First - shareOf(entry.First, whole-kept, whole)
+	switch {
+	case rule.Loyalty.Type == wire.EarnFixed && o.emptied: // shipping alone earns no bonus
+		points = 0
+	case rule.Loyalty.CalculationType == wire.EarnByOrderMetadata: // a return does not update metadata
+		points = min(points, o.due(entry))
+	}
+	return points, d.Updated <= basis.Stamp, err
+}
+
+// kept returns the order without its returns. sold is the order at the time of purchase.
+func (o *earningOrder) kept(sold *earningOrder) *earningOrder {
+	kept, shown := *o, *o.shown
+	kept.amount, kept.shown = o.amount-o.returned, &shown
+	shown.Amount, shown.InitialAmount = kept.amount, wire.Some(kept.amount)
+	shown.TotalAmount = max(shown.TotalAmount-shown.ReturnedAmount.Or(0), 0)
+	shown.Items = offers.KeptLines(shown.Items, sold.shown.Items)
+	shown.Status, shown.Metadata = sold.shown.Status, sold.shown.Metadata
+	return &kept
+}
+
+// allGoodsReturned reports whether an order had goods and only shipping or fees remain.
+func (e *Loyalty) allGoodsReturned(project uint32, lines []wire.OrderItemCalculated) bool {
+	isGoods := func(line wire.OrderItemCalculated) bool { return e.offers.IsGoods(project, &line.OrderItem) }
+	return slices.ContainsFunc(lines, isGoods) && !slices.ContainsFunc(offers.KeptLines(lines, nil), isGoods)
+}

@@ -1,0 +1,112 @@
+package loyalty
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+const (
+	tenPercent   = `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`
+	shippingLine = `{"product_id":"` + promo.ShippingUnit + `","price":500}`
+	potAndSofa   = `,"customer":"ann","order":{"source_id":"o","items":[{"product_id":"pot","price":1000},{"product_id":"sofa","price":9000}]}`
+)
+
+func itemsRule(kind, field, rate string) string {
+	return fmt.Sprintf(`{"loyalty":{"type":"PROPORTIONAL","calculation_type":"ORDER_ITEMS_%s","order_items":{%q:{%s}}}}`, kind, field, rate)
+}
+
+var pointsForPots = itemsRule("QUANTITY", "quantity", `"every":1,"points":500,"object":"product","id":"pot"`)
+
+// worldOfFormat returns a project with the evaluation that a log format gives new projects.
+func worldOfFormat(t *testing.T, format uint32) *world {
+	return begin(basetest.New(t, 1, basetest.Older(format)))
+}
+
+func (w *world) returnOne(redemption, product string) *wire.Return {
+	w.Helper()
+	out, err := w.Offers.Return(w.Context(), w.Call, redemption, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: product}}})
+	w.OK(err)
+	return out
+}
+
+func TestReturnReevaluatesEarningRules(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		format   uint32
+		returned string
+		want     int64
+	}{{4, "pot", 0}, {4, "sofa", 500}, {3, "pot", 450}, {3, "sofa", 50}} {
+		t.Run(fmt.Sprint(tc), func(t *testing.T) {
+			t.Parallel()
+			w := worldOfFormat(t, tc.format)
+			card := w.club(`[{"event":"review","loyalty":{"type":"FIXED","points":1}}]`)
+			rule := w.earningRules("club", "["+pointsForPots+"]")[0]
+			w.Create("TEN", tenPercent)
+			red := w.Redeem("TEN", potAndSofa)
+			w.points(500)
+			w.returnOne(red.ID, tc.returned)
+			w.points(tc.want)
+			w.OK(w.loyalty.DeleteEarningRule(t.Context(), w.Call, "club", rule.ID))
+			w.sell("o", `,"status":"FULFILLED"`)
+			w.points(tc.want)
+			w.wantCard(card, tc.want, 0)
+		})
+	}
+}
+
+// After any returns, an order has the points that its remaining goods would earn.
+func TestReturnLeavesThePointsOfTheKeptGoods(t *testing.T) {
+	t.Parallel()
+	r, w := basetest.Seeded(t), newWorld(t, 1)
+	large, err := w.Offers.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](t,
+		`{"rules":{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[10000]}}}}`))
+	w.OK(err)
+	card := w.club(`[` + pointsForPots + `,` + itemsRule("AMOUNT", "amount", `"every":700,"points":1`) + `,` +
+		itemsRule("SUBTOTAL_AMOUNT", "subtotal_amount", `"every":100,"points":1`) + `,
+		{"loyalty":{"type":"PROPORTIONAL","calculation_type":"ORDER_TOTAL_AMOUNT","order":{"total_amount":{"every":300,"points":1}}}},
+		{"loyalty":{"type":"FIXED","points":7}},{"loyalty":{"type":"FIXED","points":10000},"validation_rule_id":"` + large.ID + `"}]`)
+	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ITEMS"},"redemption":{"quantity":null}}`)
+	var run earningsRun
+	for order := range int64(8) {
+		units, prices := [2]int64{1 + r.Int64N(3), 1 + r.Int64N(3)}, [2]int64{1000 * (1 + r.Int64N(4)), 1000 * (1 + r.Int64N(6))}
+		red := w.Redeem("TEN", fmt.Sprintf(`,"customer":"ann","order":{"source_id":"o%d","items":[
+			{"product_id":"pot","quantity":%d,"price":%d},{"product_id":"sofa","quantity":%d,"price":%d},%s]}`,
+			order, units[0], prices[0], units[1], prices[1], shippingLine))
+		for units != [2]int64{} {
+			if i := r.IntN(3); i == 2 {
+				w.sell(fmt.Sprint("o", order), `,"status":"PAID"`)
+			} else if units[i] > 0 {
+				w.returnOne(red.ID, []string{"pot", "sofa"}[i])
+				units[i]--
+			}
+			goods := units[0]*prices[0] + units[1]*prices[1]
+			if goods > 0 && r.IntN(3) == 0 {
+				continue
+			}
+			// Each earlier order keeps one point for the shipping in its total.
+			want := order + 500*units[0] + goods/700 + goods*9/1000 + (goods*9/10+500)/300 + 7*min(goods, 1) + 10000*min((goods+500)/10000, 1)
+			w.OK(w.loyalty.settleOrders(t.Context(), &run))
+			if got, _ := w.valueOf(card); got != want {
+				t.Fatalf("order %d keeps %v at %v: %d points, want %d", order, units, prices, got, want)
+			}
+		}
+	}
+}
+
+func TestShippingEarnsItemPointsOnlyWhenNamed(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		format uint32
+		target string
+		want   int64
+	}{{4, "", 10}, {3, "", 15}, {4, `,"object":"product","id":"` + promo.ShippingUnit + `"`, 5}} {
+		w := worldOfFormat(t, tc.format)
+		w.club("[" + itemsRule("AMOUNT", "amount", `"every":100,"points":1`+tc.target) + "]")
+		w.sell("o", `,"status":"PAID","items":[{"product_id":"mug","price":1000},`+shippingLine+`]`)
+		w.points(tc.want)
+	}
+}

@@ -1,0 +1,248 @@
+package loyalty
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A charge is what a card has to pay for a reward that was revoked after it was used. The ledger
+// shows what was charged so far and only the difference is written, so replaying the journal is
+// safe, and a charge is refunded when its reason goes away.
+type charge struct {
+	card    *shard.CodeView
+	cause   coupon.ID
+	source  string // the source_id of its ledger entries
+	reason  string
+	due     int64
+	charged int64
+	seen    uint64 // journal position up to which charged was read
+}
+
+// readCharge reads what a card was charged under a source ID since the record that caused it.
+func (e *Loyalty) readCharge(ctx context.Context, card *shard.CodeView, cause *shard.Record, source, reason string) (*charge, error) {
+	ch := &charge{card: card, cause: cause.ID, source: source, reason: reason, seen: e.core.ShardOf(card.Slot).State.LastSeq()}
+	if err := e.offers.AwaitViews(ctx); err != nil {
+		return nil, err
+	}
+	return ch, e.offers.EachRecordOf(card, views.ListQuery{Kind: views.Transactions, From: cause.Stamp}, func(rec *shard.Record) bool {
+		if rec.Kind == shard.KindBalance && string(shard.DetailOf(rec.Details, shard.TagSource)) == source {
+			ch.charged -= offers.NetCredit(rec)
+		}
+		return true
+	})
+}
+
+// settleCharge writes the outstanding part of the charge that plan returns, if any. It plans again
+// if the card changes in between.
+func (e *Loyalty) settleCharge(ctx context.Context, c *core.Call, plan func() (*charge, error)) error {
+	return e.again(ctx, c, func() error {
+		ch, err := plan()
+		if err != nil || ch == nil || ch.due == ch.charged {
+			return err
+		}
+		return e.writeCharge(ctx, c, ch)
+	})
+}
+
+func (e *Loyalty) writeCharge(ctx context.Context, c *core.Call, ch *charge) (err error) {
+	card, reason := ch.card, ch.reason
+	q := shard.Balance{Ordinal: card.Ordinal, Project: card.Project, Amount: ch.charged - ch.due}
+	if q.Amount < 0 {
+		q.Debt, err = e.debit(ctx, c, card, -q.Amount, &q)
+	} else {
+		reason = "the charge for a revoked reward was refunded"
+		q.Until = e.offers.EndOfEarned(e.core.Catalog.View().Campaign(card.Campaign), nil, e.core.Clock.UnixMilli())
+	}
+	if err != nil || q.Amount == 0 && q.Debt == 0 {
+		return err
+	}
+	q.Details = shard.AppendDetail(q.Details, shard.TagReason, []byte(reason))
+	q.Details = shard.AppendDetail(q.Details, shard.TagSource, []byte(ch.source))
+	// With this tag the shard rejects the entry if another was written since ch.seen.
+	q.Details = shard.AppendEarned(q.Details, &shard.Earned{Cause: ch.cause})
+	id := core.Identity{Key: core.Mint(), Flags: shard.FlagMinted}
+	reply, err := e.offers.ProposeChange(ctx, c, e.core.ShardOf(card.Slot), nil, func(index uint64) []byte {
+		return shard.AppendBalance(e.commandSeen(c, shard.KindBalance, card.Slot, id, index, ch.seen), &q)
+	})
+	switch outcome := reply.Outcome; {
+	case err != nil, outcome == coupon.OK, outcome == coupon.NotFound:
+		return err
+	case outcome == coupon.LookAgain, outcome == coupon.LockedBySession, outcome == coupon.InvalidAmount && q.Amount <= 0:
+		return errEarnedMeanwhile
+	}
+	return core.Refused(c, reply.Outcome, "")
+}
+
+// rewardCode returns the code that was published under a name, or nil.
+func (e *Loyalty) rewardCode(project uint32, campaign, name string) *shard.CodeView {
+	codes := e.offers.Rewarded(project, campaign, name)
+	if len(codes) == 0 {
+		return nil
+	}
+	return e.codeAt(project, codes[0].Slot, codes[0].Ordinal)
+}
+
+// spentOf returns the initial value of a reward, and how much of it was redeemed or transferred and
+// is missing from the card. A discount code has the value 1.
+func (e *Loyalty) spentOf(reward *shard.CodeView) (spent, value int64, err error) {
+	if !reward.IsGift {
+		return min(reward.Used, 1), 1, nil
+	}
+	var moved, balance int64
+	err = e.offers.EachRecordOf(reward, views.ListQuery{Kind: views.Transactions}, func(rec *shard.Record) bool {
+		credit := rec.Gift
+		switch {
+		case rec.Kind == shard.KindCreate, rec.Kind == shard.KindImport, rec.IsPast():
+			return true
+		case rec.Kind == shard.KindRedeem:
+			credit = -rec.Gift
+			fallthrough
+		case rec.Kind == shard.KindRollback, rec.IsTransfer():
+			spent -= credit
+		}
+		moved, balance = moved+credit, rec.Balance
+		return true
+	})
+	return max(min(spent, -moved), 0), balance - moved, err
+}
+
+// chargeForPointsReward charges the used share of a reward to the loyalty card that bought it, once
+// that redemption is rolled back.
+func (e *Loyalty) chargeForPointsReward(ctx context.Context, red *shard.Record) (*charge, error) {
+	campaign := e.offers.RewardCampaign(e.core.Catalog.View(), red)
+	if campaign == "" {
+		return nil, nil
+	}
+	back, err := e.finalRollback(red)
+	reward := e.rewardCode(red.Project, campaign, e.offers.RedemptionID(red.ID))
+	if back == nil || reward == nil {
+		return nil, err
+	}
+	card := e.codeAt(red.Project, red.ID.Slot, red.Ordinal)
+	ch, err := e.readCharge(ctx, card, back, e.rollbackID(back), "the reward was used before its points were refunded")
+	if err != nil {
+		return nil, err
+	}
+	spent, value, err := e.spentOf(reward)
+	if spent > 0 {
+		price := red.Gift - shareOf(red.Gift, value-spent, value)
+		ch.due = max(price-back.EndedAtOnce(), 0)
+	}
+	return ch, err
+}
+
+// chargeForReferrerCard charges a revoked reward card its whole value if any of it was spent. That
+// empties the card and leaves the spent part as debt.
+func (e *Loyalty) chargeForReferrerCard(ctx context.Context, c *core.Call, reward *shard.CodeView, red *shard.Record, revoked bool) (*charge, error) {
+	ch, err := e.readCharge(ctx, reward, red, e.offers.VoucherID(reward.Slot, reward.Ordinal), "the referral was reversed")
+	if err != nil || !revoked {
+		return ch, err
+	}
+	if ch.charged > 0 {
+		ch.due = ch.charged
+		return ch, nil
+	}
+	spent, _, err := e.spentOf(reward)
+	if err != nil || spent == 0 {
+		return nil, err
+	}
+	// An older leader would enable the card again without refunding the charge.
+	if recorded, err := e.offers.RecordsDebt(ctx, c); !recorded {
+		return nil, err
+	}
+	ch.due = e.codeAt(reward.Project, reward.Slot, reward.Ordinal).Balance + spent
+	return ch, nil
+}
+
+// chargeForFriendCredit reverses the credit that a friend received for a redemption without an
+// order, once it is rolled back.
+func (e *Loyalty) chargeForFriendCredit(ctx context.Context, reward *wire.RefereeReward, red *shard.Record) (*charge, error) {
+	campaign, exists := e.core.Catalog.View().CampaignByRef(red.Project, reward.Parent.ID)
+	back, err := e.finalRollback(red)
+	if back == nil || !exists {
+		return nil, err
+	}
+	if err := e.offers.AwaitViews(ctx); err != nil {
+		return nil, err
+	}
+	cards, err := e.codesOf(red.Project, campaign.Ordinal, red.Customer)
+	if err != nil {
+		return nil, err
+	}
+	for _, card := range cards {
+		credit, err := e.readCharge(ctx, card, red, e.offers.RedemptionID(red.ID), "")
+		if err != nil {
+			return nil, err
+		}
+		if credit.charged >= 0 {
+			continue
+		}
+		ch, err := e.readCharge(ctx, card, back, e.rollbackID(back), "the referral was rolled back")
+		if err == nil {
+			ch.due = -credit.charged
+		}
+		return ch, err
+	}
+	return nil, nil
+}
+
+// finalRollback returns the rollback that left nothing of a redemption, or nil.
+func (e *Loyalty) finalRollback(red *shard.Record) (*shard.Record, error) {
+	back := new(shard.Record)
+	if ok, err := offers.NewestRollback(e.core.ShardOf(red.ID.Slot), red, back); !ok || back.Flags&shard.RecordEnd == 0 {
+		return nil, err
+	}
+	return back, nil
+}
+
+func (e *Loyalty) rollbackID(back *shard.Record) string {
+	return e.core.Secret.FormatID(coupon.PrefixRollback, back.ID)
+}
+
+// originOf returns the channel in which a code was published, and the redemption that earned or
+// bought it, if any.
+func (e *Loyalty) originOf(code *shard.CodeView) (channel string, red *shard.Record, err error) {
+	var name string
+	err = e.offers.EachRecordOf(code, views.ListQuery{Kind: views.Publications}, func(rec *shard.Record) bool {
+		channel = string(shard.DetailOf(rec.Details, shard.TagChannel))
+		name = string(shard.DetailOf(rec.Details, shard.TagTracking))
+		return false
+	})
+	id, ok := e.core.Secret.ParseID(coupon.PrefixRedemption, name)
+	if err != nil || !ok {
+		return channel, nil, err
+	}
+	red = new(shard.Record)
+	// Clients can publish under any name, so it may not be a redemption of this project.
+	if ok, err := offers.Event(e.core.ShardOf(id.Slot), id, red); !ok || red.Kind != shard.KindRedeem || red.Project != code.Project {
+		return channel, nil, err
+	}
+	return channel, red, nil
+}
+
+// settleRefundedReward lowers the debt for a revoked reward after a use of it was rolled back.
+func (e *Loyalty) settleRefundedReward(ctx context.Context, rec *shard.Record) error {
+	if rec.Kind != shard.KindRollback {
+		return nil
+	}
+	code := e.codeAt(rec.Project, rec.ID.Slot, rec.Ordinal)
+	if !code.Disabled || code.Holder == (coupon.ID{}) {
+		return nil
+	}
+	c := core.OwnCall(rec.Project)
+	switch channel, red, err := e.originOf(code); {
+	case red == nil:
+		return err
+	case channel == rewardChannel:
+		return e.settleCharge(ctx, &c, func() (*charge, error) { return e.chargeForPointsReward(ctx, red) })
+	case channel == referralChannel && !code.IsGift:
+		return e.withholdRewards(ctx, &c, code, true)
+	}
+	return nil
+}

@@ -1,0 +1,58 @@
+package offers
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Referral codes have two implicit limits. The shard meters them like a campaign's own, so they
+// hold across concurrent requests, reservations and merged customers, and a rollback frees them.
+
+// referralsPerOrder allows one referral code on an order, across all programs.
+var referralsPerOrder = catalog.Limit{Scope: wire.ScopePerIdentifier, Identifier: "order", Measure: wire.MeasureRedemptions, Most: 1}
+
+const secondReferral = "An order accepts only one referral code"
+
+// addReferralLimits adds the implicit limits of a referral code after all others.
+func (r *Redemption) addReferralLimits(p *part) {
+	if len(r.E.core.Shards) > 1 { // meters do not span logs
+		return
+	}
+	// A friend can collect any number of codes, so per_customer counts the whole program.
+	if most := p.Look.View.PerCustomer; most > 0 && !r.anyCustomer {
+		perFriend := &catalog.Limit{Scope: wire.ScopePerCustomerPerCampaign, Measure: wire.MeasureRedemptions, Most: most}
+		l := LimitAt(perFriend, r.countsAt(), r.zoneOf(p))
+		p.addImplicitLimit(l, r.E.TakeOf(l, &p.Look.View, ""))
+	}
+	if o := r.req.Order; o != nil && !wire.Unnamed(o.SourceID) {
+		l := LimitAt(&referralsPerOrder, r.countsAt(), r.zoneOf(p))
+		take := r.E.TakeOf(l, &p.Look.View, "")
+		take.Meter = r.E.core.Secret.Hash(r.project.ID, coupon.DomainName, []byte("referred order\x00"+o.SourceID))
+		p.addImplicitLimit(l, take)
+	}
+}
+
+// addImplicitLimit adds a limit unless the campaign or a rule sets its own on the same meter.
+func (p *part) addImplicitLimit(l *limit, take shard.Take) {
+	if len(p.takes) < shard.TakesMax && !take.IsAmong(p.takes) {
+		p.limits = append(p.limits, l)
+		p.takes = append(p.takes, take)
+	}
+}
+
+// exceedsReferrals reports whether a code was declined because its order has another referral code.
+func (r *Redemption) exceedsReferrals(p *part) bool {
+	return r.isSecondReferral(p) || p.take > 0 && p.limits[p.take-1].Limit == &referralsPerOrder
+}
+
+// isSecondReferral reports whether the request already applies or keeps another referral code.
+// This also covers orders without a source ID, which have no meter.
+func (r *Redemption) isSecondReferral(p *part) bool {
+	return p.Look.View.Referral && slices.ContainsFunc(r.sorted, func(other *part) bool {
+		return other != p && other.Look.View.Referral && (other.was != nil || slices.Contains(r.chosen, other))
+	})
+}
