@@ -27,7 +27,7 @@ func TestCreditsRepayDebtFirst(t *testing.T) {
 	var spent []Reply
 	var pending []Pending
 	for step := range 400 {
-		w.now += 10
+		w.now += 1000
 		v := w.look("CARD").View
 		ok(w.apply(AppendExpire(w.header(KindExpire, v.Slot, ""), &Expire{v.Ordinal})))
 		v = w.look("CARD").View
@@ -37,7 +37,7 @@ func TestCreditsRepayDebtFirst(t *testing.T) {
 			ok(w.apply(AppendBalance(w.header(KindBalance, v.Slot, ""), &Balance{Ordinal: v.Ordinal, Project: 1, Amount: amount, Until: until})))
 			net += amount
 		case op == 1:
-			from := w.now + 25
+			from := w.now + 2500 // between two steps
 			ok(w.apply(AppendChangePending(w.header(KindPending, v.Slot, ""), &ChangePending{Ordinal: v.Ordinal, Project: 1, Amount: amount, From: from, Until: until})))
 			pending = append(pending, Pending{From: from, Amount: amount})
 		case op == 2 && v.Debt == 0:
