@@ -93,19 +93,22 @@ func (p *project) netRefund(rollback *shard.Record) (int64, error) {
 }
 
 // saleBefore returns the deed that last sold a card, or the card it replaced, before a journal
-// position. It is nil for a card that no order sold.
+// position. It is nil for a card that no order sold. Only the newest ledger entries are searched for
+// a sale that followed the creation of the card.
 func (p *project) saleBefore(code *shard.CodeView, before uint64) (*shard.Deed, error) {
-	if !code.Found {
+	if code.Campaign == 0 { // sold cards belong to a campaign
 		return nil, nil
 	}
 	funding := &shard.Record{Seq: code.IssueSeq}
+	left := offers.LedgerLookMax
 	err := p.offers.EachRecordOf(code, views.ListQuery{Kind: views.Transactions, Descending: true}, func(rec *shard.Record) bool {
 		cause, _ := rec.Cause()
 		funds := rec.Seq < before && rec.Gift > 0 && (cause == shard.CauseSale || cause == shard.CauseReplacement)
 		if funds {
 			funding = rec
 		}
-		return !funds
+		left--
+		return !funds && left > 0
 	})
 	if err != nil {
 		return nil, err
