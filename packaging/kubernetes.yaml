@@ -243,7 +243,7 @@ spec:
   scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: scrip-peak}
   minReplicas: 1
   maxReplicas: 6 # there are certificates for so many
-  metrics: # docs/deployment.md has a better one, which needs an adapter
+  metrics: # docs/operations/install.md has a better one, which needs an adapter
     - type: Resource
       resource:
         name: cpu

@@ -13,7 +13,7 @@ func TestListsOfCardsHaveMoney(t *testing.T) {
 		shopList(t, name+",Value\nA,50\n", `(Value is "50", and nothing says of what…`)
 	}
 	shopList(t, "Gift card code,Value,Unit\nA,50,EUR\n", "A=5000/5000")
-	shopList(t, "Card number,Type,Value\nA,AMOUNT,500\n", "A-500") // as docs/codes.md has it
+	shopList(t, "Card number,Type,Value\nA,AMOUNT,500\n", "A-500") // as docs/reference/import-formats.md has it
 	shopList(t, "Coupon code,Value\nA,€50\n", "A-5000")
 }
 

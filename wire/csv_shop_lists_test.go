@@ -216,7 +216,7 @@ func TestUnitsAndLimitsInWords(t *testing.T) {
 func TestWholeNumbersOfPeople(t *testing.T) {
 	shopList(t, "Gift card code,Value\nA,50\nB,25\n", `refused: Value is "50" in line 2, and no row tells in which unit money is…`)
 	shopList(t, "Code,Type,Value\nA,Fixed discount,5\n", `refused: Value is "5" in line 2, and no row tells…`)
-	for _, code := range []string{"Code", "Coupon code", "promo_code", "card number"} { // as docs/codes.md has it
+	for _, code := range []string{"Code", "Coupon code", "promo_code", "card number"} { // as docs/reference/import-formats.md has it
 		shopList(t, code+",Type,Value\nA,AMOUNT,500\n", "A-500")
 	}
 	shopList(t, "Code,Value,Unit\nA,5,EUR\nB,10,%\n", "A-500 B-10%")

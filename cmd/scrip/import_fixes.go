@@ -73,7 +73,7 @@ var correctionWays = map[string][]correction{
 		{"one customer", "holder", "The e-mail address, the phone with +, or the id that the customer has in your orders"},
 		{"a group, such as members", "segments", "Its name. The import makes a segment of it, if Scrip has none"},
 		{text: "anybody", says: "holder="},
-		{"only in some branches", "campaign", "The name of a campaign that you have made for these branches: docs/branches.md"},
+		{"only in some branches", "campaign", "The name of a campaign that you have made for these branches: docs/guides/point-of-sale.md"},
 	},
 	forOneFree: {
 		{"the cheapest is free or reduced, once an order", "one_free_of", asksItems},

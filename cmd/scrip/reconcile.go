@@ -351,7 +351,7 @@ func (r *reconciliation) text(t *table) {
 	if r.Rest != "" {
 		t.field("Not restored", r.Rest+" has the rows that failed, and why")
 		if slices.ContainsFunc(r.Rows, func(row *reconciled) bool { return row.State == stateFailed && row.noCode }) {
-			t.field("Missing codes", "issue them again when the recovery is ended, stop the server, and reconcile "+r.Rest+" before customers come: docs/backup.md, Codes that are missing")
+			t.field("Missing codes", "issue them again when the recovery is ended, stop the server, and reconcile "+r.Rest+" before customers come: docs/operations/backup.md, Missing codes")
 		}
 	}
 	if len(r.Rows) == 0 {

@@ -49,7 +49,7 @@ func (c *webhookListenCmd) Run(a *app) error {
 	}
 	for _, kind := range c.Events {
 		if !slices.Contains(wire.EventTypes(), kind) {
-			return usage(fmt.Errorf("--events has %q, which no event is; docs/events.md lists them", kind))
+			return usage(fmt.Errorf("--events has %q, which no event is; docs/guides/webhooks.md lists them", kind))
 		}
 	}
 	signs, err := c.Secret.reveal("secret")

@@ -25,7 +25,7 @@ export function moved(): void {
     await (await Cart.of({ POT: 1 })).type(await code(tenPercent), await card(500))
     const name = unique('LISTED')
     await promotion(name)
-    const manual = readFileSync(new URL('../../../docs/moving-in.md', import.meta.url), 'utf8')
+    const manual = readFileSync(new URL('../../../docs/reference/import-formats.md', import.meta.url), 'utf8')
     const [, query = ''] = /### Medusa promotions\s+.*?`(SELECT .*?)`/.exec(manual) ?? []
     const rows = postgres.csv(query)
     assert.deepEqual(rows.trim().split('\n').map((row) => row.split(',')[0]).sort(), [name, 'OWN', 'code'])

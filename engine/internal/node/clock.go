@@ -71,11 +71,11 @@ func (e *Node) ReplicatedTime() (now, last, leapt int64) {
 func (e *Node) NoteTime() {
 	now, last, leapt := e.ReplicatedTime()
 	if ahead := last - now; ahead > replicatedAheadMin.Milliseconds() {
-		e.Log.Warn("replicated time is ahead of the clock: dates and reservations go by it until the clock has caught up, or an operator turns it back (docs/clock.md)",
+		e.Log.Warn("replicated time is ahead of the clock: dates and reservations go by it until the clock has caught up, or an operator turns it back (docs/operations/runbooks.md)",
 			"ahead_seconds", ahead/1000, "replicated", coupon.FormatInstant(last))
 	}
 	if leapt > leapMin.Milliseconds() {
-		e.Log.Warn("time leapt ahead at this start: right after a long stop, wrong if the clock is wrong (docs/clock.md)",
+		e.Log.Warn("time leapt ahead at this start: right after a long stop, wrong if the clock is wrong (docs/operations/runbooks.md)",
 			"leapt_seconds", leapt/1000, "replicated", coupon.FormatInstant(last))
 	}
 }

@@ -19,7 +19,7 @@ func (e *Node) refuseAlone() error {
 		return err
 	}
 	return fmt.Errorf("%w: %s. Ask a running node for changes, such as keys; to serve, start this one with --cluster-addr and --node-id. "+
-		"If more than half of the nodes are lost for ever: see docs/cluster.md, When too few nodes are left", ErrMember, strings.Join(others, ", "))
+		"If more than half of the nodes are lost for ever: see docs/operations/high-availability.md, Quorum loss", ErrMember, strings.Join(others, ", "))
 }
 
 // lostNodes are the others of a directory that is opened alone.

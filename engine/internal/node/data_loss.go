@@ -50,14 +50,14 @@ func (e *Node) WithRemedy(err error) error {
 	if c := e.Settings.Cluster; c != nil && e.Nodes.hasOthers() {
 		return fmt.Errorf("%w. The other nodes have what is missing here, and this one may not go on with this disk: it has forgotten how it voted, "+
 			"and --accept-data-loss does not change that. Move the directory away, start with an empty one, and let it take the place: "+
-			"scrip cluster replace %s %s (docs/cluster.md)", err, c.Name, c.Name)
+			"scrip cluster replace %s %s (docs/operations/high-availability.md)", err, c.Name, c.Name)
 	}
 	if e.Settings.Cluster != nil {
 		return fmt.Errorf("%w. This is the only node of its cluster: restore the newest backup into another directory. "+
-			"If what is whole here is newer than that, start once with --accept-data-loss and without --cluster-addr: see docs/backup.md, A damaged disk", err)
+			"If what is whole here is newer than that, start once with --accept-data-loss and without --cluster-addr: see docs/operations/backup.md, Disk corruption", err)
 	}
 	return fmt.Errorf("%w. Keep this directory, and restore the newest backup into another. "+
-		"If what is whole here is newer than that, start once with --accept-data-loss: see docs/backup.md, A damaged disk", err)
+		"If what is whole here is newer than that, start once with --accept-data-loss: see docs/operations/backup.md, Disk corruption", err)
 }
 
 func (e *Node) InRecovery() string {

@@ -117,12 +117,12 @@ func (s *stamper) noteLocked(refusing bool, ahead int64) {
 		case s.noticed <- struct{}{}:
 		default:
 		}
-		s.log.Error("the clock of this node is not that of the others: it stamps nothing, and another node leads, until it is corrected (docs/clock.md)",
+		s.log.Error("the clock of this node is not that of the others: it stamps nothing, and another node leads, until it is corrected (docs/operations/runbooks.md)",
 			"ahead_seconds", float64(ahead)/1000)
 		return
 	}
 	if refusing {
-		s.log.Error("the clock jumped ahead: changes are refused with clock_jump until it is corrected or accepted (docs/clock.md)",
+		s.log.Error("the clock jumped ahead: changes are refused with clock_jump until it is corrected or accepted (docs/operations/runbooks.md)",
 			"ahead_seconds", ahead/1000)
 		return
 	}
