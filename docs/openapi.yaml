@@ -7498,7 +7498,7 @@ components:
         points: {type: integer, minimum: 0}
         id: {type: string, maxLength: 255, description: 'The id of a reward.'}
     Order:
-      description: 'Order is the cart of a request. Amounts are minor units of the currency. The server also reads numbers that are text, and lines with fractions: docs/compatibility.md.'
+      description: 'Order is the cart of a request. Amounts are minor units of the currency. The server also reads numbers that are text, and lines with fractions: docs/reference/voucherify.md.'
       type: object
       properties:
         id: {type: string, maxLength: 255}

@@ -35,21 +35,21 @@ function less(a, b) {return a < b ? a : b}
 	value[key " other", round] = ($6 + $7) / 2
 }
 END {
-	print "The processor time of a redemption in three nodes, as a part of what it takes one node that is alone. Middle of " rounds " rounds of " seconds " s:\n"
-	print "| connections to each node | clients ask | redemptions/s | in an entry | the leader | min–max | all three | min–max |"
+	print "CPU time per redemption in a three-node cluster, relative to a single server. Median of " rounds " rounds of " seconds " s:\n"
+	print "| connections per node | target | redemptions/s | batch size | leader CPU | min–max | total CPU | min–max |"
 	print "| ---: | --- | ---: | ---: | ---: | ---: | ---: | ---: |"
 	for (i = 1; i <= 2; i++) {
 		connections = i == 1 ? 64 : 512
-		printf "| %d | one node, alone: %.1f µs | %.0f | | | | 1 | |\n", connections, figure(connections " 0 time"), figure(connections " 0 rate")
+		printf "| %d | single server: %.1f µs | %.0f | | | | 1 | |\n", connections, figure(connections " 0 time"), figure(connections " 0 rate")
 		row("the leader", "1")
-		row("the two others", "2+3")
+		row("the followers", "2+3")
 		row("all three", "1+2+3")
 	}
-	printf "\nThree machines have three times the processors. If clients ask all of them, they redeem %.1f times as much as one with 64 connections to each, and %.1f times with 512.\n",
+	printf "\nWith requests spread evenly, three machines would redeem %.1f times as much as one with 64 connections to each, and %.1f times with 512.\n",
 		3 / figure("64 1+2+3 all"), 3 / figure("512 1+2+3 all")
 	lead = figure("512 2+3 leader"); follow = figure("512 1 other"); one = figure("512 0 time")
 	asked = 2 * (figure("512 2+3 other") - follow)
-	print "\n**Machines for a sale.** Thousands of redemptions a second, *computed from one machine, not tried on several*. Plan with half:\n"
+	print "\n**Estimated** thousands of minimal redemptions per second. Plan for half at most:\n"
 	print "| machines | 2 cores each | 4 | 8 |"
 	print "| ---: | ---: | ---: | ---: |"
 	for (nodes = 1; nodes <= 9; nodes += 2) {
@@ -58,7 +58,7 @@ END {
 		for (cores = 2; cores <= 8; cores *= 2) {
 			each = nodes == 1 ? one : asked + lead + (nodes - 1) * follow
 			rate = less(nodes * cores * 1e3 / each, nodes == 1 ? 1e9 : cores * 1e3 / lead)
-			text = text sprintf(" | %s", rate > thread ? "the thread" : sprintf("%.0f", rate))
+			text = text sprintf(" | %s", rate > thread ? "apply limit" : sprintf("%.0f", rate))
 		}
 		print text " |"
 	}

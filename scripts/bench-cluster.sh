@@ -14,7 +14,7 @@ shopt -s inherit_errexit
 cd "$(dirname "$0")/.."
 
 seconds=${SECONDS_EACH:-4} rounds=${ROUNDS:-10} codes=${CODES:-10000000} joins=${JOINS:-3}
-port=${PORT:-21000} page=docs/BENCHMARKS.md
+port=${PORT:-21000} page=docs/concepts/benchmarks.md
 mkdir -p tmp
 dir=$(mktemp -d tmp/cluster.XXXXXX)
 
@@ -54,7 +54,7 @@ ready() {
 members() { until [ "$(client "$1" cluster status 2>/dev/null | grep -c ' member  *yes ')" = "$2" ]; do sleep 0.2; done; }
 
 silence() {
-	echo '| seconds to the next success after | times | median | longest |'
+	echo '| seconds to the next success after | samples | median | max |'
 	echo '| --- | ---: | ---: | ---: |'
 	SCRIP_NEMESIS_TIMES=${TIMES:-40} scripts/nemesis.sh go test -tags e2e,nemesis -count=1 -timeout 1h -v -run '^TestNemesisFigures$' ./test >"$dir/figures" || { cat "$dir/figures" >&2; exit 1; }
 	sed -n 's/^ *nemesis_[a-z_]*\.go:[0-9]*: \(| .*\)/\1/p' "$dir/figures"
@@ -126,7 +126,7 @@ join() {
 	ready 0
 	echo '{"name": "many", "voucher": {"type": "DISCOUNT_VOUCHER", "discount": {"type": "PERCENT", "percent_off": 10}, "redemption": {"quantity": 1}}}' >"$dir/campaign"
 	bin/scrip generate --server "http://$(at 0 0)" --campaign many --create "$dir/campaign" --count "$codes" >/dev/null
-	echo "| seconds of processor time until it is ready with $codes codes | a restart | a new node without a vote | to the restart | the leader meanwhile |"
+	echo "| CPU seconds until ready with $codes codes | restart | new non-voting node | ratio | leader during the join |"
 	echo '| --- | ---: | ---: | ---: | ---: |'
 	for round in $(seq "$joins"); do
 		end 0

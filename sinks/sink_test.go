@@ -70,8 +70,8 @@ func TestSettings(t *testing.T) {
 // Without it there is a system that only its code knows, or the console proposes one that there is not.
 func TestEverySystemIsInTheManualAndTheConsole(t *testing.T) {
 	for file, row := range map[string]string{
-		"../docs/queues.md":        "| %s | `%s://`, `%s://` | %s |",
-		"../web/src/text/sinks.ts": "{ name: '%s', schemes: ['%s://', '%s://']%.0s",
+		"../docs/guides/webhooks.md": "| %s | `%s://`, `%s://` | %s |",
+		"../web/src/text/sinks.ts":   "{ name: '%s', schemes: ['%s://', '%s://']%.0s",
 	} {
 		text, err := os.ReadFile(file)
 		if err != nil {

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-const page = "../docs/people.md"
+const page = "../docs/guides/console.md"
 
 // The page shows the table as it is. SCRIP_WRITE=1 writes it.
 func TestThePageShowsTheTable(t *testing.T) {
@@ -34,10 +34,26 @@ func TestThePageShowsTheTable(t *testing.T) {
 }
 
 var titles = map[Area]string{
-	Offers: "campaigns and their codes, rules, promotions, segments", Codes: "codes: lists, changes", HandOut: "hand out a code of a campaign", Code: "a code that somebody names",
-	Try: "try a code", Redeem: "redeem", RedeemMany: "redeem many with one request", RollBack: "roll back, take goods back", Redemptions: "redemptions, orders, refusals, events", Balances: "balances of cards, and new cards", Goodwill: "goodwill on a gift card, support within a daily limit",
-	Customers: "customers", Liability: "liability", Exports: "exports", Project: "settings of the project", Access: "keys, team, who guesses codes",
-	Audit: "who has changed what", Nodes: "the servers", Products: "products", Sold: "say that a sale is made already",
+	Offers:      "Campaigns, rules, promotions, segments",
+	Codes:       "List and update codes",
+	HandOut:     "Assign codes",
+	Code:        "Look up one code",
+	Try:         "Validate",
+	Redeem:      "Redeem",
+	RedeemMany:  "Redeem in batches",
+	RollBack:    "Rollbacks and returns",
+	Redemptions: "Redemptions, orders, declines, events",
+	Balances:    "Card balances, new cards",
+	Goodwill:    "Store credit",
+	Customers:   "Customers",
+	Liability:   "Liability",
+	Exports:     "Exports",
+	Project:     "Project settings",
+	Access:      "API keys, users, blocked attempts",
+	Audit:       "Audit log",
+	Nodes:       "Servers",
+	Products:    "Products",
+	Sold:        "Offline sales",
 }
 
 func table() string {

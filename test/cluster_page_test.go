@@ -20,7 +20,7 @@ var pagePort = regexp.MustCompile(`127\.0\.0\.1:([789])10([1-5])`)
 
 // Without this an operator whose machine has failed reads commands that nobody tried.
 func TestClusterPage(t *testing.T) {
-	page, err := os.ReadFile("../docs/cluster.md")
+	page, err := os.ReadFile("../docs/operations/high-availability.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -40,9 +40,9 @@ func TestNemesisFigures(t *testing.T) {
 	if _, err := all.CreateVoucher(t.Context(), "FIGURES", (&item{}).create()); err != nil {
 		t.Fatal(err)
 	}
-	s.silence("the process of the leader is killed", func(n *node) { n.crash() }, func(n *node) { n.launch() })
+	s.silence("leader process killed", func(n *node) { n.crash() }, func(n *node) { n.launch() })
 	if c.apart {
-		s.silence("the machine of the leader is gone", func(n *node) { c.unplug(n.i) }, func(*node) { c.heal() })
+		s.silence("leader machine disconnected", func(n *node) { c.unplug(n.i) }, func(*node) { c.heal() })
 	}
 	s.restarts()
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -13,15 +14,10 @@ import (
 
 // TestPages runs the examples of each manual page on its own server. See readme_test.go for the markup.
 func TestPages(t *testing.T) {
-	pages, err := filepath.Glob("../docs/*.md")
+	pages, err := filepath.Glob("../docs/*/*.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	nested, err := filepath.Glob("../docs/*/*.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	pages = append(pages, nested...)
 	ran := map[string]bool{}
 	for _, path := range pages {
 		text, err := os.ReadFile(path)
@@ -48,6 +44,9 @@ func TestPages(t *testing.T) {
 	}
 }
 
+// runbookFence matches examples that need a cluster. system_runbooks_test.go runs them.
+var runbookFence = regexp.MustCompile("(?ms)^<!-- runbook: [a-z]+ -->\n```sh\n.*?^```$")
+
 func (w *workshop) page(t *testing.T, text string) {
 	t.Helper()
 	if head, rest, _ := strings.Cut(text, "\n<!-- test: "); strings.Contains(rest, "SCRIP_") || strings.Contains(rest, "api /") {
@@ -55,7 +54,7 @@ func (w *workshop) page(t *testing.T, text string) {
 			t.Errorf("nothing before the first example says that it needs %q", environmentOf)
 		}
 	}
-	for _, s := range snippets(text) {
+	for _, s := range snippets(runbookFence.ReplaceAllString(text, "")) {
 		switch {
 		case s.name != "":
 			t.Run(s.name, func(t *testing.T) { w.run(t, s) })

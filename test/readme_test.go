@@ -126,7 +126,13 @@ func (w *workshop) run(t *testing.T, s snippet) {
 		w.write(t, s.name+".cjs", s.text)
 		out = w.command(t, "node", s.name+".cjs")
 	case "go":
-		out = w.command(t, w.compile(t, s))
+		program := w.compile(t, s)
+		out = w.command(t, program)
+		if s.name == "embedded" { // it keeps a data directory, and must also work on the second run
+			if again := w.command(t, program); again != out {
+				t.Errorf("the second run printed %q, the first %q", again, out)
+			}
+		}
 	default:
 		t.Fatalf("nobody knows how to run %q", s.language)
 	}

@@ -54,7 +54,7 @@ func tellSources(s *surface) {
 	if ask(200, "GET", all, "", &list); len(list.Data) != 1 || list.Data[0].Name != "Shop" || source.KeyID == "" {
 		s.Errorf("%+v", list)
 	}
-	manual, err := os.ReadFile("../docs/queues.md")
+	manual, err := os.ReadFile("../docs/guides/webhooks.md")
 	s.ok(err)
 	_, message, _ := strings.Cut(string(manual), "<!-- message -->\n```json\n")
 	message, _, _ = strings.Cut(message, "```")

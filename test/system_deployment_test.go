@@ -92,7 +92,7 @@ func orchestrated(t *testing.T) deployed {
 // installed reads the settings that a page has for the first of three installed services.
 func installed(t *testing.T) deployed {
 	t.Helper()
-	page, err := os.ReadFile("../docs/deployment.md")
+	page, err := os.ReadFile("../docs/operations/install.md")
 	if err != nil {
 		t.Fatal(err)
 	}

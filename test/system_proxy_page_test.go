@@ -12,11 +12,11 @@ import (
 )
 
 // configured is a fence with the configuration of a proxy.
-var configured = regexp.MustCompile("(?ms)^```(?:nginx)?\n((?:upstream|defaults)\\b.*?)^```$")
+var configured = regexp.MustCompile("(?ms)^```(?:nginx|haproxy)\n((?:upstream|defaults)\\b.*?)^```$")
 
 // Without this a proxy does not start with the lines that the page gives for it.
 func TestSystemProxiesTakeThePage(t *testing.T) {
-	page, err := os.ReadFile("../docs/running.md")
+	page, err := os.ReadFile("../docs/operations/security.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -45,8 +45,8 @@ var (
 
 func newShift(t *testing.T) *shift {
 	s := &shift{t: t, dir: t.TempDir(), blocks: map[string]string{}, ports: map[string]string{}, starts: map[string]string{}, pids: map[string]int{}, program: filepath.Dir(binary(t))}
-	for _, page := range []string{"cluster.md", "runbooks.md"} {
-		text, err := os.ReadFile("../docs/" + page)
+	for _, page := range []string{"high-availability.md", "runbooks.md", "upgrades.md"} {
+		text, err := os.ReadFile("../docs/operations/" + page)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -56,7 +56,7 @@ scrip status --data /var/lib/scrip
 // Without this somebody who follows the page has a service that does not start, a backup that nobody can
 // write, or a restored directory that the service may not read.
 func serviceByThePage(t *testing.T, dist string) {
-	page, err := os.ReadFile("../docs/running.md")
+	page, err := os.ReadFile("../docs/operations/install.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -77,7 +77,7 @@ func serviceByThePage(t *testing.T, dist string) {
 	if !strings.Contains(out, "Ready      yes") {
 		t.Errorf("after the restore:\n%s", out)
 	}
-	for _, file := range []string{"docs/metrics.md", "monitoring/alerts.yaml", "monitoring/dashboard.json"} {
+	for _, file := range []string{"docs/reference/metrics.md", "monitoring/alerts.yaml", "monitoring/dashboard.json"} {
 		if found, err := filepath.Glob(filepath.Join(root, "scrip-*", file)); err != nil || len(found) != 1 {
 			t.Errorf("%s is in the archive as %v, %v", file, found, err)
 		}

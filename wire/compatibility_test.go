@@ -14,7 +14,7 @@ func TestTheCompatibilityPageListsEveryAddition(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	page, err := os.ReadFile("../docs/compatibility.md")
+	page, err := os.ReadFile("../docs/reference/voucherify.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -32,11 +32,11 @@ func TestTheCompatibilityPageListsEveryAddition(t *testing.T) {
 
 // Without this the page could hide a field that is refused.
 func TestTheCompatibilityPageListsEveryRefusedField(t *testing.T) {
-	page, err := os.ReadFile("../docs/compatibility.md")
+	page, err := os.ReadFile("../docs/reference/voucherify.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, table, _ := strings.Cut(string(page), "\n## Fields that are refused\n")
+	_, table, _ := strings.Cut(string(page), "\n## Unsupported fields\n")
 	table, _, _ = strings.Cut(table, "\n## Additions\n")
 	for name, fields := range notBuilt {
 		for _, field := range fields {

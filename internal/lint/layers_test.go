@@ -77,7 +77,7 @@ func checkLayers(tr *tree) (found []finding) {
 		if _, ok := layerOf(pkg); !ok && !unknown[pkg] {
 			unknown[pkg] = true
 			found = append(found, finding{f.path, fmt.Sprintf(
-				"package %s has no layer: enter it in internal/lint/layers_test.go and in docs/ARCHITECTURE.md, "+
+				"package %s has no layer: enter it in internal/lint/layers_test.go and in docs/concepts/architecture.md, "+
 					"or move it to internal/dev if the product does not use it", pkg)})
 		}
 		for _, spec := range f.ast.Imports {

@@ -63,7 +63,7 @@ func checkPages(tr *tree, exists func(name string) bool) (found []finding) {
 					add("there is no %s", word)
 				}
 			case metric.MatchString(word):
-				if !strings.Contains(string(tr.texts["docs/metrics.md"]), "`"+word+"`") {
+				if !strings.Contains(string(tr.texts["docs/reference/metrics.md"]), "`"+word+"`") {
 					add("there is no metric %s", word)
 				}
 			case message.MatchString(word) && !strings.HasPrefix(word, "scrip ") && !prints(tr, word):
@@ -144,9 +144,9 @@ func TestPageRule(t *testing.T) {
 	tr := sources(t, map[string]string{
 		"README.md": "# Its title, in `code`\n[a](docs/a.md) [b](docs/b.md) [c](#its-title-in-code) [d](docs/a.md#there) [e](docs/a.md#gone) [f](https://x.example/y)\n" +
 			"`shard/a.go` `shard/b.go` `some/where` `applyA` `applyB` `scrip_a_total` `scrip_b_total` `func apply is` `said by nobody here` `applyA` in `shard/a.go` `moved` in `shard/a.go`\n```\n`shard/b.go`\n```\n",
-		"docs/a.md":       "## There\n",
-		"docs/metrics.md": "`scrip_a_total`\n",
-		"shard/a.go":      "package shard\n\n// func apply is\nfunc applyA() {}\n",
+		"docs/a.md":                 "## There\n",
+		"docs/reference/metrics.md": "`scrip_a_total`\n",
+		"shard/a.go":                "package shard\n\n// func apply is\nfunc applyA() {}\n",
 	})
 	there := func(name string) bool { return tr.texts[name] != nil || name == "docs" || name == "shard" }
 	expect(t, checkPages(tr, there), "README.md: the link docs/b.md leads nowhere", "README.md: the link docs/a.md#gone names a heading",

@@ -10,7 +10,7 @@ import (
 
 // Without this the page says of a column what the code does not do with it.
 func TestPage(t *testing.T) {
-	const path = "../../docs/moving-in.md"
+	const path = "../../docs/reference/import-formats.md"
 	page, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)

@@ -7,4 +7,4 @@
 // All of it is in main.go.
 package main
 
-//go:generate go run . -page ../../../docs/compatibility.md
+//go:generate go run . -page ../../../docs/reference/voucherify.md

@@ -36,7 +36,7 @@ type operation struct {
 
 func main() {
 	log.SetFlags(0)
-	page := flag.String("page", "docs/compatibility.md", "the page that has the tables")
+	page := flag.String("page", "docs/reference/voucherify.md", "the page that has the tables")
 	flag.Parse()
 	if err := write(*page); err != nil {
 		log.Fatal(err)
@@ -124,8 +124,8 @@ func countText(groups []group) []byte {
 			served, all = served+g.count(), all+len(g.ops)
 		}
 	}
-	return fmt.Appendf(nil, "\nScrip serves **%d of the %d operations** of Voucherify's published description: for each of them a test has\n"+
-		"seen what it does, not only that it answers.\n\n", served, all)
+	return fmt.Appendf(nil, "\nScrip supports **%d of the %d operations** in Voucherify's published description.\n"+
+		"Each has a test that verifies its effect.\n\n", served, all)
 }
 
 func (op operation) differs() bool { return op.served != "yes" }
@@ -140,12 +140,12 @@ func differences(groups []group) []byte {
 		}
 		fmt.Fprintf(&b, "\n### %s\n", g.name)
 		if partly := g.rows(); partly != "" {
-			fmt.Fprintf(&b, "\n| path | what is different |\n|---|---|\n%s", partly)
+			fmt.Fprintf(&b, "\n| Operation | Difference |\n|---|---|\n%s", partly)
 		}
 		if g.name == older {
 			g.list(&b, "As documented", "yes")
 		}
-		g.list(&b, "Not served", "no")
+		g.list(&b, "Not supported", "no")
 	}
 	b.WriteByte('\n')
 	return b.Bytes()
@@ -158,7 +158,7 @@ func (g group) rows() string {
 		case "partly":
 			fmt.Fprintf(&b, "| `%s %s` | %s |\n", op.method, op.path, op.restriction)
 		case "answered":
-			fmt.Fprintf(&b, "| `%s %s` | answered, so that clients can go on, with nothing behind it: %s |\n", op.method, op.path, op.restriction)
+			fmt.Fprintf(&b, "| `%s %s` | accepted without effect: %s |\n", op.method, op.path, op.restriction)
 		}
 	}
 	return b.String()

@@ -37,13 +37,13 @@ func TestWhatCounts(t *testing.T) {
 	if err != nil || len(groups) != 1 || groups[0].count() != 2 {
 		t.Fatalf("%+v, %v", groups, err)
 	}
-	want := "\n### A\n\n| path | what is different |\n|---|---|\n| `PUT /a/{id}` | no name |\n" +
-		"| `POST /a` | answered, so that clients can go on, with nothing behind it: nothing |\n\nNot served:\n\n- `GET /b`\n\n"
+	want := "\n### A\n\n| Operation | Difference |\n|---|---|\n| `PUT /a/{id}` | no name |\n" +
+		"| `POST /a` | accepted without effect: nothing |\n\nNot supported:\n\n- `GET /b`\n\n"
 	if got := string(differences(groups)); got != want {
 		t.Errorf("got %s", got)
 	}
 	groups, err = read("## Whole\nGET /a\n\n## "+older+"\nGET /b\nPUT /b\nGET /c\n", []string{"GET /a", "GET /b", "PUT /b"})
-	want = "\n### Older paths\n\nAs documented:\n\n- `GET, PUT /b`\n\nNot served:\n\n- `GET /c`\n\n"
+	want = "\n### Older paths\n\nAs documented:\n\n- `GET, PUT /b`\n\nNot supported:\n\n- `GET /c`\n\n"
 	if got := string(differences(groups)); err != nil || got != want {
 		t.Errorf("%v: got %s", err, got)
 	}

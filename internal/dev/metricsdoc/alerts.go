@@ -36,7 +36,8 @@ func renderAlerts() (string, error) {
 			if r.Alert == "" || a.Summary == "" || a.Action == "" || r.Labels.Severity == "" {
 				return "", fmt.Errorf("the alert %q lacks a summary, an action or a severity", r.Alert)
 			}
-			fmt.Fprintf(&b, "| `%s` | %s | %s | %s |\n", r.Alert, r.Labels.Severity, alertValue.ReplaceAllString(a.Summary, "a moment"), a.Action)
+			fmt.Fprintf(&b, "| [%s](../operations/runbooks.md#%s) | %s | %s | %s |\n",
+				r.Alert, strings.ToLower(r.Alert), r.Labels.Severity, alertValue.ReplaceAllString(a.Summary, "a moment"), a.Action)
 		}
 	}
 	return b.String(), nil

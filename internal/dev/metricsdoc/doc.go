@@ -24,4 +24,4 @@
 //	render.go      the text of the page
 package main
 
-//go:generate go run . -out ../../../docs/metrics.md
+//go:generate go run . -out ../../../docs/reference/metrics.md

@@ -8,7 +8,7 @@ import (
 )
 
 func main() {
-	out := flag.String("out", "docs/metrics.md", "file to write")
+	out := flag.String("out", "docs/reference/metrics.md", "file to write")
 	flag.Parse()
 	if err := run(*out); err != nil {
 		fmt.Fprintln(os.Stderr, "metricsdoc:", err)

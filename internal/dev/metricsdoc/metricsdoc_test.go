@@ -14,7 +14,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-const page = "../../../docs/metrics.md"
+const page = "../../../docs/reference/metrics.md"
 
 // Without this a metric is added, renamed or loses a label, and the page and the
 // alerts that were made from it do not notice.
@@ -38,7 +38,7 @@ func TestThePageIsTheRegistry(t *testing.T) {
 		return
 	}
 	missing, stale := lines(want, got), lines(got, want)
-	t.Errorf("docs/metrics.md is not current, run go generate ./internal/dev/metricsdoc\nmissing:\n%s\nno longer so:\n%s", missing, stale)
+	t.Errorf("docs/reference/metrics.md is not current, run go generate ./internal/dev/metricsdoc\nmissing:\n%s\nno longer so:\n%s", missing, stale)
 }
 
 // lines returns the lines of a that b does not have.
