@@ -1,5 +1,5 @@
-# Alert rules for Prometheus. The job that scrapes the ops addresses is called scrip.
-# The table in docs/reference/metrics.md is made from this file.
+# Prometheus alert rules. They expect a job named scrip that scrapes the ops port of every node.
+# The table in docs/reference/metrics.md is generated from this file.
 groups:
   - name: scrip
     rules:
@@ -8,185 +8,213 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: The process ended, or the machine is not reached
-          action: Read the last lines of the log ([code 70](running.md#the-process-ended-with-code-70))
+          summary: Scrip is down or unreachable
+          action: Check the process and the end of its log
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripdown
       - alert: ScripNotReady
         expr: scrip_engine_state{state="ready"} == 0
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: The node starts, drains, waits in recovery, has no leader, or catches up with it
-          action: Ask `/readyz?verbose` of the ops address
+          summary: The node is not ready
+          action: Get the reason from /readyz?verbose on the ops port
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripnotready
       - alert: ScripChangesRefused
         expr: sum by (instance, outcome) (rate(scrip_engine_redemptions_total{outcome=~"disk_full|capacity|clock_jump|unavailable|internal_error|outcome_unknown"}[2m])) > 0 or sum by (instance, outcome) (label_replace(scrip_engine_refused_changes, "outcome", "$1", "error", "(.*)")) > 0
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: Customers cannot redeem, for a reason of the server
-          action: Read the page of the [error key](errors/) in `outcome`
+          summary: Writes are failing for a server-side reason
+          action: Look up the outcome label in the runbook
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripchangesrefused
       - alert: ScripSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(scrip_httpapi_request_seconds_bucket{route=~"redemptions.create|vouchers.redeem"}[5m]))) > 0.1
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: One redemption in a hundred takes more than a tenth of a second
-          action: See [which stage](#the-stages-of-a-redemption) takes it
+          summary: p99 redemption latency is above 100 ms
+          action: Check latency by stage on the dashboard
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripslow
       - alert: ScripOverloaded
         expr: sum by (instance) (rate(scrip_httpapi_errors_total{error="too_many_requests"}[5m])) > 1
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: Requests are refused because the processors do not keep up
-          action: See [overload](running.md#many-clients)
+          summary: Requests are being rejected with 429
+          action: Find the source of the load, or add capacity
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripoverloaded
       - alert: ScripDiskEnds
         expr: scrip_engine_disk_free_bytes < 2 * scrip_engine_disk_low_bytes or (predict_linear(scrip_engine_disk_free_bytes[1h], 6 * 3600) < scrip_engine_disk_low_bytes and scrip_engine_disk_free_bytes offset 30m)
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: The disk fills; changes will get `disk_full`
-          action: "[Free space](capacity.md#the-disk-is-almost-full)"
+          summary: Disk space is running out
+          action: Free space or grow the disk
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripdiskends
       - alert: ScripMemoryEnds
         expr: scrip_shard_logical_bytes / scrip_shard_budget_bytes > 0.9
         for: 10m
         labels: {severity: page}
         annotations:
-          summary: Memory fills; new codes and redemptions will get `capacity`
-          action: "[Raise the budget](capacity.md#memory)"
+          summary: Over 90% of the memory budget is used
+          action: Raise the memory budget
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripmemoryends
       - alert: ScripClockJumped
         expr: increase(scrip_engine_clock_refused_total[5m]) > 0
         labels: {severity: page}
         annotations:
-          summary: The clock jumped, and changes are refused
-          action: "[Set the clock right](clock.md)"
+          summary: The node rejects writes because its clock jumped
+          action: Correct the clock or confirm the time
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripclockjumped
       - alert: ScripDiskSlow
         expr: increase(scrip_raftstore_slow_writes_total[5m]) > 0
         labels: {severity: page}
         annotations:
-          summary: The disk took more than five seconds for one write; after ten the process ends
-          action: Look at the disk
+          summary: A disk write took over 5 seconds; the process exits at 10
+          action: Transfer leadership and check the disk
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripdiskslow
       - alert: ScripNoLeader
         expr: max by (cluster, group) (scrip_raftstore_leaders) == 0
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: No node leads, so nothing can be changed
-          action: "[Start the nodes that are down](runbooks.md#no-node-leads)"
+          summary: The cluster has no leader and cannot accept writes
+          action: Restart the missing voters or repair the network
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripnoleader
       - alert: ScripQuorumInDanger
         expr: scrip_raftstore_spare_voters <= 0 and on (instance, group) scrip_raftstore_members{role="voter"} > 1
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: One more node that fails stops all changes
-          action: "[Start the node that is missing, or replace it](runbooks.md#a-node-is-gone)"
+          summary: One more node failure will stop all writes
+          action: Restart or replace the missing voter
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripquorumindanger
       - alert: ScripNodeSilent
         expr: scrip_raftstore_member_silent_seconds > 30
         for: 1m
         labels: {severity: ticket}
         annotations:
-          summary: The leader gets no answer of the node in `member`
-          action: "[See whether its process runs](runbooks.md#a-node-is-gone), and whether the nodes reach each other"
+          summary: A member has not responded to the leader for 30 seconds
+          action: Check its process and network
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripnodesilent
       - alert: ScripReplicaLags
         expr: scrip_raftstore_replica_age_seconds > 30
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: A node is far behind its leader, or cut off from it
-          action: Look at its disk and processors, and at the network between the nodes
+          summary: Replication lag is above 30 seconds
+          action: Check the follower's disk, CPU and network
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripreplicalags
       - alert: ScripReplicasDiffer
         expr: scrip_engine_differing_replicas > 0
         labels: {severity: page}
         annotations:
-          summary: A node holds something else than the others, and answers wrongly
-          action: "[Find out which, and replace it](runbooks.md#replicas-differ)"
+          summary: A replica has diverged and may return wrong results
+          action: Compare digests and replace the node
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripreplicasdiffer
       - alert: ScripElectionStorm
         expr: max by (cluster, group) (increase(scrip_raftstore_elections_total[10m])) > 5
         labels: {severity: ticket}
         annotations:
-          summary: Leaders change again and again; each time changes wait for a moment
-          action: "[Look for a slow disk](runbooks.md#leaders-change-again-and-again), a machine without processor time, or a network that loses packets"
+          summary: More than 5 leader elections in 10 minutes
+          action: Check for slow disks, CPU starvation and packet loss
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripelectionstorm
       - alert: ScripClocksApart
         expr: max by (cluster) (scrip_engine_clock_time_seconds - timestamp(scrip_engine_clock_time_seconds)) - min by (cluster) (scrip_engine_clock_time_seconds - timestamp(scrip_engine_clock_time_seconds)) > 2
         for: 2m
         labels: {severity: ticket}
         annotations:
-          summary: The clocks of two nodes are more than two seconds apart
-          action: "[Set the clocks right](clock.md)"
+          summary: Clock skew between nodes is above 2 seconds
+          action: Fix time synchronization
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripclocksapart
       - alert: ScripSnapshotRefused
         expr: increase(scrip_raftstore_images_refused_total[10m]) > 0 or increase(scrip_raftstore_image_failures_total[10m]) > 0
         labels: {severity: ticket}
         annotations:
-          summary: No snapshot can be written, and the log grows
-          action: "[Free space](capacity.md#the-disk-is-almost-full)"
+          summary: Snapshots are failing and the Raft log is growing
+          action: Check the server log and free disk space
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsnapshotrefused
       - alert: ScripBackupOld
         expr: time() - scrip_engine_backup_time_seconds > 26 * 3600
         for: 1h
         labels: {severity: ticket}
         annotations:
-          summary: There is no backup of the last day
-          action: "[Make one](backup.md), or mend what makes them"
+          summary: The last backup is over 26 hours old
+          action: Take a backup and check its schedule
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripbackupold
       - alert: ScripBackupBehind
         expr: scrip_engine_backup_behind_seconds > 300
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: The backup that is kept all the time does not get what is new
-          action: "[See why](runbooks.md#the-backup-is-old): the log says it"
+          summary: Continuous backup is over 5 minutes behind
+          action: Check the log for errors from the destination
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripbackupbehind
       - alert: ScripBackupAtRisk
         expr: scrip_engine_backup_warnings > 0
         for: 1m
         labels: {severity: ticket}
         annotations:
-          summary: The backup that is kept all the time may not help when it is needed; `reason` says why
-          action: "[See what to do](runbooks.md#the-backup-is-at-risk)"
+          summary: Continuous backup may not be restorable
+          action: Look up the reason label in the runbook
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripbackupatrisk
       - alert: ScripBackupBegunAnew
         expr: scrip_engine_backup_from_time_seconds > 0
         labels: {severity: ticket}
         annotations:
-          summary: The backup has a gap, or was begun anew in an empty place. Older moments may be only on the disk that was there before
-          action: "[Keep that disk, and see what is left](runbooks.md#the-backup-was-begun-anew)"
+          summary: Continuous backup has a gap or was restarted
+          action: Keep the previous backup disk and check what can be restored
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripbackupbegunanew
       - alert: ScripBackupUnchecked
         expr: time() - (scrip_engine_backup_checked_time_seconds > 0) > 50 * 3600
         for: 1h
         labels: {severity: ticket}
         annotations:
-          summary: Nobody has read the backup for two days, so that nobody knows whether it can be restored
-          action: "[Verify it](runbooks.md#the-backup-is-at-risk)"
+          summary: The backup has not been verified for 50 hours
+          action: Run scrip backup verify
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripbackupunchecked
       - alert: ScripCertificateEnds
         expr: scrip_httpapi_certificate_end_time_seconds > 0 and scrip_httpapi_certificate_end_time_seconds - time() < 7 * 86400
         labels: {severity: ticket}
         annotations:
-          summary: The certificate of the API ends within a week
-          action: Renew it; the server reads the [new files](running.md#tls) by itself
+          summary: The API certificate expires within 7 days
+          action: Replace the certificate files; no restart is needed
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripcertificateends
       - alert: ScripNodeCertificateEnds
         expr: scrip_raftstore_certificate_end_time_seconds > 0 and scrip_raftstore_certificate_end_time_seconds - time() < 14 * 86400
         labels: {severity: ticket}
         annotations:
-          summary: The certificate by which other nodes know this one ends within two weeks
-          action: "[Renew it](runbooks.md#a-certificate-ends)"
+          summary: The node's cluster certificate expires within 14 days
+          action: Renew it with scrip cluster certs
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripnodecertificateends
       - alert: ScripBudgetEnds
         expr: scrip_engine_campaign_limit_used_ratio > 0.9
         labels: {severity: ticket}
         annotations:
-          summary: A campaign has less than a tenth of a limit left
-          action: Tell whoever runs it; `campaign` has its id
+          summary: A campaign has used over 90% of a limit
+          action: Notify the campaign's owner
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripbudgetends
       - alert: ScripKeyGuesses
         expr: sum by (instance, key) (rate(scrip_engine_key_unknown_codes_total[5m])) > 10
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: A program asks for many codes that do not exist
-          action: "`scrip keys ls` says whose key it is; [end it](access-keys.md) if it leaked"
+          summary: An API key is requesting over 10 unknown codes per second
+          action: Identify the key and revoke it if it has leaked
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripkeyguesses
       - alert: ScripCredentialsTried
         expr: rate(scrip_engine_unauthorized_total[5m]) > 10
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: Many requests have wrong credentials
-          action: The log names the app ids once a minute
+          summary: Over 10 requests per second fail authentication
+          action: Find the app IDs in the log
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripcredentialstried
       - alert: ScripJobRepeats
         expr: increase(scrip_jobs_retries_total[10m]) > 60
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: A job, such as an import, does not get on
-          action: The log says what it waits for
+          summary: A background job keeps retrying
+          action: Check scrip jobs ls and the log
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripjobrepeats

@@ -11,8 +11,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, job: scrip, severity: page}
             exp_annotations:
-              summary: The process ended, or the machine is not reached
-              action: Read the last lines of the log ([code 70](running.md#the-process-ended-with-code-70))
+              summary: Scrip is down or unreachable
+              action: Check the process and the end of its log
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripdown
   - interval: 1m
     input_series:
       - {series: 'scrip_engine_state{state="ready", instance="a"}', values: '1 0x10'}
@@ -22,8 +23,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, state: ready, severity: page}
             exp_annotations:
-              summary: The node starts, drains, waits in recovery, has no leader, or catches up with it
-              action: Ask `/readyz?verbose` of the ops address
+              summary: The node is not ready
+              action: Get the reason from /readyz?verbose on the ops port
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripnotready
   - interval: 1m
     input_series:
       - {series: 'scrip_engine_redemptions_total{outcome="capacity", instance="a"}', values: '0+5x10'}
@@ -33,8 +35,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, outcome: capacity, severity: page}
             exp_annotations:
-              summary: Customers cannot redeem, for a reason of the server
-              action: Read the page of the [error key](errors/) in `outcome`
+              summary: Writes are failing for a server-side reason
+              action: Look up the outcome label in the runbook
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripchangesrefused
   - interval: 1m
     input_series: # at night, when nobody redeems
       - {series: 'scrip_engine_refused_changes{error="disk_full", instance="a"}', values: '1x10'}
@@ -45,8 +48,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, outcome: disk_full, severity: page}
             exp_annotations:
-              summary: Customers cannot redeem, for a reason of the server
-              action: Read the page of the [error key](errors/) in `outcome`
+              summary: Writes are failing for a server-side reason
+              action: Look up the outcome label in the runbook
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripchangesrefused
   - interval: 1m
     input_series:
       - {series: 'scrip_httpapi_request_seconds_bucket{route="redemptions.create", instance="a", le="0.1"}', values: '0+90x20'}
@@ -58,8 +62,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
-              summary: One redemption in a hundred takes more than a tenth of a second
-              action: See [which stage](#the-stages-of-a-redemption) takes it
+              summary: p99 redemption latency is above 100 ms
+              action: Check latency by stage on the dashboard
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripslow
   - interval: 1m
     input_series:
       - {series: 'scrip_httpapi_errors_total{error="too_many_requests", instance="a"}', values: '0+600x20'}
@@ -69,8 +74,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
-              summary: Requests are refused because the processors do not keep up
-              action: See [overload](running.md#many-clients)
+              summary: Requests are being rejected with 429
+              action: Find the source of the load, or add capacity
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripoverloaded
   - interval: 1m
     input_series:
       - {series: 'scrip_engine_disk_free_bytes{instance="a"}', values: '900x20'}
@@ -81,8 +87,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
-              summary: The disk fills; changes will get `disk_full`
-              action: "[Free space](capacity.md#the-disk-is-almost-full)"
+              summary: Disk space is running out
+              action: Free space or grow the disk
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripdiskends
   - interval: 1m # a start writes more than the hours after it
     input_series:
       - {series: 'scrip_engine_disk_free_bytes{instance="a"}', values: '100000-1000x20'}
@@ -99,8 +106,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
-              summary: The disk fills; changes will get `disk_full`
-              action: "[Free space](capacity.md#the-disk-is-almost-full)"
+              summary: Disk space is running out
+              action: Free space or grow the disk
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripdiskends
   - interval: 1m
     input_series:
       - {series: 'scrip_shard_logical_bytes{instance="a", shard="0"}', values: '95x20'}
@@ -111,8 +119,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, shard: "0", severity: page}
             exp_annotations:
-              summary: Memory fills; new codes and redemptions will get `capacity`
-              action: "[Raise the budget](capacity.md#memory)"
+              summary: Over 90% of the memory budget is used
+              action: Raise the memory budget
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripmemoryends
   - interval: 1m
     input_series:
       - {series: 'scrip_engine_clock_refused_total{instance="a"}', values: '0 0 3x10'}
@@ -122,8 +131,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
-              summary: The clock jumped, and changes are refused
-              action: "[Set the clock right](clock.md)"
+              summary: The node rejects writes because its clock jumped
+              action: Correct the clock or confirm the time
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripclockjumped
   - interval: 1m
     input_series:
       - {series: 'scrip_raftstore_slow_writes_total{instance="a"}', values: '0 0 1x10'}
@@ -133,8 +143,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: page}
             exp_annotations:
-              summary: The disk took more than five seconds for one write; after ten the process ends
-              action: Look at the disk
+              summary: A disk write took over 5 seconds; the process exits at 10
+              action: Transfer leadership and check the disk
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripdiskslow
   - interval: 1m
     input_series:
       - {series: 'scrip_raftstore_images_refused_total{instance="a", group="shard-0"}', values: '0 0 1x10'}
@@ -144,8 +155,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, group: shard-0, severity: ticket}
             exp_annotations:
-              summary: No snapshot can be written, and the log grows
-              action: "[Free space](capacity.md#the-disk-is-almost-full)"
+              summary: Snapshots are failing and the Raft log is growing
+              action: Check the server log and free disk space
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsnapshotrefused
   - interval: 1m
     input_series:
       - {series: 'scrip_engine_backup_time_seconds{instance="a"}', values: '0x2000'}
@@ -155,8 +167,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: ticket}
             exp_annotations:
-              summary: There is no backup of the last day
-              action: "[Make one](backup.md), or mend what makes them"
+              summary: The last backup is over 26 hours old
+              action: Take a backup and check its schedule
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripbackupold
   - interval: 1m
     input_series:
       - {series: 'scrip_httpapi_certificate_end_time_seconds{instance="a"}', values: '600000x10'}
@@ -167,8 +180,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: ticket}
             exp_annotations:
-              summary: The certificate of the API ends within a week
-              action: Renew it; the server reads the [new files](running.md#tls) by itself
+              summary: The API certificate expires within 7 days
+              action: Replace the certificate files; no restart is needed
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripcertificateends
   - interval: 1m
     input_series:
       - {series: 'scrip_engine_campaign_limit_used_ratio{instance="a", campaign="camp_1"}', values: '0.95x10'}
@@ -178,8 +192,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, campaign: camp_1, severity: ticket}
             exp_annotations:
-              summary: A campaign has less than a tenth of a limit left
-              action: Tell whoever runs it; `campaign` has its id
+              summary: A campaign has used over 90% of a limit
+              action: Notify the campaign's owner
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripbudgetends
   - interval: 1m
     input_series:
       - {series: 'scrip_engine_key_unknown_codes_total{instance="a", key="key_1"}', values: '0+6000x20'}
@@ -189,8 +204,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, key: key_1, severity: ticket}
             exp_annotations:
-              summary: A program asks for many codes that do not exist
-              action: "`scrip keys ls` says whose key it is; [end it](access-keys.md) if it leaked"
+              summary: An API key is requesting over 10 unknown codes per second
+              action: Identify the key and revoke it if it has leaked
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripkeyguesses
   - interval: 1m
     input_series:
       - {series: 'scrip_engine_unauthorized_total{instance="a"}', values: '0+6000x20'}
@@ -200,8 +216,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: ticket}
             exp_annotations:
-              summary: Many requests have wrong credentials
-              action: The log names the app ids once a minute
+              summary: Over 10 requests per second fail authentication
+              action: Find the app IDs in the log
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripcredentialstried
   - interval: 1m
     input_series:
       - {series: 'scrip_jobs_retries_total{instance="a"}', values: '0+60x40'}
@@ -211,8 +228,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: ticket}
             exp_annotations:
-              summary: A job, such as an import, does not get on
-              action: The log says what it waits for
+              summary: A background job keeps retrying
+              action: Check scrip jobs ls and the log
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripjobrepeats
   # Three nodes: a leads, b follows and is well, c is gone. Nothing is said about b.
   - interval: 1m
     input_series:
@@ -235,22 +253,25 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, group: catalog, member: c, severity: ticket}
             exp_annotations:
-              summary: The leader gets no answer of the node in `member`
-              action: "[See whether its process runs](runbooks.md#a-node-is-gone), and whether the nodes reach each other"
+              summary: A member has not responded to the leader for 30 seconds
+              action: Check its process and network
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripnodesilent
       - alertname: ScripQuorumInDanger
         eval_time: 8m
         exp_alerts:
           - exp_labels: {instance: a, group: catalog, severity: page}
             exp_annotations:
-              summary: One more node that fails stops all changes
-              action: "[Start the node that is missing, or replace it](runbooks.md#a-node-is-gone)"
+              summary: One more node failure will stop all writes
+              action: Restart or replace the missing voter
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripquorumindanger
       - alertname: ScripNoLeader
         eval_time: 20m
         exp_alerts:
           - exp_labels: {cluster: x, group: catalog, severity: page}
             exp_annotations:
-              summary: No node leads, so nothing can be changed
-              action: "[Start the nodes that are down](runbooks.md#no-node-leads)"
+              summary: The cluster has no leader and cannot accept writes
+              action: Restart the missing voters or repair the network
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripnoleader
   - interval: 1m
     input_series:
       - {series: 'scrip_raftstore_replica_age_seconds{instance="a", group="shard-0"}', values: '0x20'}
@@ -262,8 +283,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: c, group: shard-0, severity: ticket}
             exp_annotations:
-              summary: A node is far behind its leader, or cut off from it
-              action: Look at its disk and processors, and at the network between the nodes
+              summary: Replication lag is above 30 seconds
+              action: Check the follower's disk, CPU and network
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripreplicalags
   - interval: 1m
     input_series:
       - {series: 'scrip_raftstore_elections_total{instance="a", cluster="x", group="shard-0"}', values: '7x10 7+1x10'}
@@ -275,8 +297,9 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: x, group: shard-0, severity: ticket}
             exp_annotations:
-              summary: Leaders change again and again; each time changes wait for a moment
-              action: "[Look for a slow disk](runbooks.md#leaders-change-again-and-again), a machine without processor time, or a network that loses packets"
+              summary: More than 5 leader elections in 10 minutes
+              action: Check for slow disks, CPU starvation and packet loss
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripelectionstorm
   - interval: 1m
     input_series:
       - {series: 'scrip_engine_clock_time_seconds{instance="a", cluster="x"}', values: '0.1+60x20'}
@@ -289,8 +312,9 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: y, severity: ticket}
             exp_annotations:
-              summary: The clocks of two nodes are more than two seconds apart
-              action: "[Set the clocks right](clock.md)"
+              summary: Clock skew between nodes is above 2 seconds
+              action: Fix time synchronization
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripclocksapart
   - interval: 1m
     input_series:
       - {series: 'scrip_raftstore_certificate_end_time_seconds{instance="a"}', values: '1000000x20'}
@@ -302,8 +326,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: ticket}
             exp_annotations:
-              summary: The certificate by which other nodes know this one ends within two weeks
-              action: "[Renew it](runbooks.md#a-certificate-ends)"
+              summary: The node's cluster certificate expires within 14 days
+              action: Renew it with scrip cluster certs
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripnodecertificateends
   - interval: 1m
     input_series:
       - {series: 'scrip_engine_differing_replicas{instance="a", group="catalog"}', values: '0x20'}
@@ -315,8 +340,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, group: shard-0, severity: page}
             exp_annotations:
-              summary: A node holds something else than the others, and answers wrongly
-              action: "[Find out which, and replace it](runbooks.md#replicas-differ)"
+              summary: A replica has diverged and may return wrong results
+              action: Compare digests and replace the node
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripreplicasdiffer
   - interval: 1m
     input_series:
       - {series: 'scrip_engine_backup_behind_seconds{instance="a"}', values: '0+60x20'}
@@ -327,8 +353,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: ticket}
             exp_annotations:
-              summary: The backup that is kept all the time does not get what is new
-              action: "[See why](runbooks.md#the-backup-is-old): the log says it"
+              summary: Continuous backup is over 5 minutes behind
+              action: Check the log for errors from the destination
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripbackupbehind
   - interval: 1m
     input_series:
       - {series: 'scrip_engine_backup_warnings{instance="a", reason="lost_pieces"}', values: '0x2 1x10'}
@@ -339,8 +366,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, reason: lost_pieces, severity: ticket}
             exp_annotations:
-              summary: The backup that is kept all the time may not help when it is needed; `reason` says why
-              action: "[See what to do](runbooks.md#the-backup-is-at-risk)"
+              summary: Continuous backup may not be restorable
+              action: Look up the reason label in the runbook
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripbackupatrisk
   - interval: 1m
     input_series:
       - {series: 'scrip_engine_backup_from_time_seconds{instance="a"}', values: '0x2 60x10'}
@@ -351,8 +379,9 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: ticket}
             exp_annotations:
-              summary: The backup has a gap, or was begun anew in an empty place. Older moments may be only on the disk that was there before
-              action: "[Keep that disk, and see what is left](runbooks.md#the-backup-was-begun-anew)"
+              summary: Continuous backup has a gap or was restarted
+              action: Keep the previous backup disk and check what can be restored
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripbackupbegunanew
   - interval: 1m
     input_series:
       - {series: 'scrip_engine_backup_checked_time_seconds{instance="a"}', values: '60x4000'}
@@ -363,5 +392,6 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a, severity: ticket}
             exp_annotations:
-              summary: Nobody has read the backup for two days, so that nobody knows whether it can be restored
-              action: "[Verify it](runbooks.md#the-backup-is-at-risk)"
+              summary: The backup has not been verified for 50 hours
+              action: Run scrip backup verify
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripbackupunchecked

@@ -1,5 +1,5 @@
-// Package monitoring has the alert rules and the dashboard that come with Scrip, for the
-// programs that check them and make pages from them.
+// Package monitoring embeds Scrip's alert rules and dashboard for tests and documentation
+// generators.
 package monitoring
 
 import _ "embed" // for the two files
