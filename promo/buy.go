@@ -8,7 +8,7 @@ import (
 )
 
 // Buy is what an order must have for a discount to apply: buy three, get one.
-// Free units do not count, whichever code made them free. An order that has
+// Free units do not count, whatever made them free. An order that has
 // less is refused with OrderRules.
 type Buy struct {
 	Of       []Target // what counts; none: every product
@@ -91,14 +91,15 @@ func (d *Discount) due(o *Order, r *Result, units []FreeUnits) (times, spare int
 	}
 	for i := range r.Lines {
 		line, it := &r.Lines[i], r.item(o, i)
-		payable, counts, given := d.payable(it, line), d.mustBuy(it), mayFree(units, it)
+		paid := d.paidUnits(o, r, i)
+		counts, given := paid > 0 && d.mustBuy(it), mayFree(units, it)
 		switch {
 		case counts && given:
-			both = sumUnits(both, payable)
+			both = sumUnits(both, paid)
 		case counts:
-			only = sumUnits(only, payable)
+			only = sumUnits(only, paid)
 		case given:
-			other = sumUnits(other, payable)
+			other = sumUnits(other, d.payable(it, line))
 		}
 	}
 	bought := sumUnits(only, both)

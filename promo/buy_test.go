@@ -48,7 +48,7 @@ func TestBuyAndGet(t *testing.T) {
 	f(AddMissingItems, buy(3, 9), phones, "1020-10=1010 2(0)1000-0 2(1)20-10") // the shirt is one of the three
 	f(AddMissingItems, buy(2, 9), phones, "1010-10=1000 2(0)1000-0 1(1)10-10") // and here it is free
 	f(AddMissingItems, buy(3, 9, "phone"), phones, "order_rules_violated")
-	f(AddNewItems, buy(1, coupon.AmountMax), cart(priced("cap", coupon.AmountMax, 0)), "invalid_amount")
+	f(AddNewItems, buy(1, coupon.AmountMax), cart(priced("cap", coupon.AmountMax, 1)), "invalid_amount")
 }
 
 // Units that count as bought are not made free, also if the product has several lines.

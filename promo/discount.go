@@ -19,7 +19,7 @@ import "github.com/scrip-engine/scrip/coupon"
 //
 // These ask for one type, mostly for free units. Look whether the new one is like that:
 //
-//	promo/buy.go, promo/currency.go, promo/most.go, promo/needs.go, promo/recompute.go, promo/ref.go, promo/stack.go, promo/terms.go
+//	promo/buy.go, promo/currency.go, promo/most.go, promo/needs.go, promo/purchase.go, promo/recompute.go, promo/ref.go, promo/stack.go, promo/terms.go
 //	wire/csv_cells.go, wire/csv_checks.go, wire/csv_finish.go, wire/csv_targets.go, wire/csv_kinds.go, wire/unknown_fields.go
 //	offers/discount_apply.go, offers/discount_change.go, offers/evaluate.go, offers/goods.go, offers/needs.go, offers/paid_steps.go
 //	offers/redeem_past.go, offers/refuse.go, offers/rule_scope.go, offers/used_up.go, bulk/export_rows.go, bulk/import_differs.go, due/message_words.go
@@ -91,8 +91,8 @@ type Discount struct {
 	AmountLimit int64
 
 	// AggregatedAmountLimit caps what Amount or Percent take off all lines
-	// together, 0 = no cap. The first lines get theirs until it is used up, as in
-	// the answers that Voucherify publishes. Its reference has it for effects that
+	// together, 0 = no cap. With OfGoods the lines share it in proportion; otherwise
+	// the first lines use it up, as in Voucherify. Its reference has it for effects that
 	// discount every line by itself: the others have one amount to begin with.
 	AggregatedAmountLimit int64
 

@@ -28,6 +28,9 @@ func (d *Discount) discountItems(o *Order, r *Result) coupon.Outcome {
 		d = d.ofParts(r)
 	}
 	d.wish(r)
+	if d.mergesLines {
+		d.capPerProduct(o, r)
+	}
 	if d.OfGoods {
 		r.share(d.AggregatedAmountLimit)
 	}
@@ -141,6 +144,32 @@ func (d *Discount) wish(r *Result) {
 			r.parts[i].off = d.offUnits(&r.parts[i])
 		}
 	}
+}
+
+// capPerProduct makes the lines of one product share a per-line amount or cap, so that splitting a
+// line does not multiply the discount.
+func (d *Discount) capPerProduct(o *Order, r *Result) {
+	limit := d.AmountLimit
+	if d.Kind == Amount && !d.Effect.once() && d.Effect != ApplyToItemsByQuantity {
+		limit = d.AmountOff
+	}
+	if limit == 0 {
+		return
+	}
+	r.arrange(o)
+	all := r.parts
+	for rest := all; len(rest) > 0; {
+		first, n := r.item(o, rest[0].line), 1
+		for n < len(rest) && compareNames(first, r.item(o, rest[n].line)) == 0 {
+			n++
+		}
+		if n > 1 && compareNames(first, &Item{}) != 0 { // lines without an id are separate products
+			r.parts = rest[:n]
+			r.share(limit)
+		}
+		rest = rest[n:]
+	}
+	r.parts = all
 }
 
 // offUnits is what an amount or a new price takes off one part by itself.

@@ -198,7 +198,7 @@ func (d *Discount) Needs(items []Item, all bool) (needs []wire.Need) {
 	for i := range items {
 		it := &items[i]
 		within = within || d.isWithin(it)
-		if d.mustBuy(it) {
+		if d.mustBuy(it) && !it.isFree() {
 			bought = sumUnits(bought, d.payable(it, &Line{Quantity: it.Quantity, InitialQuantity: it.Quantity}))
 		}
 	}

@@ -53,6 +53,9 @@ type Item struct {
 	Role  Role
 	Given int64
 
+	// unpaid is the number of units that earlier discounts made free. Stack.Purchase sets it.
+	unpaid int64
+
 	// Known is nil where nobody needs it. It is not recorded.
 	Known Known
 }

@@ -85,6 +85,7 @@ func anyDiscount(t *rapid.T) Discount {
 		}
 	}
 	d.OfGoods = rapid.Bool().Draw(t, "of goods")
+	d.mergesLines = d.OfGoods && rapid.Bool().Draw(t, "merges lines")
 	if rapid.IntRange(0, 3).Draw(t, "buys") == 0 {
 		d.Buy = Buy{Of: anyTargets(t), Quantity: rapid.Int64Range(1, 5).Draw(t, "buy"), Repeat: 1}
 		if d.Kind == Unit || d.OfGoods && d.AggregatedQuantityLimit > 0 {

@@ -40,7 +40,7 @@ func (s *Sale) recomputed(sold *Result, gone *Refund) due {
 		step, refusal, unwanted := &s.Steps[i], coupon.OK, int64(0)
 		if step.Discount != nil {
 			SetRoles(order.Items, step.Discount.Roles)
-			if again.Goods(&goods, given); s.Meets != nil && !s.Meets(i, &goods) {
+			if again.Purchase(&goods, given, step.Discount); s.Meets != nil && !s.Meets(i, &goods) {
 				continue
 			}
 			for line, units := range s.given(len(order.Items), i) {

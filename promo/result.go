@@ -43,6 +43,7 @@ type Result struct {
 
 	coin       int64  // the smallest amount that the present discount takes off, see coin.go; 0 or 1: any
 	rounds     bool   // split gives whole coins, whatever the weights
+	earlier    []Step // the steps before the discount that is being applied
 	parts      []part // scratch of split
 	remainders []remainder
 }

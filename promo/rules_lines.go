@@ -61,6 +61,16 @@ type lineQuery struct {
 	from   lineSet    // and, in any case, only those that are among these
 	price  extreme    // of those again
 	meet   *condition // and only those that meet this one
+
+	paidOnly bool // a purchase condition, which ignores free goods
+}
+
+// units returns the number of units of a line that the condition sees.
+func (l *lineQuery) units(it *Item) int64 {
+	if l.paidOnly && it.IsGoods() {
+		return it.paidUnits()
+	}
+	return it.Quantity
 }
 
 // extreme picks lines by the price of one unit. Where several have the lowest, it is all of them.
@@ -107,6 +117,8 @@ func (l *lineQuery) of(q *RuleRequest) choice {
 func (c *choice) isMeant(i int) bool {
 	it := &c.q.Items[i]
 	switch {
+	case it.Quantity > 0 && c.units(it) == 0:
+		return false
 	case !c.q.OfGoods:
 		return true
 	case it.Quantity == 0:
@@ -214,7 +226,7 @@ func (c *condition) line(q *RuleRequest, i int) verdict {
 		}
 		return verdictOf(meetsNumber(c.tests, price))
 	case lineQuantity:
-		return verdictOf(meetsNumber(c.tests, q.Items[i].Quantity))
+		return verdictOf(meetsNumber(c.tests, c.lines.units(&q.Items[i])))
 	case productMetadata:
 		return verdictOf(c.meetsValue(q, q.productMember(i, c.property)))
 	}
@@ -255,7 +267,7 @@ func (c *condition) sum(q *RuleRequest) (sum int64, known bool) {
 			return 0, false
 		}
 		it := &q.Items[i]
-		n := it.Quantity
+		n := c.lines.units(it)
 		if c.subject == lineAmount {
 			var priced, ok bool
 			if n, priced, ok = it.amount(); !priced || !ok {

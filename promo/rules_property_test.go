@@ -56,6 +56,7 @@ func anyPlainRule(t *rapid.T) plainRule {
 		}}
 	}
 	is := func(l plainLine) bool { return l.product == product }
+	isPaid := func(l plainLine) bool { return is(l) && (l.price > 0 || l.quantity == 0) }
 	isNot := func(l plainLine) bool { return l.product != product }
 	return rapid.SampledFrom([]plainRule{
 		compared("order.amount", func(amount *int64, _ []plainLine, _ map[string]any) int {
@@ -67,7 +68,9 @@ func anyPlainRule(t *rapid.T) plainRule {
 		compared("order.items.count", func(_ *int64, lines []plainLine, _ map[string]any) int {
 			var sum int64
 			for _, l := range lines {
-				sum += l.quantity
+				if l.price > 0 {
+					sum += l.quantity
+				}
 			}
 			return yesNo(sign(sum)) * min(1, len(lines))
 		}),
@@ -77,7 +80,7 @@ func anyPlainRule(t *rapid.T) plainRule {
 		compared("order.items.price_each", func(_ *int64, lines []plainLine, _ map[string]any) int {
 			return yesNo(!slices.ContainsFunc(lines, func(l plainLine) bool { return !price(l) })) * min(1, len(lines))
 		}),
-		named("order.items.any", func(lines []plainLine) bool { return slices.ContainsFunc(lines, is) }),
+		named("order.items.any", func(lines []plainLine) bool { return slices.ContainsFunc(lines, isPaid) }),
 		named("order.items.every", func(lines []plainLine) bool { return !slices.ContainsFunc(lines, isNot) }),
 		named("order.items.none", func(lines []plainLine) bool { return !slices.ContainsFunc(lines, is) }),
 		{fmt.Sprintf(`{"name":"redemption.metadata","property":"n","conditions":{%q:[%d]}}`, operator, n),

@@ -43,6 +43,7 @@ func ReadRules(text wire.Raw, message Message) (*Rules, error) {
 	if r.rules.deniesLimit(&l, false) {
 		return nil, badRule("rules.logic", "cannot say not of a rule on uses or a budget")
 	}
+	r.rules.markPurchaseConditions(&l, false)
 	r.rules.logic, r.rules.words = l, words
 	return r.rules, nil
 }

@@ -54,7 +54,9 @@ func (s *Stack) Discount(d *Discount) coupon.Outcome {
 	d = d.forOrder(s.order)
 	before, refusal := s.begin(), coupon.OK
 	if s.order != nil {
+		s.result.earlier = s.steps
 		refusal = d.apply(s.order, &s.result)
+		s.result.earlier = nil
 		if refusal == coupon.OK && s.result.TotalAmount < s.order.AlreadyPaid && s.result.Amount == before.Amount {
 			s.takeBack(&before)
 			before = s.begin()

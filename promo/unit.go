@@ -72,13 +72,17 @@ func (d *Discount) freeOfOrder(u *FreeUnits, o *Order, r *Result, wanted, spare 
 		r.arrange(o)
 		r.sortByLeft(false)
 	}
+	everyParcel := d.mergesLines && isShipping(u.UnitType)
 	for i := range r.parts {
-		if wanted == 0 {
+		line, it := &r.Lines[r.parts[i].line], r.item(o, r.parts[i].line)
+		units := r.parts[i].units
+		if !everyParcel {
+			units = min(units, wanted)
+		}
+		if units == 0 {
 			break
 		}
-		line, it := &r.Lines[r.parts[i].line], r.item(o, r.parts[i].line)
-		units := min(wanted, r.parts[i].units)
-		if d.mustBuy(it) {
+		if d.mustBuy(it) && d.paidUnits(o, r, r.parts[i].line) > 0 {
 			units = min(units, spare)
 			spare -= units
 		}
@@ -86,7 +90,7 @@ func (d *Discount) freeOfOrder(u *FreeUnits, o *Order, r *Result, wanted, spare 
 		line.DiscountQuantity += units
 		line.DiscountAmount += off
 		r.take(0, off)
-		wanted -= units
+		wanted = max(wanted-units, 0)
 	}
 	return wanted, spare
 }

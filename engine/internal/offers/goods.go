@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -78,5 +79,23 @@ func (r *Redemption) lacksShipping(p *part, step *promo.Step) bool {
 	d, ok := r.discountOf(p)
 	return ok && d.Kind == promo.Unit && d.OfGoods && r.cart.has && len(step.Units) == 0
 }
+
+// leavesParcel reports whether a free shipping code leaves some shipping to pay, as it does before
+// evaluation 3 for an order with several parcels.
+func (r *Redemption) leavesParcel(p *part) bool {
+	d, ok := r.discountOf(p)
+	if !ok || r.priced != coupon.OK || !d.Gives(&promo.Item{ProductID: promo.ShippingUnit}) {
+		return false
+	}
+	for i := range r.cart.order.Items {
+		it, line := &r.cart.order.Items[i], &r.stack.Result().Lines[i]
+		if it.IsShipping() && line.DiscountQuantity < line.Quantity && line.SubtotalAmount() > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+const parcelCharged = "Some shipping is still charged. Set evaluation to 3 in the project and the discount to make every parcel free"
 
 const noShippingLine = "The order has no line for shipping, so nobody can tell how much of its amount that is. Send shipping as a line: else the code cannot be redeemed"

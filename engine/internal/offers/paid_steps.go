@@ -115,6 +115,35 @@ func (r *Redemption) countGivenBefore(lines int) {
 			r.given[u.Line] += u.Free
 		}
 	}
+	r.carryFreeUnits(lines)
+}
+
+// carryFreeUnits matches, by product, the free units of the steps that repeatSteps cannot repeat
+// line by line. Otherwise reordering or extending the cart would make them count as purchased.
+func (r *Redemption) carryFreeUnits(lines int) {
+	var run []promo.Step // consecutive steps on the same lines
+	for i := range r.paid.steps {
+		one := &r.paid.steps[i]
+		if i > 0 && !areSameLines(one.items, r.paid.steps[i-1].items) {
+			run = nil
+		}
+		run = append(run, one.Step)
+		if addsNothing(&one.Step) && r.sameLines(one.items) {
+			continue
+		}
+		then := promo.Order{Items: one.items, Coin: r.cart.order.Coin}
+		r.given = append(r.given, make([]int64, lines-len(r.given))...)
+		for line := range then.Items {
+			free := then.UnitsMadeFree(run, line) - then.UnitsMadeFree(run[:len(run)-1], line)
+			for k := 0; k < lines && free > 0; k++ {
+				if it := &r.cart.order.Items[k]; it.IsSame(&then.Items[line]) {
+					n := min(free, max(it.Quantity-r.given[k], 0))
+					r.given[k] += n
+					free -= n
+				}
+			}
+		}
+	}
 }
 
 // sameLines reports whether the order of an earlier request had the lines of this one.

@@ -88,8 +88,12 @@ func (r *Redemption) beforeCode(p *part) {
 	}
 	result := r.stack.Result()
 	p.before = orderAmounts{result.Amount, result.InitialAmount, result.TotalAmount}
-	if r.isOfGoods(p) {
-		r.stack.Goods(&r.goods, r.given)
+	d, ok := r.discountOf(p)
+	if !ok {
+		d = &promo.Discount{OfGoods: r.isOfGoods(p)}
+	}
+	r.stack.Purchase(&r.goods, r.given, d)
+	if d.OfGoods {
 		p.before = orderAmounts{r.goods.Amount, r.goods.Amount, r.goods.Left}
 	}
 }
@@ -136,7 +140,8 @@ func (r *Redemption) ruleRequest(p *part, rule *partRule) promo.RuleRequest {
 		Amount: p.before.amount, InitialAmount: p.before.initial, TotalAmount: p.before.total,
 		Languages: Languages(r.C), Now: r.Now, Zone: r.zoneOf(p), Context: &ruleContext{r, p}, Room: r.roomOf(p, rule), AnyOrder: r.AnyOrder, AnyCustomer: r.anyCustomer,
 		UTCBounds: r.E.core.IsLegacy(r.project), AnySale: r.anySale, FirstOrder: r.firstOrder, HideCustomer: core.AsShopper(r.C) != nil || !r.C.Caller.May(staff.Customers, staff.Read)}
-	if q.OfGoods = r.isOfGoods(p); q.OfGoods {
+	q.OfGoods = r.isOfGoods(p)
+	if q.OfGoods || len(r.stack.Steps()) > 0 && p.skip == "" { // earlier steps may have made units free
 		q.Items = r.goods.Items
 	}
 	if key := r.View.Key(r.C.Caller.Key); key != nil {

@@ -164,6 +164,8 @@ func (r *Redemption) fillValidation(out *wire.ValidationResponse) error {
 				Object: p.object(), Order: order, Result: r.offer(p), Metadata: r.metadataShown(p)}
 			if r.lacksShipping(p, &s.Steps[applied-1]) {
 				verdict.Notice = noShippingLine
+			} else if r.leavesParcel(p) {
+				verdict.Notice = parcelCharged
 			}
 			verdict.ApplicableTo, verdict.InapplicableTo = r.targetsOf(p, &s.Steps[applied-1])
 			out.Redeemables = append(out.Redeemables, verdict)

@@ -1,0 +1,128 @@
+package promo
+
+import (
+	"math/bits"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
+
+// Purchase conditions count paid units only. A unit is free if a UNIT discount gave it away
+// (Line.DiscountQuantity), if its price is zero, or if earlier discounts took off its whole price.
+// The last case is derived from the steps, so it also holds for an order that is replayed from its
+// records. A gift card is a payment and makes nothing free.
+
+// paidUnits returns the number of units of a line that count toward the discount's conditions.
+func (d *Discount) paidUnits(o *Order, r *Result, line int) int64 {
+	it := r.item(o, line)
+	if line >= len(o.Items) || it.isFree() {
+		return 0
+	}
+	_, waived := o.madeFree(r.earlier, line)
+	return max(d.payable(it, &r.Lines[line])-waived, 0)
+}
+
+// isFree reports whether the line is known to cost nothing.
+func (it *Item) isFree() bool {
+	amount, known, ok := it.amount()
+	return known && ok && amount == 0
+}
+
+// paidUnits returns the number of units that count toward a validation rule.
+func (it *Item) paidUnits() int64 {
+	if it.isFree() {
+		return 0
+	}
+	return it.Quantity - it.unpaid
+}
+
+// UnitsMadeFree returns how many of the ordered units of a line the steps made free.
+func (o *Order) UnitsMadeFree(steps []Step, line int) int64 {
+	given, waived := o.madeFree(steps, line)
+	return given + waived
+}
+
+// madeFree returns how many ordered units of a line UNIT discounts gave away, and how many of the
+// others were discounted to zero.
+func (o *Order) madeFree(steps []Step, line int) (given, waived int64) {
+	it := &o.Items[line]
+	left, _, _ := it.amount()
+	for i := range steps {
+		step := &steps[i]
+		off := at(step.Lines, line)
+		for _, u := range step.Units {
+			if u.Line == line {
+				given += u.Free - u.Added
+				off -= u.Cost
+			}
+		}
+		switch {
+		case step.Discount == nil || off <= 0:
+			continue
+		case off >= left:
+			waived = it.Quantity
+		case step.Discount.waivesUnits():
+			waived += unitsCovered(off, left, max(it.Quantity-given, 0), max(o.Coin, 1))
+		}
+		left -= off
+	}
+	return given, max(min(waived, it.Quantity-given), 0)
+}
+
+// waivesUnits reports whether the discount can make some units of a line free and leave the others.
+func (d *Discount) waivesUnits() bool {
+	selects := d.AggregatedQuantityLimit > 0
+	for i := range d.Scopes {
+		for _, s := range d.Scopes[i].Included {
+			selects = selects || s.Units > 0 || s.LineUnits > 0
+		}
+	}
+	return selects && (d.Kind == Amount || d.PercentOff == coupon.PercentMax || d.Kind == Fixed && d.FixedAmount == 0)
+}
+
+// unitsCovered returns how many whole units off pays for, where all units together cost more than
+// off. It allows for off having been rounded down by half a coin.
+func unitsCovered(off, cost, units, coin int64) int64 {
+	high, low := bits.Mul64(uint64(min(2*off+coin, 2*cost-1)), uint64(units))
+	covered, _ := bits.Div64(high, low, uint64(2*cost))
+	return int64(covered)
+}
+
+// Purchase writes into g the order as the validation rules of d see it after the steps so far.
+// given holds the units of each line that codes give away, as for Goods.
+func (s *Stack) Purchase(g *Goods, given []int64, d *Discount) {
+	o, r := s.order, &s.result
+	if d.OfGoods || o == nil {
+		s.Goods(g, given)
+	} else {
+		g.Items, g.Amount, g.Left = append(g.Items[:0], o.Items...), r.Amount, r.TotalAmount
+	}
+	if len(s.steps) == 0 {
+		return
+	}
+	for i := range g.Items {
+		it := &g.Items[i]
+		freed, waived := o.madeFree(s.steps, i)
+		paid := max(min(it.Quantity, o.Items[i].Quantity-freed)-waived, 0)
+		if !d.mergesLines || paid == it.Quantity || !it.IsGoods() {
+			it.unpaid = it.Quantity - paid
+			continue
+		}
+		// From evaluation 3 on, free units do not count toward a minimum amount either.
+		amount, _, _ := it.amount()
+		it.Amount, it.Quantity = partOf(amount, paid, &Line{Quantity: it.Quantity}), paid
+		g.Amount = max(g.Amount-amount+it.Amount, 0)
+	}
+}
+
+// markPurchaseConditions marks the conditions that count or require items. Conditions that exclude
+// items or test their price must still see the free ones.
+func (r *Rules) markPurchaseConditions(l *logic, negated bool) {
+	if l.join == isCondition {
+		c := &r.conditions[l.leaf]
+		requires := !negated && !c.none && !c.every && c.subject != linePrice
+		c.lines.paidOnly = c.lines.paidOnly || requires || c.subject == lineCount
+	}
+	for i := range l.parts {
+		r.markPurchaseConditions(&l.parts[i], negated != (l.join == joinNot))
+	}
+}
