@@ -28,6 +28,9 @@ func (r *Redemption) Command() ([]byte, error) {
 	if r.cart.isForeign() {
 		h.Flags |= shard.FlagForeign
 	}
+	if r.paid.stack.checked {
+		h.Flags |= shard.FlagPaid
+	}
 	if r.paid.asked || r.known.asked || r.spendsOnce() {
 		h.Flags |= shard.FlagPaid
 		if h.Flags&shard.FlagDerived == 0 && r.namesCard() { // by which it is found again, see paidUnseen

@@ -53,13 +53,18 @@ func (r *Redemption) pass(stops bool) (done bool) {
 		if r.isLeftOut(p) {
 			continue // by an earlier pass
 		}
-		if p.skip = rules.skip(p); p.was != nil {
-			p.skip = "" // it stays with the order
-		} else if failed && p.skip == "" {
+		p.skip = ""
+		if !r.isOnOrder(p) {
+			p.skip = rules.skip(p)
+		}
+		if failed && p.skip == "" && p.was == nil {
 			p.skip = wire.SkipAfterRefusal
 		}
 		if p.skip != "" {
 			p.check = shard.Check{}
+			if len(r.Parts) == 1 {
+				r.beforeCode(p) // the response may still describe its rules
+			}
 			continue
 		}
 		r.apply(p)

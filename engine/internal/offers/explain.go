@@ -46,7 +46,7 @@ func (e *Offers) explain(ctx context.Context, c *core.Call, req *wire.ExplainReq
 	}
 	if len(r.sorted) == 1 {
 		one := &out.Redeemables[0]
-		out.Code, out.Checks, out.Gift, out.LoyaltyCard, out.Redeemables = one.Code, one.Checks, one.Gift, one.LoyaltyCard, nil
+		out.Code, out.Checks, out.Gift, out.LoyaltyCard, out.Redeemables = one.Code, append(out.Checks, one.Checks...), one.Gift, one.LoyaltyCard, nil
 		out.Lacks, out.Terms = one.Lacks, one.Terms
 	} else if worst != nil {
 		out.Code = worst.asked.ID

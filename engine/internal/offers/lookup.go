@@ -81,7 +81,10 @@ func (r *Redemption) LookUp(ctx context.Context) (Verdict, error) {
 	if err := r.readPaid(ctx); err != nil {
 		return 0, err
 	}
-	if r.paid.isNews() && !r.Proved { // another node may have given some of it back
+	if err := r.readOrderStack(ctx); err != nil {
+		return 0, err
+	}
+	if (r.paid.isNews() || len(r.paid.stack.codes) > 0) && !r.Proved { // another node may have given some of it back
 		return MustLookAgain, r.prove(ctx)
 	}
 	if r.customer.Missing != nil {

@@ -53,6 +53,7 @@ type Offers struct {
 	GiveBacks        giveBacks
 	RecentEdits      recentEdits
 	sparing          atomic.Bool // see sparesOrders
+	exclusives       exclusiveCampaigns
 }
 
 // New returns offers that have opened nothing yet.

@@ -46,6 +46,10 @@ type paidBefore struct {
 	steps   []stepBefore
 	meant   *wire.Order // which order the request means; nil for what it says
 	isLess  bool        // the order costs less than when something was redeemed on it
+
+	orderRead bool
+	order     *ShopOrder // nil if it has no redemptions
+	stack     orderStack
 }
 
 // paidByCard is what a card has paid for the order and not got back.
@@ -70,6 +74,7 @@ func (r *Redemption) readPaid(ctx context.Context) error {
 	}
 	r.paid.asked = !r.validates
 	o, err := r.redeemedBefore(ctx)
+	r.paid.order, r.paid.orderRead = o, true
 	if o == nil || err != nil {
 		return err
 	}

@@ -18,7 +18,9 @@ func (r *Redemption) refusalOfCode(p *part, c *shard.Check) *wire.Error {
 	details, field := refusalDetails(c), ""
 	switch c.Outcome {
 	case coupon.RedemptionRules:
-		if !p.pointsFit() {
+		if p.skip != "" {
+			details = notStackable
+		} else if !p.pointsFit() {
 			field, details = r.pointsDemand(p)
 		}
 	case coupon.OrderRules:

@@ -79,6 +79,8 @@ func (r *Redemption) forShopper(p *part, c *shard.Check, e *wire.Error) string {
 	in, v := r.E.languageOf(r.C), &p.Look.View
 	byRule := c.Outcome == p.broken.refusal && e.Field == ""
 	switch {
+	case p.skip != "" && c.Outcome == coupon.RedemptionRules:
+		return in.says[sentenceOfKey[p.skip]]
 	case byRule && p.broken.demand.Message != "":
 		return p.broken.demand.Message
 	case byRule && p.broken.demand.Least > 0:

@@ -95,22 +95,49 @@ type stackingFilter struct {
 	applied             int64
 	exclusive           int64
 	byCategory          map[string]int64
+	onOrder             []stackedCode // codes that the order already has
 }
 
-// newFilter begins a pass. Codes that an earlier pass has left out exclude no other. One
-// code alone is always applied, since every limit lets one pass.
+// newFilter begins a pass by counting the codes that the order already has. A code that conflicts
+// with them, or that an earlier pass left out, excludes no other. The only code of an order is
+// always applied, since every limit allows one.
 func (r *Redemption) newFilter() (f stackingFilter) {
-	if len(r.Parts) == 1 {
+	if len(r.Parts) == 1 && (len(r.paid.stack.codes) == 0 || !r.Parts[0].there) {
 		return f
 	}
-	f = stackingFilter{StackingRules: &r.rules, byCategory: map[string]int64{}}
+	f = stackingFilter{StackingRules: &r.rules, byCategory: map[string]int64{}, onOrder: slices.Clip(r.paid.stack.codes)}
 	for _, p := range r.sorted {
-		f.excludes = f.excludes || !r.isLeftOut(p) && slices.Contains(f.ExclusiveCategories, p.category())
-		if f.alone == nil && !r.isLeftOut(p) && p.campaign != nil && p.campaign.Exclusive && p.paysOnOrder() == 0 {
-			f.alone = p
+		if p.was != nil && !r.isLeftOut(p) {
+			f.onOrder = append(f.onOrder, p.stackedCode())
 		}
 	}
+	for _, code := range f.onOrder {
+		f.count(code.category)
+	}
+	competes := func(p *part) bool {
+		return !r.isLeftOut(p) && !r.isOnOrder(p) && !f.conflictsWithOrder(p.stackedCode())
+	}
+	if i := slices.IndexFunc(r.sorted, func(p *part) bool { return p.stackedCode().alone && competes(p) }); i >= 0 {
+		f.alone = r.sorted[i]
+	}
+	f.excludes = slices.ContainsFunc(r.sorted, func(p *part) bool {
+		return slices.Contains(f.ExclusiveCategories, p.category()) && competes(p) && !f.yieldsToAlone(p)
+	})
 	return f
+}
+
+// yieldsToAlone reports whether an exclusive campaign in the same request displaces the code.
+func (f *stackingFilter) yieldsToAlone(p *part) bool {
+	return f.alone != nil && p != f.alone && p.paysOnOrder() == 0
+}
+
+// conflictsWithOrder reports whether the code excludes one on the order, or is excluded by one.
+func (f *stackingFilter) conflictsWithOrder(code stackedCode) bool {
+	excludes := func(a, b stackedCode) bool {
+		return a.alone && b.discount || slices.Contains(f.ExclusiveCategories, a.category) &&
+			!slices.Contains(f.ExclusiveCategories, b.category) && !slices.Contains(f.JointCategories, b.category)
+	}
+	return slices.ContainsFunc(f.onOrder, func(other stackedCode) bool { return excludes(code, other) || excludes(other, code) })
 }
 
 // skip returns why the code is not to be tried, or counts it.
@@ -118,11 +145,12 @@ func (f *stackingFilter) skip(p *part) string {
 	if f.StackingRules == nil {
 		return ""
 	}
-	category := p.category()
+	code := p.stackedCode()
+	category := code.category
 	exclusive := slices.Contains(f.ExclusiveCategories, category)
 	same := f.byCategory[category]
 	switch {
-	case f.alone != nil && p != f.alone && p.paysOnOrder() == 0:
+	case f.yieldsToAlone(p), f.conflictsWithOrder(code):
 		return wire.SkipExclusion
 	case f.excludes && !exclusive && !slices.Contains(f.JointCategories, category):
 		return wire.SkipExclusion
@@ -135,10 +163,14 @@ func (f *stackingFilter) skip(p *part) string {
 	case category != "" && same >= f.ApplicablePerCategory:
 		return wire.SkipCategoryLimit
 	}
+	f.count(category)
+	return ""
+}
+
+func (f *stackingFilter) count(category string) {
 	f.applied++
 	f.byCategory[category]++
-	if exclusive {
+	if slices.Contains(f.ExclusiveCategories, category) {
 		f.exclusive++
 	}
-	return ""
 }
