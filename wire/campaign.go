@@ -117,6 +117,8 @@ type CampaignCreate struct {
 	ActivityDurationAfterPublishing string `json:"activity_duration_after_publishing,omitempty" max:"64"`
 	// ReferralProgram is for a campaign of the type REFERRAL_PROGRAM.
 	ReferralProgram *ReferralProgram `json:"referral_program,omitempty"`
+	// IgnoredLimit is set by Decode to the path of an unknown field that would be a limit.
+	IgnoredLimit string `json:"-"`
 }
 
 // CampaignTerms are ours: what a campaign says of limits and reservations.
@@ -199,6 +201,8 @@ type CampaignUpdate struct {
 	ReferralProgram *ReferralProgram `json:"referral_program,omitempty"`
 	// ValidationAssignment is changed by the assignments of the validation rule.
 	ValidationAssignment *Assignments `json:"validation_rules_assignments,omitempty"`
+	// IgnoredLimit is set by Decode to the path of an unknown field that would be a limit.
+	IgnoredLimit string `json:"-"`
 }
 
 // GenerateRequest is the body of POST /v1/campaigns/{id}/vouchers and of

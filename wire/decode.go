@@ -39,6 +39,7 @@ func decodeBy[T any](usual map[reflect.Type]*plan, body []byte, into *T) error {
 	if err := g.r.finish(g.value(reflect.ValueOf(into).Elem(), rules{most: listMax})); err != nil {
 		return err
 	}
+	g.reportIgnoredLimit(reflect.ValueOf(into).Elem())
 	return nil
 }
 
@@ -227,7 +228,7 @@ func (g *generic) list(v reflect.Value, how rules) *FieldError {
 	how.most = listMax
 	for list.next() {
 		element := reflect.New(v.Type().Elem()).Elem()
-		list.done(g.value(element, how))
+		list.done(g.within(func() string { return indexed(list.index) }, element, how))
 		v.Set(reflect.Append(v, element))
 	}
 	return list.err
@@ -243,7 +244,7 @@ func (g *generic) object(v reflect.Value) *FieldError {
 			continue
 		}
 		field := &p.fields[f.index]
-		f.done(g.value(v.FieldByIndex(field.index), field.rules))
+		f.done(g.within(func() string { return p.names[f.index] }, v.FieldByIndex(field.index), field.rules))
 	}
 	return f.err
 }

@@ -37,6 +37,8 @@ type PromotionTier struct {
 	UpdatedAt            Time              `json:"updated_at,omitzero"`
 	Object               string            `json:"object"` // promotion_tier
 	Categories           []Category        `json:"categories,omitzero"`
+	// Notices warn about the request that produced this response. They are not stored.
+	Notices []string `json:"notices,omitempty"`
 }
 
 // PromotionAction is what a tier gives.
@@ -86,6 +88,8 @@ type PromotionTierCreate struct {
 	Limits []CampaignLimit `json:"limits,omitempty"`
 	// ValidationRules has the id of a validation rule that redemptions must meet.
 	ValidationRules []string `json:"validation_rules,omitempty" max:"255"`
+	// IgnoredLimit is set by Decode to the path of an unknown field that would be a limit.
+	IgnoredLimit string `json:"-"`
 }
 
 // PromotionTierUpdate is the body of PUT /v1/promotions/tiers/{id}. What it names is replaced
@@ -108,6 +112,8 @@ type PromotionTierUpdate struct {
 	Copied
 	// ValidationRules has the id of the one validation rule of the tier's own.
 	ValidationRules Opt[[]string] `json:"validation_rules,omitzero" null:"keep" max:"255"`
+	// IgnoredLimit is set by Decode to the path of an unknown field that would be a limit.
+	IgnoredLimit string `json:"-"`
 }
 
 // PromotionTiers are the tiers of a campaign in the campaign's own answer and request.

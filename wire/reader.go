@@ -18,6 +18,8 @@ type reader struct {
 
 	line    int          // of the order that is read
 	amounts []lineAmount // of its lines so far, which came as text or with a fraction
+
+	ignoredLimit string // path of the first field for which isIgnoredLimit holds
 }
 
 // newReader checks what concerns the body as a whole and points r at it. An

@@ -20,6 +20,8 @@ type ReturnRequest struct {
 	TrackingID string `json:"tracking_id,omitempty" max:"255"`
 	Metadata   Raw    `json:"metadata,omitempty"`
 	Dry        bool   `json:"dry,omitempty"` // as in RedeemRequest
+	// IgnoredLimit is set by Decode to the path of an unknown field that would be a limit.
+	IgnoredLimit string `json:"-"`
 }
 
 // ReturnItem names a line of the order, by as much as is needed to tell it from others.
@@ -66,6 +68,8 @@ type Return struct {
 	TillID   string `json:"till_id,omitempty"`
 	// Debts lists what was spent of the points and rewards that the request reverses.
 	Debts []Debt `json:"debts,omitempty"`
+	// Notices warn about the request that produced this response. They are not stored.
+	Notices []string `json:"notices,omitempty"`
 }
 
 // ReturnedItem is a line of which units came back, or whose price was refunded in part.

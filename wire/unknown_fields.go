@@ -51,7 +51,7 @@ func (f *fields) unknown() *FieldError {
 	}
 	// A voucher or a redemption that was read shows a card as it stands, and asks for nothing.
 	f.copied = f.copied || string(f.it.Key()) == "balance"
-	if !meant && f.judge == nil {
+	if !meant && f.judge == nil && !f.strict {
 		if f.r.d.Skip() != nil {
 			return syntaxErr()
 		}
@@ -64,6 +64,12 @@ func (f *fields) unknown() *FieldError {
 		return syntaxErr()
 	}
 	if !meant {
+		if f.r.ignoredLimit == "" && isIgnoredLimit(f.object, key, value) {
+			f.r.ignoredLimit = shown(key)
+		}
+		if f.judge == nil {
+			return nil
+		}
 		return under(shown(key), f.judge(key, value))
 	}
 	if !asksNothing(value) || m.meant == "active" && string(value) == "false" {

@@ -18,6 +18,8 @@ type ValidationRule struct {
 	CreatedAt        Time        `json:"created_at"`
 	UpdatedAt        Time        `json:"updated_at,omitzero"`
 	Object           string      `json:"object"` // validation_rules
+	// Notices warn about the request that produced this response. They are not stored.
+	Notices []string `json:"notices,omitempty"`
 }
 
 // RuleError has what a refused customer is told.

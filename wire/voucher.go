@@ -138,6 +138,8 @@ type VoucherCreate struct {
 	// a copy of it, and its uses are not this one's.
 	CopyOf string `json:"-"`
 	Schedule
+	// IgnoredLimit is set by Decode to the path of an unknown field that would be a limit.
+	IgnoredLimit string `json:"-"`
 }
 
 // VoucherImport is an element of POST /v1/vouchers/import and of
@@ -222,6 +224,8 @@ type VoucherUpdate struct {
 	ReferrerID     string    `json:"referrer_id,omitempty"`
 	// ValidationAssignment is changed by ValidationRules.
 	ValidationAssignment *Assignments `json:"validation_rules_assignments,omitempty"`
+	// IgnoredLimit is set by Decode to the path of an unknown field that would be a limit.
+	IgnoredLimit string `json:"-"`
 }
 
 // Copied is what an update has that is a copy of an object: when that was changed before it was

@@ -65,6 +65,10 @@ func (e *Offers) UpdateCampaign(ctx context.Context, c core.Call, ref string, re
 			return nil, err
 		}
 		body, err := e.updateOf(&c, campaign, req)
+		review := e.reviewCampaignUpdate(&c, campaign, req)
+		if err == nil {
+			err = review.err
+		}
 		var reply catalog.Reply
 		if err != nil {
 			reply, err = e.core.InsteadOf(ctx, err, &c, core.OpCampaign, said, body)
@@ -76,7 +80,7 @@ func (e *Offers) UpdateCampaign(ctx context.Context, c core.Call, ref string, re
 		}
 		out, err := e.campaignChanged(ctx, &c, ref, reply, err)
 		if err == nil {
-			out.Notices = e.campaignNotices(ctx, &c, campaign, reply.Ordinal, body)
+			out.Notices = append(e.campaignNotices(ctx, &c, campaign, reply.Ordinal, body), review.notices...)
 			e.RecentEdits.Note(&c, e.editOf(campaign), out.UpdatedAt)
 		}
 		return out, err

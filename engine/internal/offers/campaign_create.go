@@ -32,6 +32,10 @@ func (e *Offers) CreateCampaign(ctx context.Context, c core.Call, req *wire.Camp
 	if err != nil {
 		return nil, err
 	}
+	review := e.reviewCampaign(&c, req)
+	if review.err != nil {
+		return nil, review.err
+	}
 	if w := req.Voucher; w != nil && req.CampaignType != wire.CampaignPromotion {
 		if defaults.liftsLimit(&w.Redemption) {
 			body.Voucher.Quantity = catalog.Unlimited
@@ -67,6 +71,7 @@ func (e *Offers) CreateCampaign(ctx context.Context, c core.Call, req *wire.Camp
 	if over := campaignOver(campaign, wire.Time(e.core.Clock.UnixMilli())); over != "" {
 		out.Notices = []string{over}
 	}
+	out.Notices = append(out.Notices, review.notices...)
 	return out, nil
 }
 

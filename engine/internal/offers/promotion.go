@@ -43,11 +43,18 @@ func (e *Offers) CreatePromotionTier(ctx context.Context, c core.Call, campaign 
 	if err != nil {
 		return nil, err
 	}
+	review := e.newReview(&c, req.IgnoredLimit)
+	review.tier("", found, req)
+	if review.err != nil {
+		return nil, review.err
+	}
 	d, err := e.createTier(ctx, &c, found, req)
 	if err != nil {
 		return nil, err
 	}
-	return e.renderTier(e.core.Catalog.View(), d), nil
+	out := e.renderTier(e.core.Catalog.View(), d)
+	out.Notices = review.notices
+	return out, nil
 }
 
 func (e *Offers) createTier(ctx context.Context, c *core.Call, campaign *catalog.Campaign, req *wire.PromotionTierCreate) (*catalog.Document, error) {
@@ -267,7 +274,12 @@ func (e *Offers) UpdatePromotionTier(ctx context.Context, c core.Call, id string
 		v := e.core.Catalog.View()
 		e.SettleDaysOf(ProjectOf(&c, v), v.Campaign(d.Campaign), &req.StartDate.Value, &req.ExpirationDate.Value)
 	}
-	edit := func(t *tierBody) error { return e.patchTier(&c, t, req) }
+	var notices []string
+	edit := func(t *tierBody) error {
+		review := e.reviewTierUpdate(&c, id, t, req)
+		notices = review.notices
+		return cmp.Or(e.patchTier(&c, t, req), review.err)
+	}
 	if req.ValidationRules.Set {
 		d, err := e.core.FindDocument(ctx, &c, tierKind, id, core.RoleUser)
 		if err != nil {
@@ -286,7 +298,11 @@ func (e *Offers) UpdatePromotionTier(ctx context.Context, c core.Call, id string
 	}
 	plain := *req // of which copy the request was made is no part of what it asks for
 	plain.Copied = wire.Copied{}
-	return e.editTier(ctx, &c, id, &plain, req.Copied, edit)
+	out, err := e.editTier(ctx, &c, id, &plain, req.Copied, edit)
+	if err == nil {
+		out.Notices = notices
+	}
+	return out, err
 }
 
 func (e *Offers) patchTier(c *core.Call, t *tierBody, req *wire.PromotionTierUpdate) (err error) {

@@ -32,6 +32,10 @@ func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.R
 	if !ok {
 		return nil, core.Missing(&c, "redemption", id)
 	}
+	review := e.newReview(&c, req.IgnoredLimit)
+	if review.err != nil {
+		return nil, review.err
+	}
 	if len(req.Items) == 0 && !req.Rest {
 		return nil, core.Field(&c, wire.KeyInvalidRollbackParams, "items", "must say what comes back")
 	}
@@ -59,6 +63,7 @@ func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.R
 		if err != nil {
 			return nil, err
 		}
+		out.Notices = review.notices
 		return out, r.tellSpent(ctx, out)
 	}
 	reply, err := r.run(ctx, named)
@@ -76,6 +81,7 @@ func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.R
 	if err != nil {
 		return nil, err
 	}
+	out.Notices = review.notices
 	out.Replayed = reply.Replayed
 	out.Debts = e.debtsAfter(ctx, g, rec.Seq)
 	e.Metrics.returns.Inc()

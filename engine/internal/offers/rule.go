@@ -67,11 +67,17 @@ func (e *Offers) CreateValidationRule(ctx context.Context, c core.Call, req *wir
 	if err != nil {
 		return nil, err
 	}
+	review := e.reviewRules(&c, req.Rules)
+	if review.err != nil {
+		return nil, review.err
+	}
 	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpRule, req, &catalog.CreateRule{Project: c.Caller.Project, Name: req.Name, Definition: text})
 	if err != nil {
 		return nil, err
 	}
-	return e.showRule(reply.Ordinal), nil
+	out := e.showRule(reply.Ordinal)
+	out.Notices = review.notices
+	return out, nil
 }
 
 // DefineRule returns what the catalog would keep of a new rule.
@@ -126,6 +132,10 @@ func (e *Offers) UpdateValidationRule(ctx context.Context, c core.Call, id strin
 		if body.Definition, err = e.editRule(ctx, &c, rule, req); err != nil {
 			return nil, err
 		}
+		review := e.reviewRules(&c, req.Rules.Value)
+		if review.err != nil {
+			return nil, review.err
+		}
 		if body.Keep, err = e.sparesOrders(ctx); err != nil {
 			return nil, err
 		}
@@ -152,6 +162,7 @@ func (e *Offers) UpdateValidationRule(ctx context.Context, c core.Call, id strin
 			return nil, err
 		}
 		out := e.showRule(reply.Ordinal)
+		out.Notices = review.notices
 		e.RecentEdits.Note(&c, saved, out.UpdatedAt)
 		return out, nil
 	}

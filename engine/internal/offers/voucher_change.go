@@ -56,6 +56,10 @@ func (e *Offers) updateVoucher(ctx context.Context, c core.Call, ref string, req
 	if err := keepsVoucher(&c, RulesOf(ProjectOf(&c, v)), now, &l.View, req); err != nil {
 		return e.unlessChanged(ctx, &c, &r, err, id)
 	}
+	review := e.reviewVoucherUpdate(&c, v.Campaign(l.View.Campaign), now, req)
+	if review.err != nil {
+		return e.unlessChanged(ctx, &c, &r, review.err, id)
+	}
 	patchMetadata(&q, l.View.Metadata, req.Metadata)
 	edited := *req
 	if edited.Category, err = e.categoryEdited(&c, now.Category, req.Category, req.CategoryID); err != nil {
@@ -83,7 +87,7 @@ func (e *Offers) updateVoucher(ctx context.Context, c core.Call, ref string, req
 		return nil, err
 	}
 	if c.Key == "" && changesNothing(now, &l.View, req, &q) {
-		return e.voucherAt(&c, r.Group, l.View.Slot, l.View.Ordinal)
+		return review.annotate(e.voucherAt(&c, r.Group, l.View.Slot, l.View.Ordinal))
 	}
 	if holder != nil {
 		if err := e.SettleCustomer(ctx, &c, holder, nil); err != nil {
@@ -101,7 +105,7 @@ func (e *Offers) updateVoucher(ctx context.Context, c core.Call, ref string, req
 	if err == nil && q.Terms { // else others may have changed the code meanwhile
 		e.RecentEdits.Note(&c, saved, out.UpdatedAt)
 	}
-	return out, err
+	return review.annotate(out, err)
 }
 
 // tellUpdate writes down what an update has made of a code, and adds the notices of the answer.

@@ -60,6 +60,10 @@ func (e *Offers) issue(ctx context.Context, c *core.Call, ref, code string, req 
 		without.PIN = ""
 		req = &without
 	}
+	review := e.reviewVoucher(c, ref, req)
+	if review.err != nil {
+		return nil, review.err
+	}
 	said, err := json.Marshal(req)
 	if err != nil {
 		return nil, core.AsWire(c, err)
@@ -85,6 +89,7 @@ func (e *Offers) issue(ctx context.Context, c *core.Call, ref, code string, req 
 		if pinIgnored {
 			out.Notices = append(out.Notices, pinIgnoredNotice)
 		}
+		out.Notices = append(out.Notices, review.notices...)
 		if parts := giftInParts(out.Gift); parts != "" {
 			out.Notices = append(out.Notices, parts)
 		}

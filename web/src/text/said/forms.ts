@@ -108,6 +108,11 @@ export const forms: Record<string, string> = {
   'The project takes at most {} together': 'Das Projekt nimmt höchstens {1} zusammen',
 
   // Campaigns, codes, promotions.
+  'is outside the dates of the campaign, so the offer can never apply': 'liegt außerhalb der Laufzeit der Kampagne, daher kann das Angebot nie gelten',
+  'includes no time on a valid day, so the offer can never apply': 'enthält keine Zeit an den Gültigkeitstagen, daher kann das Angebot nie gelten',
+  'can never be met: correct the contradictory conditions on {}': 'sind nie erfüllbar: Korrigieren Sie die widersprüchlichen Bedingungen für {1}',
+  'is not supported and has no effect: remove it, or move it to metadata': 'wird nicht unterstützt und ist wirkungslos: Entfernen Sie es oder verschieben Sie es in die Metadaten',
+  'The stacking rules do not allow this code together with those already on the order. Change the order to replace them': 'Dieser Code ist nicht mit den Codes kombinierbar, die die Bestellung schon hat. Ändern Sie die Bestellung, um sie zu ersetzen',
   'must be after start_date': 'muss nach dem Beginn liegen',
   'The campaign is written; what follows was not: {}': 'Die Kampagne steht; was folgt, nicht: {1}',
   'The campaign kept changing under the request; try again': 'Die Kampagne hat sich dabei geändert; versuchen Sie es noch einmal',

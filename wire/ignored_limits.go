@@ -1,0 +1,62 @@
+package wire
+
+import (
+	"reflect"
+	"slices"
+)
+
+// Some unknown fields would limit an offer or a refund, but v1.2.0 accepted and ignored them.
+// Whether they are an error depends on the project, so Decode only records the path of the first
+// one in the request's IgnoredLimit field.
+
+const (
+	offerLimitWords  = " duration months weeks cycles recurring repeating renewals cap budget threshold applicable inapplicable eligible eligibility "
+	refundFeeWords   = " fee fees restocking deduct deduction "
+	refundLimitWords = refundFeeWords + "amount percent percentage credits "
+)
+
+// isIgnoredLimit reports whether an unknown field of the given type would limit an offer or refund.
+func isIgnoredLimit(typeName, name string, value []byte) bool {
+	if asksNothing(value) {
+		return false
+	}
+	mentions := func(list string) bool {
+		return slices.ContainsFunc(words(name), func(word string) bool { return hasWord(list, word) })
+	}
+	switch typeName {
+	case "VoucherCreate", "VoucherUpdate", "CampaignCreate", "CampaignUpdate", "CampaignVoucher",
+		"PromotionTierCreate", "PromotionTierUpdate", "PromotionAction":
+		return mentions(offerLimitWords) && string(value) != `"forever"` || name == "customers" || name == "validation_rule_id"
+	case "CampaignLimit": // clients may send a LimitUsage back
+		return !slices.Contains([]string{"used", "locked", "used_up", "all_reserved", "until"}, name)
+	case "DiscountBuy", "DiscountAmounts", "ValidityTimeframe", "ValidityHours", "DailyHours":
+		return true
+	case "DiscountTarget", "DiscountUnits":
+		return mayWeigh(name)
+	case "ReturnRequest":
+		return mentions(refundLimitWords)
+	case "ReturnItem": // clients may send an order line back, with its amount
+		return mentions(refundFeeWords)
+	}
+	return false
+}
+
+// within decodes the value at one path element, and prefixes the path of an ignored limit inside it.
+func (g *generic) within(element func() string, v reflect.Value, how rules) *FieldError {
+	before := g.r.ignoredLimit
+	err := g.value(v, how)
+	if found := g.r.ignoredLimit; found != before {
+		g.r.ignoredLimit = under(element(), &FieldError{Field: found}).Field
+	}
+	return err
+}
+
+// reportIgnoredLimit stores the recorded path in the request, if it has a field for it.
+func (g *generic) reportIgnoredLimit(request reflect.Value) {
+	if g.r.ignoredLimit == "" || request.Kind() != reflect.Struct {
+		return
+	}
+	if field := request.FieldByName("IgnoredLimit"); field.IsValid() {
+		field.SetString(g.r.ignoredLimit)
+	}
+}
