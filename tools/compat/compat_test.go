@@ -200,7 +200,7 @@ func TestPrograms(t *testing.T) {
 	dir := t.TempDir()
 	const engine = `package engine
 
-import "example.com/m/inner"
+import "example.com/m/internal/inner"
 
 type Config struct {
 	Dir   string
@@ -229,8 +229,8 @@ func Say(t Text) {}
 type Doer interface{ Do(inner.Part) }
 `
 	files := map[string]string{"go.mod": "module example.com/m\n\ngo 1.26\n", "engine/a.go": engine,
-		"inner/a.go":  "package inner\n\ntype Part struct{ Size int }\n\ntype Unreached int\n",
-		"client/a.go": "package client\n", "wire/a.go": "package wire\n", "coupon/a.go": "package coupon\n"}
+		"internal/inner/a.go": "package inner\n\ntype Part struct{ Size int }\n\ntype Unreached int\n",
+		"other/deep/a.go":     "package deep\n\nfunc Time() {}\n"}
 	write := func() *tree {
 		t.Helper()
 		for name, text := range files {
@@ -252,7 +252,7 @@ type Doer interface{ Do(inner.Part) }
 	if err != nil {
 		t.Fatal(err)
 	}
-	if text := recorded["inner"]; bytes.Contains(text, []byte("Unreached")) || !bytes.Contains(text, []byte("Part")) {
+	if text := recorded["internal/inner"]; bytes.Contains(text, []byte("Unreached")) || !bytes.Contains(text, []byte("Part")) {
 		t.Errorf("inner is recorded as %s", text)
 	}
 	f := func(file, before, after, want string) {
@@ -276,8 +276,10 @@ type Doer interface{ Do(inner.Part) }
 	f("engine/a.go", "Each[T any]", "All[T any]", "package engine Each")
 	f("engine/a.go", "Max = '#', 1 << 10", "Max = '#', 1 << 11", "package engine Max")
 	f("engine/a.go", "Do(inner.Part)", "Do(inner.Part); More()", "package engine Doer.More")
-	f("inner/a.go", "Size", "Length", "package inner Part.Size")
-	f("inner/a.go", "Unreached", "Renamed", "")
+	f("internal/inner/a.go", "Size", "Length", "package internal/inner Part.Size")
+	f("internal/inner/a.go", "Unreached", "Renamed", "")
+	f("other/deep/a.go", "Time", "Date", "package other/deep Time")
+	f("other/deep/a.go", "package deep", "package main", "package other/deep")
 
 	// The same package, with its types in one of its own.
 	files["engine/internal/core/a.go"] = strings.Replace(engine, "package engine", "package core", 1)
@@ -307,7 +309,7 @@ func Each[T any](all Set[T], f func(T)) { core.Each(all, f) }
 	f("engine/internal/core/a.go", "Text = string", "Text = int", "package engine Say; package engine Text")
 	f("engine/internal/core/a.go", "Close()", "Stop()", "package engine (*Engine).Close")
 	f("engine/internal/core/a.go", "Do(inner.Part)", "Do(inner.Part); More()", "package engine Doer.More")
-	f("inner/a.go", "Size", "Length", "package inner Part.Size")
+	f("internal/inner/a.go", "Size", "Length", "package internal/inner Part.Size")
 	files["engine/a.go"] = strings.Replace(files["engine/a.go"], "	Config     = core.Config\n", "", 1)
 	files["engine/a.go"] = strings.Replace(files["engine/a.go"], "c Config", "c core.Config", 1)
 	if _, err := programs(write(), recorded); err == nil || !strings.Contains(err.Error(), "add `type Config = core.Config`") {

@@ -23,29 +23,43 @@ import (
 type tree struct {
 	module  string
 	exports map[string]string // file of export data by import path
+	public  []string          // importable packages, relative to the module
 	types.Importer
 }
 
-// released are the packages that programs are written against.
-var released = []string{"client", "coupon", "engine", "wire"}
+// goList runs `go list` in dir.
+func goList(dir string, args ...string) ([]byte, error) {
+	cmd := exec.Command("go", append([]string{"list"}, args...)...)
+	cmd.Dir, cmd.Stderr = dir, os.Stderr
+	out, err := cmd.Output()
+	if err != nil {
+		return nil, fmt.Errorf("go list %s: %w", args[0], err)
+	}
+	return out, nil
+}
 
+// load compiles every package in dir that another module can import.
 func load(dir string) (*tree, error) {
 	t := &tree{exports: map[string]string{}}
-	module := exec.Command("go", "list", "-m")
-	module.Dir, module.Stderr = dir, os.Stderr
-	name, err := module.Output()
+	name, err := goList(dir, "-m")
 	if err != nil {
-		return nil, fmt.Errorf("go list -m: %w", err)
+		return nil, err
 	}
 	t.module = strings.TrimSpace(string(name)) + "/"
-	list := exec.Command("go", "list", "-export", "-deps", "-json=ImportPath,Export")
-	for _, name := range released {
-		list.Args = append(list.Args, "./"+name)
-	}
-	list.Dir, list.Stderr = dir, os.Stderr
-	text, err := list.Output()
+	libraries, err := goList(dir, "-f", `{{if and .GoFiles (ne .Name "main")}}{{.ImportPath}}{{end}}`, "./...")
 	if err != nil {
-		return nil, fmt.Errorf("go list -export: %w", err)
+		return nil, err
+	}
+	args := []string{"-export", "-deps", "-json=ImportPath,Export"}
+	for path := range strings.FieldsSeq(string(libraries)) {
+		if !slices.Contains(strings.Split(path, "/"), "internal") {
+			t.public = append(t.public, strings.TrimPrefix(path, t.module))
+			args = append(args, path)
+		}
+	}
+	text, err := goList(dir, args...)
+	if err != nil {
+		return nil, err
 	}
 	for in := json.NewDecoder(bytes.NewReader(text)); in.More(); {
 		var p struct{ ImportPath, Export string }
@@ -79,7 +93,7 @@ type declarations struct {
 
 func declare(t *tree) (map[string][]byte, error) {
 	d := &declarations{module: t.module, seen: map[types.Object]bool{}, text: map[string]map[string]string{}, uses: map[string]map[string]bool{}}
-	for _, name := range released {
+	for _, name := range t.public {
 		pkg, err := t.Import(t.module + name)
 		if err != nil {
 			return nil, err
@@ -114,12 +128,12 @@ func declare(t *tree) (map[string][]byte, error) {
 
 // object declares o unless that is done, and whatever its declaration mentions.
 func (d *declarations) object(o types.Object) {
-	o = behind(o)
+	o = d.behind(o)
 	if o.Pkg() == nil || !strings.HasPrefix(o.Pkg().Path(), d.module) || d.seen[o] || o.Parent() != o.Pkg().Scope() {
 		return
 	}
 	d.seen[o] = true
-	path := strings.TrimPrefix(owner(o.Pkg().Path()), d.module)
+	path := strings.TrimPrefix(d.owner(o.Pkg().Path()), d.module)
 	if d.text[path] == nil {
 		d.text[path], d.uses[path] = map[string]string{}, map[string]bool{}
 	}
@@ -127,19 +141,16 @@ func (d *declarations) object(o types.Object) {
 	d.text[path][o.Name()] = w.declaration(o)
 }
 
-// owner is the package whose own packages below internal include path, or path itself.
-func owner(path string) string {
-	before, _, _ := strings.Cut(path, "/internal/")
-	for _, name := range released {
-		if strings.HasSuffix(before, "/"+name) {
-			return before
-		}
+// owner returns the package that has path below its internal directory, or else path.
+func (d *declarations) owner(path string) string {
+	if parent, _, _ := strings.Cut(path, "/internal/"); strings.HasPrefix(parent, d.module) {
+		return parent
 	}
 	return path
 }
 
 // behind is the type for which o is an alias, if that is in a package of o's own, and else o.
-func behind(o types.Object) types.Object {
+func (d *declarations) behind(o types.Object) types.Object {
 	if _, ok := o.(*types.TypeName); !ok {
 		return o
 	}
@@ -152,7 +163,7 @@ func behind(o types.Object) types.Object {
 	if named, ok := types.Unalias(o.Type()).(*types.Named); ok && target == nil {
 		target = named.Origin().Obj()
 	}
-	if target == nil || o.Pkg() == nil || target.Pkg() == nil || target.Pkg() == o.Pkg() || owner(target.Pkg().Path()) != o.Pkg().Path() || target.Name() != o.Name() {
+	if target == nil || o.Pkg() == nil || target.Pkg() == nil || target.Pkg() == o.Pkg() || d.owner(target.Pkg().Path()) != o.Pkg().Path() || target.Name() != o.Name() {
 		return o
 	}
 	return target
@@ -164,15 +175,15 @@ func (d *declarations) nameless(t *tree) error {
 	var missing []string
 	for o := range d.seen { // order: sorted below
 		path := o.Pkg().Path()
-		if owner(path) == path {
+		if d.owner(path) == path {
 			continue
 		}
-		pkg, err := t.Import(owner(path))
+		pkg, err := t.Import(d.owner(path))
 		if err != nil {
 			return err
 		}
-		if name := pkg.Scope().Lookup(o.Name()); name == nil || behind(name) != o {
-			missing = append(missing, fmt.Sprintf("%s mentions %s.%s: add `type %[3]s = %[2]s.%[3]s` to it", owner(path), o.Pkg().Name(), o.Name()))
+		if name := pkg.Scope().Lookup(o.Name()); name == nil || d.behind(name) != o {
+			missing = append(missing, fmt.Sprintf("%s mentions %s.%s: add `type %[3]s = %[2]s.%[3]s` to it", d.owner(path), o.Pkg().Name(), o.Name()))
 		}
 	}
 	if len(missing) > 0 {
@@ -298,7 +309,7 @@ func (w *writer) typ(t types.Type) string {
 
 // name is how this package names another, which it then imports.
 func (w *writer) name(p *types.Package) string {
-	path, name := owner(p.Path()), p.Name()
+	path, name := w.d.owner(p.Path()), p.Name()
 	if path == w.d.module+w.path {
 		return ""
 	}

@@ -7,8 +7,8 @@
 //
 // It promises that a green run means:
 //
-//   - C1 A Go program that was written against the packages client, coupon, engine and
-//     wire of a release compiles, as far as apidiff can tell.
+//   - C1 A Go program that was written against any importable package
+//     of a release compiles, as far as apidiff can tell.
 //   - C2 A script's commands, flags, variables and settings are known, have their
 //     defaults, and lead to the same exit codes and members of JSON. Flags that no help
 //     names any more are tried.

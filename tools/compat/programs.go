@@ -22,7 +22,7 @@ func programs(t *tree, recorded map[string][]byte) (found []finding, err error) 
 		return nil, err
 	}
 	for path := range offered { // order: each is looked at by itself
-		if !slices.Contains(released, path) {
+		if !slices.Contains(t.public, path) {
 			delete(offered, path) // compiled, it has all its names and not only those that are mentioned
 		}
 	}
