@@ -8003,6 +8003,7 @@ components:
         dry: {type: boolean, description: 'Nothing of this happened, and there is no id.'}
         branch_id: {type: string, description: 'An addition to the Voucherify API. Where it was done.'}
         till_id: {type: string}
+        notices: {type: array, items: {type: string}, description: 'An addition to the Voucherify API. Warnings about the request, such as a limiting field that was ignored.'}
     ReturnedItem:
       description: 'ReturnedItem is a line of which units came back, or whose price was refunded in part.'
       type: object
@@ -8297,9 +8298,9 @@ components:
         effect: {type: string, enum: [APPLY_TO_ORDER, APPLY_TO_ITEMS, APPLY_TO_ITEMS_PROPORTIONALLY, APPLY_TO_ITEMS_BY_QUANTITY, APPLY_TO_ITEMS_PROPORTIONALLY_BY_QUANTITY, APPLY_TO_EVERY, APPLY_TO_CHEAPEST, APPLY_TO_MOST_EXPENSIVE, ADD_MISSING_ITEMS, ADD_NEW_ITEMS, ADD_MANY_ITEMS]}
         amount_off: {type: integer, minimum: 0}
         percent_off: {type: number, minimum: 0, multipleOf: 0.01}
-        amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The most that PERCENT takes off: the order, or with an effect on items each line.'}
+        amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The cap of a PERCENT discount. With an effect on items it caps each product separately (each line before evaluation 3); aggregated_amount_limit caps their sum.'}
         fixed_amount: {type: integer, minimum: 0}
-        aggregated_amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The most that AMOUNT or PERCENT take off all lines together. The lines get theirs in their order until it is used up.'}
+        aggregated_amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The most that AMOUNT or PERCENT take off all lines together. The lines share it in proportion to their discounts. With evaluation 1 the first lines use it up.'}
         unit_off: {type: integer, minimum: 0}
         unit_type: {type: string}
         product: {$ref: '#/components/schemas/ItemProduct'}
@@ -8310,7 +8311,7 @@ components:
         buy: {oneOf: [{$ref: '#/components/schemas/DiscountBuy'}, {type: 'null'}]}
         currency: {type: string, pattern: '^[A-Z]{3}$', description: 'That of the amounts; without one it is the project''s. An order in a currency that the discount has no amount in is refused with currency_mismatch. PERCENT without a limit is for every currency, and has none.'}
         amounts: {type: [array, 'null'], maxItems: 16, items: {$ref: '#/components/schemas/DiscountAmounts'}, description: 'An addition to the Voucherify API. The same discount for orders in other currencies than currency.'}
-        evaluation: {type: integer, minimum: 1, description: 'An addition to the Voucherify API. 2: the discount and its rules mean goods that were bought. 1: they mean all that the order costs, shipping and free items, too. A new discount without it gets that of the project. In an answer absent is 1.'}
+        evaluation: {type: integer, minimum: 1, description: 'An addition to the Voucherify API. The version of the pricing rules. 1: the discount and its minimum amounts cover the whole order, including shipping and free items. 2: they cover purchased goods only. 3: in addition, free shipping covers every parcel, the lines of one product share a per-line amount or cap, and units discounted to zero do not count toward a minimum amount. A new discount without it gets that of the project. In an answer absent is 1.'}
     DiscountAmounts:
       description: 'An addition to the Voucherify API. DiscountAmounts are the amounts of a discount in one more currency: the same ones that the discount has.'
       type: object
@@ -8340,11 +8341,11 @@ components:
         effect: {type: string, description: 'In the answer of a validation alone, such as APPLY_TO_EVERY.'}
         order_item_indices: {type: array, items: {type: integer}, description: 'In the answer of a validation alone: the lines of its order, from 0, that got a share of the discount, or that are excluded from it.'}
     DiscountBuy:
-      description: 'An addition to the Voucherify API. DiscountBuy is what an order must have for the discount to apply, or it is refused with order_rules_violated. Buy two, get one: type UNIT, unit_off 1, and here quantity 2. A unit that is free does not count as bought.'
+      description: 'An addition to the Voucherify API. DiscountBuy is what an order must have for the discount to apply, or it is refused with order_rules_violated. Buy two, get one: type UNIT, unit_off 1, and here quantity 2. A free unit does not count as bought, whether its price is zero or an earlier discount made it free.'
       type: object
       properties:
         quantity: {type: integer, minimum: 0, description: 'Units that must be bought. With type UNIT the free ones come on top. An effect on items counts those that it makes free, too: buy three, and the fourth is free, is 4.'}
-        repeat: {type: integer, minimum: 0, default: 1, description: 'For how many such purchases in one order free units are given, or, with evaluation 2, the units of aggregated_quantity_limit are discounted.'}
+        repeat: {type: integer, minimum: 0, default: 1, description: 'For how many such purchases in one order free units are given, or, from evaluation 2 on, the units of aggregated_quantity_limit are discounted.'}
         of: {type: [array, 'null'], items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'What counts as bought; absent means every product.'}
     Gift:
       description: 'Gift is a gift card''s money. balance is what is left of amount after all changes; in a create only amount counts.'
@@ -8879,6 +8880,7 @@ components:
         updated_at: {type: string, format: date-time}
         object: {type: string, const: promotion_tier}
         categories: {type: array, items: {$ref: '#/components/schemas/Category'}}
+        notices: {type: array, items: {type: string}, description: 'An addition to the Voucherify API. Warnings about the request, such as a limiting field that was ignored.'}
     PromotionAction:
       description: 'PromotionAction is what a tier gives.'
       type: object
@@ -9181,6 +9183,7 @@ components:
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: validation_rules}
+        notices: {type: array, items: {type: string}, description: 'An addition to the Voucherify API. Warnings about the request, such as a limiting field that was ignored.'}
     RuleError:
       description: 'RuleError has what a refused customer is told, in the details of the error.'
       type: object
@@ -10939,7 +10942,7 @@ components:
         questions_stop_imports: {type: boolean, description: 'A list with open questions is not imported until they are answered.'}
         display_name: {type: string, description: 'What customers and the team call the shop.'}
         card_sales_a_day: {type: [integer, 'null'], description: 'For how much each key or member who may not change balances may sell gift cards in a day, in minor units; null is nothing.'}
-        evaluation: {type: integer, minimum: 1, description: 'How new discounts are computed that do not say it: evaluation of Discount.'}
+        evaluation: {type: integer, minimum: 1, description: 'The default evaluation of new discounts; see Discount. From 3 on, an offer that can never apply, and an offer or return with an unsupported limiting field, is rejected instead of accepted with a notice.'}
         not_goods: {$ref: '#/components/schemas/NotGoods'}
         stacking_rules: {$ref: '#/components/schemas/StackingRules'}
         public_keys: {$ref: '#/components/schemas/PublicKeys'}
