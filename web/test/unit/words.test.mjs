@@ -25,3 +25,10 @@ test('a file has texts with places', () => {
   assert.deepEqual([t.a, t.from('a', 'b'), t.left(1, '#'), t.left(3, 9), t.left(5, 9), t.in, t.days], ['A', 'do b od a', 'jeden z #', '3 sztuki z 9', '5 z 9', { x: 'X', y: 'igrek' }, ['N', 'P']])
   assert.equal(filled('{1} {2}', ['{2} $&', 'b']), '{2} $& b')
 })
+
+// The campaign form stores these texts as rule names, and plain-rules.ts recognizes existing rules by them.
+test('the names of generated rules match those of released versions', async () => {
+  const { de, en } = (await runnerImport('./src/text/offers.ts')).module
+  assert.deepEqual([en.ruleFrom('$5'), en.firstOrder], ['Orders from $5', 'First orders only'])
+  assert.deepEqual([de.ruleFrom('5 €'), de.firstOrder], ['Bestellungen ab 5 €', 'Nur erste Bestellungen'])
+})

@@ -1,0 +1,59 @@
+package web
+
+import (
+	"compress/gzip"
+	"encoding/json"
+	"os"
+	"testing"
+	"testing/fstest"
+
+	"github.com/scrip-engine/scrip/languages"
+)
+
+// A translation of a released version has that version's keys, placeholders and plural forms.
+// Loading the released English texts as a translation shows that all of them are still accepted.
+func TestReleasedKeysAndPlaceholders(t *testing.T) {
+	t.Parallel()
+	words, err := Words()
+	if err != nil {
+		t.Fatal(err)
+	}
+	english, err := languages.English(words, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	released := readPages(t, "testdata/words-v1.2.0.json.gz")
+	released.Server = nil // keyed by server messages, not by UI keys
+	file, err := json.Marshal(released)
+	if err != nil {
+		t.Fatal(err)
+	}
+	loaded, err := languages.ReadFile(fstest.MapFS{"fr.json": {Data: file}}, "fr.json", english)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(loaded.Console) == 0 || len(loaded.Till) == 0 || len(loaded.Customer) == 0 {
+		t.Fatal("a section of the released texts is empty")
+	}
+	for _, rejected := range loaded.Unfit {
+		t.Error(rejected)
+	}
+}
+
+func readPages(t *testing.T, name string) languages.Pages {
+	t.Helper()
+	f, err := os.Open(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.Close()
+	unzipped, err := gzip.NewReader(f)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var pages languages.Pages
+	if err := json.NewDecoder(unzipped).Decode(&pages); err != nil {
+		t.Fatal(err)
+	}
+	return pages
+}
