@@ -28,10 +28,10 @@ export async function person(options = {}) {
 export async function owner(options) {
   const olga = await person(options)
   await olga.goto(link)
-  await olga.getByLabel('E-mail address').fill('olga@shop.example')
+  await olga.getByLabel('Email address').fill('olga@shop.example')
   await olga.getByLabel('Your name').fill('Olga')
   await olga.getByLabel('New password').fill('correct horse battery')
-  await olga.getByRole('button', { name: 'Set the password and sign in' }).click()
+  await olga.getByRole('button', { name: 'Set password and sign in' }).click()
   await olga.getByRole('navigation', { name: 'Pages' }).first().waitFor()
   return olga
 }

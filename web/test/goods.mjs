@@ -21,42 +21,42 @@ async function tried(page, c, [code, ...others]) {
   await page.getByRole('textbox', { name: /^Code/ }).fill(code)
   if (!c.lines) await page.getByLabel('Order amount').fill(typed(c.sum))
   for (const { product_id: id, price, quantity } of c.lines ?? []) {
-    await page.getByRole('button', { name: 'Add a product or a sum' }).press('Enter')
+    await page.getByRole('button', { name: 'Add product or amount' }).press('Enter')
     await page.getByRole('combobox', { name: 'Product or collection' }).fill(nameOf(id))
     await page.getByRole('option', { name: nameOf(id) }).click()
-    await page.getByLabel('Price of one').fill(typed(price))
+    await page.getByLabel('Unit price').fill(typed(price))
     await page.keyboard.press('Enter')
-    for (let n = 1; n < quantity; n++) await page.getByRole('button', { name: `One more: ${nameOf(id)}` }).press('Enter')
+    for (let n = 1; n < quantity; n++) await page.getByRole('button', { name: `Increase quantity: ${nameOf(id)}` }).press('Enter')
   }
   for (const other of others) {
     await page.getByRole('button', { name: 'Add another code' }).press('Enter')
-    await page.getByLabel('Another code of the cart').last().fill(other)
+    await page.getByLabel('Additional code').last().fill(other)
   }
-  await page.getByRole('button', { name: 'Try it' }).press('Enter')
+  await page.getByRole('button', { name: 'Check code' }).press('Enter')
   const verdict = await page.locator('.answer h2').innerText()
-  return verdict.startsWith('Valid') ? cents(await page.locator('.answer p').innerText()) : verdict.startsWith('Not yet') ? lacking : verdict
+  return verdict.startsWith('Valid') ? cents(await page.locator('.answer p').innerText()) : verdict.startsWith('Not eligible yet') ? lacking : verdict
 }
 
 /** The same of the till, which redeems. */
 async function sold(page, c, codes) {
   const type = async (text) => {
-    await page.getByLabel('Article, code or customer').fill(text)
+    await page.getByLabel('Product, code or customer').fill(text)
     await page.keyboard.press('Enter')
   }
   const redeem = page.getByRole('button', { name: /^Redeem/ })
-  const stopped = page.getByRole('heading', { name: /^(Refused|Not yet)$/ })
+  const stopped = page.getByRole('heading', { name: /^(Declined|Not eligible yet)$/ })
   for (const { product_id: id, price, quantity } of c.lines ?? []) {
     await type(numberOf(id))
-    await page.getByLabel(`${nameOf(id)}: how much?`).fill(typed(price))
+    await page.getByLabel(`Price for ${nameOf(id)}`).fill(typed(price))
     await page.keyboard.press('Enter')
-    for (let n = 1; n < quantity; n++) await page.getByRole('button', { name: `One more: ${nameOf(id)}` }).press('Enter')
+    for (let n = 1; n < quantity; n++) await page.getByRole('button', { name: `Increase quantity: ${nameOf(id)}` }).press('Enter')
   }
   for (const [i, code] of codes.entries()) {
     await type(code)
-    if (i === 0 && !c.lines) await page.getByLabel('Sum of the sale').fill(typed(c.sum))
+    if (i === 0 && !c.lines) await page.getByLabel('Sale total').fill(typed(c.sum))
     await page.locator('.bill').or(stopped).first().waitFor()
     if (await stopped.isVisible()) {
-      const why = (await stopped.innerText()) === 'Not yet' ? lacking : await page.locator('.worth').innerText()
+      const why = (await stopped.innerText()) === 'Not eligible yet' ? lacking : await page.locator('.worth').innerText()
       await page.evaluate(() => sessionStorage.clear()) // or the sale is still there
       await page.reload()
       return why
@@ -93,6 +93,6 @@ await test(async () => {
   await holds('console', olga, tried)
 
   await olga.goto(`${address}/till`)
-  await olga.getByRole('button', { name: 'I have no scanner' }).click()
+  await olga.getByRole('button', { name: 'Continue without a scanner' }).click()
   await holds('till', olga, sold)
 })

@@ -16,7 +16,7 @@ await test(async () => {
   await olga.route('**/staff/v1/language', (route) => route.fulfill({ status: 503, json: { code: 503, key: 'unavailable', message: 'Unavailable', outcome: 'not_done' } }))
   await olga.getByRole('button', { name: /Olga/ }).click()
   await olga.getByRole('menuitem', { name: 'English' }).click()
-  await olga.getByText('Mails to you stay in the language that they had.').waitFor()
+  await olga.getByText('Your email language wasn’t changed.').waitFor()
   for (let tries = 0; tries < 3; tries++) provoked(503)
 
   const noon = new Date().setUTCHours(12) // an end in the small hours counts for the day before

@@ -15,7 +15,7 @@ await test(async () => {
   const olga = await owner()
   await olga.context().addInitScript(otherDigits)
   await olga.goto(`${address}/till`)
-  await olga.getByRole('button', { name: 'I have no scanner' }).click()
+  await olga.getByRole('button', { name: 'Continue without a scanner' }).click()
   for (const [currency, full, left, shown, rest] of cards) {
     const { id } = await asks(olga, 'POST', '/management/v1/projects', { name: `Shop ${currency}`, currency })
     await asks(olga, 'POST', '/v1/customers', { source_id: 'ann' }, id)
@@ -29,12 +29,12 @@ await test(async () => {
 
     await olga.goto(`${address}/till`)
     await olga.getByText('Olga', { exact: true }).press('Enter')
-    await olga.getByRole('button', { name: `Sell for Shop ${currency}` }).press('Enter')
+    await olga.getByRole('button', { name: `Switch to Shop ${currency}` }).press('Enter')
     await olga.locator('header').getByText(`Shop ${currency}`).waitFor()
     await olga.getByRole('textbox', { name: 'Code' }).fill(`CARD-${currency}`)
     await olga.keyboard.press('Enter')
-    await says(shown, olga.getByLabel('Sum of the sale'))
-    await olga.getByLabel('Sum of the sale').fill('1234')
+    await says(shown, olga.getByLabel('Sale total'))
+    await olga.getByLabel('Sale total').fill('1234')
     await olga.getByRole('heading', { name: 'Valid' }).waitFor()
     await olga.getByRole('button', { name: /^Redeem/ }).click()
     await olga.getByRole('heading', { name: 'Redeemed' }).waitFor()
@@ -44,7 +44,7 @@ await test(async () => {
     await olga.goto(`${address}/console/p/${id}/codes/CARD-${currency}`)
     await says(rest, olga.getByText('Balance'))
     await olga.goto(`${address}/console/p/${id}/gift-cards`)
-    await says(rest, olga.getByRole('rowheader', { name: 'Closing' }))
+    await says(rest, olga.getByRole('rowheader', { name: 'Closing balance' }))
     const paid = full - left
     const campaign = await asks(olga, 'POST', '/v1/campaigns', { name: 'Sale', voucher: { type: 'DISCOUNT_VOUCHER', discount: { type: 'AMOUNT', amount_off: paid } }, limits: [{ scope: 'per_campaign', discount_amount: full }] }, id)
     await asks(olga, 'POST', '/v1/campaigns/Sale/vouchers/OFF', {}, id)
@@ -59,6 +59,6 @@ await test(async () => {
     const ann = await person()
     await ann.context().addInitScript(otherDigits)
     await ann.goto(address + path)
-    await says(rest, ann.getByText('Your card of'), ann)
+    await says(rest, ann.getByText('Gift card issued'), ann)
   }
 })

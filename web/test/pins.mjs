@@ -8,32 +8,32 @@ await test(async () => {
   await olga.goto(`${address}/console/campaigns/${campaign.id}?tab=codes`)
   await olga.getByRole('button', { name: 'Add codes' }).click()
   await olga.getByRole('dialog').getByRole('textbox').fill('2')
-  await olga.getByLabel('Draw a PIN for each').check()
+  await olga.getByLabel('Generate a PIN for each code').check()
   await olga.getByRole('dialog').locator('button[type=submit]').click()
   const saved = olga.waitForEvent('download')
-  await olga.getByRole('button', { name: 'Save the PINs' }).click()
+  await olga.getByRole('button', { name: 'Download PINs' }).click()
   const rows = (await readFile(await (await saved).path(), 'utf8')).trim().split(/\r?\n/)
   expect('the list has two cards', rows.length === 3)
   const [code, pin] = rows[1].split(',').map((cell) => cell.replace(/^'/, ''))
 
   const type = async () => {
-    await olga.getByLabel('Article, code or customer').fill(code)
-    await olga.getByRole('button', { name: 'Show' }).click()
+    await olga.getByLabel('Product, code or customer').fill(code)
+    await olga.getByRole('button', { name: 'Look up' }).click()
   }
   const give = async (typed, answer) => {
     await olga.getByLabel('PIN').fill(typed)
-    await Promise.all([olga.waitForResponse('**/v1/validations'), olga.getByRole('button', { name: 'Check the PIN' }).click()])
+    await Promise.all([olga.waitForResponse('**/v1/validations'), olga.getByRole('button', { name: 'Verify PIN' }).click()])
     await olga.getByText(answer).waitFor()
   }
   await olga.goto(`${address}/till/`)
-  await olga.getByRole('button', { name: 'I have no scanner' }).click()
+  await olga.getByRole('button', { name: 'Continue without a scanner' }).click()
   await type()
-  await olga.getByText('The card has a PIN').waitFor()
+  await olga.getByText('PIN required').waitFor()
   expect('the till shows what is on a card without its PIN', !(await olga.locator('body').innerText()).includes('50.00'))
   await examine(olga, 'the till asks for a PIN')
-  await give('0001', 'Wrong PIN')
-  await give(pin, 'Type the sum of the sale first.')
-  await olga.getByLabel('Sum of the sale').fill('10')
+  await give('0001', 'Incorrect PIN')
+  await give(pin, 'Enter the sale total first.')
+  await olga.getByLabel('Sale total').fill('10')
   await olga.evaluate(() => {
     const set = Storage.prototype.setItem
     window.written = ''
@@ -49,22 +49,22 @@ await test(async () => {
 
   for (const wrong of ['0001', '0002', '0003']) await asks(olga, 'POST', '/v1/validations', { redeemables: [{ object: 'voucher', id: code, pin: wrong }] })
   await type()
-  await olga.getByText('Its PIN was wrong too often').waitFor()
+  await olga.getByText('The PIN is temporarily locked').waitFor()
   await olga.keyboard.type(`${code}\n`) // as quick as a scanner
-  await olga.getByText('Type the sum of the sale first.').waitFor()
+  await olga.getByText('Enter the sale total first.').waitFor()
 
   await olga.goto(`${address}/console/codes/${code}`)
-  await olga.getByText('The PIN was wrong too often').waitFor()
+  await olga.getByText('The PIN is locked until').waitFor()
   await examine(olga, 'a card that waits')
   const press = async (name) => {
     await olga.getByRole('button', { name }).click()
     await olga.getByRole('dialog').getByRole('button', { name }).click()
     await olga.getByRole('dialog').waitFor({ state: 'detached' })
   }
-  await press('End the wait')
-  await olga.getByText('The PIN was wrong too often').waitFor({ state: 'detached' })
-  await press('Draw a PIN')
-  const [drawn] = (await olga.getByText('It is not shown again').innerText()).match(/\d{6}/)
+  await press('Unlock PIN')
+  await olga.getByText('The PIN is locked until').waitFor({ state: 'detached' })
+  await press('Generate PIN')
+  const [drawn] = (await olga.getByText('It won’t be shown again').innerText()).match(/\d{6}/)
   const tried = await asks(olga, 'POST', '/v1/validations', { redeemables: [{ object: 'voucher', id: code, pin: drawn }], order: { amount: 100 } })
   expect('the PIN that is shown does not open the card', tried.valid)
 })

@@ -2,7 +2,7 @@
 import { address, asks, expect, kind, owner, person, settler, test } from './browser.mjs'
 
 const roles = ['admin', 'marketer', 'support', 'finance', 'analyst', 'till', 'auditor']
-const notYours = 'Your role does not have this page'
+const notYours = 'You don’t have access to this page'
 
 /** What the server refuses is wrong. */
 function watch(page, role) {

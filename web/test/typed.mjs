@@ -8,11 +8,11 @@ async function names(olga) {
   await olga.getByRole('combobox', { name: 'Campaign' }).fill('gift-cards ')
   await olga.getByRole('option', { name: 'gift-cards' }).waitFor()
   await settled()
-  const [file] = await Promise.all([olga.waitForEvent('download'), olga.getByRole('button', { name: 'File by card' }).first().click()])
+  const [file] = await Promise.all([olga.waitForEvent('download'), olga.getByRole('button', { name: 'Export by card' }).first().click()])
   expect(`the file is of all campaigns: ${file.suggestedFilename()}`, /-gift-cards-\d/.test(file.suggestedFilename()))
 
   await olga.goto(`${address}/console/try`)
-  await olga.getByRole('button', { name: 'Add a product or a sum' }).click()
+  await olga.getByRole('button', { name: 'Add product or amount' }).click()
   await olga.getByRole('combobox', { name: 'Product or collection' }).fill('rain jacket')
   await olga.getByRole('option', { name: 'Rain jacket' }).waitFor()
   await olga.keyboard.press('Tab')
@@ -20,16 +20,16 @@ async function names(olga) {
   await olga.getByRole('listitem').filter({ hasText: /^Rain jacket.*\D99\.00/ }).waitFor()
 
   await olga.goto(`${address}/console/settings`)
-  const [zone, save] = [olga.getByRole('combobox', { name: 'Time zone of the shop' }), olga.getByRole('button', { name: 'Save', exact: true })]
+  const [zone, save] = [olga.getByRole('combobox', { name: 'Time zone' }), olga.getByRole('button', { name: 'Save', exact: true })]
   await olga.getByRole('textbox').first().fill('Spokes')
   await zone.fill('Atlantis')
   await save.click()
-  await olga.getByText('“Atlantis” was not taken').waitFor()
+  await olga.getByText('“Atlantis” wasn’t selected').waitFor()
   await settled()
   expect('half of the form is saved', (await asks(olga, 'GET', '/v1/project')).display_name !== 'Spokes')
   await zone.fill('new york')
   await save.click()
-  await olga.getByText('Saved. It holds').waitFor()
+  await olga.getByText('Settings saved.').waitFor()
   expect('a zone is not found as it is said', (await asks(olga, 'GET', '/v1/project')).time_zone === 'America/New_York')
 }
 
@@ -44,7 +44,7 @@ async function leaving(olga) {
   await asked.dismiss()
   expect('a reload takes what was typed', (await field.inputValue()) === 'Ring twice')
   await olga.getByRole('link', { name: 'Home' }).first().click()
-  await olga.getByRole('dialog', { name: 'Not saved yet' }).waitFor()
+  await olga.getByRole('dialog', { name: 'Unsaved changes' }).waitFor()
 }
 
 await test(async () => {

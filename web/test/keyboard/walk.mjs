@@ -77,7 +77,7 @@ async function pressButtons(who, place) {
     if (await page.getByRole('dialog').count()) await useDialog(who, button, `${place}, ${names[next]}`)
     else if (pathOf(page) !== here) await page.goBack().then(settled)
     else {
-      if (who.stopped > before) await heard(page, 'That did not work')
+      if (who.stopped > before) await heard(page, 'Something went wrong')
       expect(`${place}, ${names[next]}: the focus is lost`, await comes(page, () => document.activeElement !== document.body))
     }
   }
@@ -104,7 +104,7 @@ async function followLinks(who) {
 /** From the top of the page to its end. Buttons and dates come last: they change what it shows. */
 async function readPage(who, place) {
   const main = who.page.locator('main')
-  await main.focus() // as the link "To the page" does
+  await main.focus() // as the link "Skip to content" does
   await tabThrough(who.page, main, place)
   await followLinks(who)
   await pressButtons(who, place)
@@ -145,7 +145,7 @@ export async function walk(page, role, settled) {
     return route.abort()
   })
   await page.keyboard.press('Tab')
-  await page.getByRole('link', { name: 'To the page' }).and(page.locator(':focus')).waitFor()
+  await page.getByRole('link', { name: 'Skip to content' }).and(page.locator(':focus')).waitFor()
   await page.keyboard.press('Enter')
   await page.locator('main:focus').waitFor()
   const side = page.locator('aside')

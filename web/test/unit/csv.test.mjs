@@ -43,6 +43,6 @@ test('the file of a day is in the words and figures of who reads it, and runs no
   const { module: words } = await runnerImport('./src/text/branches.ts', { logLevel: 'error' })
   const till = { branch: 'Süd; Hafen', till: '=1', currency: 'EUR', redemptions: 2, discount_amount: -150, gift_amount: 5320, cards_sold: 1, sold_amount: 5000, rollbacks: 0, discount_back_amount: 0, gift_back_amount: 0, cards_canceled: 1, canceled_amount: 5000 }
   const [head, ...rows] = sheetOf(dayRows({ date: '2026-12-26', tills: [till] }, words.de.br, words.de.br.wholeDay), 'de').trim().split('\r\n')
-  assert.match(head, /^Tag;Filiale;Kasse;Währung;/)
-  assert.deepEqual(rows, [`2026-12-26;"Süd; Hafen";'=1;EUR;2;-1,50;53,20;1;50,00;0;0,00;0,00;1;50,00;Den ganzen Tag`])
+  assert.match(head, /^Datum;Filiale;Kasse;Währung;/)
+  assert.deepEqual(rows, [`2026-12-26;"Süd; Hafen";'=1;EUR;2;-1,50;53,20;1;50,00;0;0,00;0,00;1;50,00;Ganzer Tag`])
 })

@@ -68,9 +68,9 @@ test('an article or a code is not taken for a customer', () => {
 
 test('a discount is told with its cap', () => {
   const { gives } = cartWords(texts.en.cart, formats('en', { currency: 'EUR' }))
-  assert.equal(gives({ type: 'PERCENT', percent_off: 20, aggregated_amount_limit: 3000 }), '20% off, at most €30.00')
-  assert.equal(gives({ type: 'AMOUNT', amount_off: 500, aggregated_amount_limit: 1500 }), '€5.00 off, at most €15.00')
-  assert.equal(gives({ type: 'PERCENT', percent_off: 20, amount_limit: 1500 }), '20% off, at most €15.00')
+  assert.equal(gives({ type: 'PERCENT', percent_off: 20, aggregated_amount_limit: 3000 }), '20% off, up to €30.00')
+  assert.equal(gives({ type: 'AMOUNT', amount_off: 500, aggregated_amount_limit: 1500 }), '€5.00 off, up to €15.00')
+  assert.equal(gives({ type: 'PERCENT', percent_off: 20, amount_limit: 1500 }), '20% off, up to €15.00')
   assert.equal(gives({ type: 'PERCENT', percent_off: 20, amount_limit: null }), '20% off')
 })
 
