@@ -134,7 +134,7 @@ func TestCompatibilityGrantsNothingNew(t *testing.T) {
 	t.Parallel()
 	a := serveFixture(t, unpackFixture(t, "v1.1.0-data"))
 	a.ok("POST /v1/keys", `{"name":"newer","role":"USER","scopes":["codes"]}`)
-	a.ok("POST /v1/keys", `{"name":"settings","role":"ADMIN","scopes":["settings"]}`)
+	a.ok("POST /v1/keys", `{"name":"settings","role":"ADMIN","scopes":["project"]}`)
 	a.switchTo("v1.2.0")
 	a.ok("POST /v1/vouchers/PINNED", giftCardWithPIN)
 	scopedSwitch := a.withKey("settings").do("PUT /v1/project", `{"compatibility":"v1.1.0"}`)

@@ -12,6 +12,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/raftstore"
@@ -56,6 +57,13 @@ func (e *Base) recordUpgrade(ctx context.Context) error {
 func (e *Base) writeUpgradeRecord(ctx context.Context, record core.UpgradeRecord) error {
 	for {
 		err := e.Core.WriteUpgradeRecord(ctx, record)
+		var refusal *core.Refusal
+		if errors.As(err, &refusal) && refusal.Outcome == coupon.CapacityExceeded {
+			// Only a running server can free space in the catalog.
+			e.Core.Log.Error("the catalog is too full to record which release last served the data; set compatibility with PUT /v1/project",
+				"default", core.CompatibilityCurrent)
+			return nil
+		}
 		if e.Core.IsAlone() || !errors.Is(err, raftstore.ErrNotProposed) && !errors.Is(err, raftstore.ErrUnknown) {
 			return err
 		}
