@@ -174,7 +174,7 @@ bench-pgo: ## profile the checkout scenario, build with the profile, and compare
 
 .PHONY: crash
 crash: ## every crash point and failed operation (CRASH_POINTS), not only the sample of `make test`
-	scripts/tests-with.sh SCRIP_CRASH_POINTS env SCRIP_CRASH_POINTS=$(CRASH_POINTS) go test -count=1 -timeout 6h -run Crash
+	scripts/tests-with.sh suite.CrashPoints env SCRIP_CRASH_POINTS=$(CRASH_POINTS) go test -count=1 -timeout 6h -run Crash
 
 .PHONY: fuzz
 fuzz: ## run each fuzz target for FUZZTIME (30s)

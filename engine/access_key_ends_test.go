@@ -13,6 +13,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -21,6 +22,7 @@ import (
 // A revoked key went on reading: all new gift cards from its stream, and the other
 // 29 MB of a download.
 func TestWhatASecretOpenedEndsWithIt(t *testing.T) {
+	suite.Parallel(t)
 	for name, end := range map[string]func(*world, *wire.APIKey){
 		"revoked": func(w *world, k *wire.APIKey) { w.ok(w.people.RevokeKey(context.Background(), w.c, k.ID)) },
 		"rotated": func(w *world, k *wire.APIKey) { w.rotate(k); w.rotate(k) },
@@ -148,6 +150,7 @@ func TestAnOlderListOfErasuresIsTaken(t *testing.T) {
 // cluster.secret places every code, and was readable by everybody in a directory that
 // an operator had made. The next start puts right what an older version has written.
 func TestSecretsAreForTheirOwnerAlone(t *testing.T) {
+	suite.Parallel(t)
 	dir := filepath.Join(t.TempDir(), "data")
 	if err := os.Mkdir(dir, 0o755); err != nil {
 		t.Fatal(err)

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // cluster is several engines in one process, over a network that can have faults.
@@ -32,6 +33,7 @@ const nodeIDs = "abcdefg"
 // newCluster starts n nodes, which are members of every group when it returns. The first leads.
 func newCluster(t *testing.T, n int, change ...func(*Config)) *cluster {
 	t.Helper()
+	suite.Parallel(t)
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	t.Cleanup(cancel)
 	c := &cluster{t: t, ctx: ctx, net: faultnet.New(basetest.Seeded(t)), change: change}

@@ -11,10 +11,12 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func TestMain(m *testing.M) {
+	suite.Configure()
 	// Pebble leaves this one behind when Close meets a WAL that has failed. Its
 	// other goroutines would still tell of a DB that was not closed.
 	goleak.VerifyTestMain(m, goleak.IgnoreTopFunction("github.com/cockroachdb/pebble/v2.(*ConcurrencyLimitScheduler).periodicGranter"))
@@ -33,7 +35,7 @@ func open(t *testing.T, fs vfs.FS, change ...func(*Config)) *Engine {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() {
+	suite.Cleanup(t, func() {
 		if err := e.Close(); err != nil {
 			t.Errorf("close: %v", err)
 		}
@@ -53,6 +55,7 @@ func redeemBody(t *testing.T, body string) *wire.RedeemRequest {
 // The first story: a campaign, a code, one use, a refusal, a retry, a rollback,
 // and all of it again after a restart.
 func TestFirstStory(t *testing.T) {
+	suite.Parallel(t)
 	ctx := context.Background()
 	fs := vfs.NewMem()
 	e := open(t, fs)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/internal/clock"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,6 +29,7 @@ const epoch = basetest.Epoch
 
 func newWorld(t *testing.T, shards int, change ...func(*Config)) *world {
 	t.Helper()
+	suite.Parallel(t)
 	return newWorldOn(t, vfs.NewMem(), shards, change...)
 }
 
@@ -51,8 +53,7 @@ func (w *world) reopen() {
 	w.c = w.offers.Default()
 }
 
-// eachShards runs a test on one shard and on four: what one command does on one
-// shard may take several on more.
+// eachShards runs f with a new world for each of basetest.LogCounts.
 func eachShards(t *testing.T, f func(t *testing.T, w *world)) {
 	t.Helper()
 	basetest.EachShards(t, func(t *testing.T, shards int) { f(t, newWorld(t, shards)) })

@@ -14,12 +14,14 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/internal/dev/linear"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Every history of a few hot codes, with clients that retry and a node that loses
 // its power under them, is that of codes that do one thing at a time (P1 to P4, P7).
 func TestHistoriesAreLinearizable(t *testing.T) {
+	suite.Parallel(t)
 	for _, shards := range []int{1, 4} {
 		t.Run(fmt.Sprintf("shards=%d", shards), func(t *testing.T) { runHistory(t, shards) })
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -254,6 +255,7 @@ func TestMergedCustomersStayForgotten(t *testing.T) {
 
 // Customers of several shards cannot be changed by one command: that is said, and not done by halves.
 func TestMergeNeedsOneShard(t *testing.T) {
+	suite.Parallel(t)
 	w := newWorldOn(t, vfs.NewMem(), 4)
 	_, err := w.merge("", "ann", "bob")
 	w.wants(err, wire.KeyNotSupported)

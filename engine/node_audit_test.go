@@ -10,6 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
 	"github.com/scrip-engine/scrip/internal/clock"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -42,6 +43,7 @@ func (p *photographer) set(works bool) {
 
 // Without it somebody puts money on a card, the server fails, and the audit log does not know who it was.
 func TestCrashBetweenABalanceAndItsNote(t *testing.T) {
+	suite.Parallel(t)
 	p := &photographer{mem: vfs.NewCrashableMem()}
 	now := clock.NewFakeMilli(epoch)
 	at := func(c *Config) { c.Clock = now }

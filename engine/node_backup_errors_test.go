@@ -11,6 +11,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -32,6 +33,7 @@ func (b *brokenFS) Create(name string, c vfs.DiskWriteCategory) (vfs.File, error
 // Whoever makes backups at night must learn whether to free a disk, to choose
 // another name or to call somebody: one error for all of it says nothing (P5).
 func TestBackupErrorsHaveTheirFamily(t *testing.T) {
+	suite.Parallel(t)
 	files := &brokenFS{FS: vfs.NewMem(), in: "/bak"}
 	w := newWorldOn(t, files, 1)
 	f := func(ctx context.Context, dir, want string) {

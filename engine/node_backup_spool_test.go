@@ -12,6 +12,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -58,6 +59,7 @@ func (f *heldFile) Sync() error {
 // with half of its codes there; one whose list of failed rows is newer than the
 // shards would count rows twice.
 func TestAnImportGoesOnAfterARestore(t *testing.T) {
+	suite.Parallel(t)
 	ctx := context.Background()
 	fs := newHeldFS()
 	w := newWorldOn(t, fs, 1)

@@ -7,6 +7,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,6 +15,7 @@ import (
 // restore that everybody believes complete; one that serves at once hides that
 // something is missing (P2).
 func TestBackupAndRestore(t *testing.T) {
+	suite.Parallel(t)
 	ctx := context.Background()
 	fs := vfs.NewMem()
 	e := open(t, fs, func(c *Config) { c.node.Logs = 4 })

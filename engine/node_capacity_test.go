@@ -3,11 +3,14 @@ package engine
 import (
 	"fmt"
 	"testing"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // The formula must grow with each thing that costs something, and keep a day of
 // redemptions whatever it is asked.
 func TestCapacityGrowsWithTheLoad(t *testing.T) {
+	suite.Parallel(t)
 	base := CapacityQuestion{Rate: 100, Codes: 1e6, Hours: 24, Days: 30}
 	a := Capacity(base)
 	more := func(what string, change func(q *CapacityQuestion)) {

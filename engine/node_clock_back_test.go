@@ -6,13 +6,16 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Without a way back, one start with a clock that is far ahead stands for ever: codes stay
 // expired and reservations do not end after the clock was corrected, restarts included.
 func TestReplicatedTimeIsTurnedBack(t *testing.T) {
-	for _, shards := range []int{1, 4} {
+	suite.Parallel(t)
+	for _, shards := range basetest.LogCounts() {
 		t.Run(fmt.Sprint(shards), func(t *testing.T) { turnBack(t, shards) })
 	}
 }

@@ -13,18 +13,15 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // addresses are free ones of this machine.
 func addresses(t *testing.T, n int) (free []string) {
 	t.Helper()
+	suite.Parallel(t)
 	for range n {
-		ln, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		free = append(free, ln.Addr().String())
-		defer func() { _ = ln.Close() }() // whoever gets the address listens there
+		free = append(free, suite.FreeAddress(t))
 	}
 	return free
 }

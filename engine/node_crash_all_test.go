@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Power may go at any file operation of the whole node, logs, snapshots, secret,
@@ -18,7 +19,8 @@ import (
 //
 //test:norace
 func TestCrashAtAnyFileOperation(t *testing.T) {
-	rng, points := basetest.Seeded(t), crashPoints(t)
+	suite.Parallel(t)
+	rng, points := basetest.Seeded(t), suite.CrashPoints(t)
 	for family := range uint64(2) {
 		mine := rand.New(rand.NewPCG(rng.Uint64(), family))
 		t.Run(fmt.Sprintf("family=%d", family), func(t *testing.T) {

@@ -20,6 +20,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
 	"github.com/scrip-engine/scrip/internal/dev/linear"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -312,6 +313,7 @@ func newStorm(t *testing.T) *storm {
 // Without it: between lost power, cut networks and wrong clocks of several nodes an acknowledged
 // redemption would be lost or count twice, or two nodes would hold different things (P1 to P5, P9).
 func TestClusterCrashesOfWholeNodes(t *testing.T) {
+	suite.Parallel(t)
 	s := newStorm(t)
 	var clients sync.WaitGroup
 	for who := range stormClients {
@@ -319,7 +321,7 @@ func TestClusterCrashesOfWholeNodes(t *testing.T) {
 		clients.Go(func() { s.client(who, rng) })
 	}
 	s.goOn(50, patience)
-	for range max(crashPoints(t)/40, 3) {
+	for range max(suite.CrashPoints(t)/40, 3) {
 		s.strike()
 		s.goOn(s.rng.Int64N(60), 500*time.Millisecond)
 		s.revive()

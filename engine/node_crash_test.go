@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -23,21 +22,6 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// defaultCrashPoints are checked by make test; SCRIP_CRASH_POINTS asks for more.
-const defaultCrashPoints = 200
-
-func crashPoints(t *testing.T) int {
-	s := os.Getenv("SCRIP_CRASH_POINTS")
-	if s == "" {
-		return defaultCrashPoints
-	}
-	n, err := strconv.Atoi(s)
-	if err != nil || n < 1 {
-		t.Fatalf("SCRIP_CRASH_POINTS=%q: want a positive number", s)
-	}
-	return n
-}
 
 // deed is a change under a key: asked again it must give what it gave.
 type deed struct{ kind, key, of string }

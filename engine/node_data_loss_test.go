@@ -10,6 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -47,6 +48,7 @@ func changeNewestLog(t *testing.T, fs vfs.FS) {
 // had acknowledged, so that their codes work again; or has no way on without a backup;
 // or gives the ids of what was lost to something else.
 func TestADamagedLogIsRefusedUntilItsLossIsAccepted(t *testing.T) {
+	suite.Parallel(t)
 	disk := vfs.NewCrashableMem()
 	w := newWorldOn(t, disk, 1)
 	w.shop().Create("MANY", `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null}}`)

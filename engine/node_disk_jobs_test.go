@@ -9,6 +9,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,8 +30,9 @@ func (a *atEnd) Read(b []byte) (int, error) {
 
 // Without it: an import takes the last space of the disk, the checkout stops with it, and nobody can end the import.
 func TestAnImportLeavesSpaceToRedemptions(t *testing.T) {
+	suite.Parallel(t)
 	const mark = 1 << 20
-	for _, shards := range []int{1, 4} {
+	for _, shards := range basetest.LogCounts() {
 		disk := &lowDisk{FS: vfs.NewMem()}
 		w := &world{t: t, fs: disk}
 		free := func(bytes uint64) {

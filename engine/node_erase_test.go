@@ -44,7 +44,7 @@ func (w *world) filesWith(b []byte) (found []string) {
 // Without it the key of a deleted customer's profile stands beside the profile in an old file of the log, or in a table of its
 // store, on every copy of the disk: in a quiet shop for weeks.
 func TestNoFileHasAKeyOfAnErasedCustomer(t *testing.T) {
-	for _, shards := range []int{1, 4} {
+	for _, shards := range basetest.LogCounts() {
 		w, ctx := newWorld(t, shards, func(c *Config) { c.ShowMails = true }), context.Background()
 		ann, err := w.put("", `{"source_id":"ann-7","name":"Ann Unforgettable","email":"ann@unforgettable.example","phone":"+49 151 7654321"}`)
 		w.ok(err)

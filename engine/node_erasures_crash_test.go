@@ -13,6 +13,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -52,6 +53,7 @@ func (f *farewells) String() string { return "farewells" }
 // A forgetting that was acknowledged is in the log and on the list, wherever power
 // goes. Without the list a restore brings the customer back.
 func TestCrashBetweenAnErasureAndItsList(t *testing.T) {
+	suite.Parallel(t)
 	rng := basetest.Seeded(t)
 	ctx := context.Background()
 	f := &farewells{mem: vfs.NewCrashableMem(), rng: rand.New(rand.NewPCG(rng.Uint64(), 1))}
@@ -63,7 +65,7 @@ func TestCrashBetweenAnErasureAndItsList(t *testing.T) {
 		w.ok(err)
 	}
 	f.mu.Lock()
-	f.left = max(8, crashPoints(t)/20)
+	f.left = max(8, suite.CrashPoints(t)/20)
 	f.mu.Unlock()
 	for i := range customers {
 		c, err := w.offers.Customer(ctx, w.c, fmt.Sprint("c", i))

@@ -16,6 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
@@ -302,6 +303,7 @@ func (f failingList) OpenReadWrite(name string, c vfs.DiskWriteCategory, o ...vf
 // What is not on the list is not acknowledged; nothing more is forgotten until the
 // next start has mended it.
 func TestNoErasureWithoutItsList(t *testing.T) {
+	suite.Parallel(t)
 	mem := vfs.NewMem()
 	x := newExits()
 	e, err := bare(failingList{mem}, x)

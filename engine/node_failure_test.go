@@ -15,6 +15,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -62,6 +63,7 @@ var errInjected = errors.New("injected: input/output error")
 //
 //test:norace
 func TestEveryFailedWriteIsCleanOrFatal(t *testing.T) {
+	suite.Parallel(t)
 	rng := basetest.Seeded(t)
 	failed, opened := 0, 0
 	const samples, first, last = 28, 30, 700
@@ -171,7 +173,8 @@ func loadFailing(t *testing.T, e *Engine, was *claims, rng *rand.Rand, x *exits)
 // A node whose storage has failed acknowledges nothing any more, also in a program
 // that embeds the engine and lives on.
 func TestADeadNodeAcknowledgesNothing(t *testing.T) {
-	for _, shards := range []int{1, 4} {
+	suite.Parallel(t)
+	for _, shards := range basetest.LogCounts() {
 		x := newExits()
 		toggle := &errorfs.Toggle{Injector: errorfs.InjectorFunc(func(op errorfs.Op) error {
 			if strings.HasSuffix(op.Path, ".log") && op.Kind.ReadOrWrite() == errorfs.OpIsWrite {
@@ -276,6 +279,7 @@ const stalledLimit = 2 * time.Second
 // A disk that hangs under what is not the log ends the process too: under the
 // views, while they are opened, under an upload, under the counters of refusals.
 func TestAStalledFileEndsTheNode(t *testing.T) {
+	suite.Parallel(t)
 	for dir, write := range map[string]func(*world) error{
 		"data/views": nil,
 		"data/spool": func(w *world) error {
@@ -329,6 +333,7 @@ func stallUnder(t *testing.T, dir string, write func(*world) error) {
 
 // Without it a server whose data directory was deleted goes on saying that payments succeeded, of which nothing is left.
 func TestAServerWithoutItsDirectoryRefusesAllChanges(t *testing.T) {
+	suite.Parallel(t)
 	x, mem := newExits(), vfs.NewMem()
 	e, err := bare(mem, x)
 	if err != nil {

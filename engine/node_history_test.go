@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/clock"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // trio are three nodes with one clock, of which a leads.
@@ -74,6 +75,7 @@ func (n *trio) answersOf(w *world, p *past) string {
 // Without it a node that was away while records were archived would deny them, and redeem a
 // second time for an order that it has forgotten.
 func TestANodeThatWasAwayHasTheHistory(t *testing.T) {
+	suite.Parallel(t)
 	for name, snapshot := range map[string]bool{"by the log": false, "by a snapshot": true} {
 		t.Run(name, func(t *testing.T) {
 			n := newTrio(t)

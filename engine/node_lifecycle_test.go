@@ -20,6 +20,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/internal/clock"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
@@ -29,7 +30,7 @@ import (
 // unknown; what was acknowledged is there afterwards; nothing is left running
 // (TestMain looks for goroutines).
 func TestCloseUnderLoad(t *testing.T) {
-	for _, shards := range []int{1, 4} {
+	for _, shards := range basetest.LogCounts() {
 		w := newWorld(t, shards)
 		ctx := context.Background()
 		w.shop().Add(w.shop().TenPercent("Close", "", `,"redemption":{"quantity":null}`).ID, "CLOSE", `{}`)
@@ -171,6 +172,7 @@ func TestDirectoriesAreNotMistaken(t *testing.T) {
 //
 //test:norace
 func TestBootstrapIsFinished(t *testing.T) {
+	suite.Parallel(t)
 	rng := basetest.Seeded(t)
 	for range 12 {
 		mem := vfs.NewCrashableMem()
@@ -207,7 +209,8 @@ func (d *lowDisk) GetDiskUsage(string) (vfs.DiskUsage, error) {
 // Below the watermark changes are not done, while reads, refusals and replays go
 // on; above it everything does again.
 func TestDiskWatermark(t *testing.T) {
-	for _, shards := range []int{1, 4} {
+	suite.Parallel(t)
+	for _, shards := range basetest.LogCounts() {
 		disk := &lowDisk{FS: vfs.NewMem()}
 		disk.free.Store(1 << 30)
 		e := open(t, disk, func(c *Config) { c.node.Logs, c.DiskLowBytes = shards, 1<<20 })
@@ -307,6 +310,7 @@ func (c *wallClock) UnixMilli() int64 { return c.System.UnixMilli() + c.shift.Lo
 // or it would spend replicated time for ever: nothing is done until it is right
 // again, while reads and replays go on.
 func TestClockJump(t *testing.T) {
+	suite.Parallel(t)
 	wall := new(wallClock)
 	e := open(t, vfs.NewMem(), func(c *Config) { c.Clock = wall })
 	w := &world{t: t, Engine: e, c: e.offers.Default()}
@@ -331,6 +335,7 @@ func TestClockJump(t *testing.T) {
 // refuse every change until somebody restarts it; or the way out would accept a
 // clock that is wrong, or all that come after it.
 func TestAnOperatorAcceptsTheClockOnce(t *testing.T) {
+	suite.Parallel(t)
 	wall, reg := new(wallClock), prometheus.NewRegistry()
 	e := open(t, vfs.NewMem(), func(c *Config) { c.Clock, c.node.Logs, c.Registerer = wall, 4, reg })
 	w := &world{t: t, Engine: e, c: e.offers.Default()}
@@ -423,7 +428,7 @@ func TestRequestsOutliveClose(t *testing.T) {
 // An engine that has closed cannot know what happened since, so it refuses nothing
 // from memory: a refusal needs a read index that began after the request (P1).
 func TestAClosedEngineRefusesNothing(t *testing.T) {
-	for _, shards := range []int{1, 4} {
+	for _, shards := range basetest.LogCounts() {
 		w := newWorld(t, shards)
 		ctx := context.Background()
 		w.shop().Add(w.shop().TenPercent("Closed", "", "").ID, "USED", `{}`)
@@ -459,6 +464,7 @@ func TestAClosedEngineRefusesNothing(t *testing.T) {
 // gone that was not synced: the directory itself, its secret and the success are
 // there (P4).
 func TestPowerLossAfterTheFirstSuccess(t *testing.T) {
+	suite.Parallel(t)
 	fs := vfs.NewCrashableMem()
 	deep := func(c *Config) { c.Dir = "srv/scrip/data" }
 	e := open(t, fs, deep)

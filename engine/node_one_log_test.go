@@ -9,6 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -277,6 +278,7 @@ func (w *twoDays) goesOn() {
 
 // Without this an import that each log was half through with is never finished, or makes its codes twice.
 func TestLogsStaySeveralWhileAJobIsUnderWay(t *testing.T) {
+	suite.Parallel(t)
 	fs := newHeldFS()
 	w := newWorldOn(t, fs, 4)
 	t.Cleanup(fs.release)

@@ -9,12 +9,14 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Without it the address and the phone number of an erased customer are read for ever, in the metadata of her orders,
 // redemptions and events; or a return no longer knows that goods were in a sale.
 func TestTextsAboutAnErasedCustomerAreGone(t *testing.T) {
+	suite.Parallel(t)
 	for _, version := range []uint32{2, 3} { // up to 2 the texts are written down in the open
 		t.Run(fmt.Sprint("version ", version), func(t *testing.T) { textsAreGone(t, newWorld(t, 4, func(c *Config) { c.node.Supports = version })) })
 	}

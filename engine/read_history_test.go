@@ -15,6 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -53,6 +54,7 @@ var cursors = regexp.MustCompile(`"(next_)?cursor":"[^"]*"`)
 func newPast(t *testing.T, shards int) *past { return newPastOn(t, vfs.NewMem(), shards) }
 
 func newPastOn(t *testing.T, fs vfs.FS, shards int) *past {
+	suite.Parallel(t)
 	return newPastIn(newWorldOn(t, fs, shards), shards)
 }
 
@@ -186,7 +188,8 @@ func (p *past) same(want, when string) {
 //
 //test:norace
 func TestAnswersAreTheSameBeforeAndAfterArchiving(t *testing.T) {
-	for _, shards := range []int{1, 4} {
+	suite.Parallel(t)
+	for _, shards := range basetest.LogCounts() {
 		t.Run(fmt.Sprintf("shards=%d", shards), func(t *testing.T) {
 			p := newPast(t, shards)
 			p.archiveAll()

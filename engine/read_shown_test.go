@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -89,7 +90,8 @@ const (
 //
 //test:norace
 func TestWhatIsShownIsWhatTheLedgerHas(t *testing.T) {
-	for _, shards := range []int{1, 4} {
+	suite.Parallel(t)
+	for _, shards := range basetest.LogCounts() {
 		t.Run(fmt.Sprintf("shards=%d", shards), func(t *testing.T) {
 			s := &shown{world: newWorldOn(t, vfs.NewCrashableMem(), shards), rnd: basetest.Seeded(t),
 				now: shownState{redeemed: map[string]int64{}, last: map[string]int64{}, in: map[string]shownCampaign{}}}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -275,6 +276,7 @@ func TestAChangedOrderCountsAsItIsNow(t *testing.T) {
 
 // Without this each redemption of a shop that has no tills pays for those of others.
 func TestToBeNowhereAllocatesNothing(t *testing.T) {
+	suite.Serial(t)
 	w := twoBranches(t, "")
 	v := w.core.Catalog.View()
 	allocs := testing.AllocsPerRun(1000, func() {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -51,7 +52,8 @@ func (w *world) spend(codes, more string) *wire.RedeemResponse {
 // back, never has fewer than none, and its ledger says why it has what it has; after a
 // restart, too.
 func TestPointsAreNotOverspent(t *testing.T) {
-	for _, shards := range []int{1, 4} {
+	suite.Parallel(t)
+	for _, shards := range basetest.LogCounts() {
 		t.Run(fmt.Sprintf("shards=%d", shards), func(t *testing.T) {
 			w := newWorld(t, shards)
 			ctx := context.Background()

@@ -11,6 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -50,6 +51,7 @@ func (w *world) has(code string, want int64) {
 // Without it a shop whose payment fails, and which redeems the card again under a new key, takes the
 // order's amount twice; or the card pays what a code has taken off already.
 func TestACardPaysAnOrderOnceUnderWhateverKey(t *testing.T) {
+	suite.Parallel(t)
 	for _, source := range []string{"header", "tracking_id", core.SourceOrderSource, core.SourceOrder} {
 		t.Run(source, func(t *testing.T) {
 			w := newWorld(t, 1)

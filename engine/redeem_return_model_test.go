@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -267,6 +268,7 @@ func (s *shop) check() {
 // that goods never give back to, a retry or a restart that says something else: each shows
 // here as books that differ.
 func TestReturnsAddUp(t *testing.T) {
+	suite.Parallel(t)
 	for shards, stacked := range map[int]int{1: 4, 4: 1} { // order: each for itself
 		t.Run(fmt.Sprint("shards=", shards), func(t *testing.T) {
 			s := openShop(newWorld(t, shards), basetest.Seeded(t), stacked)

@@ -7,12 +7,14 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Without it a shop refunds the goods of one order twice: once by the redemption of the discount code, and once by
 // that of the gift card that another request has paid with.
 func TestGoodsComeBackOnceHoweverManyRequestsRedeemed(t *testing.T) {
+	suite.Parallel(t)
 	ctx := context.Background()
 	for _, policy := range []string{wire.PolicyKeep, wire.PolicyRecompute} {
 		for first := range 2 {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -98,6 +99,7 @@ func TestRulesOfSeveralCodes(t *testing.T) {
 // Without this a redemption that began after the answer to a change passes by the old rule
 // (P7), be it one campaign's or that of many.
 func TestChangedRulesAreFollowedAtOnce(t *testing.T) {
+	suite.Parallel(t)
 	f := func(name string, campaigns int, change func(w *world, rule string)) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, 4)

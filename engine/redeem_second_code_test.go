@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -209,6 +210,7 @@ func TestCodesOfOneOrderAtOneInstant(t *testing.T) {
 // Without this each first redemption on an order reads files, to find that there was none before it; or a redemption is
 // forgotten, and the next code takes from the whole order.
 func TestTheFirstRedemptionOnAnOrderIsKnownFromMemory(t *testing.T) {
+	suite.Serial(t)
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	p := offers.ProjectOf(&w.c, w.core.Catalog.View())

@@ -10,6 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -109,6 +110,7 @@ func TestCodesOfSeveralShards(t *testing.T) {
 // Without it whoever asks for several shards, as the first releases offered, could not combine the codes of a new directory, nor
 // start it again with another number in the settings.
 func TestShardsOfANewDirectoryRefuseNothing(t *testing.T) {
+	suite.Parallel(t)
 	fs := vfs.NewMem()
 	ask := func(shards int) func(*Config) { return func(c *Config) { c.Shards = shards } }
 	w := newWorldOn(t, fs, 0, ask(4))

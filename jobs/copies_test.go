@@ -18,6 +18,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // spools are those of three nodes, which share a city.
@@ -135,7 +136,7 @@ func (s *spools) close(i int) {
 // another one goes on that has the file and the list of failed rows from it, or from a third.
 func TestAnotherNodeGoesOnWithAnImport(t *testing.T) {
 	seed := seedOf(t)
-	for point := range crashPoints(t) {
+	for point := range suite.CrashPoints(t) {
 		rng := rand.New(rand.NewPCG(seed, uint64(point)))
 		c := newCity(t, 1+rng.IntN(3))
 		e, s := randomFile(rng), &spools{}

@@ -5,8 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"os"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -15,18 +13,11 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// crashPoints is how many crashes a test tries.
-func crashPoints(t testing.TB) int {
-	if n, err := strconv.Atoi(os.Getenv("SCRIP_CRASH_POINTS")); err == nil && n > 0 {
-		return n
-	}
-	return 200
-}
 
 // crash is a gate that lets the process die at a step, counted over the host's
 // calls and the file system's operations.
@@ -184,7 +175,7 @@ func (e *expected) check(t *testing.T, c *city, r *Runner, job uint32, f *catalo
 // with any part of what was not synced gone.
 func TestCrashDuringImport(t *testing.T) {
 	seed := seedOf(t)
-	for point := range crashPoints(t) {
+	for point := range suite.CrashPoints(t) {
 		rng := rand.New(rand.NewPCG(seed, uint64(point)))
 		c := newCity(t, 1+rng.IntN(3))
 		e := randomFile(rng)
@@ -224,7 +215,7 @@ func TestCrashDuringImport(t *testing.T) {
 // asked for when it is cut short.
 func TestCrashDuringGenerate(t *testing.T) {
 	seed := seedOf(t)
-	for point := range crashPoints(t) / 4 {
+	for point := range suite.CrashPoints(t) / 4 {
 		rng := rand.New(rand.NewPCG(seed, uint64(point)))
 		c := newCity(t, 1+rng.IntN(3))
 		count := int64(1 + rng.IntN(90))

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without it: an acknowledged success could be lost, or counted twice, by a power
@@ -13,7 +15,7 @@ import (
 //test:norace
 func TestCrashAtAnyFileOperation(t *testing.T) {
 	rng := seeded(t)
-	points := crashPoints(t)
+	points := suite.CrashPoints(t)
 	queue := []crash{{vfs.NewCrashableMem(), newHistory()}}
 	snapshots := 0
 	for checked := 0; checked < points && !t.Failed(); checked++ {

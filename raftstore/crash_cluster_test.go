@@ -16,6 +16,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // storm is a cluster to which everything happens at once, and its clients.
@@ -311,7 +312,7 @@ func TestClusterCrashesLoseAndRepeatNothing(t *testing.T) {
 		rng := rand.New(rand.NewPCG(s.rng.Uint64(), uint64(who)))
 		clients.Go(func() { s.client(who, rng) })
 	}
-	for range crashPoints(t) / 20 {
+	for range max(suite.CrashPoints(t)/20, 3) {
 		s.strike()
 		if s.rng.IntN(2) == 0 {
 			s.calm()

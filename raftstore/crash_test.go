@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"math/rand/v2"
-	"os"
-	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -14,21 +12,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 )
-
-// defaultCrashPoints are checked by make test; SCRIP_CRASH_POINTS asks for more.
-const defaultCrashPoints = 200
-
-func crashPoints(t *testing.T) int {
-	s := os.Getenv("SCRIP_CRASH_POINTS")
-	if s == "" {
-		return defaultCrashPoints
-	}
-	n, err := strconv.Atoi(s)
-	if err != nil || n < 1 {
-		t.Fatalf("SCRIP_CRASH_POINTS=%q: want a positive number", s)
-	}
-	return n
-}
 
 // history is what a client may claim: who was proposed and who was acknowledged.
 type history struct {

@@ -5,29 +5,14 @@ import (
 	"context"
 	"errors"
 	"math/rand/v2"
-	"os"
-	"strconv"
 	"sync"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
-
-// defaultCrashPoints are checked by make test; SCRIP_CRASH_POINTS asks for more.
-const defaultCrashPoints = 100
-
-func crashPoints(t *testing.T) int {
-	s := os.Getenv("SCRIP_CRASH_POINTS")
-	if s == "" {
-		return defaultCrashPoints
-	}
-	n, err := strconv.Atoi(s)
-	if err != nil || n < 1 {
-		t.Fatalf("SCRIP_CRASH_POINTS=%q: want a positive number", s)
-	}
-	return n
-}
 
 // crasher photographs a disk before some of the changes of it. It fails nothing.
 type crasher struct {
@@ -71,7 +56,7 @@ func TestCrashAtAnyFileOperation(t *testing.T) {
 	}
 	want := rebuilt(t, w)
 	queue := []*vfs.MemFS{vfs.NewCrashableMem()}
-	for n := crashPoints(t); n > 0 && !t.Failed(); n-- {
+	for n := (suite.CrashPoints(t) + 1) / 2; n > 0 && !t.Failed(); n-- {
 		if len(queue) == 0 {
 			t.Fatal("no crash was taken")
 		}

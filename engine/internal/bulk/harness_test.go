@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/handout"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,7 +24,7 @@ func newWorld(t *testing.T, shards int, change ...func(*base.Config)) *world {
 	t.Helper()
 	w := &world{World: basetest.New(t, shards, change...)}
 	w.begin()
-	t.Cleanup(func() { w.Jobs.Close() })
+	suite.Cleanup(t, func() { w.Jobs.Close() })
 	return w
 }
 

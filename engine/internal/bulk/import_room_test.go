@@ -7,6 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,7 +17,7 @@ import (
 //test:norace
 func TestWhatAnImportTakesIsKnownBefore(t *testing.T) {
 	const rows = 3000
-	for _, shards := range []int{1, 4} {
+	for _, shards := range basetest.LogCounts() {
 		w := newWorld(t, shards)
 		w.TenPercent("Spring", "", "")
 		w.Campaign(`{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)

@@ -112,7 +112,7 @@ func newSink(t *testing.T, q *queue, shards int, put *wire.SinkPut) (w *world, s
 // Without it a warehouse that reads the queue has a code that was deleted before it was made, or lacks one: whatever the
 // queue loses, and while another node begins to lead.
 func TestAQueueGetsEveryEventInTheOrderOfItsCode(t *testing.T) {
-	for _, shards := range []int{1, 4} {
+	for _, shards := range basetest.LogCounts() {
 		rng := basetest.Seeded(t)
 		q := &queue{flaky: rand.New(rand.NewPCG(rng.Uint64(), 1))}
 		w, _ := newSink(t, q, shards, &wire.SinkPut{})

@@ -122,7 +122,7 @@ func redeems(code string) string {
 
 // Without it a shop that has its queue read from the beginning, in the next minute or after years, redeems everything once more.
 func TestAQueueThatIsReadAgainRedeemsNothingTwice(t *testing.T) {
-	for _, shards := range []int{1, 4} {
+	for _, shards := range basetest.LogCounts() {
 		rng := basetest.Seeded(t)
 		q := &inbox{lost: rand.New(rand.NewPCG(rng.Uint64(), 1))}
 		w, state := newInbox(t, q, shards)

@@ -156,7 +156,7 @@ func (w *warehouse) differs(of *world) string {
 // Without it a report in SQL says something else than Scrip: after a lost answer, a change of the leader, an order that was
 // changed or came back, and for a database that is new.
 func TestTablesHaveWhatThereIs(t *testing.T) {
-	for _, shards := range []int{1, 4} {
+	for _, shards := range basetest.LogCounts() {
 		rng := basetest.Seeded(t)
 		db := &warehouse{flaky: rand.New(rand.NewPCG(rng.Uint64(), 1))}
 		w := &world{World: basetest.New(t, shards), queues: db}

@@ -61,7 +61,7 @@ func (w *world) createSome(name string, n int) {
 
 // Without it one event that its receiver cannot take holds up all others, here and after a restart.
 func TestARefusedEventHoldsUpNoOther(t *testing.T) {
-	for _, shards := range []int{1, 4} {
+	for _, shards := range basetest.LogCounts() {
 		shop := &receiver{refuses: "BAD"}
 		w, state := newHook(t, shop, shards)
 		w.Create("BAD", plainCode)

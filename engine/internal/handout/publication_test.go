@@ -96,7 +96,7 @@ func TestACrowdGetsOneCodeEach(t *testing.T) {
 // Whoever asks again, by a name, a key or because one is all that there is, gets what he has:
 // also when the pool is empty, after a restart, and a month later.
 func TestWhoAsksAgainGetsTheSameCode(t *testing.T) {
-	for _, shards := range []int{1, 4} {
+	for _, shards := range basetest.LogCounts() {
 		w := newWorld(t, shards)
 		camp := w.TenPercent("Again", `,"join_once":true`, "").ID
 		for i := range 64 { // each shard has some

@@ -18,6 +18,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/clock"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,12 +39,13 @@ type World struct {
 	open   bool
 }
 
-// New opens a new directory, and closes it when the test ends.
+// New opens a new directory, and closes it when the test ends. It makes the test parallel.
 func New(t testing.TB, shards int, change ...func(*base.Config)) *World {
 	t.Helper()
+	suite.Parallel(t)
 	w := &World{TB: t, Clock: clock.NewFakeMilli(Epoch), Keys: new(atomic.Int64), fs: vfs.NewMem(), shards: shards, change: change}
 	w.Open()
-	t.Cleanup(w.Close)
+	suite.Cleanup(t, w.Close)
 	return w
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Cluster is several worlds that hold the same, over a network that can have faults.
@@ -22,6 +23,7 @@ type Cluster struct {
 // NewCluster starts nodes, up to seven, which are members of every group when it returns.
 func NewCluster(t testing.TB, nodes int, change ...func(*base.Config)) *Cluster {
 	t.Helper()
+	suite.Parallel(t)
 	const ids = "abcdefg"
 	ctx, cancel := context.WithTimeout(context.Background(), await.Max())
 	t.Cleanup(cancel)
