@@ -16,7 +16,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	suite.Configure()
+	suite.Configure(m)
 	// Pebble leaves this one behind when Close meets a WAL that has failed. Its
 	// other goroutines would still tell of a DB that was not closed.
 	goleak.VerifyTestMain(m, goleak.IgnoreTopFunction("github.com/cockroachdb/pebble/v2.(*ConcurrencyLimitScheduler).periodicGranter"))

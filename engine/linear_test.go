@@ -142,8 +142,10 @@ func runHistory(t *testing.T, shards int) {
 			if left.Add(1) != crashAt+1 || last {
 				return
 			}
-			h.Freeze()
+			// Stop the clients first: every operation after Freeze has an unknown outcome, and the
+			// checker can search only a few of those.
 			dead.Store(true)
+			h.Freeze()
 			crash <- fs.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: cut.IntN(101), RNG: cut})
 		}
 		var wg sync.WaitGroup

@@ -51,6 +51,8 @@ func TestTheClusterSaysWhoHasNoRoom(t *testing.T) {
 		w.until(ctx, "changes are refused", func(s *ClusterStatus) bool {
 			return strings.HasSuffix(nodeNamed(s, "c").Refuses, "free some on a, b") && strings.HasSuffix(w.RefusesChanges(), "free some on a, b")
 		})
+	}
+	for _, w := range []*world{a, b, c} { // each node reports on all, so all must have noticed first
 		nodes, err := w.Nodes(ctx, w.c)
 		w.ok(err)
 		for _, n := range nodes.Data {

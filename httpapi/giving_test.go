@@ -13,6 +13,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -163,12 +164,13 @@ func startReal(t *testing.T) *realServer {
 
 func openReal(t *testing.T) *engine.Engine {
 	t.Helper()
+	suite.Parallel(t)
 	e, err := engine.Open(engine.Config{Dir: "data", FS: vfs.NewMem(), HeartbeatTimeout: 50 * time.Millisecond, Logger: slog.New(slog.DiscardHandler),
 		AppID: "first", AppToken: goodToken, Exit: func(code int, reason string) { t.Errorf("the engine wanted to exit %d: %s", code, reason) }})
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() {
+	suite.Cleanup(t, func() {
 		if err := e.Close(); err != nil {
 			t.Error(err)
 		}

@@ -14,11 +14,15 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	suite.Configure(m)
+	goleak.VerifyTestMain(m)
+}
 
 func seedOf(t testing.TB) uint64 {
 	seed := uint64(time.Now().UnixNano())

@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
@@ -36,6 +37,7 @@ type cluster struct {
 const clusterHeartbeat = 600 * time.Millisecond
 
 func newCluster(t testing.TB, rng *rand.Rand) *cluster {
+	suite.Parallel(t)
 	c := &cluster{
 		t: t, net: faultnet.New(rng), disks: map[string]*vfs.MemFS{}, nodes: map[string]*node{},
 		group: testGroup, change: func(*Config) {},

@@ -19,12 +19,15 @@ import (
 	"github.com/cespare/xxhash/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"go.uber.org/goleak"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 func TestMain(m *testing.M) {
 	if os.Getenv(reexecEnv) != "" {
 		reexecuted() // ends the process
 	}
+	suite.Configure(m)
 	// Pebble leaves this one behind when Close meets a WAL that has failed. Its
 	// other goroutines would still tell of a DB that was not closed.
 	goleak.VerifyTestMain(m, goleak.IgnoreTopFunction("github.com/cockroachdb/pebble/v2.(*ConcurrencyLimitScheduler).periodicGranter"),

@@ -11,10 +11,14 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/shard"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	suite.Configure(m)
+	goleak.VerifyTestMain(m)
+}
 
 // drawn is chance that rapid can shrink.
 type drawn struct{ t *rapid.T }

@@ -1,35 +1,17 @@
 package main
 
 import (
-	"net"
 	"strconv"
 	"strings"
 	"syscall"
 	"testing"
-)
 
-// freePorts is the first of n ports of this machine that nobody uses.
-func freePorts(t *testing.T, n int) int {
-	t.Helper()
-	for first := 20000; first+n < 32000; first += n { // below those that the system gives to clients
-		free := true
-		for port := first; free && port < first+n; port++ {
-			ln, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
-			if free = err == nil; free {
-				free = ln.Close() == nil
-			}
-		}
-		if free {
-			return first
-		}
-	}
-	t.Fatal("no ports are free")
-	return 0
-}
+	"github.com/scrip-engine/scrip/internal/dev/suite"
+)
 
 // Without it: what README.md promises of a machine that fails is not so, or nobody can see it.
 func TestDemoOfACluster(t *testing.T) {
-	p := start(t, nil, "cluster", "demo", "--data", t.TempDir(), "--port", strconv.Itoa(freePorts(t, 30)), "--rest", "1ms")
+	p := start(t, nil, "cluster", "demo", "--data", t.TempDir(), "--port", strconv.Itoa(suite.FreePorts(t, 30)), "--rest", "1ms")
 	if status, body := paste(t, strings.TrimSpace(p.until(t, "  curl "))); status != 200 {
 		t.Errorf("the line to copy: %d %s", status, body)
 	}

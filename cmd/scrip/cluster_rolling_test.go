@@ -16,6 +16,7 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -30,7 +31,7 @@ type clusterOf struct {
 // startCluster starts three nodes, which are members when it returns.
 func startCluster(t *testing.T) *clusterOf {
 	t.Helper()
-	c := &clusterOf{t: t, dir: t.TempDir(), port: freePorts(t, 9)}
+	c := &clusterOf{t: t, dir: t.TempDir(), port: suite.FreePorts(t, 9)}
 	for range 2 { // an authority that is there signs again
 		if r := call(t, "cluster", "certs", filepath.Join(c.dir, "certs"), "n1", "n2", "n3"); r.code != codeDone {
 			t.Fatal(r)

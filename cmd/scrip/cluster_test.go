@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -69,7 +70,7 @@ func TestCommandsOfAClusterWaitForTheirEnd(t *testing.T) {
 // Without it: a node that waits for a cluster cannot be stopped, or its supervisor takes the stop for
 // a failure.
 func TestANodeThatWaitsForOthersCanBeStopped(t *testing.T) {
-	port := freePorts(t, 2)
+	port := suite.FreePorts(t, 2)
 	ctx, stop := context.WithCancel(t.Context())
 	others, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
 	if err != nil {

@@ -16,6 +16,7 @@ import (
 
 	"go.uber.org/goleak"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -31,6 +32,7 @@ func TestMain(m *testing.M) {
 		main()
 	}
 	clearSettings()
+	suite.Configure(m)
 	goleak.VerifyTestMain(m,
 		// fasthttp keeps one clock for the whole process, and the sweeper of its worker pool looks
 		// every ten seconds whether it is to stop.

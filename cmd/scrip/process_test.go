@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/internal/certfiles/certtest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -96,6 +97,7 @@ func start(t *testing.T, env []string, args ...string) *process {
 // startWith lets prepare change the process before it begins.
 func startWith(t *testing.T, prepare func(*process), env []string, args ...string) *process {
 	t.Helper()
+	suite.Parallel(t)
 	ctx := context.Background()
 	if end, ok := t.Deadline(); ok {
 		var cancel context.CancelFunc

@@ -16,6 +16,7 @@ import (
 
 	"github.com/scrip-engine/scrip/httpapi"
 	"github.com/scrip-engine/scrip/internal/certfiles/certtest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -67,7 +68,7 @@ func TestANodeWhosePortIsTakenDoesNotJoin(t *testing.T) {
 
 // Without it: clients wait for a node that starts, instead of asking another one.
 func TestANodeThatStartsSaysSo(t *testing.T) {
-	port := freePorts(t, 3)
+	port := suite.FreePorts(t, 3)
 	at := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port+i)) }
 	others, err := net.Listen("tcp", at(0))
 	if err != nil {

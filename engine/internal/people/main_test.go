@@ -7,6 +7,6 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	suite.Configure()
+	suite.Configure(m)
 	m.Run()
 }

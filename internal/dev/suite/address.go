@@ -9,22 +9,34 @@ import (
 
 // FreeAddress reserves a loopback TCP address until the test ends, for a server that needs its
 // address before it starts or keeps it across restarts.
-//
-// The port is below the ephemeral range, so no outgoing connection takes it. A UDP socket on the
-// same port is the lock that excludes other tests, including those in other processes.
 func FreeAddress(t testing.TB) string {
 	t.Helper()
-	const firstPort, ports, attempts = 12_000, 8_000, 1000
+	return loopback(FreePorts(t, 1))
+}
+
+// FreePorts reserves n consecutive loopback TCP ports until the test ends, and returns the first.
+//
+// The ports are below the ephemeral range, so no outgoing connection takes them. A UDP socket on
+// each is the lock that excludes other tests, including those in other processes.
+func FreePorts(t testing.TB, n int) int {
+	t.Helper()
+	const lowest, ports, attempts = 12_000, 8_000, 100
 	var err error
 	for range attempts {
-		address := fmt.Sprintf("127.0.0.1:%d", firstPort+rand.IntN(ports))
-		if err = reserve(t, address); err == nil {
-			return address
+		first := lowest + rand.IntN(ports-n)
+		err = nil
+		for i := 0; i < n && err == nil; i++ {
+			err = reserve(t, loopback(first+i))
+		}
+		if err == nil {
+			return first
 		}
 	}
-	t.Fatalf("no free port: %v", err)
-	return ""
+	t.Fatalf("no %d free ports: %v", n, err)
+	return 0
 }
+
+func loopback(port int) string { return fmt.Sprintf("127.0.0.1:%d", port) }
 
 func reserve(t testing.TB, address string) error {
 	lock, err := net.ListenPacket("udp", address)

@@ -12,23 +12,29 @@ import (
 	"testing"
 )
 
-// Configure sets the defaults of a test binary. Call it from TestMain, before the tests run.
-// The -parallel flag and GOGC take precedence.
-func Configure() {
-	// Most tests wait for elections and background workers, so one test per CPU leaves it idle.
-	const minParallel = 8
+// Configure tunes a test binary that opens many short-lived engines. Call it from TestMain. The
+// -parallel flag and GOGC take precedence, and benchmarks and fuzzing are not affected.
+func Configure(m *testing.M) {
 	flag.Parse()
-	explicit := false
-	flag.Visit(func(f *flag.Flag) {
-		explicit = explicit || f.Name == "test.parallel" || f.Name == "test.fuzz"
-	})
-	if !explicit {
+	given := map[string]bool{}
+	flag.Visit(func(f *flag.Flag) { given[f.Name] = true })
+	if given["test.bench"] || given["test.fuzz"] {
+		return
+	}
+	if !given["test.parallel"] {
+		// Most tests wait for elections and background workers, so one per CPU would leave it idle.
+		const minParallel = 8
 		if err := flag.Set("test.parallel", strconv.Itoa(max(minParallel, runtime.GOMAXPROCS(0)))); err != nil {
 			panic(err)
 		}
 	}
 	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(300) // as in the server
+		// An engine embeds sync.Pools, which keep it reachable for two collections after Close. At
+		// a GC percentage of 50 or more, closed engines would therefore grow the heap without bound.
+		// The ballast, which is never touched and lives as long as m, keeps collections infrequent.
+		const gcPercent, ballastBytes = 25, 512 << 20
+		debug.SetGCPercent(gcPercent)
+		runtime.AddCleanup(m, func([]byte) {}, make([]byte, ballastBytes))
 	}
 	disableHugePages()
 }
