@@ -9,36 +9,45 @@ import (
 	"time"
 )
 
-// test is one function of a package.
+// test identifies a top-level test function.
 type test struct{ Package, Name string }
 
-// unsteady is a test that failed, and passed alone.
-type unsteady struct {
+// flaky is a test that failed and then passed on its own.
+type flaky struct {
 	test
 	Took time.Duration
 }
 
-func readUnsteady(file string) (all []unsteady, err error) {
+// readFlaky returns the tests that appendFlaky recorded in file.
+func readFlaky(file string) (all []flaky, err error) {
 	if file == "" {
 		return nil, nil
 	}
 	text, err := os.ReadFile(file)
-	if errors.Is(err, fs.ErrNotExist) || err == nil && len(bytes.TrimSpace(text)) == 0 {
+	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	return all, json.Unmarshal(text, &all)
+	for line := range bytes.Lines(text) {
+		var one flaky
+		if err := json.Unmarshal(line, &one); err != nil {
+			return nil, err
+		}
+		all = append(all, one)
+	}
+	return all, nil
 }
 
-func writeUnsteady(file string, all []unsteady) error {
+// appendFlaky adds one line to file, which concurrent runs may share.
+func appendFlaky(file string, one flaky) error {
 	if file == "" {
 		return nil
 	}
-	text, err := json.Marshal(all)
+	f, err := os.OpenFile(file, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o600)
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(file, text, 0o600)
+	return errors.Join(json.NewEncoder(f).Encode(one), f.Close())
 }

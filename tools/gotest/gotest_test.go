@@ -59,7 +59,7 @@ func (s *shown) run(files ...string) (int, string) {
 
 // Without it: a run that was green hides a mistake, or one that is red for nothing stops everybody.
 func TestGotest(t *testing.T) {
-	s := &shown{t, t.TempDir(), filepath.Join(t.TempDir(), "unsteady")}
+	s := &shown{t, t.TempDir(), filepath.Join(t.TempDir(), "flaky")}
 	t.Chdir(s.dir)
 	if err := os.WriteFile("go.mod", []byte("module example.com/m\n\ngo 1.26\n"), 0o600); err != nil {
 		t.Fatal(err)
@@ -100,7 +100,7 @@ func TestGotest(t *testing.T) {
 	f(0, "ok  \texample.com/m/p", file("TestThen", `t.Error("a busy machine")`))
 	_, out = s.run(file("TestSoon", `t.Error("a busy machine")`))
 	for _, name := range []string{"TestNow", "TestThen", "TestSoon"} {
-		if !strings.Contains(out, "\nunsteady: "+name+" of example.com/m/p") {
+		if !strings.Contains(out, "\nflaky: "+name+" of example.com/m/p") {
 			t.Errorf("%s is not named at the end:\n%s", name, out)
 		}
 	}

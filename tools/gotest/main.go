@@ -18,10 +18,10 @@ const (
 )
 
 // strict are tests of which one failure in a thousand runs is a mistake in the product.
-var strict = regexp.MustCompile(`Crash|PowerLoss|Kill|Linear|Doctored|Model|Audit|Nemesis|Soak`)
+var strict = regexp.MustCompile(`Crash|PowerLoss|Kill|Linear|Concurrent|Doctored|Model|Audit|Nemesis|Soak`)
 
 func main() {
-	r := &runner{out: os.Stdout, note: os.Getenv("GOTEST_UNSTEADY"), start: goTest}
+	r := &runner{out: os.Stdout, note: os.Getenv("GOTEST_FLAKY"), start: goTest}
 	code, err := r.run(os.Args[1:])
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "gotest:", err)
@@ -42,19 +42,19 @@ func goTest(args []string) (events io.Reader, wait func() error, err error) {
 
 type runner struct {
 	out   io.Writer
-	note  string // the file of what was unsteady; "" for none
+	note  string // the file of what was flaky; "" for none
 	start func(args []string) (events io.Reader, wait func() error, err error)
 }
 
 // run returns the exit code.
 func (r *runner) run(args []string) (int, error) {
 	flags, packages := split(args)
-	known, err := readUnsteady(r.note)
+	p := &printer{out: r.out, verbose: slices.Contains(flags, "-v")}
+	code, err := r.once(p, flags, packages)
 	if err != nil {
 		return 1, err
 	}
-	p := &printer{out: r.out, verbose: slices.Contains(flags, "-v")}
-	code, err := r.once(p, flags, packages)
+	known, err := readFlaky(r.note)
 	if err != nil {
 		return 1, err
 	}
@@ -82,11 +82,12 @@ func (r *runner) run(args []string) (int, error) {
 			if failed != 0 || !alone.passed[t] {
 				return max(failed, 1), alone.fail()
 			}
-			known = append(known, unsteady{t, time.Since(began)})
+			retried := flaky{t, time.Since(began)}
+			if err := appendFlaky(r.note, retried); err != nil {
+				return 1, err
+			}
+			known = append(known, retried)
 			p.held = alone.held
-		}
-		if err := writeUnsteady(r.note, known); err != nil {
-			return 1, err
 		}
 	}
 	return 0, p.pass(known)

@@ -177,12 +177,12 @@ func (p *printer) fail() error {
 	return p.err
 }
 
-// pass names what was unsteady above the last line.
-func (p *printer) pass(known []unsteady) error {
+// pass names what was flaky above the last line.
+func (p *printer) pass(known []flaky) error {
 	last := p.held
 	p.held = ""
 	for _, u := range known {
-		p.print(fmt.Sprintf("unsteady: %s of %s failed, and passed when it was tried again alone\n", u.Name, u.Package))
+		p.print(fmt.Sprintf("flaky: %s of %s failed, and passed when it was tried again alone\n", u.Name, u.Package))
 	}
 	p.print(last)
 	p.flush()
