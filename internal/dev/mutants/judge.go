@@ -12,6 +12,7 @@ import (
 // verdict is what became of one mutant.
 type verdict struct {
 	caught bool
+	passed bool     // the test ran and passed despite the mutant
 	tests  []string // that failed, in the order in which they did
 	why    string   // not caught: what happened instead
 	output string   // not caught: what go test said
@@ -89,6 +90,7 @@ func judge(events []event) verdict {
 	case len(failed) == 0 && packageFailed:
 		v.why = "the package failed, but none of its tests did"
 	case len(failed) == 0:
+		v.passed = true
 		v.why = "MISSED: the test passes with the code broken"
 	default:
 		return verdict{caught: true, tests: failed}

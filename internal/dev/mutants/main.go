@@ -30,10 +30,11 @@ func main() {
 	listName := flag.String("list", "internal/dev/mutants/mutants.txt", "the list of mutants, relative to -root")
 	rootName := flag.String("root", ".", "the root of the tree")
 	only := flag.String("only", "", "run only the mutants whose names match this expression")
+	byChanges := flag.Bool("changed", false, "run only the mutants affected by the files given as arguments")
 	flag.Parse()
 	// Interrupted, it still removes its files and ends the test it started.
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
-	err := runList(ctx, os.Stdout, *rootName, *listName, *only)
+	err := runList(ctx, os.Stdout, *rootName, *listName, selection{only: *only, byChanges: *byChanges, changed: flag.Args()})
 	stop()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "mutants:", err)
@@ -43,8 +44,8 @@ func main() {
 
 // runList runs the mutants of a list and prints a line for each; it returns an
 // error unless all were caught.
-func runList(ctx context.Context, out io.Writer, root, listName, only string) error {
-	wanted, err := regexp.Compile(only)
+func runList(ctx context.Context, out io.Writer, root, listName string, s selection) error {
+	wanted, err := regexp.Compile(s.only)
 	if err != nil {
 		return fmt.Errorf("-only: %w", err)
 	}
@@ -57,6 +58,13 @@ func runList(ctx context.Context, out io.Writer, root, listName, only string) er
 		return fmt.Errorf("%s: %w", listName, err)
 	}
 	list = slices.DeleteFunc(list, func(m mutant) bool { return !wanted.MatchString(m.name) })
+	if s.byChanges && !slices.Contains(s.changed, listName) {
+		list = slices.DeleteFunc(list, func(m mutant) bool { return !m.affectedBy(s.changed) })
+		if len(list) == 0 {
+			fmt.Fprintln(out, "mutants: the changed files affect none")
+			return nil
+		}
+	}
 	scratch, err := os.MkdirTemp("", "mutants-")
 	if err != nil {
 		return err
@@ -86,7 +94,7 @@ func runList(ctx context.Context, out io.Writer, root, listName, only string) er
 	fmt.Fprintf(out, "mutants: %d caught, %d missed\n", caught, len(missed))
 	switch {
 	case caught+len(missed) == 0:
-		return fmt.Errorf("no mutant in %s matches %q", listName, only)
+		return fmt.Errorf("no mutant in %s matches %q", listName, s.only)
 	case len(missed) > 0:
 		return fmt.Errorf("not caught: %s: mend the test, or bring the entry in %s up to date", strings.Join(missed, ", "), listName)
 	}

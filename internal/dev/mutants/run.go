@@ -70,12 +70,24 @@ func (r runner) run(ctx context.Context, m mutant, built *binaries) (verdict, er
 	if v, ok := built.refused[m.name]; ok {
 		return v, nil
 	}
+	// Most mutants fail the quick size of their test. A few need four logs or more crash points.
+	v, err := r.runAtSize(ctx, m, built, "quick")
+	if err == nil && v.passed {
+		return r.runAtSize(ctx, m, built, "full")
+	}
+	return v, err
+}
+
+// runAtSize runs the mutant's test at one of the sizes of internal/dev/suite.
+func (r runner) runAtSize(ctx context.Context, m mutant, built *binaries, size string) (verdict, error) {
+	// The failure is expected, so rapid need neither minimize it (up to 30 s) nor save it in the tree.
+	env := append(os.Environ(), inVain, "SCRIP_TEST_SIZE="+size, "RAPID_SHRINKTIME=0s", "RAPID_NOFAILFILE=true")
 	if test, ok := built.tests[m.test[0]]; ok && built.asleep[m.name] {
 		args := append([]string{"tool", "test2json", "-p", test.ImportPath, "-t", test.binary,
 			"-test.v=test2json", "-test.failfast", "-test.timeout=" + testTimeout}, binaryFlags(m.test[1:])...)
-		return r.judge(ctx, test.Dir, append(os.Environ(), wakes+"="+m.name, inVain), args)
+		return r.judge(ctx, test.Dir, append(env, wakes+"="+m.name), args)
 	}
-	return r.runAlone(ctx, m)
+	return r.runAlone(ctx, m, env)
 }
 
 // binaryFlags are go test's flags as the test's binary knows them.
@@ -91,7 +103,7 @@ func binaryFlags(args []string) []string {
 }
 
 // runAlone builds the test with this mutant only.
-func (r runner) runAlone(ctx context.Context, m mutant) (verdict, error) {
+func (r runner) runAlone(ctx context.Context, m mutant, env []string) (verdict, error) {
 	content, err := os.ReadFile(filepath.Join(r.root, filepath.FromSlash(m.file)))
 	if err != nil {
 		return verdict{}, err
@@ -113,7 +125,7 @@ func (r runner) runAlone(ctx context.Context, m mutant) (verdict, error) {
 	// off: it would refuse some mutants, and what a linter notices is no proof about the tests.
 	args := []string{"test", "-overlay=" + overlay, "-json", "-vet=off", "-count=1", "-failfast",
 		"-timeout=" + testTimeout, "-gcflags=-N -l -dwarf=false", quickLink}
-	return r.judge(ctx, r.root, append(os.Environ(), inVain), append(args, m.test...))
+	return r.judge(ctx, r.root, env, append(args, m.test...))
 }
 
 // judge runs the go command, which runs a test, and tells from its events what became of the mutant.

@@ -42,6 +42,12 @@ func TestSum(t *testing.T) {
 	})
 }
 
+func TestAtFullSize(t *testing.T) {
+	if os.Getenv("SCRIP_TEST_SIZE") == "full" && sum(4) != 6 {
+		t.Error("sum(4)")
+	}
+}
+
 func TestNothing(t *testing.T) { sum(4) }
 
 func TestExits(t *testing.T) {
@@ -93,7 +99,7 @@ func TestVerdicts(t *testing.T) {
 		write(t, filepath.Join(root, "list.txt"),
 			"mutant: m\nbreaks: P2: sums are wrong\nfile: "+file+"\ntest: . "+test+"\n"+change)
 		var out bytes.Buffer
-		err := runList(context.Background(), &out, root, "list.txt", "")
+		err := runList(context.Background(), &out, root, "list.txt", selection{})
 		wantSummary := "\nmutants: 0 caught, 1 missed\n"
 		if strings.HasPrefix(want, "caught") {
 			wantSummary = "\nmutants: 1 caught, 0 missed\n"
@@ -107,6 +113,7 @@ func TestVerdicts(t *testing.T) {
 	}
 	f("-run ^TestSum$", "sum.go", wrongSum, "caught by TestSum (")
 	f("-tags alone -run ^TestSum$", "sum.go", wrongSum, "caught by TestSum (") // in a build of its own
+	f("-run ^TestAtFullSize$", "sum.go", wrongSum, "caught by TestAtFullSize (")
 	f("-run ^TestExits$", "sum.go", wrongSum, "caught by TestExits (")
 	f("-run ^TestPanics$", "sum.go", wrongSum, "caught by TestPanics (")
 	f("-run ^TestNothing$", "sum.go", wrongSum, "NOT CAUGHT: MISSED")
@@ -143,7 +150,7 @@ func TestInterruptEndsTheTest(t *testing.T) {
 	ended := make(chan error, 1)
 	go func() {
 		var out bytes.Buffer
-		ended <- runList(ctx, &out, root, "list.txt", "")
+		ended <- runList(ctx, &out, root, "list.txt", selection{})
 		listener.Close() // if the test never came, Accept must not wait for it
 	}()
 	conn, err := listener.Accept() // the mutant's test runs
@@ -165,7 +172,7 @@ func TestNothingSelected(t *testing.T) {
 	root := t.TempDir()
 	write(t, filepath.Join(root, "list.txt"), entry)
 	var out bytes.Buffer
-	err := runList(context.Background(), &out, root, "list.txt", "^another$")
+	err := runList(context.Background(), &out, root, "list.txt", selection{only: "^another$"})
 	if err == nil || !strings.Contains(err.Error(), "no mutant") {
 		t.Errorf("error %v, want that no mutant matches", err)
 	}
@@ -208,6 +215,18 @@ func TestProjectList(t *testing.T) {
 			if !bytes.Contains(tests, []byte("\nfunc "+name+"(")) {
 				t.Errorf("%s: %s has no %s", m.name, m.test[0], name)
 			}
+		}
+	}
+}
+
+func TestAffectedBy(t *testing.T) {
+	m := mutant{file: "shard/apply.go", test: []string{"./engine", "-run", "TestA"}}
+	for file, want := range map[string]bool{
+		"shard/apply.go": true, "engine/a_test.go": true, "engine/testdata/a.txt": true,
+		"shard/other.go": false, "engine/internal/node/a_test.go": false, "README.md": false,
+	} {
+		if got := m.affectedBy([]string{file}); got != want {
+			t.Errorf("%s: got %v, want %v", file, got, want)
 		}
 	}
 }
