@@ -22,8 +22,7 @@ endif
 VERSION ?= $(shell scripts/version.sh)
 BUILD_FLAGS := -trimpath -buildvcs=false -ldflags "-s -w -X main.version=$(VERSION)"
 
-# The tests' own bound is ten minutes for the whole; a package that needs this
-# long hangs.
+# A package that runs this long hangs.
 TEST_TIMEOUT ?= 20m
 CRASH_POINTS ?= 20000
 FUZZTIME ?= 30s
@@ -70,19 +69,39 @@ cluster: build ## run three nodes on this machine, and redeem while you kill one
 test-deps: ## install what the tests need: npm packages inside the repository, a C compiler
 	@scripts/test-deps.sh
 
-# Tests that drive the program find it at bin/scrip. The last lines are go test's.
+# The test tiers are described in docs/contributing/testing.md.
 .PHONY: test
-test: build test-deps ## run all tests, what is concurrent under the race detector
-	@scripts/test.sh -timeout $(TEST_TIMEOUT)
+test: build test-deps ## run all Go and end-to-end tests, then the concurrent core under the race detector
+	@scripts/test.sh all -timeout $(TEST_TIMEOUT)
+	@scripts/test.sh race-core -timeout $(TEST_TIMEOUT)
+
+# JOBS is the number of test targets that run at once; SIZE=quick shortens test-norace and test-race.
+JOBS ?= 2
+SIZE ?= full
+
+.PHONY: test-release
+test-release: ## run every test at full size, with the race detector throughout; needs Linux and root
+	$(MAKE) test-norace
+	$(MAKE) test-race
+	$(MAKE) --jobs=$(JOBS) --output-sync=target test-host mutants test-browser test-medusa test-connectors test-measure
+	$(MAKE) nemesis-short
+
+.PHONY: test-race
+test-race: build test-deps ## run all concurrent packages at full size under the race detector
+	@SCRIP_TEST_SIZE=$(SIZE) scripts/test.sh race -timeout 1h
+
+.PHONY: test-norace
+test-norace: build test-deps ## run the tests that test-race leaves out, at full size
+	@SCRIP_TEST_SIZE=$(SIZE) scripts/test.sh norace -timeout $(TEST_TIMEOUT)
 
 .PHONY: test-shards
 test-shards: ## run all tests with one shard of memory everywhere, and again with four
-	$(MAKE) test SHARDS=1
-	$(MAKE) test SHARDS=4
+	SCRIP_TEST_SIZE=$(SIZE) $(MAKE) test SHARDS=1
+	SCRIP_TEST_SIZE=$(SIZE) $(MAKE) test SHARDS=4
 
 .PHONY: test-measure
 test-measure: build ## run the tests of what compares Scrip with other databases
-	cd bench/measure && CGO_ENABLED=1 ../../scripts/gotest.sh -race -tags pebblegozstd -timeout $(TEST_TIMEOUT) ./...
+	cd bench/measure && CGO_ENABLED=1 ../../scripts/gotest.sh -vet=off -race -tags pebblegozstd -timeout $(TEST_TIMEOUT) ./...
 
 .PHONY: test-connectors
 test-connectors: build ## test the libraries for shops, and a whole Vendure shop, with a real Scrip
@@ -93,11 +112,30 @@ test-medusa: build ## test a whole Medusa shop with a real Scrip
 	@connectors/medusa/test/run.sh
 
 .PHONY: test-system
-test-system: build bin/scrip-wrongclock bin/first-cluster/scrip ## tests with small disks, limits and clocks of their own, and with a browser; needs Linux and root
+test-system: test-host test-browser ## run test-host and test-browser
+
+.PHONY: test-host
+test-host: build system-deps bin/scrip-wrongclock bin/first-cluster/scrip ## test with small disks, limits, wrong clocks, proxies and brokers; needs Linux and root
+	unshare --mount --propagation private scripts/tests-with.sh '^//go:build system' $(SYSTEM_TEST) -run '^TestSystem' -skip '^TestSystemConsole'
+
+.PHONY: test-browser
+test-browser: build system-deps ## test the console in Chromium
+	$(SYSTEM_TEST) -parallel $$(nproc) -run '^TestSystemConsole' ./test
+
+SYSTEM_TEST := scripts/gotest.sh -vet=off -tags e2e,system -count=1 -timeout 45m
+
+# One target, so that parallel jobs do not compete for the package manager's lock.
+.PHONY: system-deps
+system-deps:
 	@scripts/browser-deps.sh
 	@scripts/web-deps.sh
 	@scripts/system-deps.sh
-	unshare --mount --propagation private scripts/tests-with.sh '^//go:build system' scripts/gotest.sh -tags e2e,system -count=1 -timeout 35m -run '^TestSystem'
+
+# In a parallel run, the connector tests wait for it: they install PHP, and Medusa needs PostgreSQL
+# and Chromium. On their own they need no root.
+ifneq ($(filter system-deps test-system test-host test-browser,$(MAKECMDGOALS)),)
+test-connectors test-medusa: system-deps
+endif
 
 # The program that clusters are upgraded from.
 bin/first-cluster/scrip: build
@@ -110,13 +148,13 @@ bin/scrip-wrongclock:
 
 .PHONY: nemesis-short
 nemesis-short: bin/scrip-wrongclock ## a cluster of three processes under load meets each fault once
-	scripts/nemesis.sh go test -tags e2e,nemesis -count=1 -timeout 1h -v -run '^TestNemesisShort' ./test
+	scripts/nemesis.sh go test -vet=off -tags e2e,nemesis -count=1 -timeout 1h -v -run '^TestNemesisShort' ./test
 
 TIME ?= 30m
 SEED ?=
 .PHONY: nemesis
 nemesis: bin/scrip-wrongclock ## clusters under load meet faults together, for TIME (30m); SEED repeats a round, SHARDS=1 has one shard of memory
-	SCRIP_NEMESIS_TIME=$(TIME) SCRIP_SEED=$(SEED) scripts/nemesis.sh go test -tags e2e,nemesis -count=1 -timeout 24h -v -run '^TestNemesis$$' ./test
+	SCRIP_NEMESIS_TIME=$(TIME) SCRIP_SEED=$(SEED) scripts/nemesis.sh go test -vet=off -tags e2e,nemesis -count=1 -timeout 24h -v -run '^TestNemesis$$' ./test
 
 .PHONY: check
 check: ## gofmt, vet, staticcheck, the rules of internal/lint, tidy, generated files; a clean tree where CI=true
@@ -136,6 +174,10 @@ compat-record: build ## record the release RELEASE: what it offers, and a data d
 .PHONY: mutants
 mutants: ## break the code in known ways and require that a named test notices each
 	go run ./internal/dev/mutants
+
+.PHONY: mutants-changed
+mutants-changed: ## run the mutants of files changed since CI_BASE or main, or all if that is unknown
+	if changes=$$(scripts/changed.sh); then go run ./internal/dev/mutants -changed -- $$changes; else go run ./internal/dev/mutants; fi
 
 .PHONY: bench-check
 bench-check: ## hold the hot path's stages against what was recorded of their allocations and instructions
@@ -174,7 +216,7 @@ bench-pgo: ## profile the checkout scenario, build with the profile, and compare
 
 .PHONY: crash
 crash: ## every crash point and failed operation (CRASH_POINTS), not only the sample of `make test`
-	scripts/tests-with.sh suite.CrashPoints env SCRIP_CRASH_POINTS=$(CRASH_POINTS) go test -count=1 -timeout 6h -run Crash
+	scripts/tests-with.sh suite.CrashPoints env SCRIP_TEST_SIZE=full SCRIP_CRASH_POINTS=$(CRASH_POINTS) go test -count=1 -timeout 6h -run Crash
 
 .PHONY: fuzz
 fuzz: ## run each fuzz target for FUZZTIME (30s)

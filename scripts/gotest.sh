@@ -1,7 +1,9 @@
 #!/usr/bin/env bash
-# gotest.sh ARG...: go test with these arguments, which tries again alone what failed (tools/gotest).
+# gotest.sh ARG...: go test with these arguments, retrying failed tests once (tools/gotest).
 set -euo pipefail
 
-root=$(cd "$(dirname "$0")/.." && pwd)
-CGO_ENABLED=0 go build -C "$root/tools" -o ../bin/gotest ./gotest
-exec "$root/bin/gotest" "$@"
+# Each run has its own copy, because several may start at once.
+scratch=$(mktemp -d)
+trap 'rm -r "$scratch"' EXIT
+CGO_ENABLED=0 go build -C "$(dirname "$0")/../tools" -o "$scratch/gotest" ./gotest
+"$scratch/gotest" "$@"

@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# make test-deps: what the tests need beyond Go. npm packages go into the
-# repository; only the C compiler of the race detector is installed system-wide,
-# and only on Debian as root.
+# make test-deps: installs npm packages inside the repository and checks for the C compiler that the
+# race detector needs. It needs no root; as root on Debian, it installs a missing compiler.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

@@ -1,38 +1,86 @@
 #!/usr/bin/env bash
-# test.sh [FLAG...]: all tests of the module, with these flags for go test.
+# test.sh PASS [FLAG...]: runs one pass over the Go tests, with these flags for go test.
 #
-# The race detector makes a test up to ten times as long, and can find nothing where only
-# one goroutine works. So these run without it:
-#   - packages in whose files nothing runs beside anything else,
-#   - in other packages, tests with the line //test:norace above them.
-# Vet is left to `make check`.
+#   all        every test, without the race detector
+#   race-core  the core packages and the engine's concurrency tests, with the race detector
+#   race       every package that starts goroutines, with the race detector
+#   norace     the tests that `race` leaves out, without it
+#
+# The race detector slows a test up to tenfold, so race passes leave out tests marked //test:norace.
+# Vet is part of `make check`.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-files() { grep -r --include='*_test.go' --exclude-dir=node_modules "$@"; }
-names() { sed -nE 's/^func ((Test|Fuzz)\w+)\(.*/\1/p' | sort; }
+pass=${1:-}
+flags=(-vet=off "${@:2}")
 
-marked=$(files -hA1 '^//test:norace$' . | names)
-# -skip goes by name alone: another test of that name would never run.
-all=$(files -hE '^func (Test|Fuzz)' . | names | grep -Fx -f <(echo "$marked"))
-if [ "$marked" != "$all" ]; then
-	diff <(echo "$marked") <(echo "$all") >&2 || true
-	echo "test: the tests above have the name of one with //test:norace: mark them too, or give them another" >&2
+# One package more than there are CPUs, because most packages wait part of the time.
+plain() { scripts/gotest.sh -p $(($(getconf _NPROCESSORS_ONLN) + 1)) -tags e2e "${flags[@]}" "$@"; }
+
+# The race detector needs cgo. The tag keeps Pebble on the Go compressor that releases use.
+race() {
+	GORACE="atexit_sleep_ms=0 ${GORACE:-}" CGO_ENABLED=1 \
+		scripts/gotest.sh -race -tags e2e,pebblegozstd "${flags[@]}" -skip "$norace" "$@"
+}
+
+search() { grep -r --include='*_test.go' --exclude-dir={node_modules,bin,tmp} "$@"; }
+names() { sed -nE 's/^func ((Test|Fuzz)\w+)\(.*/\1/p' | sort; }
+pattern() { echo "^($(uniq | paste -sd'|'))\$"; }
+
+# Prints the engine tests that start goroutines or a cluster, or are named for concurrency.
+concurrency_tests() {
+	search -h '' engine | awk '
+		/^func / { test = $0 }
+		/^\t+go [a-z]|\.Go\(|[nN]ewCluster\(|^func Test.*(Linearizable|Concurrent)/ { print test }' | names
+}
+
+# Sorts packages into the arrays concurrent and sequential. The code that ./test exercises runs in
+# bin/scrip, which the race detector does not see.
+classify_packages() {
+	local dir dirs
+	dirs=$(go list -tags e2e -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./...)
+	concurrent=() sequential=()
+	while read -r dir; do
+		if [ ! "$dir" -ef test ] && grep -qE '^\s*go [a-z]|\.Go\(|httptest\.|basetest\.|engine\.Open' "$dir"/*.go; then
+			concurrent+=("$dir")
+		else
+			sequential+=("$dir")
+		fi
+	done <<<"$dirs"
+}
+
+marked=$(search -hA1 '^//test:norace$' . | names)
+# -skip matches by name, so it would also skip an unmarked test of that name in another package.
+if ! diff <(echo "$marked") <(search -hE '^func (Test|Fuzz)' . | names | grep -Fx "$marked") >&2; then
+	echo "test: the tests above share a name with one marked //test:norace: mark or rename them" >&2
 	exit 1
 fi
-pattern="^($(echo "$marked" | uniq | paste -sd'|'))\$"
+norace=$(pattern <<<"$marked")
 
-alone=() together=()
-for dir in $(go list -tags e2e -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./...); do
-	if grep -qE '^\s*go [a-z]|\.Go\(|\.Parallel\(|httptest\.' "$dir"/*.go; then
-		together+=("$dir")
-	else
-		alone+=("$dir")
-	fi
-done
-
-scripts/gotest.sh -vet=off -tags e2e "$@" "${alone[@]}"
-scripts/gotest.sh -vet=off -tags e2e "$@" -run "$pattern" $(files -l '^//test:norace$' . | xargs -n1 dirname | sort -u)
-# The race detector needs cgo, with which Pebble would link a compressor in C: minutes of
-# building, and not what is released.
-CGO_ENABLED=1 scripts/gotest.sh -vet=off -tags e2e,pebblegozstd "$@" -race -skip "$pattern" "${together[@]}"
+case $pass in
+all)
+	plain ./test ./engine ./... # the longest start first
+	;;
+race-core)
+	core=(raftstore httpapi jobs views)
+	tests=$({ concurrency_tests && search -hE '^func (Test|Fuzz)' "${core[@]}" | names; } | pattern)
+	race -run "$tests" ./engine/... $(printf './%s/... ' "${core[@]}")
+	;;
+race)
+	classify_packages
+	race "${concurrent[@]}"
+	;;
+norace)
+	classify_packages
+	plain "${sequential[@]}"
+	with_marks=()
+	for dir in "${concurrent[@]}"; do
+		if grep -q '^//test:norace$' "$dir"/*_test.go; then with_marks+=("$dir"); fi
+	done
+	plain -run "$norace" "${with_marks[@]}"
+	;;
+*)
+	echo "usage: test.sh all|race-core|race|norace [FLAG...]" >&2
+	exit 2
+	;;
+esac

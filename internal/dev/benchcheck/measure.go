@@ -14,7 +14,7 @@ import (
 // measure builds the benchmark's package into binary and runs it.
 func measure(want *row, binary string, counted bool) (row, error) {
 	got := row{pkg: want.pkg, name: want.name, iterations: want.iterations}
-	build := exec.Command("go", "test", "-c", "-o", binary, "./"+want.pkg)
+	build := exec.Command("go", "test", "-c", "-vet=off", "-ldflags=-w", "-o", binary, "./"+want.pkg)
 	if out, err := build.CombinedOutput(); err != nil {
 		return got, fmt.Errorf("build: %w\n%s", err, out)
 	}
