@@ -176,6 +176,36 @@ func TestSwitchWidensNoKeyOfUnknownAge(t *testing.T) {
 	}
 }
 
+func TestParcelsAreReturnedSeparately(t *testing.T) {
+	t.Parallel()
+	a := serveFixture(t, unpackFixture(t, "v1.1.0-data"))
+	type parcel struct {
+		product        string
+		price, credits int
+	}
+	for code, parcels := range map[string][]parcel{
+		"EQUAL":   {{"x", 2000, 2000}, {"x", 2000, 2000}},
+		"UNEQUAL": {{"x", 2000, 2000}, {"y", 3000, 3000}},
+		"PARTLY":  {{"x", 3000, 500}, {"y", 2000, 700}},
+	} {
+		a.ok("POST /v1/vouchers/"+code, giftCard)
+		var ids []any
+		balance := 10000
+		for i, p := range parcels {
+			body := fmt.Sprintf(`{"gift":{"credits":%d},"order":{"source_id":%q,"items":[{"product_id":%q,"price":%d,"quantity":1}]}}`, p.credits, code, p.product, p.price)
+			ids = append(ids, a.ok("POST /v1/vouchers/"+code+"/redemption", body, "Idempotency-Key", strconv.Itoa(i)).at("id"))
+			balance -= p.credits
+		}
+		for i, id := range ids {
+			a.ok(fmt.Sprint("POST /v1/redemptions/", id, "/returns"), `{"items":[{"index":0,"quantity":1}]}`, "Idempotency-Key", fmt.Sprint(id))
+			balance += parcels[i].credits
+			if got := a.balance(code); got != float64(balance) {
+				t.Errorf("%s after return %d: balance %v, want %d", code, i+1, got, balance)
+			}
+		}
+	}
+}
+
 func TestAuditListHasNoGaps(t *testing.T) {
 	t.Parallel()
 	a := serveFixture(t, unpackFixture(t, "v1.2.0-data"))

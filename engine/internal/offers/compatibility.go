@@ -1,6 +1,7 @@
 package offers
 
 import (
+	"slices"
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -15,8 +16,40 @@ const pinIgnoredNotice = "The field pin was ignored because the project's compat
 
 // paysPerRequest reports whether gift card payments for one order are independent of each other.
 // The idempotency source "order" did not exist in v1.1.0 and asks for the opposite.
-func (r *Redemption) paysPerRequest() bool {
-	return r.project.IdempotencySource != core.SourceOrder && r.E.core.IsLegacy(r.project)
+func (e *Offers) paysPerRequest(p *catalog.Project) bool {
+	return p.IdempotencySource != core.SourceOrder && e.core.IsLegacy(p)
+}
+
+func (r *Redemption) paysPerRequest() bool { return r.E.paysPerRequest(r.project) }
+
+// areParcels reports whether the card payments of an order were for separate parts of it: they
+// have different lines, or together exceed the largest order amount. Each is then returned on its
+// own; joined into one sale, the return of one parcel would refund all of them.
+func areParcels(all []*soldOnOrder) bool {
+	var paid, largest int64
+	var lines []promo.Item
+	differ := false
+	for _, s := range all {
+		if slices.ContainsFunc(s.with, func(u paidUse) bool { return s.indexOf(u.id) < 0 }) {
+			return false // an earlier return has joined them
+		}
+		if s.isReplaced() || !s.stands() && s.back == nil {
+			continue
+		}
+		largest = max(largest, s.Order.Amount)
+		var byCards int64
+		for i := range s.children {
+			if s.over[i] == (Moment{}) || s.back != nil {
+				byCards += s.children[i].Money()
+			}
+		}
+		paid += byCards
+		if byCards > 0 && len(s.Order.Items) > 0 {
+			differ = differ || lines != nil && !areSameLines(lines, s.Order.Items)
+			lines = s.Order.Items
+		}
+	}
+	return differ || paid > largest
 }
 
 // ignoresPIN reports whether the field pin of a request has no effect. Only an API client can have

@@ -31,6 +31,9 @@ func (r *GoodsReturn) wholeSale(ctx context.Context) error {
 	if err != nil {
 		return HistoryError(r.C, err)
 	}
+	if r.E.paysPerRequest(ProjectOf(r.C, r.E.core.Catalog.View())) && areParcels(all) {
+		all = slices.DeleteFunc(all, func(s *soldOnOrder) bool { return s.storedOrder != r.named })
+	}
 	base, with, err := r.chooseSale(o, all)
 	if err != nil {
 		return HistoryError(r.C, err)
