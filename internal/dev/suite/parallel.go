@@ -3,7 +3,6 @@ package suite
 import (
 	"context"
 	"flag"
-	"os"
 	"runtime"
 	"runtime/debug"
 	"runtime/pprof"
@@ -13,7 +12,7 @@ import (
 )
 
 // Configure tunes a test binary that opens many short-lived engines. Call it from TestMain. The
-// -parallel flag and GOGC take precedence, and benchmarks and fuzzing are not affected.
+// -parallel flag and a lower GOGC take precedence. Benchmarks and fuzzing are not affected.
 func Configure(m *testing.M) {
 	flag.Parse()
 	given := map[string]bool{}
@@ -28,12 +27,13 @@ func Configure(m *testing.M) {
 			panic(err)
 		}
 	}
-	if os.Getenv("GOGC") == "" {
-		// An engine embeds sync.Pools, which keep it reachable for two collections after Close. At
-		// a GC percentage of 50 or more, closed engines would therefore grow the heap without bound.
-		// The ballast, which is never touched and lives as long as m, keeps collections infrequent.
-		const gcPercent, ballastBytes = 25, 512 << 20
-		debug.SetGCPercent(gcPercent)
+	// An engine embeds sync.Pools, which keep it reachable for two collections after Close. At
+	// a GC percentage of 50 or more, closed engines would therefore grow the heap without bound.
+	// The ballast, which is never touched and lives as long as m, keeps collections infrequent.
+	const gcPercent, ballastBytes = 25, 512 << 20
+	if requested := debug.SetGCPercent(gcPercent); requested < gcPercent {
+		debug.SetGCPercent(requested)
+	} else {
 		runtime.AddCleanup(m, func([]byte) {}, make([]byte, ballastBytes))
 	}
 	disableHugePages()
