@@ -186,23 +186,23 @@ bench-check: ## hold the hot path's stages against what was recorded of their al
 # BENCH_FLAGS is for all that bin/measure does: -quick, -dir DIR; `bin/measure peers -h` lists them all.
 # The machine should do nothing else meanwhile.
 .PHONY: bench-peers
-bench-peers: build bin/measure ## Scrip beside Redis, PostgreSQL and a bare handler, into docs/BENCHMARKS.md (quarter of an hour)
+bench-peers: build bin/measure ## Scrip beside Redis, PostgreSQL and a bare handler, into docs/concepts/benchmarks.md (quarter of an hour)
 	bin/measure peers $(BENCH_FLAGS)
 
 .PHONY: bench-headline
-bench-headline: build bin/measure ## one hot code on Scrip, a home-made service, Redis, PostgreSQL and a bare handler in turn, into README.md and docs/BENCHMARKS.md (five minutes)
+bench-headline: build bin/measure ## one hot code on Scrip, a home-made service, Redis, PostgreSQL and a bare handler in turn, into README.md and docs/concepts/benchmarks.md (five minutes)
 	bin/measure headline $(BENCH_FLAGS)
 
 .PHONY: bench-features
-bench-features: build bin/measure ## what a rule, several codes, a validation and a qualification cost beside a plain redemption, into docs/BENCHMARKS.md (two minutes)
+bench-features: build bin/measure ## what a rule, several codes, a validation and a qualification cost beside a plain redemption, into docs/concepts/benchmarks.md (two minutes)
 	bin/measure features $(BENCH_FLAGS)
 
 .PHONY: bench-scale
-bench-scale: build bin/measure ## Scrip with up to 50 million codes, into docs/BENCHMARKS.md (quarter of an hour, 10 GB of disk)
+bench-scale: build bin/measure ## Scrip with up to 50 million codes, into docs/concepts/benchmarks.md (quarter of an hour, 10 GB of disk)
 	bin/measure scale $(BENCH_FLAGS)
 
 .PHONY: bench-cluster
-bench-cluster: build bin/scrip-wrongclock ## a cluster: its silence when the leader fails, the processor time of a redemption and of a node that joins, into docs/BENCHMARKS.md (PARTS; twenty minutes)
+bench-cluster: build bin/scrip-wrongclock ## a cluster: its silence when the leader fails, the processor time of a redemption and of a node that joins, into docs/concepts/benchmarks.md (PARTS; twenty minutes)
 	scripts/bench-cluster.sh $(PARTS)
 
 # A module of its own, so that the drivers of other databases are none of the product's.

@@ -10,8 +10,9 @@ var magentoCodes = system{
 	name:   "magento",
 	family: "magento",
 	title:  "Magento and Adobe Commerce coupon codes",
-	about: "Cart price rule → Manage Coupon Codes → Export. The file has the codes of one rule and not what they give: name a campaign with the same " +
-		"discount, end and limits with `--campaign`. Export in English: the headers are in the language of the admin user.",
+	about: "Cart price rule → Manage Coupon Codes → Export. The file has one rule's codes without their terms. Pass a `--campaign` " +
+		"with the same discount, expiration date and limits. Export in English: the headers are in the language of the admin " +
+		"user.",
 	only:  true,
 	never: "value discount discounttype percentoff amountoff amount balance",
 	columns: []column{

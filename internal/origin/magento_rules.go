@@ -8,9 +8,10 @@ var magentoRules = system{
 	name:   "magento-rules",
 	family: "magento",
 	title:  "Magento and Adobe Commerce cart price rules",
-	about: "Everything in one file, from the database: `SELECT code, usage_limit, usage_per_customer, salesrule_coupon.times_used, from_date, to_date, is_active, " +
-		"simple_action, discount_amount, discount_qty, apply_to_shipping, conditions_serialized, actions_serialized FROM salesrule JOIN salesrule_coupon USING (rule_id)`. " +
-		"It does not say for which groups of customers a code is.",
+	about: "Export codes and their terms from the database: `SELECT code, usage_limit, usage_per_customer, " +
+		"salesrule_coupon.times_used, from_date, to_date, is_active, simple_action, discount_amount, discount_qty, " +
+		"apply_to_shipping, conditions_serialized, actions_serialized FROM salesrule JOIN salesrule_coupon USING (rule_id)`. " +
+		"Customer group restrictions are not included.",
 	columns: []column{
 		{name: "code|coupon_code", to: code, how: text, says: "the code"},
 		{name: "simple_action", mark: 2, to: discountType, says: "`by_percent`, `by_fixed` or `cart_fixed`; others are refused"},
@@ -79,8 +80,7 @@ var magentoCoupons = system{
 	name:   "magento-coupons",
 	family: "magento",
 	title:  "Magento and Adobe Commerce table of coupons",
-	about: "The table `salesrule_coupon` of the database. It does not say what the codes give: name a campaign with the same discount with `--campaign`, or take " +
-		"the file of cart price rules, which says it.",
+	about:  "The `salesrule_coupon` table has no discount values. Pass a matching `--campaign`, or export cart price rules instead.",
 	columns: []column{
 		{name: "code", to: code, how: text, says: "the code"},
 		{name: "usage_limit", to: uses, how: limit, says: "how often the code can be used; empty or 0 for no limit"},

@@ -5,7 +5,7 @@ import "strings"
 var talonOne = system{
 	name:  "talon-one",
 	title: "Talon.One coupons",
-	about: "Campaign → Coupons → Export. The file has no discounts: name a campaign with the same one with `--campaign`. Coupons with a " +
+	about: "Campaign → Coupons → Export. The file has no discounts, so pass a matching `--campaign`. Coupons with a " +
 		"`discount_limitval` become gift cards.",
 	columns: []column{
 		{name: "value", to: code, how: text, says: "the code"},
@@ -51,8 +51,8 @@ var stripeCodes = system{
 	name:   "stripe",
 	family: "stripe",
 	title:  "Stripe promotion codes",
-	about: "The fields of `GET /v1/promotion_codes` as columns. What a code gives is in its coupon: name a campaign with the same discount with " +
-		"`--campaign`, and import the codes of one coupon at a time.",
+	about: "The fields of `GET /v1/promotion_codes` as columns. The discount belongs to the coupon, so import one coupon's codes at " +
+		"a time with a matching `--campaign`.",
 	unit:   Minor,
 	digits: stripeDigits,
 	never:  "value discounttype percentoff amountoff balance",
@@ -148,7 +148,7 @@ var squareCards = system{
 var lightspeedCards = system{
 	name:  "lightspeed",
 	title: "Lightspeed gift cards",
-	about: "The list of gift cards of Retail (R-Series).",
+	about: "The gift card export of Retail (R-Series).",
 	columns: []column{
 		{name: "Code", to: code, how: text, says: "the number of the card, without blanks"},
 		{name: "Balance", to: giftBalance, how: money, says: "what is left"},

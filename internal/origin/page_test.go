@@ -40,7 +40,7 @@ func sections() []byte {
 		if s.code() == "" {
 			continue // nothing of it is read
 		}
-		fmt.Fprintf(&b, "\n| `--from %s` | |\n| --- | --- |\n", s.name)
+		fmt.Fprintf(&b, "\n| Column (`--from %s`) | Meaning |\n| --- | --- |\n", s.name)
 		for n := 0; n < len(s.columns); n++ {
 			c := &s.columns[n]
 			says, together := c.says, names(c.name)

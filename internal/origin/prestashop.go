@@ -9,8 +9,8 @@ import (
 var prestashop = system{
 	name:  "prestashop",
 	title: "PrestaShop cart rules",
-	about: "Advanced Parameters → Database → SQL Manager, with the query `SELECT * FROM ps_cart_rule`. PrestaShop numbers its currencies, so amounts " +
-		"are taken for the project's currency. It does not say who used a code either, so limits for each customer begin again.",
+	about: "Advanced Parameters → Database → SQL Manager, with the query `SELECT * FROM ps_cart_rule`. Currencies are internal IDs, " +
+		"so amounts are read in the project's currency. Per-customer usage is not included, so those limits reset.",
 	columns: []column{
 		{name: "code", to: code, how: text, says: "the code; rules without one apply by themselves and are refused"},
 		{name: "reduction_percent", mark: 1, to: value, says: "the discount in per cent"},

@@ -9,7 +9,7 @@ var shopifyDiscounts = system{
 	name:   "shopify",
 	family: "shopify",
 	title:  "Shopify discounts",
-	about:  "Discounts → Export. The file does not say who used a code.",
+	about:  "Discounts → Export. The file has no per-customer usage.",
 	columns: []column{
 		{name: "Name", to: code, how: text, says: "the code"},
 		{name: "Value", to: value, says: "the discount: -15.0 is 15 per cent, or 15.00 off"},
@@ -88,8 +88,8 @@ var shopifyCards = system{
 	name:   "shopify-gift-cards",
 	family: "shopify",
 	title:  "Shopify gift cards",
-	about: "Products → Gift cards → Export. The file has the last four characters of each code, so it cannot be imported as it is. Put the whole " +
-		"codes into a column `Code`, from the list that you kept when the cards were made.",
+	about: "Products → Gift cards → Export. The export has only the last four characters of each code. Add a `Code` column with the " +
+		"full codes from your own records.",
 	columns: []column{
 		{name: "Code", to: code, how: text, says: "the whole code, in a column that you add"},
 		{name: "Last Characters", mark: 2, says: "must be the end of the code"},

@@ -48,8 +48,8 @@ var shopwareCodes = system{
 	name:   "shopware",
 	family: "shopware",
 	title:  "Shopware promotion codes",
-	about: "Settings → Import/Export, profile \"Default promotion codes\". The file has codes alone, and used ones look like the others: take them " +
-		"out, and name a campaign with the same discount with `--campaign`.",
+	about: "Settings → Import/Export, profile \"Default promotion codes\". The file has no discounts and does not mark used codes. " +
+		"Remove used codes, and pass a matching `--campaign`.",
 	only: true,
 	columns: []column{
 		{name: "code", to: code, how: text, says: "the code"},
@@ -70,7 +70,7 @@ var shopwareDiscounts = system{
 	name:   "shopware-discounts",
 	family: "shopware",
 	title:  "Shopware promotion discounts",
-	about:  "This file has no codes and is refused. Make a campaign with the discount, and import the codes into it.",
+	about:  "This file has no codes and is rejected. Create a campaign with the discount, and import the codes into it.",
 	columns: []column{
 		{name: "consider_advanced_rules", mark: 2},
 	},
@@ -130,7 +130,7 @@ var bigcommerceCodes = system{
 	never:  "value discounttype balance amount",
 	family: "bigcommerce",
 	title:  "BigCommerce promotion codes",
-	about:  "The fields of `GET /v3/promotions/{id}/codes` as columns. Name a campaign with the discount of the promotion with `--campaign`.",
+	about:  "The fields of `GET /v3/promotions/{id}/codes` as columns. Pass a `--campaign` with the promotion's discount.",
 	columns: []column{
 		{name: "code", to: code, how: text, says: "the code"},
 		{name: "current_uses", mark: 2, to: used, how: count, says: "how often it was used"},

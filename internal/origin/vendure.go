@@ -5,9 +5,10 @@ import "encoding/json"
 var vendure = system{
 	name:  "vendure",
 	title: "Vendure promotions",
-	about: "From PostgreSQL, with `psql --csv` and the query `SELECT p.*, (SELECT count(*) FROM order_promotions_promotion u JOIN \"order\" o ON o.id = u.\"orderId\" " +
-		"WHERE u.\"promotionId\" = p.id AND NOT o.active AND o.state NOT IN ('Cancelled', 'Draft') AND o.type <> 'Seller') AS \"timesUsed\" FROM promotion p WHERE p.\"deletedAt\" IS NULL`. " +
-		"It does not say for which channel a code is, nor who used it.",
+	about: "From PostgreSQL, with `psql --csv` and the query `SELECT p.*, (SELECT count(*) FROM order_promotions_promotion u JOIN " +
+		"\"order\" o ON o.id = u.\"orderId\" WHERE u.\"promotionId\" = p.id AND NOT o.active AND o.state NOT IN ('Cancelled', 'Draft') " +
+		"AND o.type <> 'Seller') AS \"timesUsed\" FROM promotion p WHERE p.\"deletedAt\" IS NULL`. Channel restrictions and " +
+		"per-customer usage are not included.",
 	unit: Minor,
 	columns: []column{
 		{name: "couponCode", mark: 1, to: code, how: text, says: "the code; promotions without one apply by themselves and are refused"},

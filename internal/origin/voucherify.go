@@ -6,9 +6,9 @@ import "strings"
 var voucherify = system{
 	name:  "voucherify",
 	title: "Voucherify",
-	about: "Vouchers → Export, or `POST /v1/exports`. Choose at least `code`, `voucher_type`, `value`, `discount_type`, `gift_balance`, " +
-		"`redemption_quantity`, `redemption_count`, `active`, `start_date`, `expiration_date` and `customer_source_id`." +
-		" In a currency without cents, such as yen, look at an amount in the dry run: Scrip takes 500 for ¥500.",
+	about: "Vouchers → Export, or `POST /v1/exports`. Select at least `code`, `voucher_type`, `value`, `discount_type`, " +
+		"`gift_balance`, `redemption_quantity`, `redemption_count`, `active`, `start_date`, `expiration_date` and " +
+		"`customer_source_id`. For zero-decimal currencies, check the dry run: 500 is read as ¥500.",
 	unit: Unsaid,
 	never: "holderonly redemptionpercustomer redeemedby moneyorigin holdersourceid giftamount loyaltypoints discount object redemption gift loyaltycard " +
 		"discountpercentoff discountamountoff discountfixedamount loyaltycardbalance loyaltycardpoints redemptionredeemedquantity redemptionredeemedamount giftcurrency",

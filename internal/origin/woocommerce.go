@@ -11,8 +11,8 @@ var woocommerceCoupons = system{
 	name:   "woocommerce",
 	family: "woocommerce",
 	title:  "WooCommerce coupons",
-	about: "The exports of the plugins by WebToffee and of Smart Coupons, and the fields of the REST API as columns. Products and customers go by their numbers in WooCommerce: name them so in " +
-		"your orders. Codes end when a day begins, as in WooCommerce.",
+	about: "Use a WebToffee or Smart Coupons export, or REST API fields as columns. Your orders must identify products and customers " +
+		"by their WooCommerce IDs. As in WooCommerce, codes expire at the start of the day.",
 	columns: []column{
 		{name: "post_title|code|coupon_code", to: code, how: text, says: "the code"},
 		{name: "discount_type|coupon_type", to: discountType, says: "`percent`, `fixed_cart`, `fixed_product`; `smart_coupon` is store credit and becomes a gift card"},

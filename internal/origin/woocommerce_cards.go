@@ -10,7 +10,7 @@ var woocommerceCards = system{
 	name:    "woocommerce-gift-cards",
 	family:  "woocommerce",
 	title:   "WooCommerce Gift Cards",
-	about:   "Gift Cards → Export of the plugin by WooCommerce. Export in English: the plugin translates its headers.",
+	about:   "Gift Cards → Export, in the official plugin. Export in English: the plugin translates its headers.",
 	guarded: true,
 	columns: []column{
 		{name: "Code", to: code, how: text, says: "the code"},
@@ -69,7 +69,7 @@ var pwCards = system{
 	name:   "pw-gift-cards",
 	family: "woocommerce",
 	title:  "PW WooCommerce Gift Cards",
-	about:  "`pw-gift-cards-export.csv`, which has the active cards. It does not say what a card had at first.",
+	about:  "`pw-gift-cards-export.csv`, which has the active cards. It has no initial balances.",
 	only:   true,
 	columns: []column{
 		{name: "number", mark: 1, to: code, how: text, says: "the code"},
