@@ -128,6 +128,9 @@ func (r *Redemption) apply(p *part) {
 		if r.isCancelled() || r.paid.isLess {
 			p.breaks(coupon.OrderRules)
 		}
+		if v.Referral && r.isSecondReferral(p) {
+			p.breaks(coupon.QuantityExceeded)
+		}
 		if r.refersItself(p) {
 			p.breaks(coupon.ReferrerRedeems)
 		}
