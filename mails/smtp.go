@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"net/mail"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -109,11 +110,36 @@ func (s *SMTP) Send(ctx context.Context, m *Message) error {
 		return nil
 	}
 	var failed *gomail.SendError
-	if errors.As(err, &failed) && failed.ErrorCode() >= 500 &&
-		(failed.Reason == gomail.ErrSMTPRcptTo || failed.Reason == gomail.ErrSMTPData || failed.Reason == gomail.ErrSMTPDataClose) {
+	if errors.As(err, &failed) && rejectsRecipient(failed) {
 		return &refusedError{err}
 	}
 	return err
+}
+
+var (
+	// enhancedStatus finds the RFC 3463 status after the reply code. The library exposes it only
+	// if the server advertises ENHANCEDSTATUSCODES.
+	enhancedStatus = regexp.MustCompile(`^[^:]*: 5\d\d "?(5\.\d+\.\d+)`)
+	// unknownRecipient matches the usual wording of servers that send no enhanced status.
+	unknownRecipient = regexp.MustCompile(`(?i)(no such|unknown|invalid) (user|recipient|mailbox)|(user|recipient|mailbox) (unknown|not found)`)
+)
+
+// rejectsRecipient reports whether the server permanently rejected the recipient's address. Other
+// 5xx replies concern relaying, authentication, quotas or content, and a retry succeeds once the
+// operator has fixed the cause.
+func rejectsRecipient(failed *gomail.SendError) bool {
+	if failed.ErrorCode() < 500 || failed.Reason == gomail.ErrSMTPMailFrom {
+		return false
+	}
+	status := enhancedStatus.FindStringSubmatch(failed.Error())
+	if status == nil {
+		return failed.Reason == gomail.ErrSMTPRcptTo && unknownRecipient.MatchString(failed.Error())
+	}
+	switch status[1] {
+	case "5.1.1", "5.1.2", "5.1.3", "5.1.4", "5.1.6", "5.1.10", "5.2.1": // other 5.1.x may concern the sender
+		return true
+	}
+	return false
 }
 
 // deliver sends a mail over a connection of its own. What stands before the @ has no form in ASCII: a server that
