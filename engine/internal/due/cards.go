@@ -237,9 +237,10 @@ func (p *project) load(ctx context.Context, k *card) error {
 	return p.move(ctx, k, k.deed(wire.EventCardSold, k.Amount, code), k.Amount, "has sold the card")
 }
 
-// unspent is what is left of a card that stands. What its holder has put on it is hers, and counts as spent last.
+// unspent returns how much of a card's purchase amount remains. Top-ups belong to the owner and
+// count as spent last. A deleted card keeps its last balance: deleting is not spending.
 func (p *project) unspent(k *card, code *shard.CodeView) int64 {
-	if !code.Found || p.offers.Gone(code) {
+	if !code.Found {
 		return 0
 	}
 	spent := code.Issued - code.Balance
@@ -278,12 +279,16 @@ func (p *project) renew(ctx context.Context, k *card, code *shard.CodeView) erro
 // end takes off what is unspent.
 func (p *project) end(ctx context.Context, k *card, code *shard.CodeView) error {
 	unspent := p.unspent(k, code)
+	deed := k.deed(wire.EventCardEnded, unspent, code)
+	if p.offers.Gone(code) { // its balance can be neither spent nor changed
+		return p.note(ctx, k.name(k.turns), deed)
+	}
 	if unspent > code.Balance-code.ReservedBalance {
 		if err := p.offers.ReleaseCard(ctx, &p.call, code); err != nil {
 			return err
 		}
 	}
-	return p.move(ctx, k, k.deed(wire.EventCardEnded, unspent, code), -unspent, "does not pay for the card any more")
+	return p.move(ctx, k, deed, -unspent, "does not pay for the card any more")
 }
 
 // move is the next turn of a card that there is. why goes on from the name of the order, in the ledger.
