@@ -142,6 +142,7 @@ func (e *Engine) connect() {
 	e.people.Track, e.people.Export, e.people.Program = e.events.TrackEvent, e.bulk.CreateExport, e.loyalty.WalletProgram
 	e.events.Tells, e.events.Referral, e.events.EventCard = e.people.TellAdmins, e.loyalty.ReferredBy, e.loyalty.CardNamed
 	e.events.ActsAs = e.people.ActsAs
+	e.due.Post.CardErrors, e.people.CardRecipient = e.people.CardMailErrors, e.due.CardRecipient
 	e.bulk.Earns = e.loyalty.CreateEarningRules
 }
 

@@ -19,10 +19,14 @@ func (e *Due) SoldCards(ctx context.Context, c core.Call, order string) (*wire.L
 		return nil, err
 	}
 	out := offers.EmptyList[wire.SoldCard](wire.ListData)
+	mailErrors := e.Post.CardErrors(p.ordinal)
 	for _, k := range cards {
 		shown, err := p.renderCard(&c, k)
 		if err != nil {
 			return nil, err
+		}
+		if shown.Status == wire.CardDelivered {
+			shown.Error = mailErrors[p.mailName(k)]
 		}
 		out.Data = append(out.Data, *shown)
 	}

@@ -34,6 +34,8 @@ type Post struct {
 	Wording func(project uint32, template, languages string) (text mails.Text, language, shop string, err error)
 	// Address is that of a path for who reads it in a mail.
 	Address func(path string) string
+	// CardErrors returns the delivery errors of gift card emails, by mailName.
+	CardErrors func(project uint32) map[string]string
 	// Admins are who is told of budgets.
 	Admins func() []wire.StaffMember
 }

@@ -44,6 +44,8 @@ type mailBody struct {
 	Until    int64             `json:"until"`
 	// Customer is whose texts it has, if that may be somebody else than who gets it.
 	Customer coupon.ID `json:"customer,omitzero"`
+	// Card keeps the result of card after Values is cleared.
+	Card string `json:"card,omitempty"`
 	// Next is when it is tried, or tried again; while somebody sends it, when he must have ended.
 	Next  int64  `json:"next,omitempty"`
 	Tries int    `json:"tries,omitempty"`

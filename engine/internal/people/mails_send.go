@@ -3,6 +3,7 @@ package people
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -173,11 +174,19 @@ func (e *People) sendMail(ctx context.Context, by Mailer, d *catalog.Document, b
 	defer context.AfterFunc(ctx, func() { time.AfterFunc(core.SendGrace, cancel) })()
 	m, err := e.writeMail(e.core.Catalog.View(), d, &body)
 	if err == nil {
+		err = e.checkCardMail(sending, d.Project, &body)
+	}
+	if errors.Is(err, errCardChanged) {
+		e.closeMail(d, body, err.Error())
+		return
+	}
+	if err == nil {
 		err = by.Send(sending, m)
 	}
 	if err == nil {
 		e.mailQueue.total.WithLabelValues("sent").Inc()
 		e.mailQueue.note(d.Ordinal, true)
+		e.forgetSupersededMails(d, &body)
 		e.forgetMail(d)
 		return
 	}
@@ -192,10 +201,16 @@ func (e *People) sendMail(ctx context.Context, by Mailer, d *catalog.Document, b
 	e.putMail(context.WithoutCancel(ctx), d, &body)
 }
 
-// giveUpMail keeps that there was a mail, and why nobody got it, but not what it said.
+// giveUpMail reports an undeliverable email and closes it.
 func (e *People) giveUpMail(d *catalog.Document, body mailBody, why string) {
 	e.mailQueue.total.WithLabelValues("given_up").Inc()
 	e.core.WarnSeldom("mails-given-up", "a mail was given up", "mail", d.ID, "template", body.Template, "tries", body.Tries, "error", why)
+	e.closeMail(d, body, why)
+}
+
+// closeMail stops all attempts. It keeps the recipient and the reason, and drops the content.
+func (e *People) closeMail(d *catalog.Document, body mailBody, why string) {
+	body.Card = body.card()
 	body.State, body.Values, body.Error = wire.MailGivenUp, nil, core.SendError(strings.TrimSpace(why))
 	body.Next, body.Forget = 0, e.core.Clock.UnixMilli()+mailsKept.Milliseconds()
 	e.putMail(context.Background(), d, &body)

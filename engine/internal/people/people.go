@@ -25,6 +25,9 @@ type People struct {
 	Export func(ctx context.Context, c core.Call, req *wire.ExportCreate) (*wire.Export, error)
 	// Program is what the member with a card gets for her points.
 	Program func(ctx context.Context, c *core.Call, card *shard.CodeView) (*wire.WalletProgram, error)
+	// CardRecipient returns the current email address for a sold gift card, or "" if the card must
+	// not be mailed. See mailBody.card for the format of card.
+	CardRecipient func(ctx context.Context, project uint32, card string) (string, error)
 
 	guesses    *guesses  // of codes, with public keys
 	publicActs actCounts // of public keys
