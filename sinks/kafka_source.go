@@ -26,6 +26,7 @@ type kafkaSource struct {
 	next   map[int32]int64 // for each partition, the offset behind what has come
 	reads  map[int32]bool  // the partitions that are read
 	looked time.Time       // when partitions were counted
+	gaps
 }
 
 // kafkaLook is how soon partitions are read that a topic gets later.
@@ -122,6 +123,12 @@ func (k *kafkaSource) Receive(ctx context.Context, most int) (all []Received, er
 			return nil, failed.Err
 		}
 	}
+	got.EachPartition(func(p kgo.FetchTopicPartition) {
+		// Compaction and transactions skip offsets too, but only retention moves the log start.
+		if next := k.next[p.Partition]; next > 0 && len(p.Records) > 0 {
+			k.addGap(fmt.Sprintf("partition %d, offsets", p.Partition), next, min(p.LogStartOffset, p.Records[0].Offset))
+		}
+	})
 	got.EachRecord(func(r *kgo.Record) {
 		out := Received{Place: fmt.Sprintf("%s/%d/%d", k.id, r.Partition, r.Offset), Body: r.Value}
 		for _, h := range r.Headers {

@@ -2,10 +2,12 @@ package sinks
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
 	"net/url"
+	"sync/atomic"
 	"time"
 
 	"github.com/nats-io/nats.go"
@@ -17,6 +19,8 @@ type natsSink struct {
 	conn    *nats.Conn
 	js      jetstream.JetStream
 	subject string
+	// noLookup is set once the server has not answered a lookup, usually for lack of permission.
+	noLookup atomic.Bool
 }
 
 // connectMax bounds the time until a queue has answered.
@@ -32,6 +36,8 @@ func openNATS(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer)
 
 func connectNATS(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer) (*nats.Conn, jetstream.JetStream, error) {
 	options := []nats.Option{nats.Name("scrip"), nats.NoReconnect(), nats.SetCustomDialer(dialing{ctx, dialer}), nats.Timeout(connectMax)}
+	// The default handler prints to stderr. withDenial reads the error from the connection instead.
+	options = append(options, nats.ErrorHandler(func(*nats.Conn, *nats.Subscription, error) {}))
 	switch {
 	case s.User != "":
 		options = append(options, nats.UserInfo(s.User, s.Secret))
@@ -62,15 +68,54 @@ func (d dialing) Dial(network, address string) (net.Conn, error) {
 
 func (n *natsSink) Publish(ctx context.Context, m *Message) error {
 	subject := n.subject + "." + m.Type
-	out := nats.NewMsg(subject)
-	out.Data = m.Body
-	_, err := n.js.PublishMsg(ctx, out, jetstream.WithMsgID(m.ID))
+	ack, err := n.js.Publish(ctx, subject, m.Body, jetstream.WithMsgID(m.ID))
+	// JetStream deduplicates IDs across all subjects of a stream, so the original may be another
+	// sink's. If that is possible and cannot be checked, a second copy is better than none.
+	if err == nil && ack.Duplicate {
+		original, known := n.subjectOf(ctx, ack)
+		if known && original != subject || !known && m.Shared {
+			_, err = n.js.Publish(ctx, subject, m.Body, jetstream.WithMsgID(m.ID+"@"+n.subject))
+		}
+	}
 	var api *jetstream.APIError
 	switch {
 	case errors.Is(err, jetstream.ErrNoStreamResponse):
 		return fmt.Errorf("no stream takes %s: make one for %s.>", subject, n.subject)
 	case errors.Is(err, nats.ErrMaxPayload), errors.As(err, &api) && api.ErrorCode == messageTooLarge:
 		return &Refusal{fmt.Sprintf("%d bytes are more than the queue takes", len(m.Body))}
+	}
+	return withDenial(n.conn, err)
+}
+
+// natsLookupTimeout limits subjectOf. The server does not reply to a request that it denies.
+const natsLookupTimeout = 2 * time.Second
+
+// subjectOf returns the subject of the stored message that ack refers to. It is unknown if the
+// message has been removed or the user may not read it.
+func (n *natsSink) subjectOf(ctx context.Context, ack *jetstream.PubAck) (subject string, known bool) {
+	if n.noLookup.Load() {
+		return "", false
+	}
+	ctx, cancel := context.WithTimeout(ctx, natsLookupTimeout)
+	defer cancel()
+	// Stream.GetMsg would need a second request, and permission for it, to open the stream.
+	reply, err := n.conn.RequestWithContext(ctx, jetstream.DefaultAPIPrefix+"STREAM.MSG.GET."+ack.Stream, fmt.Appendf(nil, `{"seq":%d}`, ack.Sequence))
+	if err != nil {
+		n.noLookup.Store(true)
+		return "", false
+	}
+	var stored struct{ Message struct{ Subject string } }
+	err = json.Unmarshal(reply.Data, &stored)
+	return stored.Message.Subject, err == nil && stored.Message.Subject != ""
+}
+
+// withDenial adds the likely cause to a timeout: NATS reports missing permissions asynchronously.
+func withDenial(conn *nats.Conn, err error) error {
+	if !errors.Is(err, context.DeadlineExceeded) {
+		return err
+	}
+	if last := conn.LastError(); errors.Is(last, nats.ErrPermissionViolation) {
+		return fmt.Errorf("%w: %w", err, last)
 	}
 	return err
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -22,6 +23,12 @@ type natsSource struct {
 	stream   string          // its name, and when it was made: sequences begin anew with another one
 	open     []jetstream.Msg // that are not done with
 	newest   uint64          // what the consumer has counted up to the newest message that has come
+
+	gaps
+	// contiguous is set if the stream keeps acknowledged messages and has no other subjects, so
+	// that every skipped sequence is a removed command.
+	contiguous bool
+	expected   uint64 // the next stream sequence; 0 if unknown
 }
 
 // errGap is for messages that were sent to nobody, or to a node that has read here before: they come to who begins anew.
@@ -47,8 +54,8 @@ func readNATS(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer,
 	}
 	n := &natsSource{conn: conn}
 	if err := n.consume(ctx, js, s.Subject, from); err != nil {
-		conn.Close()
-		return nil, err
+		defer conn.Close()
+		return nil, withDenial(conn, err)
 	}
 	return n, nil
 }
@@ -76,8 +83,11 @@ func (n *natsSource) consume(ctx context.Context, js jetstream.JetStream, subjec
 	case jetstream.InterestPolicy: // without a consumer for a moment it would lose messages
 		return fmt.Errorf("the stream %s has the retention interest: use limits or workqueue", name)
 	case jetstream.LimitsPolicy:
+		n.contiguous = slices.Equal(info.Config.Subjects, []string{subject})
 		if seq, err := strconv.ParseUint(strings.TrimPrefix(from.Place, n.stream), 10, 64); err == nil {
 			c.DeliverPolicy, c.OptStartSeq = jetstream.DeliverByStartSequencePolicy, seq+1
+			n.expected = max(seq+1, info.State.FirstSeq)
+			n.addGap("sequences", int64(seq+1), int64(n.expected))
 		}
 	}
 	if err := stream.DeleteConsumer(ctx, c.Durable); err != nil && !errors.Is(err, jetstream.ErrConsumerNotFound) {
@@ -99,6 +109,10 @@ func (n *natsSource) Receive(ctx context.Context, most int) (all []Received, err
 		if at.Sequence.Consumer != n.newest+1 {
 			return errGap
 		}
+		if n.contiguous && n.expected != 0 {
+			n.addGap("sequences", int64(n.expected), int64(at.Sequence.Stream))
+		}
+		n.expected = at.Sequence.Stream + 1
 		n.newest, n.open = at.Sequence.Consumer, append(n.open, m)
 		all = append(all, Received{ID: m.Headers().Get(jetstream.MsgIDHeader), Place: n.stream + strconv.FormatUint(at.Sequence.Stream, 10), Body: m.Data()})
 		size += len(m.Data())

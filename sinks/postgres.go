@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/jackc/pgx/v5"
@@ -54,7 +55,8 @@ func postgresConfig(s *Settings) (config *pgx.ConnConfig, encrypted bool, err er
 		return nil, false, errors.New("is no address of a database")
 	}
 	config.User, config.Password, config.Fallbacks = s.User, s.Secret, nil
-	config.ConnectTimeout, config.RuntimeParams = connectMax, map[string]string{"application_name": "scrip"}
+	config.ConnectTimeout, config.RuntimeParams = connectMax, map[string]string{"application_name": "scrip", "client_encoding": "UTF8"}
+	config.DefaultQueryExecMode = pgx.QueryExecModeCacheDescribe // named statements break behind PgBouncer
 	return config, mode != "disable", nil
 }
 
@@ -235,14 +237,51 @@ func (p *postgres) putRows(ctx context.Context, tx pgx.Tx, t *table, rows reflec
 		return nil, err
 	}
 	for i := range rows.Len() {
-		err := try(ctx, tx, sql, rows.Slice(i, i+1).Interface())
-		if isData(err) {
-			refused = append(refused, RefusedRow{t.name, rows.Index(i).Field(0).String(), err.Error()})
-		} else if err != nil {
+		row := rows.Index(i)
+		rejection := try(ctx, tx, sql, []any{row.Interface()})
+		if rejection == nil {
+			continue
+		}
+		if !isData(rejection) {
+			return nil, rejection
+		}
+		omitted, err := p.putStorableColumns(ctx, tx, t, row)
+		if err != nil && !isData(err) {
+			return nil, err
+		}
+		reason := rejection.Error()
+		if err == nil && len(omitted) > 0 {
+			reason = fmt.Sprintf("written without %s: %s", strings.Join(omitted, ", "), reason)
+		}
+		refused = append(refused, RefusedRow{t.name, row.Field(0).String(), reason})
+	}
+	return refused, nil
+}
+
+// putStorableColumns writes a rejected row without the values that the database cannot represent,
+// so that its amounts stay current, and returns their columns. If there are none it writes nothing.
+func (p *postgres) putStorableColumns(ctx context.Context, tx pgx.Tx, t *table, row reflect.Value) (omitted []string, err error) {
+	probe := fmt.Sprintf(`SELECT jsonb_populate_record(NULL::%s.%s, $1::jsonb)`, p.schema, t.name)
+	reduced := reflect.New(row.Type()).Elem()
+	reduced.Set(row)
+	for i, c := range t.columns {
+		value := reduced.Field(i)
+		// Amounts and flags are never omitted: a zero would pass for the real value.
+		if i == 0 || value.IsZero() || c.kind == "bigint" || c.kind == "boolean" {
+			continue
+		}
+		switch err := try(ctx, tx, probe, map[string]any{c.name: value.Interface()}); {
+		case isData(err):
+			value.SetZero()
+			omitted = append(omitted, c.name)
+		case err != nil:
 			return nil, err
 		}
 	}
-	return refused, nil
+	if len(omitted) == 0 {
+		return nil, nil
+	}
+	return omitted, try(ctx, tx, p.write(t), []any{reduced.Interface()})
 }
 
 // try runs a statement in such a way that the transaction outlives its failure.
@@ -257,10 +296,17 @@ func try(ctx context.Context, tx pgx.Tx, sql string, rows any) error {
 	})
 }
 
-// isData reports an error that is due to what a row says: classes 22 and 23 of PostgreSQL, and what is too large.
+// dataErrors are the SQLSTATE prefixes that a row's content can cause: a row repeated in a batch,
+// an invalid value, a constraint, a size limit, and RAISE EXCEPTION in a trigger.
+var dataErrors = []string{"21", "22", "23", "54", "P0001"}
+
+// isData reports whether err is caused by the content of a row, so that a retry cannot succeed.
 func isData(err error) bool {
-	var told *pgconn.PgError
-	return errors.As(err, &told) && (strings.HasPrefix(told.Code, "22") || strings.HasPrefix(told.Code, "23") || strings.HasPrefix(told.Code, "54"))
+	var rejected *pgconn.PgError
+	if errors.As(err, &rejected) {
+		return slices.ContainsFunc(dataErrors, func(prefix string) bool { return strings.HasPrefix(rejected.Code, prefix) })
+	}
+	return errors.As(err, new(*json.MarshalerError))
 }
 
 // storable leaves out what JSON may say and no text of PostgreSQL can have: the character 0.

@@ -26,6 +26,11 @@ type rabbitSource struct {
 	newest uint64 // the tag of the newest message that has come; 0 for none
 	stream string // what the places of a stream begin with
 	place  string // of a stream: behind which it goes on
+
+	gaps
+	// expected is the offset after the stored position, until the first message arrives. Later
+	// offsets are not checked, because the broker's own entries use offsets too.
+	expected int64
 }
 
 // rabbitAhead is how many messages the server sends before they are confirmed. The library keeps all of them in memory, and
@@ -104,6 +109,7 @@ func (r *rabbitSource) resume(ctx context.Context, name string) (bool, error) {
 	case <-ctx.Done():
 		return false, ctx.Err()
 	}
+	r.expected = at + 1
 	return false, r.ch.Close()
 }
 
@@ -175,6 +181,10 @@ func (r *rabbitSource) Receive(ctx context.Context, most int) (all []Received, e
 }
 
 func (r *rabbitSource) take(m *amqp.Delivery) Received {
+	if offset, ok := m.Headers[rabbitOffset].(int64); ok && r.expected != 0 {
+		r.addGap("offsets", r.expected, offset)
+		r.expected = 0
+	}
 	r.newest = m.DeliveryTag
 	r.place = r.placeOf(m)
 	return Received{ID: m.MessageId, Body: m.Body, Place: r.place}

@@ -20,6 +20,9 @@ type Message struct {
 	Key  string // messages with the same one keep their order
 	At   time.Time
 	Body []byte // the event as JSON
+	// Shared indicates that another sink may publish the same event to the same broker under a
+	// different subject.
+	Shared bool
 }
 
 // Sink is an open connection to a queue.
@@ -114,6 +117,13 @@ func (s *Settings) servers() (*kind, []*url.URL, error) {
 		all = append(all, to)
 	}
 	return k, all, nil
+}
+
+// SameSystem reports whether both addresses belong to the same kind of queue, such as NATS.
+func (s *Settings) SameSystem(other *Settings) bool {
+	a, _, errA := s.servers()
+	b, _, errB := other.servers()
+	return errA == nil && errB == nil && a == b
 }
 
 var errSubject = errors.New("must be words with points between them, such as shop.scrip")

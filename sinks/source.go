@@ -9,6 +9,8 @@ import (
 	"math/rand/v2"
 	"net"
 	"net/url"
+	"regexp"
+	"strings"
 )
 
 // Received is a message that has come.
@@ -52,6 +54,18 @@ func queueID(parts ...string) string {
 		_, _ = fmt.Fprintf(h, "%d %s", len(p), p) // never fails
 	}
 	return hex.EncodeToString(h.Sum(nil)[:16])
+}
+
+// hexStream matches the positions of Kafka and RabbitMQ, which begin with a hexadecimal stream ID.
+var hexStream = regexp.MustCompile(`^([0-9a-f]{32})(?: |/\d+/)`)
+
+// StreamOf returns the prefix that identifies the stream in a Received.Place or in a position from
+// Source.Done, or "" if there is none. A broker may change the identity of an existing stream.
+func StreamOf(place string) string {
+	if match := hexStream.FindStringSubmatch(place); match != nil {
+		return match[1]
+	}
+	return place[:max(0, strings.LastIndexByte(place, '/'))]
 }
 
 // errTables is for who wants to read a database.

@@ -24,7 +24,7 @@ type Tables interface {
 // ErrMoved: somebody else has written to the tables since they were opened.
 var ErrMoved = errors.New("another node has written to the tables")
 
-// RefusedRow is one that the database will never take.
+// RefusedRow is a row that the database rejected, in whole or in the columns that Reason lists.
 type RefusedRow struct{ Table, ID, Reason string }
 
 // Batch is what has changed between two places.

@@ -60,12 +60,19 @@ type rowReader struct {
 	read   map[string]bool      // orders that have a row
 }
 
+// The range of times that both encoding/json and PostgreSQL accept. It excludes Go's zero time,
+// which is written as NULL.
+var (
+	momentMin = time.Date(1, 1, 2, 0, 0, 0, 0, time.UTC).UnixMilli()
+	momentMax = time.Date(9999, 12, 31, 23, 59, 59, 999e6, time.UTC).UnixMilli()
+)
+
 // moment is an instant of the API for a column: the zero time for none.
 func moment(ms int64) time.Time {
 	if ms == 0 || ms == shard.AlwaysFrom || ms == shard.AlwaysUntil {
 		return time.Time{}
 	}
-	return time.UnixMilli(ms).UTC()
+	return time.UnixMilli(min(max(ms, momentMin), momentMax)).UTC()
 }
 
 func (r *rowReader) campaign(ordinal uint32) {
