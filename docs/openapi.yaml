@@ -9371,7 +9371,7 @@ components:
         code: {type: string}
         page_url: {type: string, description: 'Opens the card as a page to print, without a key.'}
         taken_back: {type: integer, description: 'What was unspent when it ended.'}
-        error: {type: string, description: 'Why it has failed.'}
+        error: {type: string, description: 'Why the card could not be created or, if it is DELIVERED, why its email has not been sent.'}
         object: {type: string, const: sold_gift_card}
     Automations:
       description: 'Automations are what happens by itself in a project. A kind that is null is off.'
@@ -11201,7 +11201,7 @@ components:
         name: {type: string, maxLength: 200}
         address: {type: string, maxLength: 2000, description: 'Begins with the system: nats://, amqp:// or kafka://, and with TLS tls://, amqps:// or kafkas://. Between commas it may name several servers of one queue. postgres:// is for a database, which gets tables.'}
         user: {type: string, maxLength: 200}
-        secret: {type: string, maxLength: 2000, description: 'The password, or a token without a user. No answer has it.'}
+        secret: {type: string, maxLength: 2000, description: 'The password, or a token if there is no user. Never returned. Required again when the servers or TLS settings in address change.'}
         subject: {type: string, maxLength: 200, description: 'scrip, if you say nothing.'}
         events: {type: array, items: {type: string}, description: 'Types of events, or * for all.'}
         campaign_ids: {type: array, items: {type: string}}
@@ -11236,6 +11236,7 @@ components:
         subject: {type: string, description: 'The subject of messages in NATS, the queue in RabbitMQ, and the topic in Kafka.'}
         key_id: {type: string, description: 'The access key whose rights commands have.'}
         active: {type: boolean}
+        require_ids: {type: boolean, description: 'Commands without an ID, except customer.put, become dead letters. Set on new sources.'}
         taken: {type: integer, minimum: 0, description: 'How many messages were carried out.'}
         refused: {type: integer, minimum: 0, description: 'How many were answered with a refusal: each is an event message.refused.'}
         known: {type: integer, minimum: 0, description: 'How many had come before.'}
@@ -11254,10 +11255,11 @@ components:
         name: {type: string, maxLength: 200}
         address: {type: string, maxLength: 2000, description: 'Begins with the system: nats://, amqp:// or kafka://, and with TLS tls://, amqps:// or kafkas://. Between commas it may name several servers of one queue.'}
         user: {type: string, maxLength: 200}
-        secret: {type: string, maxLength: 2000, description: 'The password, or a token without a user. No answer has it.'}
+        secret: {type: string, maxLength: 2000, description: 'The password, or a token if there is no user. Never returned. Required again when the servers or TLS settings in address change.'}
         subject: {type: string, maxLength: 200, description: 'commands, if you say nothing.'}
         key_id: {type: string, maxLength: 200, description: 'An access key of the project: commands have its rights. Without it, the key that makes the source.'}
         active: {type: boolean}
+        resume_as: {type: string, enum: [same_stream, new_stream], description: 'Resumes a source that paused because the identity of its stream changed. same_stream skips commands that match applied ones, and new_stream applies them.'}
     Command:
       description: 'Command is what a message of a source says. It does what the request with the same body does.'
       type: object
@@ -11276,9 +11278,9 @@ components:
         id: {type: string}
         source_id: {type: string}
         message_id: {type: string}
-        type: {type: string, description: 'Of the command.'}
+        type: {type: string, description: 'The command type, or gap for messages that the stream removed unread.'}
         reason: {type: string}
-        body: {type: string, description: 'Its first 4 KiB.'}
+        body: {type: string, description: 'The first 4 KiB. Empty, like reason, if the caller cannot read codes and customers.'}
         truncated: {type: boolean, description: 'No more of the body was kept, and it cannot be tried again.'}
         created_at: {type: string, format: date-time}
         object: {type: string, const: dead_letter}
@@ -11312,6 +11314,7 @@ components:
         events: {type: array, items: {type: string}, description: 'Types of events, or * for all.'}
         active: {type: boolean}
         past: {type: boolean, description: 'It gets the events of orders and redemptions from before you moved here, too.'}
+        redacted: {type: boolean, description: 'Events omit codes and personal data, because target_url was set by a key that cannot read them.'}
         secret: {type: string, description: 'Signs what is sent. It is in the answer that has drawn it, and never again.'}
         old_secret_until: {type: string, format: date-time, description: 'Until when a secret that was replaced signs, too.'}
         error: {type: string, description: 'Why events wait, or why they are sent no more.'}

@@ -85,7 +85,7 @@ func tellSources(s *surface) {
 	ask(200, "POST", "/v1/keys", `{"name":"reader","role":"VIEWER"}`, &key)
 	ask(200, "PUT", one, `{"key_id":"`+key.ID+`"}`, &source)
 	s.voucher("READER", func(*wire.VoucherCreate) {})
-	send(`{"type":"redemption.create","body":{"redeemables":[{"object":"voucher","id":"READER"}]}}`)
+	send(`{"id":"reader","type":"redemption.create","body":{"redeemables":[{"object":"voucher","id":"READER"}]}}`)
 	await.Until(s, "the refusal", func() bool { ask(200, "GET", one, "", &source); return source.DeadLetters == 1 })
 	ask(200, "GET", one+"/dead-letters", "", &letters)
 	if !strings.HasPrefix(letters.Data[0].Reason, wire.KeyForbidden) {

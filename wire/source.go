@@ -11,6 +11,8 @@ type Source struct {
 	Subject string `json:"subject"` // of messages in NATS, the queue in RabbitMQ, the topic in Kafka
 	KeyID   string `json:"key_id"`  // the access key whose rights commands have
 	Active  bool   `json:"active"`
+	// RequireIDs is set if commands that can move money must have an ID.
+	RequireIDs bool `json:"require_ids,omitempty"`
 	// Taken counts the messages that were carried out, Refused those that were answered with a refusal, and Known those that
 	// had come before. TakenAt is when the newest came.
 	Taken   int64 `json:"taken"`
@@ -37,6 +39,8 @@ type SourcePut struct {
 	Subject string      `json:"subject,omitempty" max:"200"`
 	KeyID   string      `json:"key_id,omitempty" max:"200"`
 	Active  Opt[bool]   `json:"active,omitzero"`
+	// ResumeAs resumes a source that paused because the identity of its stream changed.
+	ResumeAs string `json:"resume_as,omitempty" enum:"same_stream,new_stream"`
 }
 
 // DeadLetter is a message that is no command, or none that its source may give.

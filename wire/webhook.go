@@ -7,6 +7,9 @@ type Webhook struct {
 	Events    []string `json:"events"` // types, or "*" for all
 	Active    bool     `json:"active"`
 	Past      bool     `json:"past,omitempty"` // it gets events of orders from before the shop moved here, too. Ours
+	// Redacted is set if events omit codes and personal data, because TargetURL was set by a key
+	// that cannot read them.
+	Redacted bool `json:"redacted,omitempty"`
 	// Secret signs what is sent. It is in the answer that has drawn it, and never again. Ours.
 	Secret string `json:"secret,omitempty"`
 	// OldSecretUntil is until when a secret that was replaced signs, too. Ours.

@@ -56,6 +56,13 @@ func (e *Events) countDeadLetters(source *catalog.Document) (n int) {
 	return n
 }
 
+func (e *Events) checkDeadLetterRoom(source *catalog.Document) error {
+	if e.countDeadLetters(source) >= deadLettersMax {
+		return stopped(fmt.Sprintf("%d dead letters wait: try them again, or drop them", deadLettersMax))
+	}
+	return nil
+}
+
 // bury keeps a message that is no command. One that comes again is there once, or is known if somebody has dropped it.
 func (e *Events) bury(ctx context.Context, c *core.Call, source *catalog.Document, m *inMessage, why error) (outcome string, err error) {
 	body, ok := e.sources.bodies.Of(source)
@@ -68,11 +75,11 @@ func (e *Events) bury(ctx context.Context, c *core.Call, source *catalog.Documen
 	if found, err := e.offers.FindMessage(c, e.dropped(source.Project, key), new(shard.Record)); found || err != nil {
 		return messageKnown, err
 	}
-	if e.countDeadLetters(source) >= deadLettersMax {
-		return "", stopped(fmt.Sprintf("%d dead letters wait: try them again, or drop them", deadLettersMax))
+	if err := e.checkDeadLetterRoom(source); err != nil {
+		return "", err
 	}
 	l := deadLetter{MessageID: cut(m.id, coupon.SourceIDBytesMax), KnownBy: knownBy, Type: cut(m.command.Type, coupon.SourceIDBytesMax), Reason: core.SendError(why.Error()), Packed: pack(m.body)}
-	if len(l.Packed) > letterPackedMax {
+	if len(l.Packed) > letterPackedMax || strings.HasPrefix(knownBy, knownByGap) { // a gap has no message to retry
 		l.Packed, l.Truncated = pack(m.body[:min(len(m.body), letterBeginning)]), true
 	}
 	if len(l.KnownBy) > catalog.RefBytesMax {
@@ -125,12 +132,16 @@ func (e *Events) DeadLetters(ctx context.Context, c core.Call, source string) (*
 		return nil, err
 	}
 	out := offers.EmptyList[wire.DeadLetter](wire.ListData)
+	readsData := e.readsData(&c)
 	e.core.Catalog.View().EachDocument(d.Project, catalog.DocumentDeadLetter, func(one *catalog.Document) {
 		var l deadLetter
 		if one.Parent != d.Ordinal || json.Unmarshal(one.Body, &l) != nil {
 			return
 		}
 		body, _ := l.body(letterBeginning) // what cannot be unpacked is left out
+		if !readsData {                    // all three may quote codes and customers
+			body, l.MessageID, l.Reason = nil, "", ""
+		}
 		out.Data = append(out.Data, wire.DeadLetter{ID: one.ID, SourceID: d.ID, MessageID: l.MessageID, Type: l.Type, Reason: l.Reason,
 			Body: strings.ToValidUTF8(withoutPINs(string(body)), "\uFFFD"), Truncated: l.Truncated, CreatedAt: wire.Time(one.Created), Object: "dead_letter"})
 	})
@@ -180,6 +191,9 @@ func (e *Events) RetryDeadLetter(ctx context.Context, c core.Call, source, id st
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return err
 	}
+	if err := e.requireProjectAdmin(&c); err != nil {
+		return err
+	}
 	of, d, err := e.findLetter(ctx, &c, source, id)
 	if err != nil {
 		return err
@@ -202,7 +216,12 @@ func (e *Events) RetryDeadLetter(ctx context.Context, c core.Call, source, id st
 	}
 	m := readMessage(&sinks.Received{ID: l.MessageID, Place: d.ID, Body: said})
 	m.knownBy = cmp.Or(l.KnownBy, m.knownBy)
-	outcome, why, err := e.carryOut(ctx, caller, m)
+	policy := body.policy(e.sourceState(of))
+	policy.requireIDs = false // the operator has reviewed this command
+	outcome, why, err := e.carryOut(ctx, caller, m, policy)
+	if errors.Is(err, errStreamChanged) {
+		return core.Fail(&c, wire.KeyInvalidPayload, err.Error())
+	}
 	if err != nil {
 		return core.AsWire(&c, err)
 	}

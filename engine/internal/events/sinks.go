@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -108,6 +109,9 @@ func (e *Events) UpdateSink(ctx context.Context, c core.Call, id string, req *wi
 // ReplaySink sends what has happened in a time once more, and then goes on.
 func (e *Events) ReplaySink(ctx context.Context, c core.Call, id string, req *wire.SinkReplay) (*wire.Sink, error) {
 	return e.editSink(ctx, c, id, req, func(body *sinkBody) error {
+		if err := e.requireProjectAdmin(&c); err != nil {
+			return err
+		}
 		from, said := req.From.Get()
 		until := req.Until.Or(0)
 		if !said || until != 0 && until <= from {
@@ -146,6 +150,15 @@ func (e *Events) editSink(ctx context.Context, c core.Call, id string, said any,
 func (e *Events) changeSink(ctx context.Context, c *core.Call, body *sinkBody, req *wire.SinkPut) error {
 	if e.Queues == nil {
 		return core.Fail(c, wire.KeyNotSupported, "This server sends nothing to queues")
+	}
+	// Renaming and disabling give no access.
+	if req.Active.Or(false) || !reflect.DeepEqual(*req, wire.SinkPut{Name: req.Name, Active: req.Active}) {
+		if err := e.requireProjectAdmin(c); err != nil {
+			return err
+		}
+	}
+	if err := checkSecretReuse(c, &body.Settings, req.Address, req.Secret); err != nil {
+		return err
 	}
 	if req.Address != "" {
 		body.Address = req.Address

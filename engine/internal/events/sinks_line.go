@@ -207,6 +207,7 @@ func (l *sinkLine) publish(ctx context.Context, batch []wire.Event) (left []wire
 			return batch, err
 		}
 	}
+	shared := l.mayShareBroker()
 	var lanes [sinkLanes][]wire.Event
 	for i := range batch {
 		n := laneOf(&batch[i].Data)
@@ -220,7 +221,7 @@ func (l *sinkLine) publish(ctx context.Context, batch []wire.Event) (left []wire
 		}
 		going.Go(func() {
 			for i := range lane {
-				failed := l.send(ctx, &lane[i])
+				failed := l.send(ctx, &lane[i], shared)
 				if failed == nil {
 					continue
 				}
@@ -241,11 +242,22 @@ func (l *sinkLine) publish(ctx context.Context, batch []wire.Event) (left []wire
 	return left, err
 }
 
-func (l *sinkLine) send(ctx context.Context, event *wire.Event) error {
+// mayShareBroker reports whether the project has a queue sink of the same system with another
+// subject. Hosts are not compared, because one broker can have many addresses.
+func (l *sinkLine) mayShareBroker() (shared bool) {
+	l.e.core.Catalog.View().EachDocument(l.d.Project, catalog.DocumentSink, func(d *catalog.Document) {
+		other, ok := l.e.sinks.bodies.Of(d)
+		shared = shared || ok && other.Subject != l.body.Subject && other.SameSystem(&l.body.Settings)
+	})
+	return shared
+}
+
+func (l *sinkLine) send(ctx context.Context, event *wire.Event, shared bool) error {
 	message, err := messageOf(event)
 	if err != nil {
 		return err
 	}
+	message.Shared = shared
 	ctx, cancel := context.WithTimeout(ctx, sinkAnswer)
 	defer cancel()
 	if err = l.to.Publish(ctx, message); err == nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 
 	"github.com/scrip-engine/scrip/catalog"
@@ -32,6 +33,9 @@ type sourceBody struct {
 	// Generation is that of the catalog in which it was switched on. A restored directory has another: the server that it was
 	// copied from may still read the queue, and each message has one reader.
 	Generation uint16 `json:"generation,omitempty"`
+	// RequireIDs rejects commands without an ID that can move money. Format 4, like Resume.
+	RequireIDs bool            `json:"require_ids,omitempty"`
+	Resume     *streamDecision `json:"resume,omitempty"`
 }
 
 // errRestored is why a source is off that nobody has switched off.
@@ -82,6 +86,12 @@ func (e *Events) CreateSource(ctx context.Context, c core.Call, req *wire.Source
 	if err := e.changeSource(&c, &body, req); err != nil {
 		return nil, err
 	}
+	switch err := e.core.VersionFor(ctx, catalog.Format4); {
+	case err == nil:
+		body.RequireIDs = true
+	case !errors.Is(err, core.ErrOlderNodes):
+		return nil, core.Replication(&c, err)
+	}
 	text, err := json.Marshal(&body)
 	if err != nil {
 		return nil, core.AsWire(&c, err)
@@ -107,6 +117,11 @@ func (e *Events) UpdateSource(ctx context.Context, c core.Call, id string, req *
 		if err := e.changeSource(&c, &body, req); err != nil {
 			return "", nil, err
 		}
+		if req.ResumeAs != "" {
+			if err := e.decideStream(ctx, &c, d, &body, req.ResumeAs); err != nil {
+				return "", nil, err
+			}
+		}
 		text, err := json.Marshal(&body)
 		return "", text, err
 	})
@@ -121,6 +136,15 @@ func (e *Events) changeSource(c *core.Call, body *sourceBody, req *wire.SourcePu
 	opener, ok := e.Queues.(SourceOpener)
 	if !ok {
 		return core.Fail(c, wire.KeyNotSupported, "This server takes nothing from queues")
+	}
+	// Renaming and disabling give no access.
+	if req.Active.Or(false) || *req != (wire.SourcePut{Name: req.Name, Active: req.Active}) {
+		if err := e.requireProjectAdmin(c); err != nil {
+			return err
+		}
+	}
+	if err := checkSecretReuse(c, &body.Settings, req.Address, req.Secret); err != nil {
+		return err
 	}
 	body.Address, body.Subject = cmp.Or(req.Address, body.Address), cmp.Or(req.Subject, body.Subject)
 	body.Name, body.KeyID = cmp.Or(req.Name, body.Name), cmp.Or(req.KeyID, body.KeyID)
@@ -160,6 +184,7 @@ func (e *Events) renderSource(d *catalog.Document) *wire.Source {
 		return out
 	}
 	out.Name, out.Address, out.User, out.Subject, out.KeyID, out.Active = body.Name, body.Address, body.User, body.Subject, body.KeyID, body.Active
+	out.RequireIDs = body.RequireIDs
 	state := e.sourceState(d)
 	out.Taken, out.Refused, out.Known, out.TakenAt = state.Taken, state.Refused, state.Known, wire.Time(state.At)
 	out.DeadLetters = e.countDeadLetters(d)
@@ -180,6 +205,8 @@ type sourceState struct {
 	Known   int64  `json:"known,omitempty"`
 	At      int64  `json:"at,omitempty"`   // when the newest message came
 	Told    int64  `json:"told,omitempty"` // when a mail said that it has stopped
+	// Streams are the identities of the streams read so far, the current one first.
+	Streams []string `json:"streams,omitempty"`
 	trouble
 
 	version uint64 // of the document that it was read from

@@ -109,9 +109,25 @@ func (e *Events) serveSource(ctx context.Context, opener SourceOpener, d *catalo
 	}
 }
 
+// ready returns why commands cannot be applied now. The source does not connect until they can:
+// a RabbitMQ quorum queue drops messages that are delivered too often without an acknowledgment.
+func (l *sourceLine) ready() error {
+	caller, ok := l.e.ActsAs(l.d.Project, l.body.KeyID)
+	if !ok {
+		return errKeyEnded
+	}
+	if err := l.e.checkDeadLetterRoom(l.d); err != nil {
+		return err
+	}
+	return l.e.core.MayChange(&core.Call{Caller: caller})
+}
+
 // step carries out the next messages.
 func (l *sourceLine) step(ctx context.Context) error {
 	if l.from == nil {
+		if err := l.ready(); err != nil {
+			return err
+		}
 		opening, cancel := context.WithTimeout(ctx, sinkAnswer)
 		defer cancel()
 		from, err := l.opener.OpenSource(opening, &l.body.Settings, sinks.From{Name: l.d.ID, Place: l.state.Place})
@@ -122,6 +138,12 @@ func (l *sourceLine) step(ctx context.Context) error {
 	}
 	if len(l.rest) == 0 {
 		got, err := l.from.Receive(ctx, sourceBatch)
+		if err == nil && len(got) > 0 {
+			err = l.trackStream(ctx, sinks.StreamOf(got[0].Place))
+		}
+		if err == nil {
+			err = l.reportGaps(ctx)
+		}
 		if err != nil {
 			l.close()
 			return err
@@ -155,7 +177,7 @@ func (l *sourceLine) step(ctx context.Context) error {
 func (l *sourceLine) take(ctx context.Context, batch []*inMessage) (left []*inMessage, err error) {
 	caller, ok := l.e.ActsAs(l.d.Project, l.body.KeyID)
 	if !ok {
-		return batch, stopped("the access key of the source is over: give it another one")
+		return batch, errKeyEnded
 	}
 	if err := l.e.offers.KnowsMessages(ctx, &core.Call{Caller: caller}); err != nil {
 		return batch, err
@@ -195,7 +217,7 @@ func (l *sourceLine) take(ctx context.Context, batch []*inMessage) (left []*inMe
 
 func (l *sourceLine) carryOut(ctx context.Context, caller core.Caller, m *inMessage) (err error) {
 	var why error
-	m.outcome, why, err = l.e.carryOut(ctx, caller, m)
+	m.outcome, why, err = l.e.carryOut(ctx, caller, m, l.body.policy(l.state))
 	if err == nil && m.outcome == messageDead {
 		m.outcome, err = l.e.bury(ctx, &core.Call{Caller: caller}, l.d, m, why)
 	}
@@ -224,12 +246,15 @@ func (l *sourceLine) fail(ctx context.Context, err error) {
 	l.state.fails(l.e.core.Clock.UnixMilli(), err)
 	l.changed = true
 	if errors.As(err, new(stopped)) {
+		l.close() // the next connection also checks the stream for gaps
 		l.tell(ctx)
 	}
 }
 
 // stopped is why nothing is taken until somebody does something.
 type stopped string
+
+const errKeyEnded = stopped("the access key of the source is over: give it another one")
 
 func (s stopped) Error() string { return string(s) }
 
@@ -258,23 +283,31 @@ func (l *sourceLine) keep(ctx context.Context) {
 	}
 }
 
+// write is save for progress that may be lost: keep retries it.
 func (l *sourceLine) write(ctx context.Context) {
+	if err := l.save(ctx); err != nil {
+		l.e.core.Log.Debug("failed to store source position", "source", l.d.ID, "error", err)
+	}
+}
+
+// save replicates the state.
+func (l *sourceLine) save(ctx context.Context) error {
 	text, err := json.Marshal(l.state)
 	if err == nil {
 		err = l.e.putState(ctx, l.d, catalog.DocumentSourceState, text, &l.state.ordinal, &l.state.version)
 	}
 	if err != nil {
-		l.e.core.Log.Debug("the place of a source is not written down", "source", l.d.ID, "error", err)
 		now := l.e.sourceState(l.d)
 		l.state.ordinal, l.state.version = now.ordinal, now.version
 	} else {
 		l.changed = false
 	}
 	l.written = time.Now()
+	return err
 }
 
 func newSourcesTotal(reg prometheus.Registerer) *prometheus.CounterVec {
 	return newTotal(reg, prometheus.CounterOpts{Name: "scrip_engine_sources_total",
-		Help: "Messages of sources by outcome: taken, refused (the command was), known (it had come before), dead (no command), or failed: a batch that is tried again."},
-		messageTaken, messageRefused, messageKnown, messageDead, "failed")
+		Help: "Source messages by outcome: taken, refused (declined), known (duplicate), dead (dead letter), gap (a range that the stream removed unread), or failed (a batch that is retried)."},
+		messageTaken, messageRefused, messageKnown, messageDead, messageGap, "failed")
 }

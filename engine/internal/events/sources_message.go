@@ -45,6 +45,7 @@ const (
 	knownByID    = "id "
 	knownByPlace = "place "
 	knownByText  = "text " // of a dead letter without either
+	knownByGap   = "gap "  // of a dead letter that reports a gap
 )
 
 const noID = "it has neither an id nor a place by which it would be known again: put an id into the body, or into message_id"
@@ -133,9 +134,11 @@ const (
 
 var errOtherMessage = errors.New("another message had this id")
 
+var errIDRequired = errors.New(`the command has no ID, so it could be applied twice. Add a unique "id" to the message`)
+
 // carryOut does what a message says, unless it is known. It returns what became of it, and why it was refused or is no
 // command. With err it has to be tried again.
-func (e *Events) carryOut(ctx context.Context, caller core.Caller, m *inMessage) (outcome string, why, err error) {
+func (e *Events) carryOut(ctx context.Context, caller core.Caller, m *inMessage, policy dedupPolicy) (outcome string, why, err error) {
 	if m.bad != "" {
 		return messageDead, errors.New(m.bad), nil
 	}
@@ -149,6 +152,17 @@ func (e *Events) carryOut(ctx context.Context, caller core.Caller, m *inMessage)
 	case found:
 		return messageKnown, nil, nil
 	}
+	switch repeated, err := e.appliedInOtherStream(&c, m, policy.streams); {
+	case err != nil:
+		return "", nil, err
+	case repeated && policy.sameStream: // recorded again, because earlier identities are eventually dropped
+		return messageKnown, nil, e.offers.RememberMessage(ctx, &c, known, nil)
+	case repeated:
+		return "", nil, errStreamChanged
+	}
+	if policy.requireIDs && m.id == "" && m.command.Type != wire.CommandPutCustomer {
+		return messageDead, errIDRequired, nil
+	}
 	core.Proof(&caller).Message = known
 	err = e.carrier()(ctx, caller, fmt.Sprintf("message %016x%016x", known.Key.Hi, known.Key.Lo), &m.command)
 	if err == nil {
@@ -159,7 +173,7 @@ func (e *Events) carryOut(ctx context.Context, caller core.Caller, m *inMessage)
 	switch {
 	case refusal.Key == wire.KeyIdempotencyKeyConflict && !m.conflict: // another message may have had the id since we looked
 		m.conflict = true
-		return e.carryOut(ctx, c.Caller, m)
+		return e.carryOut(ctx, c.Caller, m, policy)
 	case info.Family == wire.FamilyRefusal:
 		return messageRefused, refusal, e.offers.RememberMessage(ctx, &c, known, m.answer(refusal))
 	case info.Family == wire.FamilyRequest && refusal.Key != wire.KeyUnauthorized:

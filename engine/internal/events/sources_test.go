@@ -125,7 +125,7 @@ func TestAQueueThatIsReadAgainRedeemsNothingTwice(t *testing.T) {
 	for _, shards := range basetest.LogCounts() {
 		rng := basetest.Seeded(t)
 		q := &inbox{lost: rand.New(rand.NewPCG(rng.Uint64(), 1))}
-		w, state := newInbox(t, q, shards)
+		w, state := newLegacyInbox(t, q, shards)
 		const codes = 30
 		w.Create("ONCE", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":1}}`)
 		for i := range codes {

@@ -24,6 +24,8 @@ type webhookBody struct {
 	Secret string   `json:"secret"`
 	// Past: it is for events of history, too.
 	Past bool `json:"past,omitempty"`
+	// Redacted is set if URL was chosen by a caller who cannot read the project's data. Format 4.
+	Redacted bool `json:"redacted,omitempty"`
 	// Former are secrets that sign beside it for a while, the newest first.
 	Former []formerSecret `json:"former,omitempty"`
 	// From is behind which event it begins. Why is why the server has switched it off.
@@ -123,8 +125,8 @@ func (e *Events) changeWebhook(ctx context.Context, c *core.Call, body *webhookB
 	if e.webhookQueue.sender == nil {
 		return core.Fail(c, wire.KeyNotSupported, "This server sends no webhooks")
 	}
-	if req.TargetURL != "" {
-		body.URL = req.TargetURL
+	if req.TargetURL != "" && req.TargetURL != body.URL {
+		body.URL, body.Redacted = req.TargetURL, !e.readsData(c)
 	}
 	if err := e.webhookQueue.sender.CheckURL(body.URL); err != nil {
 		return core.Field(c, wire.KeyInvalidPayload, "target_url", err.Error())
@@ -134,6 +136,11 @@ func (e *Events) changeWebhook(ctx context.Context, c *core.Call, body *webhookB
 	}
 	if err := checkTypes(c, body.Events); err != nil {
 		return err
+	}
+	if body.Redacted { // an older leader would send whole events
+		if err := e.core.VersionFor(ctx, catalog.Format4); err != nil {
+			return core.Replication(c, err)
+		}
 	}
 	body.Past = req.Past.Or(body.Past)
 	on := body.Active
@@ -167,6 +174,7 @@ func (e *Events) renderWebhook(d *catalog.Document, secret string) *wire.Webhook
 		return out
 	}
 	out.TargetURL, out.Events, out.Active, out.Past, out.Error = body.URL, body.Events, body.Active, body.Past, body.Why
+	out.Redacted = body.Redacted
 	for _, old := range body.formerAt(e.core.Clock.UnixMilli()) {
 		out.OldSecretUntil = max(out.OldSecretUntil, wire.Time(old.Until))
 	}

@@ -54,6 +54,9 @@ func (e *Events) runWebhooks(ctx context.Context) {
 // sendEvent sends one event, and says what came of it.
 func (e *Events) sendEvent(ctx context.Context, body *webhookBody, event *wire.Event, before string) (webhookSent, error) {
 	sent := webhookSent{ID: event.ID, Type: event.Type, Before: before, At: e.core.Clock.UnixMilli()}
+	if body.Redacted {
+		event = redacted(event)
+	}
 	text, err := webhooks.Body(event)
 	if err == nil {
 		going, cancel := context.WithTimeout(context.WithoutCancel(ctx), webhooks.SendMax)

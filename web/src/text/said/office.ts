@@ -125,6 +125,8 @@ export const office: Record<string, string> = {
   'A project has at most {} sources': 'Ein Projekt hat höchstens {1} Quellen',
   'Only the beginning of the message was kept: send it again': 'Von der Nachricht ist nur der Anfang aufbewahrt: Schicken Sie sie noch einmal',
   'The access key of the source is over: give it another one': 'Der Schlüssel der Quelle gilt nicht mehr: Geben Sie ihr einen anderen',
+  'Sources and sinks give access to the project\'s codes. Use an ADMIN key of this project': 'Quellen und Ziele gewähren Zugriff auf die Codes des Projekts. Verwenden Sie einen ADMIN-Schlüssel dieses Projekts',
+  'is required when the address changes. Send it again, or send an empty string to remove it': 'ist erforderlich, wenn sich die Adresse ändert. Senden Sie es erneut, oder entfernen Sie es mit einer leeren Zeichenfolge',
   'This server takes nothing from queues': 'Dieser Server nimmt nichts aus Queues an',
   'This version cannot read the dead letter, which a later one wrote': 'Eine neuere Version hat die Nachricht abgelegt; diese kann sie nicht lesen',
   'This version cannot read the sink, which a later one wrote': 'Eine neuere Version hat das Ziel geschrieben; diese kann es nicht lesen',

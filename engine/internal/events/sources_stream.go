@@ -1,0 +1,137 @@
+package events
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/sinks"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A command without an ID is deduplicated by its stream's identity and its position. Brokers can
+// change the identity of an existing stream, so the command is also looked up under the source's
+// earlier identities. A match in position and content is either the same message or an identical
+// one in a recreated stream. Only an operator can tell, so the source pauses. See ADR 0030.
+
+// streamsMax limits the identities kept per source. Each costs one lookup per command without an ID.
+const streamsMax = 16
+
+// Values of wire.SourcePut.ResumeAs.
+const (
+	resumeSameStream = "same_stream"
+	resumeNewStream  = "new_stream"
+)
+
+const errStreamChanged = stopped("the stream's identity changed, and it contains commands without an ID that may already have been applied. " +
+	"Update the source with resume_as: " + resumeSameStream + " skips them, " + resumeNewStream + " applies them")
+
+// streamDecision is an operator's response to errStreamChanged. It lapses when sourceState.Streams changes.
+type streamDecision struct {
+	Streams []string `json:"streams"`
+	As      string   `json:"as"`
+}
+
+// decideStream stores the operator's decision about the source's current stream in body.
+func (e *Events) decideStream(ctx context.Context, c *core.Call, d *catalog.Document, body *sourceBody, as string) error {
+	if err := e.core.VersionFor(ctx, catalog.Format4); err != nil {
+		return core.Replication(c, err)
+	}
+	body.Resume = &streamDecision{Streams: e.sourceState(d).Streams, As: as}
+	return nil
+}
+
+// dedupPolicy is how a source treats commands without an ID.
+type dedupPolicy struct {
+	requireIDs bool
+	streams    []string // the identities under which a command may have been applied
+	sameStream bool     // an operator has confirmed that they are one stream
+}
+
+func (b *sourceBody) policy(state *sourceState) dedupPolicy {
+	p := dedupPolicy{requireIDs: b.RequireIDs, streams: state.Streams}
+	if len(p.streams) > 0 && b.Resume != nil && slices.Equal(b.Resume.Streams, p.streams) {
+		p.sameStream = b.Resume.As == resumeSameStream
+		if b.Resume.As == resumeNewStream {
+			p.streams = p.streams[:1]
+		}
+	}
+	return p
+}
+
+// trackStream makes a stream's identity durable before any command is applied under it.
+func (l *sourceLine) trackStream(ctx context.Context, stream string) error {
+	before := l.state.Streams
+	if stream == "" || len(before) > 0 && before[0] == stream {
+		return nil
+	}
+	earlier := l.body.policy(l.state).streams
+	if len(earlier) == 0 { // v1.2.0 stores only the position
+		earlier = []string{sinks.StreamOf(l.state.Place)}
+	}
+	l.state.Streams = []string{stream}
+	for _, other := range earlier {
+		if other != "" && other != stream && len(l.state.Streams) < streamsMax {
+			l.state.Streams = append(l.state.Streams, other)
+		}
+	}
+	if err := l.save(ctx); err != nil {
+		l.state.Streams = before
+		return fmt.Errorf("store the stream's identity: %w", err)
+	}
+	return nil
+}
+
+// appliedInOtherStream reports whether a command with m's position and content was applied under
+// another of the given identities.
+func (e *Events) appliedInOtherStream(c *core.Call, m *inMessage, streams []string) (bool, error) {
+	place, ok := strings.CutPrefix(m.knownBy, knownByPlace)
+	if !ok {
+		return false, nil
+	}
+	own := sinks.StreamOf(place)
+	for _, stream := range streams {
+		if stream == own {
+			continue
+		}
+		alias := e.core.MessageOf(c.Caller.Project, knownByPlace+stream+place[len(own):], m.said)
+		var rec shard.Record
+		found, err := e.offers.FindMessage(c, alias, &rec)
+		if err != nil || found && rec.Fingerprint == alias.Fingerprint {
+			return found, err
+		}
+	}
+	return false, nil
+}
+
+// gapReporter is a sinks.Source that notices when its stream removes unread messages.
+type gapReporter interface{ TakeGaps() []string }
+
+// messageGap is the dead letter type and the metric outcome for a gap.
+const messageGap = "gap"
+
+// reportGaps records each gap as a dead letter, which stays visible until an operator drops it.
+func (l *sourceLine) reportGaps(ctx context.Context) error {
+	reporter, ok := l.from.(gapReporter)
+	if !ok {
+		return nil
+	}
+	c := core.OwnCall(l.d.Project)
+	for _, gap := range reporter.TakeGaps() {
+		m := &inMessage{knownBy: knownByGap + sinks.StreamOf(l.state.Place) + " " + gap, command: wire.Command{Type: messageGap}}
+		why := fmt.Errorf("the stream removed unread messages (%s). Resend any commands among them, and raise the stream's retention limits", gap)
+		outcome, err := l.e.bury(ctx, &c, l.d, m, why)
+		if err != nil {
+			return err
+		}
+		if outcome == messageDead {
+			l.count(messageGap)
+			l.e.core.Log.Warn("stream removed unread messages", "source", l.d.ID, "range", gap)
+		}
+	}
+	return nil
+}
