@@ -218,3 +218,48 @@ groups:
           summary: A background job keeps retrying
           action: Check scrip jobs ls and the log
           runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripjobrepeats
+      - alert: ScripSinkFailing
+        expr: increase(scrip_engine_sinks_total{outcome="failed"}[5m]) > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: A sink has been failing for 15 minutes
+          action: Check its error on the Queues page
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsinkfailing
+      - alert: ScripSinkRejected
+        expr: increase(scrip_engine_sinks_total{outcome="refused"}[1h]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: A broker or database rejected an event or row
+          action: Check the refused list of the sink
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsinkrejected
+      - alert: ScripSourceFailing
+        expr: increase(scrip_engine_sources_total{outcome="failed"}[5m]) > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: A source has been failing or paused for 15 minutes
+          action: Check its error on the Queues page
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsourcefailing
+      - alert: ScripSourceGap
+        expr: increase(scrip_engine_sources_total{outcome="gap"}[1h]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: A stream removed messages before Scrip read them
+          action: Resend the commands and raise the retention limits
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsourcegap
+      - alert: ScripEmailFailing
+        expr: increase(scrip_engine_mails_total{outcome="failed"}[65m]) > 0
+        for: 2h
+        labels: {severity: ticket}
+        annotations:
+          summary: Emails have been failing for about an hour or more
+          action: Check the mail server error in the log
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripemailfailing
+      - alert: ScripEmailUndelivered
+        expr: increase(scrip_engine_mails_total{outcome="given_up"}[1h]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: An email could not be delivered
+          action: Check the recipient and resend any gift card
+          runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripemailundelivered

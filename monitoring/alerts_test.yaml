@@ -231,6 +231,84 @@ tests:
               summary: A background job keeps retrying
               action: Check scrip jobs ls and the log
               runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripjobrepeats
+  - interval: 1m
+    input_series:
+      - {series: 'scrip_engine_sinks_total{instance="a", outcome="failed"}', values: '0+1x130'}
+      - {series: 'scrip_engine_sinks_total{instance="recovered", outcome="failed"}', values: '0 1x130'}
+    alert_rule_test:
+      - alertname: ScripSinkFailing
+        eval_time: 125m
+        exp_alerts:
+          - exp_labels: {instance: a, outcome: failed, severity: ticket}
+            exp_annotations:
+              summary: A sink has been failing for 15 minutes
+              action: Check its error on the Queues page
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsinkfailing
+  - interval: 1m
+    input_series:
+      - {series: 'scrip_engine_sinks_total{instance="a", outcome="refused"}', values: '0x120 1x10'}
+      - {series: 'scrip_engine_sinks_total{instance="recovered", outcome="refused"}', values: '0 1x130'}
+    alert_rule_test:
+      - alertname: ScripSinkRejected
+        eval_time: 125m
+        exp_alerts:
+          - exp_labels: {instance: a, outcome: refused, severity: ticket}
+            exp_annotations:
+              summary: A broker or database rejected an event or row
+              action: Check the refused list of the sink
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsinkrejected
+  - interval: 1m
+    input_series:
+      - {series: 'scrip_engine_sources_total{instance="a", outcome="failed"}', values: '0+1x130'}
+      - {series: 'scrip_engine_sources_total{instance="recovered", outcome="failed"}', values: '0 1x130'}
+    alert_rule_test:
+      - alertname: ScripSourceFailing
+        eval_time: 125m
+        exp_alerts:
+          - exp_labels: {instance: a, outcome: failed, severity: ticket}
+            exp_annotations:
+              summary: A source has been failing or paused for 15 minutes
+              action: Check its error on the Queues page
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsourcefailing
+  - interval: 1m
+    input_series:
+      - {series: 'scrip_engine_sources_total{instance="a", outcome="gap"}', values: '0x120 1x10'}
+      - {series: 'scrip_engine_sources_total{instance="recovered", outcome="gap"}', values: '0 1x130'}
+    alert_rule_test:
+      - alertname: ScripSourceGap
+        eval_time: 125m
+        exp_alerts:
+          - exp_labels: {instance: a, outcome: gap, severity: ticket}
+            exp_annotations:
+              summary: A stream removed messages before Scrip read them
+              action: Resend the commands and raise the retention limits
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripsourcegap
+  - interval: 1m
+    input_series:
+      - {series: 'scrip_engine_mails_total{instance="a", outcome="failed"}', values: '0+1x130'}
+      - {series: 'scrip_engine_mails_total{instance="recovered", outcome="failed"}', values: '0 1x130'}
+    alert_rule_test:
+      - alertname: ScripEmailFailing
+        eval_time: 125m
+        exp_alerts:
+          - exp_labels: {instance: a, outcome: failed, severity: ticket}
+            exp_annotations:
+              summary: Emails have been failing for about an hour or more
+              action: Check the mail server error in the log
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripemailfailing
+  - interval: 1m
+    input_series:
+      - {series: 'scrip_engine_mails_total{instance="a", outcome="given_up"}', values: '0x120 1x10'}
+      - {series: 'scrip_engine_mails_total{instance="recovered", outcome="given_up"}', values: '0 1x130'}
+    alert_rule_test:
+      - alertname: ScripEmailUndelivered
+        eval_time: 125m
+        exp_alerts:
+          - exp_labels: {instance: a, outcome: given_up, severity: ticket}
+            exp_annotations:
+              summary: An email could not be delivered
+              action: Check the recipient and resend any gift card
+              runbook_url: https://github.com/scrip-engine/scrip/blob/main/docs/operations/runbooks.md#scripemailundelivered
   # Three nodes: a leads, b follows and is well, c is gone. Nothing is said about b.
   - interval: 1m
     input_series:
