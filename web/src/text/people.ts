@@ -103,7 +103,7 @@ export const en = {
   auditValues: {
     DISCOUNT_COUPONS: 'discount codes', GIFT_VOUCHERS: 'gift cards', PROMOTION: 'automatic discount', LOYALTY_PROGRAM: 'loyalty program', REFERRAL_PROGRAM: 'referrals', DISCOUNT_VOUCHER: 'discount code', GIFT_VOUCHER: 'gift card', LOYALTY_CARD: 'loyalty card',
     STATIC: 'fixed number of codes', AUTO_UPDATE: 'updates automatically', PERCENT: 'percentage', AMOUNT: 'amount', APPLY_TO_ORDER: 'the entire order', APPLY_TO_ITEMS: 'each eligible product', APPLY_TO_ITEMS_PROPORTIONALLY: 'eligible products, once per order', APPLY_TO_ITEMS_BY_QUANTITY: 'each eligible item', unlimited: 'unlimited',
-    'evaluation.1': 'all line items', 'evaluation.2': 'products only', product: 'a product', products_collection: 'a collection', sku: 'a variant', FIXED: 'a fixed price', UNIT: 'free items',
+    'evaluation.1': 'all line items', 'evaluation.2': 'products only', 'evaluation.3': 'products only, calculated per product', product: 'a product', products_collection: 'a collection', sku: 'a variant', FIXED: 'a fixed price', UNIT: 'free items',
     order: 'the order', redemption: 'a redemption', event: 'event', LAST: 'last', SKIP: 'skipped',
     GOODWILL: 'store credit', SALE: 'a sale', SALE_CANCELED: 'a canceled sale', REPLACEMENT: 'a replacement', STANDALONE: 'single code',
     PROPORTIONAL: 'proportional', ORDER_AMOUNT: 'order amount before discounts', ORDER_TOTAL_AMOUNT: 'order amount after discounts', ORDER_ITEMS_QUANTITY: 'item quantity', ORDER_ITEMS_AMOUNT: 'item amount before discounts',
@@ -291,7 +291,7 @@ export const de: typeof en = {
   auditValues: {
     DISCOUNT_COUPONS: 'Rabattcodes', GIFT_VOUCHERS: 'Geschenkkarten', PROMOTION: 'automatischer Rabatt', LOYALTY_PROGRAM: 'Treueprogramm', REFERRAL_PROGRAM: 'Empfehlungen', DISCOUNT_VOUCHER: 'Rabattcode', GIFT_VOUCHER: 'Geschenkkarte', LOYALTY_CARD: 'Treuekarte',
     STATIC: 'eine feste Zahl von Codes', AUTO_UPDATE: 'wird automatisch ergänzt', PERCENT: 'Prozent', AMOUNT: 'Betrag', APPLY_TO_ORDER: 'die ganze Bestellung', APPLY_TO_ITEMS: 'jedes von bestimmten Produkten', APPLY_TO_ITEMS_PROPORTIONALLY: 'bestimmte Produkte, einmal je Bestellung', APPLY_TO_ITEMS_BY_QUANTITY: 'jedes Stück bestimmter Produkte', unlimited: 'unbegrenzt',
-    'evaluation.1': 'alle Zeilen einer Bestellung zählen', 'evaluation.2': 'nur Waren zählen', product: 'ein Produkt', products_collection: 'eine Kollektion', sku: 'eine Variante', FIXED: 'ein fester Preis', UNIT: 'Gratisartikel',
+    'evaluation.1': 'alle Zeilen einer Bestellung zählen', 'evaluation.2': 'nur Waren zählen', 'evaluation.3': 'nur Waren, je Produkt berechnet', product: 'ein Produkt', products_collection: 'eine Kollektion', sku: 'eine Variante', FIXED: 'ein fester Preis', UNIT: 'Gratisartikel',
     order: 'der Bestellung', redemption: 'einer Einlösung', event: 'Ereignis', LAST: 'zuletzt', SKIP: 'wird übersprungen',
     GOODWILL: 'Kulanz', SALE: 'Verkauf', SALE_CANCELED: 'stornierter Verkauf', REPLACEMENT: 'Ersatz', STANDALONE: 'ein Code',
     PROPORTIONAL: 'anteilig', ORDER_AMOUNT: 'Bestellwert vor Rabatten', ORDER_TOTAL_AMOUNT: 'Bestellwert nach Rabatten', ORDER_ITEMS_QUANTITY: 'Zahl der Artikel', ORDER_ITEMS_AMOUNT: 'Artikel vor Rabatten',
