@@ -7665,6 +7665,15 @@ components:
         replaced_by: {type: string, description: 'An addition to the Voucherify API. The order was changed since, and this redemption has its place.'}
         branch_id: {type: string, description: 'An addition to the Voucherify API. Where it was done.'}
         till_id: {type: string}
+    Debt:
+      type: object
+      description: Value that a customer spent before the order or referral that earned it was reversed.
+      required: [voucher_id, type, amount]
+      properties:
+        voucher_id: {type: string, description: 'The card that carries the debt, or the reward code that was used.'}
+        type: {type: string, enum: [LOYALTY_CARD, GIFT_VOUCHER, DISCOUNT_VOUCHER]}
+        amount: {type: integer, description: 'The whole debt of the card in points or minor units. 1 for a discount code.'}
+        currency: {type: string, description: 'Of a gift card.'}
     GiftTaken:
       description: 'GiftTaken is what a redemption took from a gift card, or a rollback gave back.'
       type: object
@@ -7739,6 +7748,7 @@ components:
         redemptions: {type: object, additionalProperties: {$ref: '#/components/schemas/OrderRedemption'}, description: 'Those of a stack, by their ids.'}
         notice: {type: string, description: 'An addition to the Voucherify API. That a card which paid for an order stays charged after the order was cancelled, or that writing the order down has changed none of its codes.'}
         applied_payment_amount: {type: integer, minimum: 1, description: 'An addition to the Voucherify API. The part of total_applied_discount_amount that gift cards and points have paid, which lowers no tax. Absent is 0.'}
+        debts: {type: array, items: {$ref: '#/components/schemas/Debt'}, description: 'An addition to the Voucherify API. Debts for spent points and rewards that the request reverses, as of the response. Absent when the object is read later.'}
     EarlierOrders:
       description: 'EarlierOrders is what a customer ordered before the shop moved here.'
       type: object
@@ -7949,6 +7959,7 @@ components:
         replayed: {type: boolean}
         branch_id: {type: string, description: 'An addition to the Voucherify API. Where it was done.'}
         till_id: {type: string}
+        debts: {type: array, items: {$ref: '#/components/schemas/Debt'}, description: 'An addition to the Voucherify API. Debts for spent points and rewards that the request reverses, as of the response. Absent when the object is read later.'}
     RollbacksResponse:
       description: 'RollbacksResponse is the answer of POST /v1/redemptions/{id}/rollbacks.'
       type: object
@@ -8004,6 +8015,7 @@ components:
         branch_id: {type: string, description: 'An addition to the Voucherify API. Where it was done.'}
         till_id: {type: string}
         notices: {type: array, items: {type: string}, description: 'An addition to the Voucherify API. Warnings about the request, such as a limiting field that was ignored.'}
+        debts: {type: array, items: {$ref: '#/components/schemas/Debt'}, description: 'An addition to the Voucherify API. Debts for spent points and rewards that the request reverses, as of the response. Absent when the object is read later.'}
     ReturnedItem:
       description: 'ReturnedItem is a line of which units came back, or whose price was refunded in part.'
       type: object
@@ -8358,6 +8370,7 @@ components:
         effect: {type: string, enum: [APPLY_TO_ORDER, APPLY_TO_ITEMS]}
         currency: {type: string, pattern: '^[A-Z]{3}$', description: 'An addition to the Voucherify API. ISO 4217; absent in a create means the project''s.'}
         origin: {type: string, enum: [SOLD, GIVEN_AWAY, GOODWILL, BROUGHT_ALONG], description: 'An addition to the Voucherify API. Where the money came from; absent means that it was sold with the card. GET /v1/liability is split by it.'}
+        debt: {type: integer, description: 'An addition to the Voucherify API. Value that was spent and then reversed. Later credits repay it before they can be spent. Absent without debt, and ignored in requests.'}
     LoyaltyCard:
       description: 'LoyaltyCard is what a loyalty card has, in points, which are no money. Of a redemption, a rollback or a verdict, points are what it moves.'
       type: object
@@ -8370,6 +8383,7 @@ components:
         pending_points: {type: integer, description: 'How many are to come.'}
         expired_points: {type: integer, description: 'In a rollback: how many of the points had ended before they came back.'}
         expiration_rules: {$ref: '#/components/schemas/PointsExpiration', description: 'Of a program: when the points of its members end.'}
+        debt: {type: integer, description: 'An addition to the Voucherify API. Value that was spent and then reversed. Later credits repay it before they can be spent. Absent without debt, and ignored in requests.'}
     PointsExpiration:
       description: 'PointsExpiration says when points end: some months after the day on which they came, or on a day of the year. They can be spent on that day.'
       type: [object, 'null']
@@ -8682,6 +8696,7 @@ components:
         related_object: {$ref: '#/components/schemas/ObjectRef'}
         replayed: {type: boolean, description: 'An addition to the Voucherify API. This answer repeats an earlier one, and nothing was changed.'}
         notice: {type: string, description: 'An addition to the Voucherify API. Why the money cannot be spent as the card is now.'}
+        debt: {type: integer, description: 'An addition to the Voucherify API. Value that was spent and then reversed. Later credits repay it before they can be spent. Absent without debt, and ignored in requests.'}
     ObjectRef:
       description: 'ObjectRef points at something by type and id.'
       type: object
@@ -10309,6 +10324,8 @@ components:
         balance: {type: integer}
         operation_type: {type: string}
         related_object: {$ref: '#/components/schemas/ObjectRef'}
+        debt: {type: integer, description: 'The debt of the card after this entry. A credit to a card with debt is followed by an entry that repays it.'}
+        debt_change: {type: integer, description: 'How much debt this entry added. Negative for a repayment.'}
     OrderRef:
       description: 'OrderRef points at an order.'
       type: object
@@ -11848,6 +11865,8 @@ components:
         percent: {type: integer, description: 'Of a budget that is taken: 50, 80 or 100.'}
         limit: {type: integer, description: 'The whole of that budget.'}
         measure: {type: string, description: 'What it counts: redemptions, discount_amount, gift_amount or order_amount.'}
+        debt: {type: integer, description: 'The debt of the card after this entry. A credit to a card with debt is followed by an entry that repays it.'}
+        debt_change: {type: integer, description: 'How much debt this entry added. Negative for a repayment.'}
     ExplainResponse:
       description: 'ExplainResponse shows the decision with every check that led to it, in the order in which refusals take precedence (P6). Nothing is changed.'
       type: object

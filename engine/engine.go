@@ -137,7 +137,8 @@ func (e *Engine) connect() {
 	e.offers.Above = offers.Above{UnknownCode: e.people.UnknownCode, WrongGuess: e.people.WrongGuess, Goodwill: e.people.GiveGoodwill,
 		DropMailsTo: e.people.DropMailsTo, Generation: e.bulk.Generation, WakeJobs: e.bulk.WakeJobs,
 		Deciders: e.people.Deciders, SentAgain: e.people.SentAgain, JobBegun: e.people.JobBegun,
-		SellsCards: e.due.SellsCards, EndCards: e.due.EndCards, SpentOfCards: e.due.SpentOfCards}
+		SellsCards: e.due.SellsCards, EndCards: e.due.EndCards, SpentOfCards: e.due.SpentOfCards,
+		RefundsCanceledCard: e.due.RefundsCanceledCard, Debts: e.loyalty.Debts}
 	e.due.Post = due.Post{Room: e.people.RoomForLetters, Envelope: e.people.Envelope, Wording: e.people.Wording, Address: e.people.PublicAddress, Admins: e.people.Admins}
 	e.people.Track, e.people.Export, e.people.Program = e.events.TrackEvent, e.bulk.CreateExport, e.loyalty.WalletProgram
 	e.events.Tells, e.events.Referral, e.events.EventCard = e.people.TellAdmins, e.loyalty.ReferredBy, e.loyalty.CardNamed

@@ -6,7 +6,7 @@ type Debt struct {
 	VoucherID string `json:"voucher_id"`
 	// Type is the voucher's type. It determines the unit of Amount: points for LOYALTY_CARD, minor
 	// units of Currency for GIFT_VOUCHER, and rewards for DISCOUNT_VOUCHER.
-	Type     string `json:"type"`
+	Type     string `json:"type" enum:"LOYALTY_CARD,GIFT_VOUCHER,DISCOUNT_VOUCHER"`
 	Amount   int64  `json:"amount"`
 	Currency string `json:"currency,omitempty"`
 }

@@ -25,7 +25,10 @@ func (e *Due) SellsCards(ctx context.Context, project uint32) error {
 
 // followOrders looks at the orders that were written down with cards, or of which something came back.
 func (p *project) followOrders(ctx context.Context) error {
-	return p.follow(ctx, forOrders, []shard.Kind{shard.KindSale, shard.KindReturn}, func(rec *shard.Record) error {
+	return p.follow(ctx, forOrders, []shard.Kind{shard.KindSale, shard.KindReturn, shard.KindRollback}, func(rec *shard.Record) error {
+		if rec.Kind == shard.KindRollback {
+			return p.reportRefund(ctx, rec)
+		}
 		if rec.Kind == shard.KindSale && !shard.HasField(rec.Details, shard.TagCards) {
 			return nil
 		}
