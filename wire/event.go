@@ -37,6 +37,7 @@ const (
 	EventOrderUpdated         = "order.updated"
 	EventOrderPaid            = "order.paid"
 	EventOrderCanceled        = "order.canceled"
+	EventSoldBeyondLimit      = "order.sold_beyond_limit"
 	EventCustom               = "customer.custom_event"
 	EventMessageRefused       = "message.refused"
 	EventCardSold             = "gift_card.sold"
@@ -65,7 +66,7 @@ func EventTypes() []string {
 		EventGiftTransaction, EventLoyaltyTransaction, EventPendingAdded, EventPendingUpdated, EventPendingActivated, EventPendingCanceled,
 		EventCampaignCreated, EventCampaignUpdated, EventCampaignDeleted, EventCampaignEnabled, EventCampaignDisabled, EventVouchersGenerated,
 		EventCustomerCreated, EventCustomerUpdated, EventCustomerDeleted, EventCustom,
-		EventOrderCreated, EventOrderUpdated, EventOrderPaid, EventOrderCanceled,
+		EventOrderCreated, EventOrderUpdated, EventOrderPaid, EventOrderCanceled, EventSoldBeyondLimit,
 		EventMessageRefused,
 		EventCardSold, EventCardDue, EventCardEnded, EventCardFailed, EventCanceledCardRefunded, EventRewardOwed,
 		EventBirthday, EventAfterOrder, EventAbsence, EventBalanceEnds, EventPointsEnd, EventCodeEnds, EventBudget,

@@ -119,6 +119,9 @@ var table = []Type{
 	{Name: wire.EventOrderUpdated, When: "an order was changed, also one on which codes were redeemed", Always: []string{"amount", "currency"}, Sometimes: slices.Concat(ofCode, ofWritten, []string{"redemption_id", "difference_due"}), Example: order},
 	{Name: wire.EventOrderPaid, When: "an order was paid", Always: []string{"order_id", "amount", "currency"}, Sometimes: ofWritten, Example: order},
 	{Name: wire.EventOrderCanceled, When: "an order was cancelled", Always: []string{"order_id", "amount", "currency"}, Sometimes: ofWritten, Example: order},
+	{Name: wire.EventSoldBeyondLimit, When: "a shop reported a sale that a code or gift card did not cover; amount is the excess and error is the reason",
+		Always: []string{"order_source_id", "amount", "currency", "error"}, Sometimes: []string{"voucher_id", "code", "campaign_id"},
+		Example: wire.EventData{VoucherID: exampleVoucher, Code: exampleCode, OrderSourceID: "17", Amount: wire.Some[int64](600), Currency: exampleCurrency, Error: wire.KeyQuantityExceeded}},
 	{Name: wire.EventMessageRefused, When: "the command of a message from a queue was refused", Always: []string{"message_id", "command", "error"}, Sometimes: ofOrder,
 		Example: wire.EventData{MessageID: "example", Command: wire.CommandRedeem, OrderID: "17", Error: wire.KeyVoucherExpired}},
 

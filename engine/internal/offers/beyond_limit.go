@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What a sale gave beyond the limits is no redemption, and no record of the journal. It is a document of the project, one for each
+// What a sale gave beyond the limits is no redemption. It is a document of the project, one for each
 // order and code, with nothing of the customer. It follows from the answer, which a retry gets again: so what a crash has left
 // undone between the redemption and the list, the retry does.
 
@@ -104,6 +104,9 @@ func (e *Offers) noteBeyond(ctx context.Context, c *core.Call, sale *madeSale, o
 		red := e.redemptionFor(p, one, out)
 		if want := sale.beyond(p, one, red, out); want != nil {
 			isNew, err = e.putBeyond(ctx, c, p, one, want, out.Replayed())
+			if err == nil {
+				err = e.publishBeyond(ctx, c, p, one, &want.BeyondLimit)
+			}
 			added, out.BeyondLimit = added || isNew, append(out.BeyondLimit, want.BeyondLimit)
 		} else if red != nil && red.ReplacedBy == "" {
 			err = e.dropBeyond(ctx, p, sale.number, one)
@@ -196,6 +199,10 @@ func (e *Offers) putBeyond(ctx context.Context, c *core.Call, p *catalog.Project
 		err := e.core.PutOwn(ctx, p.Ordinal, beyondKind.Kind, e.beyondKey(p, want.OrderSourceID, one), d, want)
 		if err != nil && !core.IsOvertaken(err) {
 			return false, err
+		}
+		if err == nil && !there {
+			e.Metrics.SoldBeyondLimit.Inc()
+			e.core.WarnSeldom(wire.EventSoldBeyondLimit, "a sale exceeded a code limit or gift card balance; review GET /v1/sold-beyond-limit", "project", p.ID, "reason", want.Key)
 		}
 		isNew = isNew || !there
 	}

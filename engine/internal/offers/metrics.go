@@ -16,6 +16,7 @@ type metrics struct {
 	ByKey               map[string]prometheus.Counter
 	rollbacks, returns  prometheus.Counter
 	RulesUnanswered     prometheus.Counter
+	SoldBeyondLimit     prometheus.Counter
 	// Stages of a single redemption. They add up to what Redeem took.
 	evaluate, commit, reply prometheus.Observer
 }
@@ -41,6 +42,8 @@ func newMetrics(reg prometheus.Registerer) *metrics {
 	}
 	m.RulesUnanswered = prometheus.NewCounter(prometheus.CounterOpts{Name: "scrip_engine_rules_unanswered_total",
 		Help: "Validation rules that were left unanswered, and refused for that: the order does not say enough, or a later version wrote the rule."})
+	m.SoldBeyondLimit = prometheus.NewCounter(prometheus.CounterOpts{Name: "scrip_engine_sold_beyond_limit_total",
+		Help: "Uses of a code or gift card that a shop reported but that could not be redeemed in full. Retries are not counted."})
 	m.succeeded, m.replayed = outcomes.WithLabelValues("succeeded"), outcomes.WithLabelValues("replayed")
 	for _, k := range wire.Keys() {
 		m.ByKey[k.Key] = outcomes.WithLabelValues(k.Key)
@@ -52,7 +55,7 @@ func newMetrics(reg prometheus.Registerer) *metrics {
 		Buckets: stageBuckets,
 	}, []string{"stage"})
 	m.evaluate, m.commit, m.reply = stages.WithLabelValues("evaluate"), stages.WithLabelValues("commit"), stages.WithLabelValues("reply")
-	reg.MustRegister(outcomes, m.rollbacks, m.returns, m.RulesUnanswered, stages)
+	reg.MustRegister(outcomes, m.rollbacks, m.returns, m.RulesUnanswered, m.SoldBeyondLimit, stages)
 	return m
 }
 

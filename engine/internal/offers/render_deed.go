@@ -86,6 +86,9 @@ func (e *Offers) deedData(rec *shard.Record, d *shard.Deed, out *wire.EventData)
 		out.VoucherID, out.Code = e.VoucherID(code.Slot, code.Ordinal), string(code.Code)
 	}
 	switch {
+	case d.Event == wire.EventSoldBeyondLimit:
+		beyondEventData(rec, d, out)
+		return nil
 	case !strings.HasPrefix(d.Event, wire.EventOfAutomation):
 		return e.cardData(d, out)
 	case d.Event == wire.EventBudget:

@@ -1,0 +1,54 @@
+package offers
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// publishBeyond records the event for an open entry, once per entry and amount. It also runs when
+// a sale is retried, so a crash between storing the entry and recording the event loses nothing.
+func (e *Offers) publishBeyond(ctx context.Context, c *core.Call, p *catalog.Project, one *wire.Redeemable, entry *wire.BeyondLimit) error {
+	if entry.Status != wire.BeyondOpen {
+		return nil
+	}
+	switch err := e.core.VersionFor(ctx, catalog.Format4); {
+	case errors.Is(err, core.ErrOlderNodes):
+		return nil // v1.2.0 cannot render the event; the entry is still listed, logged and counted
+	case err != nil:
+		return core.Replication(c, err)
+	}
+	own := core.OwnCall(p.Ordinal)
+	message := e.core.OwnMessage(p.Ordinal, fmt.Sprintf("%s %s %d", wire.EventSoldBeyondLimit, entry.ID, entry.Amount))
+	if found, err := e.FindMessage(&own, message, new(shard.Record)); found || err != nil {
+		return err
+	}
+
+	deed := shard.Deed{Event: wire.EventSoldBeyondLimit, Amount: entry.Amount, Text: entry.Currency}
+	if one.Object == wire.ObjectVoucher {
+		var look shard.Look
+		ref := e.refOf(p, one, nil)
+		ref.Look(&look)
+		if look.View.Found {
+			deed.Campaign = look.View.Campaign
+			deed.Code = []shard.CodePlace{{Slot: look.View.Slot, Ordinal: look.View.Ordinal}}
+		}
+	}
+	details := shard.AppendDeed(nil, &deed)
+	details = shard.AppendDetail(details, shard.TagOrderSource, []byte(entry.OrderSourceID))
+	details = shard.AppendDetail(details, shard.TagReason, []byte(entry.Key))
+	return e.RememberMessage(ctx, &own, message, details)
+}
+
+// beyondEventData renders a record written by publishBeyond.
+func beyondEventData(rec *shard.Record, deed *shard.Deed, out *wire.EventData) {
+	out.OrderSourceID = string(shard.DetailOf(rec.Details, shard.TagOrderSource))
+	out.Error = string(shard.DetailOf(rec.Details, shard.TagReason))
+	out.Amount = wire.Some(deed.Amount)
+	out.Currency = deed.Text
+}
