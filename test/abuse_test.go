@@ -28,6 +28,7 @@ type abused struct {
 // Without this one client can end the service for all others: by bytes that are
 // no request, by a request that never ends, or by one that is too much (P10).
 func TestAbuse(t *testing.T) {
+	t.Parallel()
 	s := start(t, t.TempDir())
 	a := &abused{T: t, s: s, c: s.client(), host: strings.TrimPrefix(s.url, "http://")}
 	if _, err := a.c.CreateVoucher(t.Context(), "ALIVE", giftOf(1_000_000)); err != nil {

@@ -17,6 +17,7 @@ import (
 // field that is not there: a cart without a discount, or an order whose code is never used up.
 // Each test is what one kind of application sends, in its order, and what it reads.
 func TestApplications(t *testing.T) {
+	t.Parallel()
 	s := start(t, t.TempDir())
 	r := record(s)
 	transport := &http.Transport{}

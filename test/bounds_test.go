@@ -13,6 +13,7 @@ import (
 // Without this a disk that fills up ends in a process that cannot write its own
 // log, instead of in a refusal that says so.
 func TestDiskBelowItsWatermark(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	s := start(t, dir)
 	if _, err := s.client().CreateVoucher(t.Context(), "CARD", giftOf(100)); err != nil {
@@ -39,6 +40,7 @@ func TestDiskBelowItsWatermark(t *testing.T) {
 // Without this a campaign that is too large for the machine takes it down, or leaves no room to redeem and to
 // switch off.
 func TestMemoryBudget(t *testing.T) {
+	t.Parallel()
 	s := start(t, t.TempDir(), "--memory-budget", "1MiB")
 	c, once := s.client(), s.once()
 	campaign := func(name string, codes int64) *wire.CampaignCreate {
@@ -78,6 +80,7 @@ func TestMemoryBudget(t *testing.T) {
 
 // Without this two processes write one log.
 func TestSecondProcess(t *testing.T) {
+	t.Parallel()
 	s := start(t, t.TempDir())
 	out, err := command(t, "serve", "--data", s.dir, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0").CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "another process is using the data directory") || strings.Count(string(out), "\n") != 1 {

@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // clusterFence is a snippet of docs/operations/high-availability.md that this test runs. They start servers that go
@@ -20,6 +22,7 @@ var pagePort = regexp.MustCompile(`127\.0\.0\.1:([789])10([1-5])`)
 
 // Without this an operator whose machine has failed reads commands that nobody tried.
 func TestClusterPage(t *testing.T) {
+	t.Parallel()
 	page, err := os.ReadFile("../docs/operations/high-availability.md")
 	if err != nil {
 		t.Fatal(err)
@@ -27,7 +30,7 @@ func TestClusterPage(t *testing.T) {
 	ports := map[string]string{}
 	text := pagePort.ReplaceAllStringFunc(string(page), func(address string) string {
 		if ports[address] == "" {
-			ports[address] = freeAddress(t, ports)
+			ports[address] = suite.FreeAddress(t)
 		}
 		return ports[address]
 	})

@@ -12,6 +12,7 @@ import (
 // Without this a checker that lets everything pass looks like a server that keeps
 // every promise.
 func TestContractNotices(t *testing.T) {
+	t.Parallel()
 	c := loadContract(t)
 	good := func() *exchange {
 		return &exchange{

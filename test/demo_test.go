@@ -16,6 +16,7 @@ import (
 // Without this `make run` ends in a line that does not work, on the first day of
 // somebody's acquaintance with Scrip.
 func TestDemo(t *testing.T) {
+	t.Parallel()
 	s := start(t, filepath.Join(t.TempDir(), "data"), "--demo")
 	if s.try == "" {
 		t.Fatal("the demo does not say what to try")

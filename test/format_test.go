@@ -29,6 +29,7 @@ const (
 // Without this an upgrade loses what was stored before it, or reads it as
 // something else: a used code that can be used again, a balance that is another.
 func TestFormatOne(t *testing.T) {
+	t.Parallel()
 	if *writeFormat {
 		makeFormat(t)
 	}

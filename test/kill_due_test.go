@@ -20,6 +20,7 @@ import (
 
 // Without this a crash between two writes makes a second card, or a second mail, or none.
 func TestKillNineSoldCards(t *testing.T) {
+	t.Parallel()
 	killWhileDue(t, sellPresents, func(name string) *wire.OrderPut {
 		return presentFor(t, name, wire.CardWish{Email: name + "@customer.example"})
 	}, wire.EventCardSold, wire.EventVoucherCreated, wire.EventCardDue)
@@ -27,6 +28,7 @@ func TestKillNineSoldCards(t *testing.T) {
 
 // Without this a crash gives a customer two codes, or one of which she is not told.
 func TestKillNineAutomations(t *testing.T) {
+	t.Parallel()
 	post := killWhileDue(t, func(t testing.TB, c *client.Client) { treatAfterOrders(t, c, wire.ChannelMail) }, paidBy, wire.EventVoucherPublished, wire.EventAfterOrder)
 	eventually(t, "a mail", func() bool { return len(post.Mails()) > 0 })
 	read, err := mail.ReadMessage(strings.NewReader(post.Mails()[0].Data))

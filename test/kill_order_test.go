@@ -26,6 +26,7 @@ const (
 // Without this a crash takes one code of an order and not the other, spends a budget
 // twice, or forgets what it had promised to hold.
 func TestKillNineOrders(t *testing.T) {
+	t.Parallel()
 	chance := rand.New(rand.NewPCG(seed(t), 1))
 	s := start(t, t.TempDir())
 	c := s.once()

@@ -6,10 +6,8 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"net"
 	"reflect"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -20,13 +18,15 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/internal/dev/answers"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Without it a crash of either side loses an event, or a warehouse reads of a code that was switched on before it was made.
 func TestKillNineKafka(t *testing.T) {
+	t.Parallel()
 	options := []kfake.Opt{kfake.DataDir(t.TempDir()), kfake.SyncWrites(), kfake.NumBrokers(1), kfake.SeedTopics(4, "scrip"),
-		kfake.BrokerConfigs(map[string]string{"message.max.bytes": "2000"})}
+		kfake.Ports(suite.FreePorts(t, 1)), kfake.BrokerConfigs(map[string]string{"message.max.bytes": "2000"})}
 	var q *kfake.Cluster
 	begin := func() {
 		t.Helper()
@@ -38,12 +38,6 @@ func TestKillNineKafka(t *testing.T) {
 	begin()
 	defer func() { q.Close() }()
 	addr := q.ListenAddrs()[0]
-	_, port, _ := net.SplitHostPort(addr)
-	number, err := strconv.Atoi(port)
-	if err != nil {
-		t.Fatal(err)
-	}
-	options = append(options, kfake.Ports(number))
 
 	w := newWarehouse(t, "kafka://"+addr)
 	w.crashes(q.Close, begin)

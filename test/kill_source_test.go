@@ -22,6 +22,7 @@ import (
 // Without it a crash between a command and the word to the queue redeems twice, or gives a redemption back twice; and so does
 // a queue that is read from its beginning.
 func TestKillNineCommandsFromNATS(t *testing.T) {
+	t.Parallel()
 	q, err := natsserver.NewServer(&natsserver.Options{Host: "127.0.0.1", Port: natsserver.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), NoLog: true, NoSigs: true})
 	if err != nil {
 		t.Fatal(err)
@@ -53,6 +54,7 @@ func TestKillNineCommandsFromNATS(t *testing.T) {
 
 // Without it the same happens to who uses Kafka.
 func TestKillNineCommandsFromKafka(t *testing.T) {
+	t.Parallel()
 	q, err := kfake.NewCluster(kfake.NumBrokers(1), kfake.SeedTopics(4, "commands"))
 	if err != nil {
 		t.Fatal(err)

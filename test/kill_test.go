@@ -6,14 +6,17 @@ import (
 	"math/rand/v2"
 	"testing"
 	"time"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without this a crash loses a redemption that a shop was told of, or counts one
 // twice when it asks again, and nobody knows before the books are closed (P1 to
 // P5). Power loss cannot be made here; the crash tests of the rooms stand for it.
 func TestKillNine(t *testing.T) {
-	t.Run("one shard", func(t *testing.T) { killAndAudit(t, 14, "--shards", "1") })
-	t.Run("four shards", func(t *testing.T) { killAndAudit(t, 8, "--shards", "4") })
+	t.Parallel()
+	t.Run("one shard", func(t *testing.T) { killAndAudit(t, suite.Size(7, 14), "--shards", "1") })
+	t.Run("four shards", func(t *testing.T) { killAndAudit(t, suite.Size(4, 8), "--shards", "4") })
 }
 
 // busyMax is how many operations pass at most between two kills, and startMax how

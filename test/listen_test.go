@@ -19,6 +19,7 @@ import (
 // Without it a developer cannot try a receiver on a laptop: nothing comes, or the
 // signature is one that the receiver refuses.
 func TestWebhookListen(t *testing.T) {
+	t.Parallel()
 	s := start(t, t.TempDir())
 	type heard struct {
 		head http.Header

@@ -21,6 +21,7 @@ import (
 // get through its month: an offer that does not go together with another one, a budget that is
 // not counted, a refusal without a reason.
 func TestMonthOfAPromotionTeam(t *testing.T) {
+	t.Parallel()
 	s := start(t, t.TempDir())
 	r := record(s)
 	transport := &http.Transport{MaxIdleConnsPerHost: monthCallers}

@@ -14,6 +14,7 @@ import (
 
 // TestPages runs the examples of each manual page on its own server. See readme_test.go for the markup.
 func TestPages(t *testing.T) {
+	t.Parallel()
 	pages, err := filepath.Glob("../docs/*/*.md")
 	if err != nil {
 		t.Fatal(err)

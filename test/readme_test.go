@@ -50,6 +50,7 @@ func snippets(page string) (out []snippet) {
 
 // Without this the first thing that a newcomer tries is what nobody tried.
 func TestReadme(t *testing.T) {
+	t.Parallel()
 	page, err := os.ReadFile("../README.md")
 	if err != nil {
 		t.Fatal(err)

@@ -18,6 +18,7 @@ const sdkMax = 2 * time.Minute
 // a status or a key that the SDK does not expect (B1), or a message that our own
 // description does not allow (B2).
 func TestJavaScriptSDK(t *testing.T) {
+	t.Parallel()
 	s := start(t, t.TempDir())
 	r := record(s)
 	runNode(t, "sdk", []string{"--test", "--test-reporter=spec"}, "*.test.js",

@@ -34,6 +34,7 @@ type surface struct {
 // Without this a route is described and never tried, or the Go client and the
 // server drift apart (B2).
 func TestGoClient(t *testing.T) {
+	t.Parallel()
 	company := oidctest.New(t)
 	s := start(t, t.TempDir(), append(append(deafMailServer(t), "--webhook-networks", "127.0.0.0/8"), providerFlags(company)...)...)
 	r := record(s)

@@ -18,6 +18,7 @@ import (
 // Without this an alert that nobody has seen fire is trusted, and a panel of the dashboard shows
 // an error.
 func TestSystemAlerts(t *testing.T) {
+	t.Parallel()
 	promtool, err := filepath.Abs("../bin/system/usr/bin/promtool")
 	if err != nil {
 		t.Fatal(err)

@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -109,6 +110,7 @@ func (s *server) largeBatches(together int) (whole int) {
 // together, with nothing done. They wait for one another: each is done whole, or was refused
 // before anything was done.
 func TestSystemLargeBatchesInAGigabyte(t *testing.T) {
+	suite.Serial(t) // changes a limit of this process
 	var own unix.Rlimit
 	if err := unix.Getrlimit(unix.RLIMIT_DATA, &own); err != nil {
 		t.Fatal(err)

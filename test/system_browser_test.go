@@ -43,6 +43,7 @@ async function ask(path, options) {
 // Without this a browser does not let a shop's page read an answer, since a header is missing
 // that no other client looks at; or it lets the pages of others.
 func TestSystemBrowserOnAnotherOrigin(t *testing.T) {
+	t.Parallel()
 	s := start(t, t.TempDir())
 	c := clientOf(t, s.url, s.transport(), client.Retry{Attempts: 1})
 	key, err := c.CreateKey(t.Context(), &wire.APIKeyCreate{Role: "CLIENT"})

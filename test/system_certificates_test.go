@@ -37,6 +37,7 @@ func (s *shift) forget(node string) {
 
 // Without it: certificates end at night, and the new ones need a restart, or a stranger gets in.
 func TestSystemRunbooksCertificates(t *testing.T) {
+	t.Parallel()
 	s := newShift(t)
 	s.run("scrip cluster certs ./certs n1 n2 n3 --valid 72h")
 	public := s.port("https")

@@ -14,6 +14,7 @@ import (
 // Anybody's idle connections take all descriptors: the log cannot open its next file, or
 // a probe finds a listener that has ended, and the process is gone.
 func TestSystemIdleConnections(t *testing.T) {
+	t.Parallel()
 	const descriptors, idle = 256, 400
 	s := startUnder(t, []string{"prlimit", "--nofile=256:256"}, t.TempDir())
 	c := s.client()

@@ -127,6 +127,7 @@ func installed(t *testing.T) deployed {
 
 // Without it: the files for containers and services start three nodes that never find each other.
 func TestSystemDeployments(t *testing.T) {
+	t.Parallel()
 	for file, nodes := range map[string]deployed{"compose": composed(t), "kubernetes": orchestrated(t), "systemd": installed(t)} {
 		t.Run(file, func(t *testing.T) { nodes.serve(t) })
 	}

@@ -21,6 +21,7 @@ import (
 // A disk that is nearly full when a server first starts on it: changes are refused by
 // name, and the server goes on answering.
 func TestSystemStartOnASmallDisk(t *testing.T) {
+	t.Parallel()
 	s := start(t, smallDisk(t, 64<<20)+"/data")
 	s.refusesForRoom()
 	s.running()
@@ -47,6 +48,7 @@ func makeVoucher(c *client.Client, code string) error {
 // Without it: when a program fills the disk to the last byte, again and again, the process ends and
 // does not start again, although nothing of its own is wrong.
 func TestSystemStartOnAFullDisk(t *testing.T) {
+	t.Parallel()
 	disk := smallDisk(t, 256<<20)
 	s := start(t, disk+"/data", "--disk-low", "64MiB")
 	if err := makeVoucher(s.once(), "BEFORE"); err != nil {
@@ -82,6 +84,7 @@ func TestSystemStartOnAFullDisk(t *testing.T) {
 // Without it: what a crash has left of an image, an upload or a segment of the history
 // fills the disk, and the log cannot be opened beside it, at every start again.
 func TestSystemLeftoversOnAFullDisk(t *testing.T) {
+	t.Parallel()
 	for _, left := range []string{"replica/images/00000010/0000000000000009-0000000000000001.image.tmp",
 		"spool/upload-00112233445566778899aabbccddeeff.part", "history/shard-0/next.new"} {
 		disk := smallDisk(t, 192<<20)
@@ -103,6 +106,7 @@ func TestSystemLeftoversOnAFullDisk(t *testing.T) {
 // Without it: an image takes what is left of the disk, and then the log finds no room
 // and the process ends; a backup or an upload does the same.
 func TestSystemWhoWritesMuchLeavesTheWatermark(t *testing.T) {
+	t.Parallel()
 	const mark = 48 << 20
 	disk, other := smallDisk(t, 320<<20), smallDisk(t, 320<<20)
 	s := start(t, disk+"/data", "--disk-low", "48MiB")
@@ -158,6 +162,7 @@ func (s *server) upload(body io.Reader) (status int, answer string) {
 
 // Without it: a full disk fills itself with one line for each request that it refuses.
 func TestSystemAFullDiskIsSaidOnce(t *testing.T) {
+	t.Parallel()
 	s := start(t, smallDisk(t, 64<<20)+"/data")
 	for range 200 {
 		s.refusesForRoom()

@@ -63,6 +63,7 @@ func serves(t *testing.T, root, user, program string, args ...string) {
 
 // Without this a package installs and does not start, or takes the data away when it is removed.
 func TestSystemPackages(t *testing.T) {
+	t.Parallel()
 	said(t, "make", "-C", "..", "dist", "ARCHS="+runtime.GOARCH)
 	dist, err := filepath.Abs("../dist")
 	if err != nil {

@@ -18,6 +18,7 @@ import (
 
 // Without it: there is no backup any more, and nobody is called.
 func TestSystemRunbooksOfBackups(t *testing.T) {
+	t.Parallel()
 	s, disk := newShift(t), smallDisk(t, 64<<20)
 	for _, node := range []string{"n1", "n2", "n3"} {
 		s.run(fmt.Sprintf("scrip serve --data %[1]s --node-id %[1]s --cluster-addr %[2]s --join %[3]s,%[4]s,%[5]s --http-addr %[6]s --ops-addr %[7]s --backup-to %[8]s/backup &\n",
@@ -40,6 +41,7 @@ func TestSystemRunbooksOfBackups(t *testing.T) {
 // Without it: a backup that would be lost with the data, that nobody has read, or whose old moments somebody has deleted,
 // calls nobody.
 func TestSystemRunbooksOfABackupAtRisk(t *testing.T) {
+	t.Parallel()
 	s := newShift(t)
 	s.run(fmt.Sprintf("scrip serve --data n1 --backup-to kept --http-addr %s --ops-addr %s &\n", s.port("127.0.0.1:8101"), s.port("127.0.0.1:9101")))
 	eventually(t, "the server to be ready", func() bool { return s.get(s.ops("n1")+"/readyz", nil) })
@@ -58,6 +60,7 @@ func TestSystemRunbooksOfABackupAtRisk(t *testing.T) {
 
 // Without it: room ends, a clock jumps, or somebody guesses codes, and nobody is called.
 func TestSystemRunbooksOfRoom(t *testing.T) {
+	t.Parallel()
 	const mark = 48 << 20
 	s, disk := newShift(t), smallDisk(t, 320<<20)
 	s.clocks()
@@ -136,6 +139,7 @@ func TestSystemRunbooksOfRoom(t *testing.T) {
 // Without it: a disk stands still, and nobody is called before the process ends; or clients are turned
 // away, and nobody knows.
 func TestSystemRunbooksOfASlowDisk(t *testing.T) {
+	t.Parallel()
 	disk := volume(t, 256<<20)
 	s := newShift(t) // its server ends before the disk goes
 	s.run(fmt.Sprintf("scrip serve --data %s/data --disk-low 16MiB --http-addr %s --ops-addr %s &\n", disk, s.port("127.0.0.1:8101"), s.port("127.0.0.1:9101")))

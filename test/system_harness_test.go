@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"syscall"
 	"testing"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // wrongBinary is the program with a clock that can be set wrong; nothing else of it differs.
@@ -69,6 +71,7 @@ func volume(t testing.TB, bytes int64) string {
 // /proc/meminfo say.
 func overFile(t testing.TB, path, content string) {
 	t.Helper()
+	suite.Serial(t) // the mount affects every server that starts meanwhile
 	shown := filepath.Join(t.TempDir(), "shown")
 	if err := os.WriteFile(shown, []byte(content), 0o644); err != nil {
 		t.Fatal(err)

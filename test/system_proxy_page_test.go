@@ -16,6 +16,7 @@ var configured = regexp.MustCompile("(?ms)^```(?:nginx|haproxy)\n((?:upstream|de
 
 // Without this a proxy does not start with the lines that the page gives for it.
 func TestSystemProxiesTakeThePage(t *testing.T) {
+	t.Parallel()
 	page, err := os.ReadFile("../docs/operations/security.md")
 	if err != nil {
 		t.Fatal(err)

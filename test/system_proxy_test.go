@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -54,7 +55,7 @@ func proxy(t *testing.T, program, conf, server string, args ...string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	dir, address := t.TempDir(), freeAddress(t, nil)
+	dir, address := t.TempDir(), suite.FreeAddress(t)
 	file := filepath.Join(dir, "conf")
 	if err := os.WriteFile(file, fmt.Appendf(nil, conf, dir, address, server), 0o600); err != nil {
 		t.Fatal(err)
@@ -86,6 +87,7 @@ func proxy(t *testing.T, program, conf, server string, args ...string) string {
 // Without this a shop with an ordinary proxy gets no downloads and no events, or half a list of
 // codes that looks whole.
 func TestSystemBehindProxies(t *testing.T) {
+	t.Parallel()
 	s := start(t, t.TempDir())
 	direct := clientOf(t, s.url, s.transport(), client.Retry{Attempts: 1})
 	const codes = 300_000

@@ -13,6 +13,7 @@ import (
 
 // Without it a crash of either side loses an event, or a warehouse reads of a code that was switched on before it was made.
 func TestSystemKillNineRabbitMQ(t *testing.T) {
+	t.Parallel()
 	q := rabbittest.Start(t, "max_message_size = 2000")
 	reads := func(what func(ch *amqp.Channel) error) {
 		t.Helper()

@@ -35,6 +35,7 @@ func (s *shift) kept() (until wire.Time) {
 // Without it: a cluster is lost, and its backup does not become another one, or customers spend again
 // what they had spent after the moment that was restored.
 func TestSystemRunbooksRestore(t *testing.T) {
+	t.Parallel()
 	s := newShift(t)
 	serve := func(data, node string, more string) {
 		s.run(fmt.Sprintf("scrip serve --data %s --node-id %s --cluster-addr %s --http-addr %s --ops-addr %s --backup-to backup %s &\n", data, node,

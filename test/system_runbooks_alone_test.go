@@ -16,6 +16,7 @@ import (
 // Without it: a shop that began with one server loses its codes on the way to three, or has no way on
 // when only one of the three is left for ever.
 func TestSystemRunbooksOfOneServer(t *testing.T) {
+	t.Parallel()
 	s := newShift(t)
 	alone := func(more string) {
 		s.run("scrip serve --data n1 " + more + " --http-addr " + s.port("127.0.0.1:8101") + " --ops-addr " + s.port("127.0.0.1:9101") + " &\n")

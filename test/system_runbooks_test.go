@@ -20,6 +20,7 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -76,7 +77,7 @@ func newShift(t *testing.T) *shift {
 // port gives each address of the pages, or whatever it is called by, one that is free here.
 func (s *shift) port(page string) string {
 	if s.ports[page] == "" {
-		s.ports[page] = freeAddress(s.t, s.ports)
+		s.ports[page] = suite.FreeAddress(s.t)
 	}
 	return s.ports[page]
 }
@@ -216,6 +217,7 @@ func (s *shift) client(node string) *client.Client {
 // Without it: whoever is called at night follows a page that nobody has tried, or the alert that
 // should have called does not see the fault.
 func TestSystemRunbooks(t *testing.T) {
+	t.Parallel()
 	s := newShift(t)
 	s.clocks()
 	s.follow("cluster: start")

@@ -16,6 +16,7 @@ import (
 // Without it a large shop that cancels everything after a failed sale gives some orders back twice. Each message comes twice, and
 // the server is killed while it reads. `make soak` has five times as many.
 func TestSystemCancellations(t *testing.T) {
+	t.Parallel()
 	orders, err := strconv.Atoi(cmp.Or(os.Getenv("SCRIP_CANCELLATIONS"), "20000"))
 	if err != nil {
 		t.Fatal(err)

@@ -14,6 +14,7 @@ import (
 // Without it a report in SQL lacks what happened while the database, Scrip or both were killed, or what customers write
 // ends it.
 func TestSystemTablesInPostgreSQL(t *testing.T) {
+	t.Parallel()
 	db := postgrestest.Start(t)
 	s := start(t, t.TempDir(), "--webhook-networks", "127.0.0.0/8")
 	c := s.client()

@@ -97,6 +97,7 @@ func (u *upgrade) same() {
 // Without it: a cluster has to stand still for a new version, loses requests meanwhile, or cannot go
 // back when the new version disappoints.
 func TestSystemUpgrade(t *testing.T) {
+	t.Parallel()
 	older, err := filepath.Abs("../bin/first-cluster")
 	if err != nil {
 		t.Fatal(err)

@@ -18,6 +18,7 @@ import (
 // Without it a server does not start on exFAT, on the shares of a cloud and in the folders of a virtual machine:
 // a file there has one name.
 func TestSystemAVolumeWithoutHardLinks(t *testing.T) {
+	t.Parallel()
 	refuseLinks(t)
 	dir := t.TempDir()
 	if out, err := exec.Command("ln", "/proc/self/exe", filepath.Join(dir, "link")).CombinedOutput(); err == nil || !strings.Contains(string(out), "not permitted") {
@@ -70,6 +71,7 @@ const (
 // Without it whoever starts the server again after the kernel has made a broken disk read-only looks for another
 // process, or deletes data that are whole.
 func TestSystemAReadOnlyFileSystem(t *testing.T) {
+	t.Parallel()
 	disk := smallDisk(t, 256<<20)
 	s := start(t, disk+"/data", "--disk-low", "16MiB")
 	s.stop()

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Server has the user shop, with the password secret, and the database warehouse.
@@ -22,14 +23,7 @@ type Server struct {
 // Start serves until the test ends.
 func Start(t testing.TB) *Server {
 	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := &Server{Addr: l.Addr().String(), t: t, dir: t.TempDir(), bin: programs(t)}
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
+	s := &Server{Addr: suite.FreeAddress(t), t: t, dir: t.TempDir(), bin: programs(t)}
 	password := filepath.Join(s.dir, "password")
 	if err := os.WriteFile(password, []byte("secret\n"), 0o600); err != nil {
 		t.Fatal(err)

@@ -1,8 +1,6 @@
 package rabbittest
 
 import (
-	"fmt"
-	"math/rand/v2"
 	"net"
 	"os"
 	"os/exec"
@@ -13,6 +11,7 @@ import (
 	amqp "github.com/rabbitmq/amqp091-go"
 
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Server is a node of RabbitMQ. It has the user guest, with the password guest.
@@ -134,20 +133,11 @@ func unpacked(t testing.TB) string {
 	return ""
 }
 
-// freeAddrs are some on which nobody listens. The system gives these ports to no client meanwhile.
+// freeAddrs reserves n loopback addresses.
 func freeAddrs(t testing.TB, n int) (all []string) {
 	t.Helper()
-	const first, many, tries = 12_000, 20_000, 1000
-	for range tries {
-		ln, err := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", first+rand.IntN(many)))
-		if err != nil {
-			continue // somebody listens there
-		}
-		defer ln.Close()
-		if all = append(all, ln.Addr().String()); len(all) == n {
-			return all
-		}
+	for range n {
+		all = append(all, suite.FreeAddress(t))
 	}
-	t.Fatal("no port is free")
-	return nil
+	return all
 }
