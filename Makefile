@@ -9,7 +9,8 @@ SHELL := /bin/bash
 export GOTOOLCHAIN := local
 
 # One way of building for programs, tests and checks, so that packages are compiled once.
-export GOFLAGS := -trimpath -buildvcs=false
+# Binaries are linked without debug information, so the compiler need not generate it.
+export GOFLAGS := -trimpath -buildvcs=false -gcflags=github.com/scrip-engine/scrip/...=-dwarf=false
 export CGO_ENABLED := 0
 
 # With SHARDS=1 whatever a target builds has one shard of memory.

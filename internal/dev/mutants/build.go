@@ -15,7 +15,12 @@ import (
 // wakes names the environment variable that says which mutant of a binary is awake.
 const wakes = "SCRIP_MUTANT"
 
-const quickLink = "-ldflags=-s -w"
+// Building takes longer than running, and inlining is about half of it. Without inlining some code
+// allocates more, so a test that counts allocations cannot be a mutant's test.
+const (
+	quickCompile = "-gcflags=./...=-e -l -dwarf=false"
+	quickLink    = "-ldflags=-s -w"
+)
 
 // binaries are the tests, built once with all mutants in them that could be woven in. Building
 // the tests for each mutant would take most of an hour and tens of gigabytes of the build cache.
@@ -38,7 +43,7 @@ func (r runner) build(ctx context.Context, scratch string, list []mutant) (*bina
 		if err != nil || len(packages) == 0 {
 			return b, err
 		}
-		args := []string{"test", "-c", "-o", scratch + "/", "-overlay=" + overlay, "-vet=off", "-gcflags=-e -dwarf=false", quickLink}
+		args := []string{"test", "-c", "-o", scratch + "/", "-overlay=" + overlay, "-vet=off", quickCompile, quickLink}
 		_, stderr, err := runGo(ctx, r.root, os.Environ(), append(args, packages...))
 		if ctx.Err() != nil {
 			return nil, errors.New("interrupted")
