@@ -7,11 +7,14 @@ import (
 	"testing"
 
 	"go.uber.org/goleak"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without this a loop or a caller that outlives its run would keep a core from
 // whatever is measured next.
 func TestMain(m *testing.M) {
+	suite.Configure(m)
 	goleak.VerifyTestMain(m,
 		// fasthttp keeps one clock for the whole process, and the sweeper of its
 		// worker pool looks every ten seconds whether it is to stop.

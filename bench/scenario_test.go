@@ -16,6 +16,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/httpapi"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,6 +29,7 @@ type world struct {
 
 func newWorld(t testing.TB) *world {
 	t.Helper()
+	suite.Parallel(t)
 	log := slog.New(slog.DiscardHandler)
 	e, err := engine.Open(engine.Config{Dir: "data", FS: vfs.NewMem(), HeartbeatTimeout: 50 * time.Millisecond, Logger: log,
 		AppID: "app", AppToken: "token", Exit: func(code int, reason string) { t.Errorf("the engine wanted to exit %d: %s", code, reason) }})

@@ -12,6 +12,7 @@ import (
 // Every route with every scope: without it a key for one purpose opens more than that, or a new route
 // is open to all of them.
 func TestKeysAndRoutes(t *testing.T) {
+	t.Parallel()
 	n := start(t, Limits{})
 	keys := map[string]staff.Limits{"checkout": staff.KeyLimits(staff.Checkout, nil), "checkout try": staff.KeyLimits(staff.Checkout, []string{"try"})}
 	for _, a := range staff.Areas() {

@@ -10,6 +10,7 @@ import (
 
 // Without this a route is served and not described, or described and not served.
 func TestRoutesAreThoseOfTheDescription(t *testing.T) {
+	t.Parallel()
 	doc, err := openapi3.NewLoader().LoadFromFile("../docs/openapi.yaml")
 	if err != nil {
 		t.Fatal(err)

@@ -12,6 +12,7 @@ import (
 // gets a 404 for the redemption, whose path has one: the discount is given, and the code
 // never used.
 func TestASlashAtTheEndChangesNothing(t *testing.T) {
+	t.Parallel()
 	n := start(t, Limits{})
 	for _, r := range routes() {
 		c, ok := calls[r.name]

@@ -410,6 +410,7 @@ var elsewhereTested = map[string]string{
 
 // Without this a line of the table may call another method, or lose an argument.
 func TestEveryRouteReachesItsMethod(t *testing.T) {
+	t.Parallel()
 	n := start(t, Limits{})
 	for _, r := range routes() {
 		c, ok := calls[r.name]

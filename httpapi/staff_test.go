@@ -39,6 +39,7 @@ func (n *testServer) asStaff(role, method, path, body string, header ...string) 
 // Every cell of the table of rights, for every route: without it a page hides what the API
 // grants, or a new route is open to all who have signed in.
 func TestRolesAndRoutes(t *testing.T) {
+	t.Parallel()
 	n := start(t, Limits{})
 	for _, r := range routes() {
 		if r.access <= accessToken || r.access == accessClient || r.access == accessCustomer {

@@ -14,6 +14,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/clock"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -48,6 +49,7 @@ type city struct {
 }
 
 func newCity(t testing.TB, shards int) *city {
+	suite.Parallel(t)
 	c := &city{
 		t: t, secret: coupon.NewSecret([32]byte{1, 2, 3}), cat: catalog.New(), index: 100, now: 1_700_000_000_000,
 		rules: coupon.DefaultCodeRules(), ended: make(chan *catalog.JobFinish, 64),

@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/diskspace"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -27,7 +28,7 @@ func takesSpace(op errorfs.Op) bool {
 // Without it: an import that waits for space is told as failed, for good, or loses a row on the way.
 func TestAFullDiskEndsNoJob(t *testing.T) {
 	seed := seedOf(t)
-	for point := range 60 {
+	for point := 0; point < 60; point += suite.Size(3, 1) {
 		rng := rand.New(rand.NewPCG(seed, uint64(point)))
 		c := newCity(t, 1+rng.IntN(3))
 		e := randomFile(rng)

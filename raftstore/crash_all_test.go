@@ -14,11 +14,14 @@ import (
 //
 //test:norace
 func TestCrashAtAnyFileOperation(t *testing.T) {
+	t.Parallel()
 	rng := seeded(t)
 	points := suite.CrashPoints(t)
 	queue := []crash{{vfs.NewCrashableMem(), newHistory()}}
 	snapshots := 0
-	for checked := 0; checked < points && !t.Failed(); checked++ {
+	// A small sample may not reach a snapshot, so it is extended until it does.
+	const extendedMax = 200
+	for checked := 0; (checked < points || snapshots == 0 && checked < extendedMax) && !t.Failed(); checked++ {
 		if len(queue) == 0 {
 			t.Fatal("no crash was taken")
 		}

@@ -97,6 +97,7 @@ var failing = map[string]func(errorfs.Op) bool{
 // panic first, when its directory cannot be synced or its next log not be made:
 // exit code 2 and pages of goroutines instead of a line that names the file.
 func TestFailStopEndsTheProcessWith70(t *testing.T) {
+	t.Parallel()
 	roles := map[string]string{"apply": "command not understood"}
 	for path := range failing {
 		roles[path] = path
@@ -174,6 +175,7 @@ func TestSecondHostIsRefusedUntilTheFirstCloses(t *testing.T) {
 //
 //test:norace
 func TestEveryFailedWriteIsCleanOrFatal(t *testing.T) {
+	t.Parallel()
 	rng := seeded(t)
 	const allOf, oneIn = 60, 7 // every one of the first operations, then a sample
 	failed := 0

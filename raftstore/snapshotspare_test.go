@@ -114,6 +114,7 @@ func fileBytes(t *testing.T, fs vfs.FS, path string) int64 {
 // Without it: what an older snapshot held (the key of a customer who was forgotten)
 // would stay behind a shorter one, or files never shrink with the state.
 func TestShorterSnapshotsLeaveNothingOfLongerOnes(t *testing.T) {
+	t.Parallel()
 	fs := vfs.NewCrashableMem()
 	n := start(t, testConfig(t, fs, nil))
 	mustPropose(t, n, 1)

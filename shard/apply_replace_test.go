@@ -11,6 +11,7 @@ import (
 // Without it an order that changes would leave other sums behind than one that is given back and redeemed anew with
 // nobody in between, or be refused for what it has taken itself.
 func TestReplacingIsGivingBackAndRedeemingAtOnce(t *testing.T) {
+	t.Parallel()
 	seed := rand.Uint64()
 	t.Logf("seed %d", seed)
 	rng := rand.New(rand.NewPCG(seed, 1))

@@ -61,6 +61,7 @@ func (f *filler) limit(i uint32) {
 //
 //test:norace
 func TestTheFormulaHoldsAgainstTheArenas(t *testing.T) {
+	t.Parallel()
 	check := func(what string, l Load) {
 		t.Helper()
 		f := &filler{t, New(Config{Last: coupon.Slots - 1, Epoch: 1}), coupon.NewSecret([32]byte{7})}

@@ -14,6 +14,7 @@ import (
 //
 //test:norace
 func TestModel(t *testing.T) {
+	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		p := &pair{t: t, quiet: modelShard(quietShards), moved: modelShard(movedShards), m: newModel()}
 		defer func() { p.quiet.Close(); p.moved.Close() }()
@@ -32,6 +33,7 @@ func TestModel(t *testing.T) {
 //
 //test:norace
 func TestModelOfOrders(t *testing.T) {
+	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		p := &pair{t: t, quiet: modelShard(quietShards), moved: modelShard(movedShards), m: newModel()}
 		defer func() { p.quiet.Close(); p.moved.Close() }()
@@ -65,6 +67,7 @@ func TestModelOfOrders(t *testing.T) {
 //
 //test:norace
 func TestModelOfCustomers(t *testing.T) {
+	t.Parallel()
 	rapid.Check(t, func(rt *rapid.T) {
 		w := &script{world: newWorld(t)}
 		p := &people{t: rt, w: w, quiet: w.s, moved: modelShard(movedShards)}
@@ -89,6 +92,7 @@ func TestModelOfCustomers(t *testing.T) {
 //
 //test:norace
 func TestModelOfPoints(t *testing.T) {
+	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		p := &pair{t: t, quiet: modelShard(quietShards), moved: modelShard(movedShards), m: newModel()}
 		defer func() { p.quiet.Close(); p.moved.Close() }()

@@ -183,6 +183,7 @@ func TestRedeemAllocatesNothing(t *testing.T) {
 //
 //test:norace
 func TestCapacityIsTheSameEverywhere(t *testing.T) {
+	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		budget := rapid.Int64Range(66_000, 76_000).Draw(t, "budget")
 		cfg := Config{Last: coupon.Slots - 1, Epoch: 1, BudgetBytes: budget}

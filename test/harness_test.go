@@ -6,15 +6,12 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"flag"
 	"io"
 	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
-	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -26,13 +23,11 @@ import (
 
 	"github.com/scrip-engine/scrip/client"
 	"github.com/scrip-engine/scrip/internal/dev/await"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 func TestMain(m *testing.M) {
-	// A default that -parallel overrides. The tests mostly wait for their servers.
-	if err := flag.Set("test.parallel", strconv.Itoa(2*runtime.GOMAXPROCS(0))); err != nil {
-		panic(err)
-	}
+	suite.SetParallel(4)
 	goleak.VerifyTestMain(m)
 }
 

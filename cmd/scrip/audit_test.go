@@ -38,6 +38,7 @@ func auditLines(t *testing.T) (lines []string) {
 
 // Without it an auditor is told that a log is whole which somebody has changed, or that has lost its end.
 func TestAudit(t *testing.T) {
+	t.Parallel()
 	lines := auditLines(t)
 	all := strings.Join(lines, "")
 	f := newFake(t, map[string]reply{

@@ -15,12 +15,14 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Without it: a node that was removed lets each request wait for ten seconds, until somebody stops it;
 // or one that was only cut off refuses for good.
 func TestANodeThatWasRemovedSaysSoAtOnce(t *testing.T) {
+	suite.Serial(t) // has a time limit
 	c := startCluster(t)
 	key, _, err := readCredentials(filepath.Join(c.dir, "0"))
 	if err != nil {

@@ -93,6 +93,7 @@ func (c *clusterOf) stop() {
 
 // Without it: every new version costs a shop some orders.
 func TestARollingRestartLosesNoRequest(t *testing.T) {
+	t.Parallel()
 	c := startCluster(t)
 	key, _, err := readCredentials(filepath.Join(c.dir, "0"))
 	if err != nil {

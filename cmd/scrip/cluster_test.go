@@ -23,6 +23,7 @@ const clusterJSON = `{"cluster_id":"c-1","nodes":[
 // Without it: a command returns before the cluster is as it says, or a script cannot tell a refusal
 // from a node that does not answer.
 func TestCommandsOfAClusterWaitForTheirEnd(t *testing.T) {
+	t.Parallel()
 	server := newFake(t, nil)
 	f := func(code int, requests int, args ...string) {
 		t.Helper()
@@ -70,6 +71,7 @@ func TestCommandsOfAClusterWaitForTheirEnd(t *testing.T) {
 // Without it: a node that waits for a cluster cannot be stopped, or its supervisor takes the stop for
 // a failure.
 func TestANodeThatWaitsForOthersCanBeStopped(t *testing.T) {
+	t.Parallel()
 	port := suite.FreePorts(t, 2)
 	ctx, stop := context.WithCancel(t.Context())
 	others, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))

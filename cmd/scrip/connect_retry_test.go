@@ -8,6 +8,7 @@ import (
 // Without it a command that is told to wait half a minute for a server that is started again gives up after three
 // seconds.
 func TestAWrittenTimeoutIsWaitedFor(t *testing.T) {
+	t.Parallel()
 	waits := func(written bool) (sum time.Duration) {
 		retry := retryFor(30*time.Second, written)
 		for wait := retry.WaitMin; retry.Attempts > 1; retry.Attempts-- {

@@ -39,6 +39,7 @@ func openDemo(t *testing.T, dir string) *engine.Engine {
 // Without it the first thing that somebody sees of Scrip is an empty shop, or one whose past the
 // engine itself would not believe.
 func TestNewDirectoryHasAShop(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "data")
 	began := time.Now()
 	e := openDemo(t, dir)
@@ -117,6 +118,7 @@ func TestNewDirectoryHasAShop(t *testing.T) {
 
 // Without it somebody who adds --demo finds a made-up shop among her customers.
 func TestDirectoryWithDataGetsNothingAdded(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "data")
 	s := &serverSettings{Data: dir}
 	e, _, err := openEngine(t.Context(), s, nil, webhooks.NewSender(nil), slog.New(slog.DiscardHandler), prometheus.NewRegistry(), nil)
@@ -139,6 +141,7 @@ func TestDirectoryWithDataGetsNothingAdded(t *testing.T) {
 // Without it a demo that was interrupted leaves a part of its files, or a directory that no
 // start opens any more.
 func TestDemoIsWholeAfterACrash(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	files := vfs.NewMem()
 	for _, name := range []string{"made/a", "made/b/c"} {

@@ -32,7 +32,7 @@ func TestMain(m *testing.M) {
 		main()
 	}
 	clearSettings()
-	suite.Configure(m)
+	suite.SetParallel(8) // not suite.Configure: commands set their own memory limits
 	goleak.VerifyTestMain(m,
 		// fasthttp keeps one clock for the whole process, and the sweeper of its worker pool looks
 		// every ten seconds whether it is to stop.

@@ -68,6 +68,7 @@ func TestANodeWhosePortIsTakenDoesNotJoin(t *testing.T) {
 
 // Without it: clients wait for a node that starts, instead of asking another one.
 func TestANodeThatStartsSaysSo(t *testing.T) {
+	t.Parallel()
 	port := suite.FreePorts(t, 3)
 	at := func(i int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port+i)) }
 	others, err := net.Listen("tcp", at(0))
@@ -101,6 +102,7 @@ func TestANodeThatStartsSaysSo(t *testing.T) {
 
 // Without it: a script that asks for the state of a server takes its start for a fault.
 func TestCommandsForOperatorsSayThatAServerStarts(t *testing.T) {
+	t.Parallel()
 	ops, err := httpapi.NewOps(httpapi.OpsConfig{Logger: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
@@ -123,6 +125,7 @@ func TestCommandsForOperatorsSayThatAServerStarts(t *testing.T) {
 
 // Without it: a script that waits for /livez, and then asks a server that is alone, finds nobody there.
 func TestARequestWaitsForAServerThatStarts(t *testing.T) {
+	t.Parallel()
 	s := &server{settings: &serverSettings{HTTPAddr: "127.0.0.1:0", OpsAddr: "127.0.0.1:0"}, log: silent}
 	if err := s.listenFirst(); err != nil {
 		t.Fatal(err)

@@ -2,7 +2,6 @@ package released
 
 import (
 	"errors"
-	"net"
 	"os"
 	"path/filepath"
 	"testing"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/answers"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // recordLogs writes a data directory with four logs.
@@ -31,7 +31,7 @@ func recordCluster(t *testing.T, folder string) {
 	var first string
 	var nodes []*node
 	for i, name := range clusterNames {
-		listen := freeAddress(t)
+		listen := suite.FreeAddress(t)
 		c := &engine.Cluster{Name: name, Listen: listen}
 		if i == 0 {
 			first = listen
@@ -66,17 +66,6 @@ func recordCluster(t *testing.T, folder string) {
 	for _, name := range append(clusterNames, "backup") {
 		pack(t, filepath.Join(dir, name), filepath.Join(folder, name+".tar.gz"))
 	}
-}
-
-// freeAddress is one where nobody listens.
-func freeAddress(t *testing.T) string {
-	t.Helper()
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = ln.Close() }() // whoever gets the address listens there
-	return ln.Addr().String()
 }
 
 // tellSome does the steps of some.txt, and writes down what was said to its questions.

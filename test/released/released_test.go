@@ -18,6 +18,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine"
 	"github.com/scrip-engine/scrip/internal/dev/answers"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without this an upgrade loses what was stored before it, or reads it as something else:
@@ -84,6 +85,7 @@ type exception struct {
 // eachRelease does something with what each release recorded of a kind: a folder within that of the release.
 func eachRelease(t *testing.T, kind string, f func(*testing.T, *release)) {
 	t.Helper()
+	suite.Parallel(t)
 	folders, err := filepath.Glob(filepath.Join("testdata", "*", kind, "stopped.txt"))
 	if err != nil || len(folders) == 0 {
 		t.Fatalf("%d releases, %v", len(folders), err)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
 // Without this a shop that grew to several logs cannot upgrade.
@@ -41,7 +42,7 @@ func TestClusters(t *testing.T) {
 	eachRelease(t, "cluster", func(t *testing.T, r *release) {
 		var join []string
 		for range clusterNames { // those of before may be somebody else's by now
-			join = append(join, freeAddress(t))
+			join = append(join, suite.FreeAddress(t))
 		}
 		nodes, errs := make([]*node, len(join)), make([]error, len(join))
 		var starting sync.WaitGroup

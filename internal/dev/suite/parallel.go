@@ -14,18 +14,9 @@ import (
 // Configure tunes a test binary that opens many short-lived engines. Call it from TestMain. The
 // -parallel flag and a lower GOGC take precedence. Benchmarks and fuzzing are not affected.
 func Configure(m *testing.M) {
-	flag.Parse()
-	given := map[string]bool{}
-	flag.Visit(func(f *flag.Flag) { given[f.Name] = true })
-	if given["test.bench"] || given["test.fuzz"] {
+	SetParallel(8)
+	if given("test.bench") || given("test.fuzz") {
 		return
-	}
-	if !given["test.parallel"] {
-		// Most tests wait for elections and background workers, so one per CPU would leave it idle.
-		const minParallel = 8
-		if err := flag.Set("test.parallel", strconv.Itoa(max(minParallel, runtime.GOMAXPROCS(0)))); err != nil {
-			panic(err)
-		}
 	}
 	// An engine embeds sync.Pools, which keep it reachable for two collections after Close. At
 	// a GC percentage of 50 or more, closed engines would therefore grow the heap without bound.
@@ -37,6 +28,23 @@ func Configure(m *testing.M) {
 		runtime.AddCleanup(m, func([]byte) {}, make([]byte, ballastBytes))
 	}
 	disableHugePages()
+}
+
+// SetParallel raises the default of -parallel to n. Tests that wait for elections, workers or other
+// processes would leave the CPUs idle at the usual one test per CPU. Call it from TestMain.
+func SetParallel(n int) {
+	flag.Parse()
+	if given("test.parallel") || given("test.fuzz") {
+		return
+	}
+	if err := flag.Set("test.parallel", strconv.Itoa(max(n, runtime.GOMAXPROCS(0)))); err != nil {
+		panic(err)
+	}
+}
+
+func given(name string) (found bool) {
+	flag.Visit(func(f *flag.Flag) { found = found || f.Name == name })
+	return found
 }
 
 // Parallel is t.Parallel for harnesses, and must be called from the test's goroutine. It has no
