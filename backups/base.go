@@ -131,7 +131,7 @@ func (k *Keeper) finishBase(ctx context.Context, b *base) error {
 	for _, g := range b.info.Groups {
 		name := b.folder + g.File + suffix
 		if _, err := k.cfg.Store.Stat(ctx, name); errors.Is(err, fs.ErrNotExist) {
-			return fmt.Errorf("%w: %s does not have %s", ErrLost, k.cfg.Store, name)
+			return fmt.Errorf("%w: %s does not contain %s", ErrLost, k.cfg.Store, name)
 		} else if err != nil {
 			return err
 		}

@@ -75,10 +75,10 @@ const (
 
 var (
 	// ErrGap: the log does not go on from where the place ends. The next Keeper begins a chain.
-	ErrGap = errors.New("backups: the log does not go on from what was kept")
+	ErrGap = errors.New("backups: the log does not continue from the end of the backup")
 	// ErrLost: what was written is not in the place. The next Keeper writes it again from the log, or begins
 	// a chain.
-	ErrLost = errors.New("backups: the place has lost what was written")
+	ErrLost = errors.New("backups: written data is missing from the destination")
 )
 
 // Keeper writes one chain. Round is called by one goroutine; the rest from any.
@@ -237,7 +237,7 @@ func (k *Keeper) reach(ctx context.Context, now int64) (until int64, reach map[u
 		}
 		stamp := g.LastStamp()
 		if stamp < k.stamps[g.ID] {
-			return 0, nil, fmt.Errorf("%w: time was turned back", ErrGap)
+			return 0, nil, fmt.Errorf("%w: time was set back", ErrGap)
 		}
 		k.stamps[g.ID], until = stamp, max(until, stamp)
 	}

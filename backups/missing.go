@@ -86,5 +86,5 @@ func chainFrom(name string, all []objects.Object) *chain {
 func (k *Keeper) isComplete(b *baseRef) bool { return b.whole && len(b.parts) > len(k.cfg.Groups) }
 
 func (k *Keeper) lacks(name string) error {
-	return fmt.Errorf("%w: %w", ErrLost, &BrokenError{Name: name, Err: fmt.Errorf("%s does not have %s: %w", k.cfg.Store, name, fs.ErrNotExist)})
+	return fmt.Errorf("%w: %w", ErrLost, &BrokenError{Name: name, Err: fmt.Errorf("%s does not contain %s: %w", k.cfg.Store, name, fs.ErrNotExist)})
 }

@@ -97,7 +97,7 @@ func spansOf(ctx context.Context, store objects.Store, chains []chain) (all []sp
 }
 
 // ErrSeveral: a place has the backups of several clusters. The text says of which.
-var ErrSeveral = errors.New("it holds the backups of several clusters")
+var ErrSeveral = errors.New("it contains backups of several clusters")
 
 // choose returns what is of a cluster, or all where there is one.
 func choose(store objects.Store, all []spanAt, cluster string) ([]spanAt, error) {
@@ -110,10 +110,10 @@ func choose(store objects.Store, all []spanAt, cluster string) ([]spanAt, error)
 		there = append(there, id+" up to "+coupon.FormatInstant(until[id]))
 	}
 	if cluster == "" && len(there) > 1 {
-		return nil, fmt.Errorf("%s: %w, and one has to be chosen: %s", store, ErrSeveral, strings.Join(there, ", "))
+		return nil, fmt.Errorf("%s: %w; choose one: %s", store, ErrSeveral, strings.Join(there, ", "))
 	}
 	if _, ok := until[cluster]; cluster != "" && !ok {
-		return nil, fmt.Errorf("%w: %s has nothing of the cluster %s, but %s", ErrNone, store, cluster, cmp.Or(strings.Join(there, ", "), "no whole backup"))
+		return nil, fmt.Errorf("%w: %s has no backup of cluster %s; it contains %s", ErrNone, store, cluster, cmp.Or(strings.Join(there, ", "), "no complete backup"))
 	}
 	return slices.DeleteFunc(all, func(s spanAt) bool { return cluster != "" && s.ClusterID != cluster }), nil
 }
@@ -158,7 +158,7 @@ func Find(ctx context.Context, store objects.Store, at int64, cluster string) (*
 	if next != 0 {
 		return nil, fmt.Errorf("%w: %s begins at %s", ErrNone, store, coupon.FormatInstant(next))
 	}
-	return nil, fmt.Errorf("%w: %s holds no whole backup", ErrNone, store)
+	return nil, fmt.Errorf("%w: %s contains no complete backup", ErrNone, store)
 }
 
 // reachOf is how far the pieces of a cluster go, whether they can be restored or not.
@@ -217,7 +217,7 @@ func (e *BrokenError) Error() string {
 	if e.Whole == 0 {
 		return e.Err.Error()
 	}
-	return fmt.Sprintf("%v; up to %s everything is whole", e.Err, coupon.FormatInstant(e.Whole))
+	return fmt.Sprintf("%v; the backup is intact up to %s", e.Err, coupon.FormatInstant(e.Whole))
 }
 
 // Unwrap returns what is wrong with the piece.
@@ -278,7 +278,7 @@ func (p *Point) Restore(ctx context.Context, into *raftstore.Restoring, cut raft
 	whole := int64(0)
 	err := eachSegment(ctx, p.store, needed, func(ref *segmentRef, s *segment) error {
 		if s.Line != p.Line {
-			return fmt.Errorf("%w: it is of another line than its base", ErrDamaged)
+			return fmt.Errorf("%w: it belongs to a different timeline than its base", ErrDamaged)
 		}
 		err := s.each(func(group uint32, e *raftstore.LogEntry) error { return into.AddEntry(group, e, cut) })
 		if err != nil {

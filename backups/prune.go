@@ -104,7 +104,7 @@ func readBase(ctx context.Context, store objects.Store, folder string) (*baseInf
 		return nil, fmt.Errorf("%w: %s: %w", ErrDamaged, folder+baseName, err)
 	}
 	if info.Format > format {
-		return nil, fmt.Errorf("%s has format %d, this program knows %d: use a newer one", folder, info.Format, format)
+		return nil, fmt.Errorf("%s has format %d, but this binary supports %d: upgrade Scrip", folder, info.Format, format)
 	}
 	return info, nil
 }

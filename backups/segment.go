@@ -116,7 +116,7 @@ func readSegment(ctx context.Context, store objects.Store, name string) (*segmen
 		return nil, fmt.Errorf("%w: %s: %w", ErrDamaged, name, err)
 	}
 	if s.Format > format {
-		return nil, fmt.Errorf("%s has format %d, this program knows %d: use a newer one", name, s.Format, format)
+		return nil, fmt.Errorf("%s has format %d, but this binary supports %d: upgrade Scrip", name, s.Format, format)
 	}
 	s.body = b[4+len(head):]
 	return s, nil
@@ -182,7 +182,7 @@ func (s *segment) each(visit func(group uint32, e *raftstore.LogEntry) error) er
 		b = b[end:]
 	}
 	if len(b) != 0 {
-		return fmt.Errorf("%w: something follows the last entry", ErrDamaged)
+		return fmt.Errorf("%w: trailing data after the last entry", ErrDamaged)
 	}
 	return nil
 }
@@ -207,7 +207,7 @@ func streamSegment(r io.Reader, visit func(group uint32, index uint64) error) (*
 		return nil, fmt.Errorf("%w: the header: %w", ErrDamaged, err)
 	}
 	if s.Format > format {
-		return nil, fmt.Errorf("format %d, this program knows %d: use a newer one", s.Format, format)
+		return nil, fmt.Errorf("format %d, but this binary supports %d: upgrade Scrip", s.Format, format)
 	}
 	for range s.Entries {
 		if _, err := io.ReadFull(r, n); err != nil {
@@ -222,7 +222,7 @@ func streamSegment(r io.Reader, visit func(group uint32, index uint64) error) (*
 	}
 	rest, err := io.Copy(io.Discard, struct{ io.Reader }{r})
 	if err == nil && rest != 0 {
-		err = errors.New("something follows the last entry")
+		err = errors.New("trailing data after the last entry")
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrDamaged, err)

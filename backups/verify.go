@@ -86,7 +86,7 @@ func Verify(ctx context.Context, store objects.Store, how Verifying) (*Report, e
 	}
 	v.endChain()
 	if len(v.out.Spans) == 0 && len(v.out.Broken) == 0 {
-		return nil, fmt.Errorf("%w: %s holds no whole backup", ErrNone, store)
+		return nil, fmt.Errorf("%w: %s contains no complete backup", ErrNone, store)
 	}
 	return &v.out, nil
 }
@@ -119,7 +119,7 @@ func (v *verifier) findNewest() error {
 		return err // what is read says it itself, or all before it was too old
 	}
 	if v.out.Gap = gap.behind; gap.behind != v.Gap {
-		v.note(gap.behind, fmt.Errorf("%w: pieces before it are missing, and moments of that time cannot be restored", ErrDamaged))
+		v.note(gap.behind, fmt.Errorf("%w: earlier files are missing, so that period cannot be restored", ErrDamaged))
 	}
 	return nil
 }

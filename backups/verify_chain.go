@@ -100,7 +100,7 @@ func (v *verifier) basePart(o *objects.Object, ref *baseRef) error {
 		}
 		want, ok := b.groups[g.ID]
 		if !ok || g.Index != want.Index || g.Term != want.Term || o.Name != ref.folder+want.File+suffix {
-			return fmt.Errorf("%w: it is not the snapshot that its base names", ErrDamaged)
+			return fmt.Errorf("%w: it is not the snapshot that its base references", ErrDamaged)
 		}
 		delete(b.groups, g.ID)
 		b.ends[g.ID] = g.Index
@@ -152,7 +152,7 @@ func (v *verifier) fill(o *objects.Object, number uint64) error {
 			}
 		}
 		if c.open && c.last == last {
-			v.note(o.Name, fmt.Errorf("%w: the %d pieces before it are missing", ErrDamaged, number-last-1))
+			v.note(o.Name, fmt.Errorf("%w: the %d preceding files are missing", ErrDamaged, number-last-1))
 			v.close()
 		}
 	}
@@ -169,7 +169,7 @@ func (v *verifier) segment(o *objects.Object, ref *segmentRef) error {
 	err := v.read(o, func(r io.Reader) error {
 		s, err := streamSegment(r, c.follow)
 		if err == nil && c.open && s.Line != c.line {
-			err = fmt.Errorf("%w: it is of another line than its base", ErrDamaged)
+			err = fmt.Errorf("%w: it belongs to a different timeline than its base", ErrDamaged)
 		}
 		if err == nil {
 			folders = s.Folders
@@ -198,7 +198,7 @@ func (c *verifiedChain) follow(group uint32, index uint64) error {
 	}
 	end, ok := c.ends[group]
 	if !ok || index > end+1 {
-		return fmt.Errorf("%w: group %d ends at %d, and goes on at %d", ErrDamaged, group, end, index)
+		return fmt.Errorf("%w: group %d ends at %d but resumes at %d", ErrDamaged, group, end, index)
 	}
 	c.ends[group] = max(end, index)
 	return nil

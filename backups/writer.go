@@ -25,7 +25,7 @@ type writing struct {
 }
 
 // ErrTaken: somebody else has begun to write to the place, or it is another disk. The next Keeper finds out who.
-var ErrTaken = errors.New("backups: somebody else writes to the place")
+var ErrTaken = errors.New("backups: another server is writing to the destination")
 
 // OtherError: the place belongs to somebody else. Nothing was written there.
 type OtherError struct {
@@ -45,15 +45,15 @@ type OtherError struct {
 func (e *OtherError) Error() string {
 	switch {
 	case e.Emptied && e.named:
-		return fmt.Sprintf("%s belongs to another cluster, %s, which has no piece there", e.Place, e.ClusterID)
+		return fmt.Sprintf("%s belongs to another cluster, %s, which has no files there", e.Place, e.ClusterID)
 	case e.Emptied:
-		return fmt.Sprintf("%s is empty, and was the place of the cluster %s, which may come back to it", e.Place, e.ClusterID)
+		return fmt.Sprintf("%s is empty, but cluster %s used it and may use it again", e.Place, e.ClusterID)
 	case e.copied:
-		return e.Place + " has changes that this server never made: another one writes there with a copy of its data, or these data are older than the backup"
+		return e.Place + " has changes that this server never made: another server is writing there from a copy of its data, or this data is older than the backup"
 	case e.Kin:
-		return fmt.Sprintf("%s holds the backup of the cluster %s, which this one was restored from, or which was restored from this one", e.Place, e.ClusterID)
+		return fmt.Sprintf("%s contains the backup of cluster %s; one of the two clusters was restored from the other", e.Place, e.ClusterID)
 	}
-	return fmt.Sprintf("%s holds the backup of another cluster, %s", e.Place, e.ClusterID)
+	return fmt.Sprintf("%s contains the backup of another cluster, %s", e.Place, e.ClusterID)
 }
 
 // claim says in the place that this keeper writes there.
@@ -95,7 +95,7 @@ func (k *Keeper) look(ctx context.Context) error {
 		return err
 	}
 	if w == nil {
-		return fmt.Errorf("%w: %s does not have %s any more: it was emptied, or its disk is not mounted", ErrLost, k.cfg.Store, writerName)
+		return fmt.Errorf("%w: %s no longer contains %s: it was emptied, or its disk is not mounted", ErrLost, k.cfg.Store, writerName)
 	}
 	if w.Writer != k.writer {
 		return fmt.Errorf("%w: %s", ErrTaken, k.cfg.Store)
@@ -105,7 +105,7 @@ func (k *Keeper) look(ctx context.Context) error {
 	}
 	_, err = k.cfg.Store.Stat(ctx, k.behind)
 	if errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("%w: %s does not have %s", ErrLost, k.cfg.Store, k.behind)
+		return fmt.Errorf("%w: %s does not contain %s", ErrLost, k.cfg.Store, k.behind)
 	}
 	return err
 }

@@ -80,7 +80,7 @@ func audit(ctx context.Context, admin Admin, shape *Shape, sets []*Set, ledgers 
 		l.uses.each(func(u use) { a.told = append(a.told, u) })
 		l.undone.each(func(u use) { a.undone = append(a.undone, u) })
 		if l.Overflow > 0 {
-			a.wrong("%d unknowns beyond the %d that are kept cannot be settled", l.Overflow, unknownsMax)
+			a.wrong("%d unknown outcomes exceed the tracking limit of %d and cannot be resolved", l.Overflow, unknownsMax)
 		}
 	}
 	a.Acknowledged = int64(len(a.told))
@@ -119,7 +119,7 @@ func (a *auditor) list(ctx context.Context) error {
 				break
 			}
 			if next == cursor {
-				return fmt.Errorf("audit: the list of %s does not move on", set.Campaign)
+				return fmt.Errorf("audit: pagination of %s does not advance", set.Campaign)
 			}
 			cursor = next
 		}
@@ -159,7 +159,7 @@ func (a *auditor) see(set *Set, l *Listed) {
 	}
 	code, ok := a.shape.Codes.Index(l.Code)
 	if !ok || code < set.First || code >= set.First+set.Count {
-		a.wrong("redemption %s in %s is of %q, which is no code of it", l.ID, set.Campaign, l.Code)
+		a.wrong("redemption %s in %s uses %q, which is not one of its codes", l.ID, set.Campaign, l.Code)
 		return
 	}
 	f := found{id: hashText(l.ID), code: code, amount: l.Amount, undone: l.Status == "ROLLED_BACK"}
@@ -190,7 +190,7 @@ func (a *auditor) compare() {
 			if j > 0 && a.found[j].id == a.found[j-1].id {
 				a.wrong("a redemption of %s is listed twice", a.shape.Codes.Code(a.found[j].code))
 			} else {
-				a.wrong("a redemption of %s is listed that nobody was told of", a.shape.Codes.Code(a.found[j].code))
+				a.wrong("a redemption of %s is listed but was never acknowledged", a.shape.Codes.Code(a.found[j].code))
 			}
 			j++
 		default:

@@ -22,7 +22,7 @@ func (a *auditor) settle(ctx context.Context, pending []Pending) error {
 	for i := range pending {
 		p := &pending[i]
 		if err := a.settleOne(ctx, p); err != nil {
-			return fmt.Errorf("audit: ask again for key %s: %w", a.shape.Key(p.Op.Key), err)
+			return fmt.Errorf("audit: retry key %s: %w", a.shape.Key(p.Op.Key), err)
 		}
 	}
 	return nil
@@ -120,7 +120,7 @@ func (a *auditor) setOf(code uint64) *Set {
 			return s
 		}
 	}
-	panic(fmt.Sprintf("B4: code %d was taken in and belongs to no set", code))
+	panic(fmt.Sprintf("B4: code %d was accepted but belongs to no set", code))
 }
 
 // counters compares the own counters of codes with the lists: all codes of small

@@ -197,7 +197,7 @@ func TestAuditCatchesLies(t *testing.T) {
 	f("loses the last", "was acknowledged and is not listed", func(s *shop) {
 		s.lie = func(l []Listed) []Listed { return l[:len(l)-1] }
 	})
-	f("redeems twice for one key", "that nobody was told of", func(s *shop) {
+	f("redeems twice for one key", "but was never acknowledged", func(s *shop) {
 		s.uses = append(s.uses, Listed{ID: "r_again", Code: s.shape.Codes.Code(115), Status: wire.StatusSucceeded})
 	})
 	f("lists twice", "is listed twice", func(s *shop) {
@@ -210,12 +210,12 @@ func TestAuditCatchesLies(t *testing.T) {
 		s.set.Limit = 5
 		s.uses[2].Code = s.uses[3].Code
 	})
-	f("has a code of nobody", "is no code of it", func(s *shop) {
+	f("has a code of nobody", "is not one of its codes", func(s *shop) {
 		s.lie = func(l []Listed) []Listed { return append(l, Listed{ID: "r_x", Code: "SPRING"}) }
 	})
 	f("forgets to count", "uses are listed", func(s *shop) { s.counts = func(n int64) int64 { return n - 1 } })
 	f("gives back in secret", "are listed as rolled back", func(s *shop) { s.uses[7].Status = wire.StatusRolledBack })
-	f("never settles", "cannot be settled", func(s *shop) { s.ledger.Overflow = 1 })
+	f("never settles", "cannot be resolved", func(s *shop) { s.ledger.Overflow = 1 })
 }
 
 // Without this a target that sells one code twice passes, as long as it admits

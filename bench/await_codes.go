@@ -39,15 +39,15 @@ func (b *bench) awaitCodes(ctx context.Context, s *Set, makeCodes func(context.C
 		why := s.refused(ctx, b.Target.Admin)
 		if why == nil {
 			refusals = 0
-			b.Say("still making %d codes of %s, after %v", s.Count, s.Campaign, time.Since(began).Round(time.Second))
+			b.Say("still creating %d codes for %s after %v", s.Count, s.Campaign, time.Since(began).Round(time.Second))
 			continue
 		}
 		refusals++
-		b.Say("no codes of %s after %v, the server takes no changes: %v", s.Campaign, time.Since(began).Round(time.Second), why)
+		b.Say("no codes for %s after %v; the server is rejecting writes: %v", s.Campaign, time.Since(began).Round(time.Second), why)
 		if refusals == refusalsMost {
 			cancel()
 			<-done // says only that it was told to end
-			return fmt.Errorf("%s has not got its %d codes after %v, and the server takes no changes: %w",
+			return fmt.Errorf("%s still lacks its %d codes after %v; the server is rejecting writes: %w",
 				s.Campaign, s.Count, time.Since(began).Round(time.Second), why)
 		}
 	}

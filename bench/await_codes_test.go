@@ -67,7 +67,7 @@ func TestSetUpSaysWhatItWaitsFor(t *testing.T) {
 			}
 		})
 	}
-	const full, slow = "takes no changes: ", "still making 5 codes"
+	const full, slow = "is rejecting writes: ", "still creating 5 codes"
 	fullUntil := func(end time.Duration) func(time.Duration) string {
 		return func(at time.Duration) string {
 			if at < end {

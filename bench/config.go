@@ -82,7 +82,7 @@ func (c *Config) check() error {
 		errs = append(errs, fmt.Errorf("runs: %d is not between 1 and %d", c.Runs, RunsMax))
 	}
 	if c.Codes > CodesMax {
-		errs = append(errs, fmt.Errorf("codes: %d are more than %d", c.Codes, CodesMax))
+		errs = append(errs, fmt.Errorf("codes: %d exceeds the maximum of %d", c.Codes, CodesMax))
 	}
 	if c.Zipf != 0 && c.Zipf <= 1 {
 		errs = append(errs, errors.New("zipf: the exponent must be above 1"))

@@ -26,10 +26,10 @@ var (
 	amountField   = []byte(`"gift":{"amount":`)
 	itemField     = []byte(`{"status":`)
 	nameOfLost    = []byte("outcome_unknown")
-	nameOfOdd     = []byte("unreadable answer")
+	nameOfOdd     = []byte("malformed response")
 )
 
-var errNoHTTP = errors.New("not an answer of HTTP/1.1 with a Content-Length")
+var errNoHTTP = errors.New("not an HTTP/1.1 response with a Content-Length")
 
 // ParseReply finds one answer. Headers are looked for as the usual servers write
 // them, and only otherwise without regard to case.
@@ -51,7 +51,7 @@ func (h *HTTP) ParseReply(in []byte, r *Reply) (int, error) {
 		return 0, err
 	}
 	if length > answerBytesMax {
-		return 0, fmt.Errorf("an answer of %d bytes", length)
+		return 0, fmt.Errorf("response of %d bytes", length)
 	}
 	whole := end + len(endOfHeader) + length
 	if len(in) < whole {

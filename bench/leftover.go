@@ -35,7 +35,7 @@ var nameForm = regexp.MustCompile(`^b[0-9a-f]{8}$`)
 // FindLeftover asks a server what the measurement of a name has left there.
 func FindLeftover(ctx context.Context, c *client.Client, name string) (*Leftover, error) {
 	if !nameForm.MatchString(name) {
-		return nil, fmt.Errorf("%q is not the name of a measurement, such as %s", name, Name(1))
+		return nil, fmt.Errorf("%q is not a benchmark name such as %s", name, Name(1))
 	}
 	l := &Leftover{Name: name}
 	first, err := l.findCampaigns(ctx, c)

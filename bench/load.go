@@ -31,7 +31,7 @@ func ParseArrivals(name string) (Arrivals, error) {
 			return Arrivals(i), nil
 		}
 	}
-	return 0, fmt.Errorf("arrivals: %q is none of poisson, constant, burst", name)
+	return 0, fmt.Errorf("arrivals: %q must be poisson, constant or burst", name)
 }
 
 // Load says how requests come.
@@ -74,19 +74,19 @@ func (l *Load) Check() error {
 		errs = append(errs, fmt.Errorf("connections: %d is not between 1 and %d", l.Connections, ConnectionsMax))
 	}
 	if l.Threads < 1 || l.Threads > ThreadsMax || l.Threads > max(1, l.Connections) {
-		errs = append(errs, fmt.Errorf("threads: %d is not between 1 and %d, and at most one a connection", l.Threads, ThreadsMax))
+		errs = append(errs, fmt.Errorf("threads: %d must be between 1 and %d, with at most one per connection", l.Threads, ThreadsMax))
 	}
 	if l.Rate < 0 || l.Rate > 1e9 {
-		errs = append(errs, fmt.Errorf("rate: %g is not between 0 and 10^9 a second", l.Rate))
+		errs = append(errs, fmt.Errorf("rate: %g is not between 0 and 10^9 per second", l.Rate))
 	}
 	if l.Open() && l.Arrivals == Bursts && l.BurstSize < 1 {
-		errs = append(errs, errors.New("burst: at least one arrival at once"))
+		errs = append(errs, errors.New("burst: must be at least 1"))
 	}
 	if l.Duration <= 0 || l.WarmUp < 0 || (l.Duration+l.WarmUp).Seconds() > secondsMax {
 		errs = append(errs, fmt.Errorf("duration: %v after %v of warm-up is not within a day", l.Duration, l.WarmUp))
 	}
 	if l.Timeout <= 0 || l.Grace < 0 || l.Requests < 0 {
-		errs = append(errs, errors.New("timeout, grace and requests: below what can be"))
+		errs = append(errs, errors.New("timeout, grace and requests: a value is below its minimum"))
 	}
 	return errors.Join(errs...)
 }

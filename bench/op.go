@@ -151,7 +151,7 @@ func ParseShares(in map[string]float64) (out [kinds]float64, err error) {
 			}
 		}
 		if !found {
-			return out, fmt.Errorf("%s=%g: no share of a kind", name, share)
+			return out, fmt.Errorf("%s=%g: invalid operation or share", name, share)
 		}
 	}
 	return out, nil

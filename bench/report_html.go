@@ -19,11 +19,11 @@ var pageText string
 func WriteHTML(w io.Writer, r *Report) error {
 	t, err := template.New("page").Funcs(template.FuncMap{"number": number}).Parse(pageText)
 	if err != nil {
-		return fmt.Errorf("page of the report: %w", err)
+		return fmt.Errorf("render HTML report: %w", err)
 	}
 	whole, err := json.MarshalIndent(r, "", " ")
 	if err != nil {
-		return fmt.Errorf("page of the report: %w", err)
+		return fmt.Errorf("render HTML report: %w", err)
 	}
 	page := pageData{Report: r, Device: deviceText(&r.Device), Load: loadText(&r.Settings), JSON: string(whole)}
 	for _, f := range r.Figures {
@@ -94,9 +94,9 @@ func (o *pagePhase) counts(p *Phase) {
 	for _, r := range p.Runs {
 		var parts []string
 		for _, k := range r.Kinds {
-			parts = append(parts, fmt.Sprintf("%s: %d succeeded, %d refused, %d unknown, %d failed", k.Kind, k.Succeeded, k.Refused, k.Unknown, k.Failed))
+			parts = append(parts, fmt.Sprintf("%s: %d succeeded, %d declined, %d unknown, %d failed", k.Kind, k.Succeeded, k.Refused, k.Unknown, k.Failed))
 			if k.Shed > 0 {
-				parts = append(parts, fmt.Sprintf("%d shed, told after %s ms (p99)", k.Shed, number(k.ShedAt["p99"])))
+				parts = append(parts, fmt.Sprintf("%d shed, rejected after %s ms (p99)", k.Shed, number(k.ShedAt["p99"])))
 			}
 		}
 		parts = append(parts, fmt.Sprintf("%d scheduled, %d sent, %d dropped, %d unfinished", r.Scheduled, r.Sent, r.Dropped, r.Unfinished))

@@ -67,7 +67,7 @@ func (t *tableWriter) head(r *Report) {
 
 func deviceText(d *Device) string {
 	if d.Before == nil {
-		return "not measured: the data directory is not known here"
+		return "not measured: unknown data directory"
 	}
 	text := fmt.Sprintf("p50 %.3f ms, p99 %.3f ms before", d.Before.P50, d.Before.P99)
 	if d.After != nil {
@@ -81,7 +81,7 @@ func loadText(s *Settings) string {
 	if s.Rate > 0 {
 		kind = fmt.Sprintf("open loop, %s/s, %s arrivals", number(s.Rate), s.Arrivals)
 	}
-	return fmt.Sprintf("%s, %d connections, %d threads (%s), %gs after %gs of warm-up, %d runs, %s answers",
+	return fmt.Sprintf("%s, %d connections, %d threads (%s), %gs after %gs of warm-up, %d runs, %s responses",
 		kind, s.Connections, s.Threads, s.Driver, s.Duration, s.WarmUp, s.Runs, s.Answers)
 }
 
@@ -130,25 +130,25 @@ func (t *tableWriter) counts(p *Phase) {
 				return 0
 			})
 		}
-		t.line("%s\t%d succeeded, %d refused, %d unknown, %d failed", kind,
+		t.line("%s\t%d succeeded, %d declined, %d unknown, %d failed", kind,
 			sum(func(k *KindResult) int64 { return k.Succeeded }), sum(func(k *KindResult) int64 { return k.Refused }),
 			sum(func(k *KindResult) int64 { return k.Unknown }), sum(func(k *KindResult) int64 { return k.Failed }))
 		if shed := sum(func(k *KindResult) int64 { return k.Shed }); shed > 0 {
-			t.line("%s shed\t%d, told after %.3f ms (p50), %.3f ms (p99)", kind, shed, p.shedAt(kind, "p50"), p.shedAt(kind, "p99"))
+			t.line("%s shed\t%d, rejected after %.3f ms (p50), %.3f ms (p99)", kind, shed, p.shedAt(kind, "p50"), p.shedAt(kind, "p99"))
 		}
 	}
 	if late := p.Over(func(r *Result) float64 { return r.SentLate }); late.Max > 0 {
-		t.line("sent late\t%.3f ms (p99), for want of a connection or of the generator's time", late.Median)
+		t.line("sent late\t%.3f ms (p99), waiting for a connection or for generator CPU", late.Median)
 	}
 	t.spread("memory MiB", p, func(r *Result) float64 { return r.Memory })
 	t.names("refusals", p, func(r *Result) map[string]int64 { return r.Refusals })
 	t.names("failures", p, func(r *Result) map[string]int64 { return r.Failures })
 	if r := p.Runs[0]; r.RequestBytes > 0 {
-		t.line("payload\t%.0f bytes a request, %.0f bytes an answer, headers included", r.RequestBytes, r.AnswerBytes)
+		t.line("payload\t%.0f bytes per request, %.0f bytes per response, headers included", r.RequestBytes, r.AnswerBytes)
 	}
 	if p.Runs[0].GeneratorCPU > 0 {
 		s := p.Over(func(r *Result) float64 { return r.GeneratorCPU })
-		t.line("generator\t%.2f µs of processor time a request (%.2f to %.2f)", s.Median, s.Min, s.Max)
+		t.line("generator\t%.2f µs of CPU time per request (%.2f to %.2f)", s.Median, s.Min, s.Max)
 	}
 	for _, r := range p.Runs {
 		if r.RanOut {

@@ -219,9 +219,9 @@ func Scenarios() []string {
 func newScenario(c *Config) (scenario, error) {
 	i := slices.IndexFunc(scenarioTable, func(s scenarioEntry) bool { return s.name == c.Scenario })
 	if i < 0 {
-		return nil, fmt.Errorf("scenario: %q is none of %s", c.Scenario, strings.Join(Scenarios(), ", "))
+		return nil, fmt.Errorf("scenario: %q is not one of %s", c.Scenario, strings.Join(Scenarios(), ", "))
 	}
 	return scenarioTable[i].make(c), nil
 }
 
-var errNeedsAdmin = errors.New("this scenario needs a target whose API can be asked")
+var errNeedsAdmin = errors.New("this scenario requires a target with a full API")

@@ -33,7 +33,7 @@ func newGenerate(*Config) scenario {
 	return &bulk{label: "generate", codes: generateDefault, make: func(ctx context.Context, b *bench, set *Set) error {
 		result, err := b.Target.Admin.Generate(ctx, set.Campaign, int64(set.Count))
 		if err == nil && (result == nil || result.DoneCount != int64(set.Count)) {
-			err = fmt.Errorf("of %d codes not all were made: %+v", set.Count, result)
+			err = fmt.Errorf("fewer than %d codes were created: %+v", set.Count, result)
 		}
 		return err
 	}}
@@ -81,7 +81,7 @@ func (s *bulk) redeemOne(ctx context.Context, b *bench, set *Set, run int) error
 	request := shape.request(&op)
 	request.Redeemables[0].ID = code
 	if _, err := b.Target.Admin.Redeem(ctx, shape.Key(op.Key), request); err != nil {
-		b.fail("run %d: %s was acknowledged, and redeeming %s says: %v", run+1, s.label, code, err)
+		b.fail("run %d: %s was acknowledged, but redeeming %s failed: %v", run+1, s.label, code, err)
 	}
 	return nil
 }
@@ -119,7 +119,7 @@ func (b *bench) awaitListed(ctx context.Context, sets ...*Set) error {
 	if b.Target.Admin == nil {
 		return nil
 	}
-	b.Say("waiting until the lists know all codes")
+	b.Say("waiting for all codes to be indexed")
 	for _, s := range sets {
 		if err := awaitCount(ctx, int64(s.Count), func() (int64, error) { return b.Target.Admin.CountCodes(ctx, s.Campaign) }); err != nil {
 			return err

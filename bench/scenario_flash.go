@@ -44,7 +44,7 @@ func newFlashSale(c *Config) *flashSale {
 
 func (s *flashSale) prepare(ctx context.Context, b *bench) error {
 	if s.uses < 1 || s.people < 1 || s.within <= 0 {
-		return fmt.Errorf("%d customers for %d uses in %v are no sale", s.people, s.uses, s.within)
+		return fmt.Errorf("invalid sale: %d customers for %d uses in %v", s.people, s.uses, s.within)
 	}
 	settings := &b.report.Settings
 	settings.Rate, settings.Arrivals = s.rate(), b.Load.Arrivals.String()
@@ -83,7 +83,7 @@ func (s *flashSale) run(ctx context.Context, b *bench, run int) error {
 		return nil
 	}
 	won := result.Audit.Acknowledged + result.Audit.Settled
-	b.Say("run %d: %d of %d won, refused %v", run+1, won, load.Requests, result.Refusals)
+	b.Say("run %d: %d of %d won, declined %v", run+1, won, load.Requests, result.Refusals)
 	if want := min(s.uses, load.Requests-result.Dropped-result.Unfinished); won != want {
 		b.fail("run %d: %d customers won, and there were %d uses", run+1, won, want)
 	}
@@ -110,15 +110,15 @@ func (s *flashSale) answer(p *Phase) string {
 		lost = max(lost, none)
 	}
 	won := min(s.uses, s.people)
-	text := fmt.Sprintf("%s people came within %v for %s uses: %s got one, %s were told no, and 99 of 100 had their answer within %s ms.",
+	text := fmt.Sprintf("%s customers arrived within %v for %s uses: %s succeeded, %s were declined, and p99 latency was %s ms.",
 		grouped(s.people), Spoken(s.within), grouped(s.uses), grouped(won), grouped(max(0, s.people-won-lost)), number(slowest))
 	switch {
 	case lost > 0:
-		return text + " " + grouped(lost) + " got no answer. This machine will not do."
+		return text + " " + grouped(lost) + " got no response. This machine is too slow."
 	case slowest > patienceOfShoppers:
-		return text + " That is slow: this machine will not do."
+		return text + " Latency is high: this machine is too slow."
 	}
-	return text + " This machine will do."
+	return text + " This machine is fast enough."
 }
 
 // Spoken writes a time as people give it: 5m, not 5m0s.

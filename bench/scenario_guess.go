@@ -70,7 +70,7 @@ func (s *guessing) measureCeiling(ctx context.Context, b *bench) error {
 	}
 	s.ceiling = offeredShare * result.AnswerRate
 	if s.ceiling == 0 {
-		return fmt.Errorf("nothing was answered")
+		return fmt.Errorf("no responses received")
 	}
 	return nil
 }

@@ -55,7 +55,7 @@ func newOverload(c *Config) scenario {
 
 func (s *overload) prepare(ctx context.Context, b *bench) error {
 	if s.times <= 0 {
-		return errors.New("overload offers more than nothing: how many times the highest load?")
+		return errors.New("overload requires a positive multiple of the peak load")
 	}
 	codes := orElse(b.Codes, guessCodes)
 	if codes < s.batch {
@@ -107,7 +107,7 @@ func (s *overload) phases(b *bench, load func(label string, l Load) (*Result, er
 	}
 	best := highest.AnswerRate
 	if best == 0 {
-		return errors.New("nothing was answered")
+		return errors.New("no responses received")
 	}
 	calm.Rate, calm.Arrivals = best/2, Poisson
 	if _, err := load(phaseBefore, calm); err != nil {
@@ -124,7 +124,7 @@ func (s *overload) phases(b *bench, load func(label string, l Load) (*Result, er
 		return err
 	}
 	if over.Dropped > over.Scheduled/100 {
-		b.note("of %.0f requests a second, %s times the highest load, %.0f could be offered: for the others no connection was free within %v",
+		b.note("of %.0f requests per second (%s times the peak load), only %.0f were sent: no connection was free for the rest within %v",
 			crowd.Rate, number(s.times), float64(over.Sent)/over.Seconds, patience)
 	}
 	_, err = load(phaseAfter, calm)

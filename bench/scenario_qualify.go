@@ -22,7 +22,7 @@ func (s *qualify) prepare(ctx context.Context, b *bench) error {
 	if b.Target.Admin == nil || b.Target.Address == "" {
 		return errNeedsAdmin
 	}
-	b.Say("creating %d campaigns of promotions", s.campaigns)
+	b.Say("creating %d promotion campaigns", s.campaigns)
 	for i, set := range sets {
 		off := &wire.Discount{Type: wire.DiscountAmount, AmountOff: wire.Some(int64(1 + i))}
 		req := &wire.CampaignCreate{Name: set.Campaign, CampaignType: wire.CampaignPromotion, Promotion: &wire.PromotionTiers{

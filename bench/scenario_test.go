@@ -133,7 +133,7 @@ func TestScenarios(t *testing.T) {
 			if n := r.Phases[0].Sum(func(r *Result) int64 { return r.Refusals["quantity_exceeded"] }); n != 160 {
 				t.Errorf("%d of 160 were refused", n)
 			}
-			if !strings.HasPrefix(r.Answer, "100 people came within 0s for 20 uses: 20 got one, 80 were told no,") {
+			if !strings.HasPrefix(r.Answer, "100 customers arrived within 0s for 20 uses: 20 succeeded, 80 were declined,") {
 				t.Errorf("the answer is %q", r.Answer)
 			}
 		},
@@ -322,8 +322,8 @@ func TestAnswerOfASale(t *testing.T) {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}
-	const came = "200,000 people came within 5m for 10,000 uses: 10,000 got one, "
-	f(3, 0, came+"190,000 were told no, and 99 of 100 had their answer within 3 ms. This machine will do.")
-	f(900, 0, came+"190,000 were told no, and 99 of 100 had their answer within 900 ms. That is slow: this machine will not do.")
-	f(3, 1500, came+"188,500 were told no, and 99 of 100 had their answer within 3 ms. 1,500 got no answer. This machine will not do.")
+	const came = "200,000 customers arrived within 5m for 10,000 uses: 10,000 succeeded, "
+	f(3, 0, came+"190,000 were declined, and p99 latency was 3 ms. This machine is fast enough.")
+	f(900, 0, came+"190,000 were declined, and p99 latency was 900 ms. Latency is high: this machine is too slow.")
+	f(3, 1500, came+"188,500 were declined, and p99 latency was 3 ms. 1,500 got no response. This machine is too slow.")
 }

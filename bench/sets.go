@@ -61,7 +61,7 @@ func (s *Set) fill(ctx context.Context, a Admin, codes Codes, seen func(done uin
 			return fmt.Errorf("import into %s: %w", s.Campaign, err)
 		}
 		if result == nil || result.FailedCount > 0 || result.DoneCount != int64(n) {
-			return fmt.Errorf("import into %s: of %d codes not all were made: %+v", s.Campaign, n, result)
+			return fmt.Errorf("import into %s: fewer than %d codes were created: %+v", s.Campaign, n, result)
 		}
 		done += n
 		if seen != nil {

@@ -70,7 +70,7 @@ func parseCondition(text string) (Condition, error) {
 		return c, err
 	}
 	if c.metric != "rate" && c.metric != "answers" && !slices.Contains(countMetrics, c.metric) {
-		return c, fmt.Errorf("%q is no metric", c.metric)
+		return c, fmt.Errorf("unknown metric %q", c.metric)
 	}
 	v, err := strconv.ParseFloat(value, 64)
 	c.value = v

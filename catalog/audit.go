@@ -261,7 +261,7 @@ func (r *Record) Text() []byte { return mustMarshal(r) }
 func ReadRecord(text []byte) (*Record, error) {
 	r := new(Record)
 	if err := unmarshal(text, r); err != nil {
-		return nil, fmt.Errorf("no entry of an audit log: %w", err)
+		return nil, fmt.Errorf("not an audit log entry: %w", err)
 	}
 	return r, nil
 }

@@ -39,7 +39,7 @@ func (c *checker) limits(field string, limits []Limit) {
 		c.atLeast(field+".most", l.Most, 1)
 		c.that(l.Most <= coupon.AmountMax, field+".most", "too large")
 		identity := string(l.AppendIdentity(nil))
-		c.that(!slices.Contains(seen, identity), field, "two of one scope, identifier, period and measure")
+		c.that(!slices.Contains(seen, identity), field, "two limits have the same scope, identifier, period and measure")
 		seen = append(seen, identity)
 	}
 }

@@ -209,7 +209,7 @@ func mergeObjects(into, merge json.RawMessage) json.RawMessage {
 		}
 		var fields map[string]json.RawMessage
 		if err := json.Unmarshal(object, &fields); err != nil {
-			panic("C4: metadata passed its check and is no object: " + err.Error())
+			panic("C4: validated metadata is not an object: " + err.Error())
 		}
 		maps.Copy(merged, fields)
 	}

@@ -20,7 +20,7 @@ func (*SetGeneration) scope() (uint32, string) { return 0, "" }
 
 func (b *SetGeneration) check() error {
 	var c checker
-	c.that(b.Generation != 0, "generation", "0 is that of a cluster which was never restored")
+	c.that(b.Generation != 0, "generation", "0 is reserved for a cluster that was never restored")
 	return c.err
 }
 

@@ -149,7 +149,7 @@ func (b *PutJob) check() error {
 	c.that(len(b.Campaigns) <= JobCampaignsMax, "campaigns", "too many")
 	for i := range b.Campaigns {
 		one := &b.Campaigns[i]
-		c.that(one.Project == b.Project && one.Job == nil, "campaigns["+strconv.Itoa(i)+"]", "of another project, or with a job of its own")
+		c.that(one.Project == b.Project && one.Job == nil, "campaigns["+strconv.Itoa(i)+"]", "belongs to another project or has its own job")
 		c.err = cmp.Or(c.err, one.check())
 	}
 	b.NewJob.check(&c)

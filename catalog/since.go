@@ -86,7 +86,7 @@ func sinceField(f reflect.StructField) uint32 {
 	}
 	version, err := strconv.ParseUint(tag, 10, 32)
 	if err != nil || version > NewestVersion {
-		panic("catalog: the tag of " + f.Name + " is no version: " + tag)
+		panic("catalog: the tag of " + f.Name + " is not a version: " + tag)
 	}
 	return uint32(version)
 }

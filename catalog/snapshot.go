@@ -130,7 +130,7 @@ func (o *frameWriter) write(p []byte) {
 func (v View) Digest() [2]uint64 {
 	h := sha256.New()
 	if _, err := (&Snapshot{v.r}).WriteTo(h); err != nil {
-		panic("a hash refused bytes: " + err.Error())
+		panic("hash write failed: " + err.Error())
 	}
 	sum := h.Sum(nil)
 	return [2]uint64{binary.BigEndian.Uint64(sum), binary.BigEndian.Uint64(sum[8:])}

@@ -423,7 +423,7 @@ func TestABackupIsNotCalledCompleteBeforeItIs(t *testing.T) {
 	if !strings.Contains(text, "stopped without a backup") {
 		t.Errorf("the log does not say what is missing:\n%s", text)
 	}
-	for _, claim := range []string{"is complete", "goes on", "1970"} {
+	for _, claim := range []string{"is complete", "resumed", "1970"} {
 		if strings.Contains(text, claim) {
 			t.Errorf("the log says %q:\n%s", claim, text)
 		}

@@ -64,9 +64,9 @@ func TestAPlaceBelongsToOneCluster(t *testing.T) {
 	w.shop().Add("spring", "A", `{}`)
 	w.round()
 	staging := newWorldOn(t, w.fs, 1, func(c *Config) { c.Dir = "staging" }).begin("kept")
-	staging.refused("holds the backup of another cluster, "+w.core.Host.ClusterID(), "other_server")
+	staging.refused("contains the backup of another cluster, "+w.core.Host.ClusterID(), "other_server")
 	staging.clock.Advance(48 * 3600e9)
-	staging.refused("holds the backup of another cluster", "other_server")
+	staging.refused("contains the backup of another cluster", "other_server")
 	w.advance(1000)
 	w.shop().Redeem("A", "")
 	w.round()
@@ -209,7 +209,7 @@ func TestAnEmptiedPlaceIsStillItsOwners(t *testing.T) {
 	test.refused("cluster "+cluster, "other_server")
 
 	w.emptied()
-	test.refused("is empty, and was the place of the cluster "+cluster, "other_server")
+	test.refused("is empty, but cluster "+cluster, "other_server")
 	test = test.restarted("kept")
 	test.refused("is empty", "other_server")
 	late.begin("kept").refused("is empty") // though it has not seen the place before
@@ -217,7 +217,7 @@ func TestAnEmptiedPlaceIsStillItsOwners(t *testing.T) {
 		t.Error(err)
 	}
 	w.round()
-	test.refused("holds the backup of the cluster "+cluster, "other_server")
+	test.refused("contains the backup of cluster "+cluster, "other_server")
 
 	// While its owner is upgraded.
 	w.emptied()
@@ -227,7 +227,7 @@ func TestAnEmptiedPlaceIsStillItsOwners(t *testing.T) {
 	w.round()
 	w.advance(60_000)
 	w.round()
-	test.refused("holds the backup of the cluster "+cluster, "other_server")
+	test.refused("contains the backup of cluster "+cluster, "other_server")
 
 	// The owner has ended.
 	w.emptied()
@@ -246,7 +246,7 @@ func TestAnEmptiedPlaceIsStillItsOwners(t *testing.T) {
 		t.Error(err)
 	}
 	test.round()
-	w.refused("holds the backup", "other_server")
+	w.refused("contains the backup", "other_server")
 	test.endRounds()
 	w.emptied()
 	w.refused("silent for 3m0s", "other_server")
@@ -261,7 +261,7 @@ func TestAnEmptiedPlaceIsStillItsOwners(t *testing.T) {
 		one.node.Kept.Begin(nil, one.clock.UnixMilli())
 	}
 	both[0].round()
-	both[1].refused("holds the backup")
+	both[1].refused("contains the backup")
 }
 
 // Without it: an operator stops the wrong server and removes its backup, as the runbook says, and the right one waits for an
@@ -424,7 +424,7 @@ func TestAPlaceWithTheBackupOfAStranger(t *testing.T) {
 		t.Fatal(err)
 	}
 	away := wire.Time(w.clock.UnixMilli())
-	w.refused("holds the backup of another cluster", "other_server")
+	w.refused("contains the backup of another cluster", "other_server")
 	said(KeptBackup{Gone: until, From: away}, w.clock.UnixMilli()-began)
 	w.node.CheckBackup(t.Context()) // which was under way
 	said(KeptBackup{Gone: until, From: away}, w.clock.UnixMilli()-began)

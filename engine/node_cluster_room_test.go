@@ -39,7 +39,7 @@ func TestTheClusterSaysWhoHasNoRoom(t *testing.T) {
 			return nodeNamed(s, "b").DiskLow && !nodeNamed(s, "a").DiskLow && nodeNamed(s, "a").Refuses == ""
 		})
 		err := w.node.SafeToStop(ctx, "a")
-		if basetest.KeyOf(err) != wire.KeyClusterAtRisk || !strings.Contains(err.Error(), "disk_full. Free some on b") {
+		if basetest.KeyOf(err) != wire.KeyClusterAtRisk || !strings.Contains(err.Error(), "disk_full. Free space on b") {
 			t.Errorf("a may be stopped: %v", err)
 		}
 		w.ok(w.node.SafeToStop(ctx, "b"))

@@ -161,7 +161,7 @@ func TestACopyOfADirectoryInUseIsRefused(t *testing.T) {
 	cfg := Config{Dir: "data", FS: disk.CrashClone(vfs.CrashCloneCfg{}), Logger: slog.New(slog.DiscardHandler)}
 	clustered("b", at[2])(&cfg)
 	cfg.node.TwinWait = time.Millisecond
-	if _, err := Open(cfg); err == nil || !strings.Contains(err.Error(), "runs at "+at[1]) {
+	if _, err := Open(cfg); err == nil || !strings.Contains(err.Error(), "is running at "+at[1]) {
 		t.Errorf("%v", err)
 	}
 }
@@ -174,8 +174,8 @@ func TestSettingsOfANodeAreChecked(t *testing.T) {
 			t.Errorf("%+v: %v, want %q", c, err, want)
 		}
 	}
-	f(Cluster{Name: "N 1", Listen: "127.0.0.1:1"}, "small letters")
+	f(Cluster{Name: "N 1", Listen: "127.0.0.1:1"}, "lowercase letters")
 	f(Cluster{Name: "n1", Listen: "127.0.0.1"}, "host:port")
 	f(Cluster{Name: "n1", Listen: "127.0.0.1:1", Join: []string{"x"}}, "host:port")
-	f(Cluster{Name: "n1", Listen: "127.0.0.1:1", Key: "x"}, "come together")
+	f(Cluster{Name: "n1", Listen: "127.0.0.1:1", Key: "x"}, "must be set together")
 }

@@ -79,7 +79,7 @@ func (s *storm) up(n *stormNode, joins string) error {
 		Exit: func(_ int, reason string) {
 			life.dead.Store(true)
 			life.failed.Store(true)
-			if !strings.Contains(reason, "start") && !strings.Contains(reason, "transfer of leadership") {
+			if !strings.Contains(reason, "start") && !strings.Contains(reason, "leadership transfer") {
 				s.t.Errorf("unexpected end of %s: %s", n.id, reason)
 			}
 			s.note("ended by itself")

@@ -137,7 +137,7 @@ func TestJobsLeaveSpaceOnMostNodes(t *testing.T) {
 		})
 	}
 	is("an import that says which disk it waits for", func(a *wire.AsyncAction) bool {
-		return strings.HasPrefix(a.WaitsFor, wire.KeyDiskFull) && strings.Contains(a.WaitsFor, "on the disk of "+c.nodes[1].core.Host.NodeID())
+		return strings.HasPrefix(a.WaitsFor, wire.KeyDiskFull) && strings.Contains(a.WaitsFor, "disk space on "+c.nodes[1].core.Host.NodeID())
 	})
 	disks[1].free.Store(1 << 30)
 	f(false)

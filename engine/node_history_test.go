@@ -137,7 +137,7 @@ func TestASnapshotForANodeThatServes(t *testing.T) {
 	n.net.Heal()
 	select {
 	case reason := <-exits:
-		if !strings.Contains(reason, "this node was behind the log while it served") {
+		if !strings.Contains(reason, "this node fell behind while serving") {
 			t.Fatalf("it ended: %s", reason)
 		}
 	case <-n.ctx.Done():

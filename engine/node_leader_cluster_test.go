@@ -155,7 +155,7 @@ func TestANodeWithAWrongClockDoesNotStamp(t *testing.T) {
 	if n := gathered(t, reg, "scrip_engine_clock_refused_total")[""]; n == 0 {
 		t.Error("no refusal is counted")
 	}
-	if !strings.Contains(said.String(), "the clock of this node is not that of the others") {
+	if !strings.Contains(said.String(), "this node's clock differs from the others") {
 		t.Error("the log says nothing")
 	}
 	c.lead(0).shop().Redeem("ENDS", "")

@@ -136,7 +136,7 @@ func TestDirectoriesAreNotMistaken(t *testing.T) {
 		return err
 	}
 	for _, n := range []int{1, 3, 5} {
-		if err := open4(func(c *Config) { c.Shards = n }); err == nil || !strings.Contains(err.Error(), "made with 4 shards") {
+		if err := open4(func(c *Config) { c.Shards = n }); err == nil || !strings.Contains(err.Error(), "created with 4 shards") {
 			t.Errorf("%d shards: %v", n, err)
 		}
 	}

@@ -32,13 +32,13 @@ func TestARestoredClusterLeavesTheOldNodesAlone(t *testing.T) {
 	})
 	cluster := old.core.Host.ClusterID()
 	await.Until(t, "the old node to be refused, and the log to say so", func() bool {
-		return strings.Contains(log.String(), "a connection was refused") && strings.Contains(log.String(), "belongs to cluster "+cluster)
+		return strings.Contains(log.String(), "rejected a peer connection") && strings.Contains(log.String(), "belongs to cluster "+cluster)
 	})
 	await.Until(t, "the list to have the new node alone", func() bool {
 		s, err := w.ClusterStatus(t.Context())
 		return err == nil && len(s.Nodes) == 1 && s.Nodes[0].State == NodeMember
 	})
-	if all := w.core.CatLog.Members().All; len(all) != 1 || strings.Contains(log.String(), "are not what they should be yet") {
+	if all := w.core.CatLog.Members().All; len(all) != 1 || strings.Contains(log.String(), "has not converged yet") {
 		t.Errorf("it has the members %+v, and says\n%s", all, log.String())
 	}
 

@@ -121,7 +121,7 @@ func (g *segment) verifyRecords() error {
 	at := uint64(headerBytes)
 	for seq := g.first; seq <= g.last; seq++ {
 		if at >= g.dataEnd {
-			return damaged("records that are missing")
+			return damaged("missing records")
 		}
 		record, err := g.read(buf[:0], uint32(at), func([]byte) uint64 { return seq })
 		if err != nil {
@@ -130,7 +130,7 @@ func (g *segment) verifyRecords() error {
 		at, buf = at+frameBytes+uint64(len(record)), record
 	}
 	if at != g.dataEnd {
-		return damaged("bytes behind the records")
+		return damaged("trailing bytes after the records")
 	}
 	return nil
 }

@@ -75,7 +75,7 @@ func openSegment(all *files, name string) (_ *segment, err error) {
 		return nil, err
 	}
 	if g.chainBefore = chain; first != g.first || segmentName(g.first, g.last) != name || !g.sound(uint64(g.size)) {
-		return nil, damaged("parts that do not fit")
+		return nil, damaged("inconsistent sections")
 	}
 	for i, p := range g.tables {
 		if g.index[i], err = openTable(f, p); err != nil {
@@ -176,7 +176,7 @@ func (g *segment) lookup(dst []byte, index int, key uint64, seqOf func([]byte) u
 // read appends the record at a place.
 func (g *segment) read(dst []byte, at uint32, seqOf func([]byte) uint64) ([]byte, error) {
 	if uint64(at) < headerBytes || uint64(at) >= g.dataEnd {
-		return dst, damaged("place of a record")
+		return dst, damaged("record offset")
 	}
 	n := int(min(guessBytes, g.dataEnd-uint64(at)))
 	start := len(dst)

@@ -47,7 +47,7 @@ func (s *Store) Send(w io.Writer, after uint64) error {
 	if after+1 > g.first {
 		places, err := g.index[bySeq].find(after+1, make([]uint32, 0, placesMax))
 		if err != nil || len(places) != 1 {
-			return errors.Join(err, fmt.Errorf("%w: %s does not know record %d", ErrDamaged, g.name, after+1))
+			return errors.Join(err, fmt.Errorf("%w: %s does not contain record %d", ErrDamaged, g.name, after+1))
 		}
 		at = uint64(places[0])
 	}

@@ -175,7 +175,7 @@ func (s *Store) Record(dst []byte, seq uint64) ([]byte, error) {
 	}
 	out, err := all[i].lookup(dst, bySeq, seq, s.cfg.Seq, nil)
 	if errors.Is(err, ErrNotFound) {
-		return dst, fmt.Errorf("%w: %s does not know record %d", ErrDamaged, all[i].name, seq)
+		return dst, fmt.Errorf("%w: %s does not contain record %d", ErrDamaged, all[i].name, seq)
 	}
 	return out, err
 }

@@ -29,7 +29,7 @@ const (
 const Starting = "it is starting"
 
 // ErrNoAnswer: the other node has not answered. It may have done what it was asked for.
-var ErrNoAnswer = errors.New("no answer")
+var ErrNoAnswer = errors.New("no response")
 
 // handlers answer questions of one kind each. They belong to the host, so that a node can
 // ask itself, also when it is alone.
@@ -63,7 +63,7 @@ func newHandlers() *handlers {
 func (h *Host) Handle(kind uint8, f func(ctx context.Context, from string, question []byte) ([]byte, error)) {
 	h.handlers.mu.Lock()
 	defer h.handlers.mu.Unlock()
-	invariant.Check(h.handlers.tell[kind] == nil, "R15: one kind of questions has two handlers")
+	invariant.Check(h.handlers.tell[kind] == nil, "R15: duplicate handler for a request kind")
 	h.handlers.tell[kind] = f
 }
 
@@ -74,7 +74,7 @@ func (h *Host) Handle(kind uint8, f func(ctx context.Context, from string, quest
 // ErrNoAnswer means that the handler may have run, or may still. Every other error means that
 // it has not, or is what it returned.
 func (h *Host) Ask(ctx context.Context, node string, kind uint8, question []byte) ([]byte, error) {
-	fail := func(err error) ([]byte, error) { return nil, fmt.Errorf("ask node %s: %w", node, err) }
+	fail := func(err error) ([]byte, error) { return nil, fmt.Errorf("query node %s: %w", node, err) }
 	if err := h.mayAsk(ctx, node, question); err != nil {
 		return fail(err)
 	}
@@ -101,9 +101,9 @@ func (h *Host) mayAsk(ctx context.Context, node string, question []byte) error {
 	case ctx.Err() != nil:
 		return ctx.Err()
 	case len(question) > questionBytesMax:
-		return fmt.Errorf("a question of %d bytes, at most %d", len(question), questionBytesMax)
+		return fmt.Errorf("request of %d bytes exceeds the limit of %d", len(question), questionBytesMax)
 	case node != h.NodeID() && h.peers == nil:
-		return errors.New("this node is alone: it has no connection to others")
+		return errors.New("this node is standalone and has no peers")
 	}
 	return nil
 }
@@ -171,7 +171,7 @@ func (a *handlers) begin(ctx context.Context, places chan struct{}) (_ context.C
 	select {
 	case places <- struct{}{}:
 	default:
-		return nil, nil, fmt.Errorf("it answers %d questions already", cap(places))
+		return nil, nil, fmt.Errorf("it is already handling %d requests", cap(places))
 	}
 	a.running.Add(1)
 	ctx, cancel := context.WithCancel(ctx)
@@ -190,7 +190,7 @@ func (a *handlers) answer(ctx context.Context, from string, kind uint8, question
 	f := a.tell[kind]
 	a.mu.RUnlock()
 	if f == nil {
-		return nil, fmt.Errorf("%s, and answers no questions of kind %d yet", Starting, kind)
+		return nil, fmt.Errorf("%s and cannot handle requests of kind %d yet", Starting, kind)
 	}
 	ctx, end, err := a.begin(ctx, a.places)
 	if err != nil {
@@ -199,7 +199,7 @@ func (a *handlers) answer(ctx context.Context, from string, kind uint8, question
 	defer end()
 	answer, err := f(ctx, from, question)
 	if err == nil && len(answer) > answerBytesMax {
-		err = fmt.Errorf("an answer of %d bytes, at most %d", len(answer), answerBytesMax)
+		err = fmt.Errorf("response of %d bytes exceeds the limit of %d", len(answer), answerBytesMax)
 	}
 	return answer, err
 }
@@ -214,7 +214,7 @@ func (p *peers) question(in inbound) {
 		ctx, cancel := context.WithDeadline(context.Background(), in.until)
 		defer cancel()
 		if len(in.frame.Body) == 0 {
-			in.reply(nil, errors.New("a question without a kind"))
+			in.reply(nil, errors.New("request has no kind"))
 			return
 		}
 		kind, question := in.frame.Body[0], in.frame.Body[1:]

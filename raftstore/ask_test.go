@@ -98,10 +98,10 @@ func TestNodesAskEachOther(t *testing.T) {
 				t.Errorf("got %v, want %q", err, want)
 			}
 		}
-		refused("b", kindEcho, nil, "ask node b: nothing was asked")
+		refused("b", kindEcho, nil, "query node b: nothing was asked")
 		refused("b", kindNobody, nil, Starting)
-		refused("b", kindHuge, nil, "an answer of 4194305 bytes")
-		refused("b", kindEcho, make([]byte, questionBytesMax+1), "a question of 1048577 bytes")
+		refused("b", kindHuge, nil, "response of 4194305 bytes")
+		refused("b", kindEcho, make([]byte, questionBytesMax+1), "request of 1048577 bytes")
 
 		short, cancel := context.WithTimeout(context.Background(), 50*time.Millisecond)
 		defer cancel()
@@ -134,7 +134,7 @@ func TestHandlersHaveABoundAndEndWithTheirNode(t *testing.T) {
 		for range questionsMax {
 			<-begun
 		}
-		if _, err := asks.Ask(soon(t), "b", kindWait, nil); err == nil || !strings.Contains(err.Error(), "answers 64 questions already") {
+		if _, err := asks.Ask(soon(t), "b", kindWait, nil); err == nil || !strings.Contains(err.Error(), "already handling 64 requests") {
 			t.Errorf("one more: %v", err)
 		}
 		tells.StopAnswering()
@@ -191,7 +191,7 @@ func TestFilesAreFetchedWholeOrNotAtAll(t *testing.T) {
 				t.Errorf("got %v, want %q", err, want)
 			}
 		}
-		fails(kindNobody, nil, io.Discard, "not sent from here")
+		fails(kindNobody, nil, io.Discard, "not currently served by this node")
 		fails(kindHalf, []byte{0}, io.Discard, "the rest cannot be read")
 		fails(kindHalf, []byte{3}, io.Discard, "the rest cannot be read")
 		fails(kindFile, []byte{0, 9}, &full{8}, "no room")
@@ -210,10 +210,10 @@ func TestALoneNodeAsksItself(t *testing.T) {
 		t.Errorf("%q, %v", got, err)
 	}
 	_, err := n.host.Ask(soon(t), "other", kindEcho, nil)
-	if err == nil || !strings.Contains(err.Error(), "this node is alone") {
+	if err == nil || !strings.Contains(err.Error(), "this node is standalone") {
 		t.Errorf("ask another one: %v", err)
 	}
-	if err := n.host.Fetch(soon(t), "other", kindFile, nil, io.Discard); err == nil || !strings.Contains(err.Error(), "this node is alone") {
+	if err := n.host.Fetch(soon(t), "other", kindFile, nil, io.Discard); err == nil || !strings.Contains(err.Error(), "this node is standalone") {
 		t.Errorf("fetch from another one: %v", err)
 	}
 }

@@ -67,7 +67,7 @@ const (
 
 // Handle counts the snapshots that nodes get from their leader.
 func (s *storm) Handle(_ context.Context, r slog.Record) error {
-	if r.Message == "loaded a snapshot of the leader" {
+	if r.Message == "loaded a snapshot from the leader" {
 		s.note("snapshot of the leader")
 	}
 	return nil
@@ -91,7 +91,7 @@ func newStorm(t *testing.T) *storm {
 			if n := s.live[id].Load(); n != nil {
 				n.dead.Store(true)
 			}
-			if !strings.Contains(reason, "start again to go on from it") && !strings.Contains(reason, "transfer of leadership") {
+			if !strings.Contains(reason, "start again to go on from it") && !strings.Contains(reason, "leadership transfer") {
 				t.Errorf("unexpected fail-stop of %s: %s", id, reason)
 			}
 			s.note("fail-stop")

@@ -127,7 +127,7 @@ func (e *entry) decode(b []byte) error {
 		return fmt.Errorf("%w: entry has checksum %08x, want %08x", ErrCorrupt, got, want)
 	}
 	if b[0] != entryFormat {
-		return fmt.Errorf("%w: entry format %d, this binary knows %d", ErrBinaryTooOld, b[0], entryFormat)
+		return fmt.Errorf("%w: entry format %d, this binary supports %d", ErrBinaryTooOld, b[0], entryFormat)
 	}
 	e.kind = entryKind(b[1])
 	count := binary.LittleEndian.Uint32(b[2:])

@@ -31,14 +31,14 @@ var (
 	// age (P10). The caller's answer is "capacity", with Retry-After.
 	ErrQueueFull = fmt.Errorf("%w: the group's queue is full", ErrNotProposed)
 	// ErrTooLarge: one command is larger than an entry may be.
-	ErrTooLarge = fmt.Errorf("%w: the command is larger than an entry may be", ErrNotProposed)
+	ErrTooLarge = fmt.Errorf("%w: the command exceeds the maximum entry size", ErrNotProposed)
 	// ErrClosed: the group or its host is closed or closing.
 	ErrClosed = fmt.Errorf("%w: the group is closed", ErrNotProposed)
 	// ErrRemoved: this node is no member any more, and never will be: see Host.Leave.
 	ErrRemoved = fmt.Errorf("%w: this node was removed from the cluster", ErrNotProposed)
 	// ErrFailed: the host has failed and its exit returned. Nothing is proposed,
 	// confirmed or answered any more; the process has to be started again.
-	ErrFailed = fmt.Errorf("%w: the storage or the state of this process failed, and it is ending", ErrNotProposed)
+	ErrFailed = fmt.Errorf("%w: the process is exiting after a storage or state failure", ErrNotProposed)
 	// ErrClockJump: the leader's clock left the interval in which it may stamp.
 	// A Config.Stamp returns it, wrapped or bare.
 	ErrClockJump = fmt.Errorf("%w: the clock jumped", ErrNotProposed)
@@ -53,7 +53,7 @@ var (
 	ErrMembersChanged = fmt.Errorf("%w: the members have changed", ErrNotProposed)
 	// ErrMembersRefused: the change would leave the group without a majority, or makes no
 	// sense. The text says why.
-	ErrMembersRefused = fmt.Errorf("%w: the members stay as they are", ErrNotProposed)
+	ErrMembersRefused = fmt.Errorf("%w: membership change rejected", ErrNotProposed)
 )
 
 // Reasons why Open and OpenGroup refuse.
@@ -65,7 +65,7 @@ var (
 	// configuration says.
 	ErrIdentity = errors.New("data directory belongs to another node or cluster")
 	// ErrRolledBack: the disk has forgotten what it once synced (R11).
-	ErrRolledBack = errors.New("disk has forgotten what it once synced")
+	ErrRolledBack = errors.New("disk has lost synced writes")
 	// ErrLost: the end of the log is damaged, and what cannot be read was acknowledged.
 	// Nothing on the disk was changed.
 	ErrLost = errors.New("acknowledged changes cannot be read")

@@ -49,7 +49,7 @@ func (l *failStop) fail(format string, args ...any) {
 		return
 	}
 	reason := fmt.Sprintf(format, args...)
-	l.log.Error("fail-stop: the process ends", "reason", reason)
+	l.log.Error("fail-stop: the process is exiting", "reason", reason)
 	l.exit(ExitFailStop, reason)
 	close(l.dead)
 	l.mu.Lock()

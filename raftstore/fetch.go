@@ -41,7 +41,7 @@ const (
 func (h *Host) HandleFetch(kind uint8, f func(ctx context.Context, from string, question []byte, w io.Writer) error) {
 	h.handlers.mu.Lock()
 	defer h.handlers.mu.Unlock()
-	invariant.Check(h.handlers.write[kind] == nil, "R15: one kind of questions has two handlers")
+	invariant.Check(h.handlers.write[kind] == nil, "R15: duplicate handler for a request kind")
 	h.handlers.write[kind] = f
 }
 
@@ -100,7 +100,7 @@ type fetched struct {
 	err   error // of w
 }
 
-var errNobodyWaits = errors.New("nobody waits for this file")
+var errNobodyWaits = errors.New("no pending request for this file")
 
 // Write gives a part of the file to who waits for it.
 func (f *fetched) Write(b []byte) (int, error) {
@@ -137,7 +137,7 @@ func (f *fetched) end(answer []byte, err error) error {
 		}
 	}
 	if !r.Ok() || length != f.bytes || sum != f.sum {
-		return fmt.Errorf("%w: %d of %d bytes came", ErrCorrupt, f.bytes, length)
+		return fmt.Errorf("%w: received %d of %d bytes", ErrCorrupt, f.bytes, length)
 	}
 	return nil
 }
@@ -164,7 +164,7 @@ func (f *fetched) take(r io.Reader) error {
 	f.begun = true
 	f.mu.Unlock()
 	if again {
-		return errors.New("this file has come before")
+		return errors.New("this file was already received")
 	}
 	for {
 		var head [4]byte
@@ -187,7 +187,7 @@ func (a *handlers) file(ctx context.Context, from string, kind uint8, question [
 	f := a.write[kind]
 	a.mu.RUnlock()
 	if f == nil {
-		return fmt.Errorf("files of kind %d are not sent from here, or not yet", kind)
+		return fmt.Errorf("files of kind %d are not currently served by this node", kind)
 	}
 	ctx, end, err := a.begin(ctx, a.files)
 	if err != nil {
@@ -200,7 +200,7 @@ func (a *handlers) file(ctx context.Context, from string, kind uint8, question [
 // sendFile answers an askFile.
 func (p *peers) sendFile(ctx context.Context, to string, kind uint8, body []byte) ([]byte, error) {
 	if len(body) < 8 {
-		return nil, errors.New("a question for a file without its number")
+		return nil, errors.New("file request has no number")
 	}
 	w := &sentFile{ctx: ctx, peers: p, to: to, number: binary.LittleEndian.Uint64(body), part: make([]byte, partHead, partHead+filePartBytes)}
 	return w.finish(p.handlers.file(ctx, to, kind, body[8:], w))

@@ -29,10 +29,10 @@ func Forsake(fs vfs.FS, dir string) error {
 	id.draw("")
 	raw, err := json.Marshal(id)
 	if err != nil {
-		return fmt.Errorf("go on without other nodes: %w", err)
+		return fmt.Errorf("continue without other nodes: %w", err)
 	}
 	if err := durable.WriteFile(fs, path, raw); err != nil {
-		return fmt.Errorf("go on without other nodes: %w", err)
+		return fmt.Errorf("continue without other nodes: %w", err)
 	}
 	return nil
 }
@@ -47,7 +47,7 @@ func takeForsaken(fs vfs.FS, dir string) (forsaken bool, err error) {
 		err = durable.WriteFile(fs, fs.PathJoin(dir, identityFile), raw)
 	}
 	if err != nil {
-		return false, fmt.Errorf("go on without other nodes: %w", err)
+		return false, fmt.Errorf("continue without other nodes: %w", err)
 	}
 	return true, nil
 }
@@ -66,7 +66,7 @@ func (g *Group[R]) mayGoOnAlone() error {
 	if _, has := g.snapshots.newest(); has || g.log.last > 0 {
 		return nil
 	}
-	return fmt.Errorf("%w: this node has nothing of group %s yet: take the directory of another one, or the newest backup", ErrLogGap, g.cfg.Name)
+	return fmt.Errorf("%w: this node has no data for group %s yet: use another node's directory or the newest backup", ErrLogGap, g.cfg.Name)
 }
 
 // goOnAlone makes this node the only voter by an entry at the end of the log: raft goes by the
@@ -78,7 +78,7 @@ func (g *Group[R]) goOnAlone() error {
 	var end raft.Log
 	if g.log.last > 0 {
 		if err := g.log.GetLog(g.log.last, &end); err != nil {
-			return fmt.Errorf("go on without other nodes: %w", err)
+			return fmt.Errorf("continue without other nodes: %w", err)
 		}
 	}
 	if end.Type == raft.LogConfiguration && string(end.Data) == string(own) {
@@ -87,14 +87,14 @@ func (g *Group[R]) goOnAlone() error {
 	l := &raft.Log{Index: last + 1, Term: max(g.stable.term, g.stable.voteTerm, snapshot.Term) + 1, Type: raft.LogConfiguration, Data: own}
 	b := g.host.db.NewBatch()
 	if err := putTerm(b, g.cfg.ID, l.Term); err != nil {
-		return fmt.Errorf("go on without other nodes: %w", err)
+		return fmt.Errorf("continue without other nodes: %w", err)
 	}
 	if err := b.Commit(pebble.Sync); err != nil {
-		return fmt.Errorf("go on without other nodes: %w", err)
+		return fmt.Errorf("continue without other nodes: %w", err)
 	}
 	g.stable.term = l.Term
 	if err := g.log.StoreLog(l); err != nil {
-		return fmt.Errorf("go on without other nodes: %w", err)
+		return fmt.Errorf("continue without other nodes: %w", err)
 	}
 	return nil
 }

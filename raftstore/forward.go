@@ -60,7 +60,7 @@ type trip struct {
 	body         []byte
 }
 
-var errSkipped = fmt.Errorf("%w: this node was behind, and got a snapshot instead of the answer", ErrUnknown)
+var errSkipped = fmt.Errorf("%w: this node was behind and received a snapshot instead of the result", ErrUnknown)
 
 const (
 	// leaderLook is the pause before a look for a leader, or another attempt at one.

@@ -98,7 +98,7 @@ func decodeAnswered(body []byte) (handover, error) {
 	r := binread.New(body)
 	h := handover{state: handed(r.U8()), term: r.U64(), index: r.U64()}
 	if !r.Ok() {
-		return h, fmt.Errorf("%w: answer about commands: %s", ErrCorrupt, r.Fault())
+		return h, fmt.Errorf("%w: response to forwarded commands: %s", ErrCorrupt, r.Fault())
 	}
 	h.text = string(r.Rest())
 	return h, nil
@@ -136,7 +136,7 @@ func (h handover) err() error {
 	case handedClock:
 		return ErrClockJump
 	}
-	return fmt.Errorf("%w: the leader says: %s", ErrNotProposed, h.text)
+	return fmt.Errorf("%w: the leader returned: %s", ErrNotProposed, h.text)
 }
 
 // take gets a batch of another node. It returns at once.

@@ -106,7 +106,7 @@ func Open(cfg Config) (*Host, error) {
 		handlers:     newHandlers(),
 	}
 	h.emergency = cfg.Disk.Emergency(cfg.FS, func() {
-		cfg.Logger.Error("the disk is full: the log goes on in the space that is held for it; free some")
+		cfg.Logger.Error("the disk is full: the log is using its reserved space; free disk space")
 	})
 	h.cfg.FS = h.guard.Watch(h.emergency)
 	if h.met, err = newMetrics(cfg.Registerer); err != nil {
@@ -209,7 +209,7 @@ func (h *Host) pebbleOptions() *pebble.Options {
 			},
 			BackgroundError: func(err error) { h.failStop.fail("pebble: background error: %v", err) },
 			DataCorruption: func(i pebble.DataCorruptionInfo) {
-				h.failStop.fail("the disk has changed bytes of %s: starting again does not help, restore the newest backup: %v", i.Path, i.Details)
+				h.failStop.fail("disk corruption in %s: restarting will not help, restore the newest backup: %v", i.Path, i.Details)
 			},
 		},
 	}
@@ -283,7 +283,7 @@ func (h *Host) closeDir() error {
 	}
 	if h.lock != nil {
 		if err := h.cfg.Disk.HoldAgain(); err != nil { // the next start tries again
-			h.cfg.Logger.Warn("no space is held for the log", "error", err)
+			h.cfg.Logger.Warn("cannot reserve disk space for the log", "error", err)
 		}
 		errs = append(errs, h.lock.Close())
 	}
@@ -301,7 +301,7 @@ func (h *Host) reserve(m *member) error {
 		return ErrRemoved
 	}
 	if _, taken := h.groups[m.cfg.ID]; taken {
-		return fmt.Errorf("group %d is open already", m.cfg.ID)
+		return fmt.Errorf("group %d is already open", m.cfg.ID)
 	}
 	h.groups[m.cfg.ID] = m
 	return nil

@@ -85,7 +85,7 @@ func refuseWithoutIdentity(fs vfs.FS, dir, path string) error {
 			return fmt.Errorf("read identity: %w", err)
 		}
 		if len(there) > 0 {
-			return fmt.Errorf("%w: %s is missing, and %s holds data: put the file back from a copy of this directory, or restore the newest backup",
+			return fmt.Errorf("%w: %s is missing, but %s contains data: recover the file from a copy of this directory, or restore the newest backup",
 				ErrCorrupt, path, fs.PathJoin(dir, name))
 		}
 	}

@@ -34,7 +34,7 @@ func TestALogThatTheSnapshotHoldsIsNoWarning(t *testing.T) {
 	cfg := testConfig(t, disk, nil)
 	cfg.Logger = slog.New(slog.NewTextHandler(&said, &slog.HandlerOptions{Level: slog.LevelInfo}))
 	mustClose(t, start(t, cfg))
-	if !strings.Contains(said.String(), "the snapshot holds all of the log") || strings.Contains(said.String(), "level=WARN") {
+	if !strings.Contains(said.String(), "the snapshot covers the entire log") || strings.Contains(said.String(), "level=WARN") {
 		t.Error(said.String())
 	}
 	serves(t, disk, 3)

@@ -24,7 +24,7 @@ import (
 func (g *Group[R]) install(ctx context.Context, from string, f network.Frame, body io.Reader) network.Frame {
 	a, err := g.takeSnapshot(ctx, from, f, body)
 	if err != nil {
-		g.host.cfg.Logger.Warn("a snapshot of the leader was not taken", "group", g.cfg.Name, "error", err)
+		g.host.cfg.Logger.Warn("failed to install a snapshot from the leader", "group", g.cfg.Name, "error", err)
 		return network.Frame{State: network.Refusal, Body: []byte(err.Error())}
 	}
 	return network.Frame{State: network.Answer, Body: encodeAnswer(a)}
@@ -39,12 +39,12 @@ func (g *Group[R]) takeSnapshot(ctx context.Context, from string, f network.Fram
 		return a, err
 	}
 	if !g.installing.TryLock() {
-		return nil, errors.New("another snapshot is on its way")
+		return nil, errors.New("another snapshot transfer is in progress")
 	}
 	defer g.installing.Unlock()
 	if g.rely != nil {
 		if err := g.rely(ctx, from); err != nil {
-			return nil, fmt.Errorf("get what it relies on: %w", err)
+			return nil, fmt.Errorf("fetch snapshot dependencies: %w", err)
 		}
 	}
 	r, err := g.snapshots.receive(body, q, begins)
@@ -82,7 +82,7 @@ func (g *Group[R]) judgeInstall(q *raft.InstallSnapshotRequest) (*raft.InstallSn
 // would end before this one, and become the newest.
 func (g *Group[R]) loadReceived(ctx context.Context, q *raft.InstallSnapshotRequest, r *receivedSnapshot) (*raft.InstallSnapshotResponse, error) {
 	if r.header.Index != q.LastLogIndex || r.header.Term != q.LastLogTerm {
-		return nil, fmt.Errorf("%w: a snapshot at %d, announced was %d", ErrCorrupt, r.header.Index, q.LastLogIndex)
+		return nil, fmt.Errorf("%w: snapshot at %d, expected %d", ErrCorrupt, r.header.Index, q.LastLogIndex)
 	}
 	if v := r.header.Version; v > g.host.cfg.SupportedVersion {
 		return nil, fmt.Errorf("%w: active version %d, this binary supports %d", ErrBinaryTooOld, v, g.host.cfg.SupportedVersion)
@@ -114,6 +114,6 @@ func (g *Group[R]) loadReceived(ctx context.Context, q *raft.InstallSnapshotRequ
 		// snapshot for ever (raft #697). What is on disk is right.
 		g.host.failStop.fail("group %d: a snapshot has replaced the log %d..%d of another leader: %s", g.cfg.ID, q.LastLogIndex, last, StartAgain)
 	}
-	g.host.cfg.Logger.Info("loaded a snapshot of the leader", "group", g.cfg.Name, "index", q.LastLogIndex, "seconds", time.Since(start).Seconds())
+	g.host.cfg.Logger.Info("loaded a snapshot from the leader", "group", g.cfg.Name, "index", q.LastLogIndex, "seconds", time.Since(start).Seconds())
 	return a, nil
 }

@@ -273,7 +273,7 @@ func TestATransferThatNeverEndsEndsTheProcess(t *testing.T) {
 		_, _, _ = n.Propose(context.Background(), id(3)) // refused, one after the other
 		return x.happened()
 	})
-	if !strings.Contains(x.reason, "transfer of leadership") {
+	if !strings.Contains(x.reason, "leadership transfer") {
 		t.Error(x.reason)
 	}
 }

@@ -98,8 +98,8 @@ func TestALossIsGivenUpOnlyWhenAsked(t *testing.T) {
 		t.Fatal(err)
 	}
 	disk := copied(t, fs, path, func(b []byte) []byte { b[whole.whole/2] ^= 1; return b })
-	refuses(t, disk, ErrLost, "is whole")
-	refuses(t, disk, ErrLost, "is whole") // nothing has changed
+	refuses(t, disk, ErrLost, "is intact")
+	refuses(t, disk, ErrLost, "is intact") // nothing has changed
 	cfg := testConfig(t, disk, nil)
 	mine := errors.New("not noted")
 	cfg.AcceptLoss = func(int64) error { return mine }
@@ -115,7 +115,7 @@ func TestALossIsGivenUpOnlyWhenAsked(t *testing.T) {
 	}
 	cfg.AcceptLoss = func(until int64) error {
 		if asked++; until == 0 {
-			t.Error("it is not said how much is whole")
+			t.Error("it is not said how much is intact")
 		}
 		return nil
 	}
@@ -147,9 +147,9 @@ func damagedBeginning(t *testing.T, withSnapshots bool) {
 	mem := vfs.NewCrashableMem()
 	n := start(t, testConfig(t, mem, nil))
 	mustPropose(t, n, 1, 2, 3)
-	says := "Z is whole"
+	says := "Z is intact"
 	if withSnapshots {
-		says = "Z (the newest snapshot) is whole"
+		says = "Z (the newest snapshot) is intact"
 		at := mustSnapshot(t, n).Index
 		mustClose(t, n)
 		deleteLog(t, mem, 1, 1000)
@@ -171,7 +171,7 @@ func damagedBeginning(t *testing.T, withSnapshots bool) {
 	refuses(t, disk, ErrLost, says)
 	late := mustSnapshot(t, n) // holds what the damaged file had
 	later := mem.CrashClone(vfs.CrashCloneCfg{})
-	refuses(t, copied(t, later, e.path, func(b []byte) []byte { b[0] ^= 1; return b }), ErrLost, instant(late.Stamp)+" (the newest snapshot) is whole")
+	refuses(t, copied(t, later, e.path, func(b []byte) []byte { b[0] ^= 1; return b }), ErrLost, instant(late.Stamp)+" (the newest snapshot) is intact")
 	cfg = testConfig(t, disk, nil)
 	var whole int64
 	cfg.AcceptLoss = func(until int64) error { whole = until; return nil }

@@ -71,7 +71,7 @@ func (h *Host) EraseLog(ctx context.Context) error {
 		}
 	}
 	if err := h.db.Compact(ctx, makeKey(0, 0, 0), makeKey(noGroup, 0, 1), false); err != nil {
-		return fmt.Errorf("write the tables of the log anew: %w", err)
+		return fmt.Errorf("rewrite the log tables: %w", err)
 	}
 	for {
 		left, err := h.logsUpTo(newest)

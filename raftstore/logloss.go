@@ -32,7 +32,7 @@ func (h *Host) checkLog(dir string) error {
 	}
 	switch {
 	case !e.lost && e.torn > 0:
-		h.cfg.Logger.Warn("the log ends in a write that a power cut has torn; it was never acknowledged, and is dropped",
+		h.cfg.Logger.Warn("discarding a torn, unacknowledged write at the end of the log",
 			"file", e.path, "at_byte", e.whole, "bytes", e.torn, "whole_until", e.until())
 	case e.lost:
 		if err := h.askBefore(dir, e); err != nil {
@@ -41,7 +41,7 @@ func (h *Host) checkLog(dir string) error {
 		if ok, err := h.acceptLoss(max(e.stamp, e.before), e.stamp); err != nil {
 			return err
 		} else if !ok {
-			return fmt.Errorf("%w: %s is damaged at byte %d, and more was acknowledged behind that; everything up to %s is whole",
+			return fmt.Errorf("%w: %s is damaged at byte %d, and later writes were acknowledged; everything up to %s is intact",
 				ErrLost, e.path, e.whole, e.until())
 		}
 		return h.cutLog(e)
@@ -89,7 +89,7 @@ func (h *Host) cutLog(e *logEnd) error {
 	fs := h.cfg.FS
 	b, err := durable.ReadFile(fs, e.path)
 	if err != nil {
-		return fmt.Errorf("cut the log: %w", err)
+		return fmt.Errorf("truncate the log: %w", err)
 	}
 	kept := fs.PathJoin(h.cfg.Dir, damagedDir)
 	if err := durable.MakeDir(fs, kept); err != nil {
@@ -100,9 +100,9 @@ func (h *Host) cutLog(e *logEnd) error {
 		return fmt.Errorf("keep the damaged log: %w", err)
 	}
 	if err := durable.WriteFile(fs, e.path, b[:e.whole]); err != nil {
-		return fmt.Errorf("cut the log: %w", err)
+		return fmt.Errorf("truncate the log: %w", err)
 	}
-	h.cfg.Logger.Warn("the log was damaged and is cut; what was acknowledged later is gone",
+	h.cfg.Logger.Warn("truncated the damaged log; later acknowledged writes are lost",
 		"file", e.path, "at_byte", e.whole, "whole_until", e.until(), "kept", kept)
 	return nil
 }

@@ -190,7 +190,7 @@ func (s *logStore) newBatch() (b *pebble.Batch, file uint64) {
 	b = s.db.NewBatch()
 	file, err := s.notes.begin(b)
 	if err != nil {
-		s.failStop.halt("group %d: note what was synced: %v", s.group, err)
+		s.failStop.halt("group %d: record the synced position: %v", s.group, err)
 	}
 	return b, file
 }

@@ -100,7 +100,7 @@ func (g *Group[R]) AddLearner(ctx context.Context, node string, was uint64) erro
 			return nil, fmt.Errorf("it is a member")
 		}
 		if len(m.All) >= membersMax {
-			return nil, fmt.Errorf("there are %d members, which is the most", membersMax)
+			return nil, fmt.Errorf("the maximum of %d members is reached", membersMax)
 		}
 		var s standing
 		err := g.patiently(ctx, func() (err error) {
@@ -108,7 +108,7 @@ func (g *Group[R]) AddLearner(ctx context.Context, node string, was uint64) erro
 			return err
 		})
 		if err != nil {
-			return nil, fmt.Errorf("it does not answer: %w", err)
+			return nil, fmt.Errorf("it is not responding: %w", err)
 		}
 		if v := g.prog.version.Load(); s.version < v {
 			return nil, fmt.Errorf("its binary supports version %d, version %d is active", s.version, v)
@@ -130,10 +130,10 @@ func (g *Group[R]) Promote(ctx context.Context, node string, was uint64) error {
 func (g *Group[R]) promote(ctx context.Context, node string, was uint64, most int) error {
 	return g.change(ctx, "promote "+node, was, func(m Members) (raft.IndexFuture, error) {
 		if o, ok := m.find(node); !ok || o.Voter {
-			return nil, errors.New("it is no learner of the group")
+			return nil, errors.New("it is not a learner in the group")
 		}
 		if len(m.voters()) >= most {
-			return nil, fmt.Errorf("%d nodes vote, which is the most", len(m.voters()))
+			return nil, fmt.Errorf("the maximum of %d voters is reached", len(m.voters()))
 		}
 		if err := g.patiently(ctx, func() error { return g.caughtUp(ctx, node) }); err != nil {
 			return nil, err
@@ -149,7 +149,7 @@ func (g *Group[R]) promote(ctx context.Context, node string, was uint64, most in
 func (g *Group[R]) Demote(ctx context.Context, node string, was uint64) error {
 	return g.change(ctx, "demote "+node, was, func(m Members) (raft.IndexFuture, error) {
 		if o, ok := m.find(node); !ok || !o.Voter {
-			return nil, errors.New("it is no voter of the group")
+			return nil, errors.New("it is not a voter in the group")
 		}
 		if err := g.without(ctx, m, node); err != nil {
 			return nil, err
@@ -163,7 +163,7 @@ func (g *Group[R]) Remove(ctx context.Context, node string, was uint64) error {
 	return g.change(ctx, "remove "+node, was, func(m Members) (raft.IndexFuture, error) {
 		o, ok := m.find(node)
 		if !ok {
-			return nil, errors.New("it is no member of the group")
+			return nil, errors.New("it is not a member of the group")
 		}
 		if o.Voter {
 			if err := g.without(ctx, m, node); err != nil {
@@ -202,7 +202,7 @@ func (g *Group[R]) Transfer(ctx context.Context, node string) error {
 		return fail(ErrNotLeader)
 	}
 	if o, ok := g.Members().find(node); !ok || !o.Voter || node == g.host.NodeID() {
-		return fail(fmt.Errorf("%w: it is no other voter of the group", ErrMembersRefused))
+		return fail(fmt.Errorf("%w: it is not another voter in the group", ErrMembersRefused))
 	}
 	if err := g.caughtUp(ctx, node); err != nil {
 		return fail(fmt.Errorf("%w: %w", ErrMembersRefused, err))
@@ -292,7 +292,7 @@ func (g *Group[R]) caughtUp(ctx context.Context, node string) error {
 	s, err := g.host.peers.probe(ctx, node, g.cfg.ID)
 	switch {
 	case err != nil:
-		return fmt.Errorf("node %s does not answer: %w", node, err)
+		return fmt.Errorf("node %s is not responding: %w", node, err)
 	case s.term != term || s.applied+lagMax < commit:
 		return fmt.Errorf("node %s has not caught up: it is at entry %d of %d", node, s.applied, commit)
 	}
@@ -339,7 +339,7 @@ func (g *Group[R]) majorityOf(ctx context.Context, voters []string, fresh int) e
 		slices.Sort(missing)
 		return &VotersMissingError{missing, errors.Join(why...)}
 	}
-	return fmt.Errorf("the group would have %d voters and stand still, since only %d can take part: %w", all, able, errors.Join(why...))
+	return fmt.Errorf("the group would have %d voters and lose quorum, since only %d are available: %w", all, able, errors.Join(why...))
 }
 
 // VotersMissingError: a new node gets no vote, since the group would stand still if it failed while
@@ -350,7 +350,7 @@ type VotersMissingError struct {
 }
 
 func (e *VotersMissingError) Error() string {
-	return fmt.Sprintf("the group would stand still if the new node failed while %s is gone: %v", strings.Join(e.Nodes, " and "), e.Why)
+	return fmt.Sprintf("the group would lose quorum if the new node failed while %s is unavailable: %v", strings.Join(e.Nodes, " and "), e.Why)
 }
 
 func (e *VotersMissingError) Unwrap() error { return e.Why }
@@ -362,11 +362,11 @@ func (g *Group[R]) everybodySupports(ctx context.Context, v uint32) error {
 			continue
 		}
 		if g.host.peers == nil {
-			return fmt.Errorf("%w: node %s cannot be asked", ErrVersionNotSupported, o.Node)
+			return fmt.Errorf("%w: node %s cannot be queried", ErrVersionNotSupported, o.Node)
 		}
 		s, err := g.host.peers.probe(ctx, o.Node, g.cfg.ID)
 		if err != nil {
-			return fmt.Errorf("%w: node %s does not answer: %w", ErrVersionNotSupported, o.Node, err)
+			return fmt.Errorf("%w: node %s is not responding: %w", ErrVersionNotSupported, o.Node, err)
 		}
 		if s.version < v {
 			return fmt.Errorf("%w: node %s supports %d", ErrVersionNotSupported, o.Node, s.version)

@@ -101,18 +101,18 @@ func TestChangesOfMembersAreRefusedWithTheReason(t *testing.T) {
 	at := n.Members().Index
 	refused(n.Remove(soon(t), lead, at), ErrMembersRefused, "transfer leadership first")
 	refused(n.Demote(soon(t), lead, at), ErrMembersRefused, "transfer leadership first")
-	refused(n.Remove(soon(t), "nobody", at), ErrMembersRefused, "no member")
+	refused(n.Remove(soon(t), "nobody", at), ErrMembersRefused, "not a member")
 	refused(n.AddLearner(soon(t), others[0], at), ErrMembersRefused, "is a member")
 	short, cancel := context.WithTimeout(context.Background(), 50*time.Millisecond)
 	defer cancel()
-	refused(n.AddLearner(short, "nobody", at), ErrMembersRefused, "does not answer")
-	refused(n.Promote(soon(t), others[0], at), ErrMembersRefused, "no learner")
+	refused(n.AddLearner(short, "nobody", at), ErrMembersRefused, "is not responding")
+	refused(n.Promote(soon(t), others[0], at), ErrMembersRefused, "not a learner")
 	refused(n.Remove(soon(t), others[0], at+1), ErrMembersChanged, "made by entry")
-	refused(n.Transfer(soon(t), "nobody"), ErrMembersRefused, "no other voter")
+	refused(n.Transfer(soon(t), "nobody"), ErrMembersRefused, "not another voter")
 	refused(c.nodes[others[0]].Remove(soon(t), others[1], at), ErrNotLeader, "")
 
 	c.stop(others[1])
-	refused(n.Remove(soon(t), others[0], at), ErrMembersRefused, "would have 2 voters and stand still")
+	refused(n.Remove(soon(t), others[0], at), ErrMembersRefused, "would have 2 voters and lose quorum")
 	if err := n.Remove(soon(t), others[1], at); err != nil {
 		t.Fatalf("the one that is down can go: %v", err)
 	}
@@ -124,7 +124,7 @@ func TestChangesOfMembersAreRefusedWithTheReason(t *testing.T) {
 	c.net.Isolate("x", lead)
 	short, cancel = context.WithTimeout(context.Background(), 200*time.Millisecond)
 	defer cancel()
-	refused(n.Promote(short, "x", 0), ErrMembersRefused, "does not answer")
+	refused(n.Promote(short, "x", 0), ErrMembersRefused, "is not responding")
 	c.net.Heal()
 	if err := n.Promote(soon(t), "x", 0); err != nil {
 		t.Fatal(err)

@@ -57,26 +57,26 @@ func newMetrics(reg prometheus.Registerer) (*metrics, error) {
 			Namespace: "scrip", Subsystem: "raftstore", Name: name, Help: help}, label)
 	}
 	m := &metrics{
-		batchCommands:   hist("batch_commands", "Commands in one log entry.", countBuckets),
-		batchBytes:      hist("batch_bytes", "Bytes of one log entry.", bytesBuckets),
-		queueSeconds:    hist("queue_seconds", "Seconds that an entry's first command waited until it was proposed: the stage queue.", secondsBuckets),
-		fsyncSeconds:    hist("log_fsync_seconds", "Seconds of one synced append to the log: the stage log.", secondsBuckets),
-		applySeconds:    hist("apply_seconds", "Seconds of applying one entry: the stage apply.", secondsBuckets),
-		cutSeconds:      hist("cut_seconds", "Seconds in which nothing was applied, while a snapshot was cut from the state.", secondsBuckets),
-		snapshotSeconds: hist("image_seconds", "Seconds of writing one snapshot (image).", secondsBuckets),
+		batchCommands:   hist("batch_commands", "Commands per log entry.", countBuckets),
+		batchBytes:      hist("batch_bytes", "Log entry size in bytes.", bytesBuckets),
+		queueSeconds:    hist("queue_seconds", "Seconds that an entry's first command waited to be proposed (queue stage).", secondsBuckets),
+		fsyncSeconds:    hist("log_fsync_seconds", "Duration of a synced log append in seconds (log stage).", secondsBuckets),
+		applySeconds:    hist("apply_seconds", "Time to apply an entry in seconds (apply stage).", secondsBuckets),
+		cutSeconds:      hist("cut_seconds", "Seconds that applying was paused to capture a snapshot.", secondsBuckets),
+		snapshotSeconds: hist("image_seconds", "Time to write a snapshot in seconds.", secondsBuckets),
 		snapshotBytes: prometheus.NewGaugeVec(prometheus.GaugeOpts{
-			Namespace: "scrip", Subsystem: "raftstore", Name: "image_bytes", Help: "Bytes of the newest snapshot (image)."}, label),
-		snapshotFailures: counter("image_failures_total", "Failures to make a snapshot (image) durable."),
-		snapshotsRefused: counter("images_refused_total", "Snapshots (images) that were refused because the disk has no room for one beside its watermark. The log grows until one is made."),
-		installs:         counter("images_installed_total", "Snapshots (images) of the leader that were installed here, because this node was behind its log."),
-		readIndexes:      counter("proofs_total", "Proofs of leadership (read indexes) that answers from memory needed."),
-		unknown:          counter("unknown_total", "Entries whose outcome was unknown: their callers were told to ask again."),
-		refused:          counter("refused_total", "Proposals refused because the queue was full."),
-		leaderChanges:    counter("leader_changes_total", "Changes of leadership: times this node won or lost it."),
+			Namespace: "scrip", Subsystem: "raftstore", Name: "image_bytes", Help: "Size of the latest snapshot in bytes."}, label),
+		snapshotFailures: counter("image_failures_total", "Failed attempts to persist a snapshot."),
+		snapshotsRefused: counter("images_refused_total", "Snapshots skipped for lack of disk space above the watermark. The log grows until one succeeds."),
+		installs:         counter("images_installed_total", "Snapshots installed from the leader because this node fell behind."),
+		readIndexes:      counter("proofs_total", "Leadership confirmations (read indexes) required for in-memory reads."),
+		unknown:          counter("unknown_total", "Entries with an unknown outcome, which callers must retry."),
+		refused:          counter("refused_total", "Proposals rejected because the queue was full."),
+		leaderChanges:    counter("leader_changes_total", "Times this node gained or lost leadership."),
 		oldestWrite: prometheus.NewGauge(prometheus.GaugeOpts{Namespace: "scrip", Subsystem: "raftstore", Name: "oldest_write_seconds",
-			Help: "Seconds that the oldest write or other change of a file had been under way when the watchdog last looked; at the stall limit the process ends."}),
+			Help: "Age in seconds of the oldest pending file operation at the last watchdog check. The process exits at the stall limit."}),
 		slowWrites: prometheus.NewCounter(prometheus.CounterOpts{Namespace: "scrip", Subsystem: "raftstore", Name: "slow_writes_total",
-			Help: "Writes and other changes of files that the watchdog saw take more than half of the stall limit."}),
+			Help: "File operations that took more than half of the stall limit."}),
 	}
 	if reg == nil {
 		return m, nil

@@ -26,7 +26,7 @@ func OpenGroup[R any](h *Host, cfg GroupConfig, m Machine[R]) (*Group[R], error)
 		return nil, fmt.Errorf("open group %s: Voters and Join need Config.Network", cfg.Name)
 	}
 	if len(cfg.Voters) > 0 && !slices.Contains(cfg.Voters, h.identity.NodeID) {
-		return nil, fmt.Errorf("open group %s: this node, %s, is none of its voters %q; open it with Join", cfg.Name, h.identity.NodeID, cfg.Voters)
+		return nil, fmt.Errorf("open group %s: this node, %s, is not among its voters %q; open it with Join", cfg.Name, h.identity.NodeID, cfg.Voters)
 	}
 	watch := newStallWatch(h.cfg.now)
 	if err := h.reserve(&member{cfg: cfg, watch: watch}); err != nil {

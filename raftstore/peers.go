@@ -70,7 +70,7 @@ type peerGroup interface {
 }
 
 var (
-	errNoAnswer = errors.New("no answer in time")
+	errNoAnswer = errors.New("response timed out")
 	// errNotSent: the question was not handed over, so nobody will ever see it.
 	errNotSent = errors.New("not sent")
 )

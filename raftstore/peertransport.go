@@ -169,7 +169,7 @@ func (t *peerTransport) receive(in inbound) {
 	select {
 	case t.inbox <- in:
 	default:
-		in.reply(nil, errors.New("too many requests wait"))
+		in.reply(nil, errors.New("too many pending requests"))
 	}
 }
 
@@ -281,7 +281,7 @@ func (t *peerTransport) load(q *raft.InstallSnapshotRequest) (*raft.InstallSnaps
 	}
 	answer, ok := a.(*raft.InstallSnapshotResponse)
 	if !ok {
-		return nil, fmt.Errorf("raft answers an install with a %T", a)
+		return nil, fmt.Errorf("unexpected raft response to a snapshot install: %T", a)
 	}
 	return answer, nil
 }

@@ -47,7 +47,7 @@ func (p *peers) tellTerms(body []byte) ([]byte, error) {
 	}
 	binary.LittleEndian.PutUint32(b[4:], open)
 	if !r.Ok() {
-		return nil, fmt.Errorf("%w: question for terms: %s", ErrCorrupt, r.Fault())
+		return nil, fmt.Errorf("%w: term request: %s", ErrCorrupt, r.Fault())
 	}
 	return b, nil
 }
@@ -156,7 +156,7 @@ func (p *peers) terms(node string, groups []uint32) (map[uint32]standing, error)
 		answers[r.U32()] = standing{term: r.U64(), applied: r.U64(), version: version}
 	}
 	if !r.Ok() {
-		return nil, fmt.Errorf("%w: answer for terms: %s", ErrCorrupt, r.Fault())
+		return nil, fmt.Errorf("%w: term response: %s", ErrCorrupt, r.Fault())
 	}
 	return answers, nil
 }
@@ -171,7 +171,7 @@ func (p *peers) askReadIndex(ctx context.Context, leader string, group uint32) (
 	r := binread.New(body)
 	index, term = r.U64(), r.U64()
 	if !r.Ok() {
-		return 0, 0, fmt.Errorf("%w: answer for a read index: %s", ErrCorrupt, r.Fault())
+		return 0, 0, fmt.Errorf("%w: read index response: %s", ErrCorrupt, r.Fault())
 	}
 	return index, term, nil
 }

@@ -17,7 +17,7 @@ type share[R any] struct {
 // all proposes commands in order and waits for all of them.
 func (p *proposer[R]) all(ctx context.Context, cmds [][]byte, replies []R) (Commit, error) {
 	if len(replies) != len(cmds) {
-		return Commit{}, fmt.Errorf("%w: %d places for the answers to %d commands", ErrNotProposed, len(replies), len(cmds))
+		return Commit{}, fmt.Errorf("%w: %d result slots for %d commands", ErrNotProposed, len(replies), len(cmds))
 	}
 	if err := over(ctx); err != nil {
 		return Commit{}, err

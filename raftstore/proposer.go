@@ -130,7 +130,7 @@ func (p *proposer[R]) admitLocked(count, size, largest int) error {
 		return ErrQueueFull
 	case len(p.queue) > 0 && p.queueAge() > p.cfg.MaxQueueAge:
 		p.met.refused.Inc()
-		return fmt.Errorf("%w: its head waits for more than %v", ErrQueueFull, p.cfg.MaxQueueAge)
+		return fmt.Errorf("%w: the oldest command has waited more than %v", ErrQueueFull, p.cfg.MaxQueueAge)
 	}
 	return nil
 }

@@ -29,7 +29,7 @@ func (g *Group[R]) askLeader(ctx context.Context) (uint64, error) {
 	})
 	index, term, err := g.host.peers.askReadIndex(asked, leader, g.cfg.ID)
 	if err != nil {
-		return 0, fmt.Errorf("%w: ask node %s: %w", ErrNotLeader, leader, err)
+		return 0, fmt.Errorf("%w: query node %s: %w", ErrNotLeader, leader, err)
 	}
 	g.transport.learn.told(leader, term, index)
 	if err := g.reads.view.wait(ctx, index); err != nil {

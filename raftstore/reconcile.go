@@ -111,7 +111,7 @@ func (g *Group[R]) forgetMark(reach, snapshot uint64) error {
 	term := max(f.Term, f.VoteTerm, g.stable.term) + 1
 	b := g.host.db.NewBatch()
 	if err := errors.Join(putTerm(b, g.cfg.ID, term), b.Commit(pebble.Sync)); err != nil {
-		return fmt.Errorf("go on without what was lost: %w", err)
+		return fmt.Errorf("continue after data loss: %w", err)
 	}
 	g.stable.term = term
 	return g.mark.replace(markState{Term: term, VoteTerm: g.stable.voteTerm, Snapshot: snapshot, Synced: reach})
@@ -123,7 +123,7 @@ func (g *Group[R]) dropStaleLog(snapshot keptSnapshot, hasSnapshot bool) error {
 		return nil
 	}
 	if last <= snapshot.Index {
-		g.host.cfg.Logger.Info("the snapshot holds all of the log, which begins anew behind it",
+		g.host.cfg.Logger.Info("the snapshot covers the entire log; restarting the log after it",
 			"group", g.cfg.Name, "last", last, "snapshot", snapshot.Index)
 		return g.log.reset(snapshot.Index)
 	}

@@ -61,7 +61,7 @@ func (r *Restoring) AddEntry(group uint32, e *LogEntry, cut Cut) error {
 	case g.ended || e.Index <= g.Index:
 		return nil
 	case e.Index > g.Index+1:
-		return fmt.Errorf("%w: group %d ends at %d, and goes on at %d", ErrLogGap, group, g.Index, e.Index)
+		return fmt.Errorf("%w: group %d ends at %d but resumes at %d", ErrLogGap, group, g.Index, e.Index)
 	}
 	next := place{e.Index, e.Term, g.Stamp}
 	l := raft.Log{Index: e.Index, Term: e.Term, Type: raft.LogNoop}

@@ -192,7 +192,7 @@ func (p *proposer[R]) shut(why error) {
 	}
 	p.mu.Unlock()
 	p.end(why, dropped...)
-	p.end(fmt.Errorf("%w: this node does not hear any more what became of it", ErrUnknown), lost...)
+	p.end(fmt.Errorf("%w: this node can no longer receive the result", ErrUnknown), lost...)
 }
 
 // die answers everybody after a fail-stop whose exit returned: what is in flight is
@@ -210,5 +210,5 @@ func (p *proposer[R]) die() {
 	p.notifiers.begin() // Close waits for them too
 	defer p.notifiers.end()
 	p.mu.Unlock()
-	p.end(fmt.Errorf("%w: the process is ending", ErrUnknown), unapplied...)
+	p.end(fmt.Errorf("%w: the process is exiting", ErrUnknown), unapplied...)
 }

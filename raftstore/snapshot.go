@@ -80,7 +80,7 @@ func readSnapshotHeader(r io.Reader) (h snapshotHeader, crc uint32, err error) {
 		return h, 0, fmt.Errorf("%w: snapshot has no magic", ErrCorrupt)
 	}
 	if f := binary.LittleEndian.Uint32(fixed[8:]); f > snapshotFormat {
-		return h, 0, fmt.Errorf("%w: snapshot format %d, this binary knows %d", ErrBinaryTooOld, f, snapshotFormat)
+		return h, 0, fmt.Errorf("%w: snapshot format %d, this binary supports %d", ErrBinaryTooOld, f, snapshotFormat)
 	}
 	n := binary.LittleEndian.Uint32(fixed[52:])
 	if n > snapshotConfigBytesMax {
@@ -111,7 +111,7 @@ func readSnapshotHeader(r io.Reader) (h snapshotHeader, crc uint32, err error) {
 // errors what they are.
 func corruptSnapshot(what string, err error) error {
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-		return fmt.Errorf("%w: snapshot %s is cut off", ErrCorrupt, what)
+		return fmt.Errorf("%w: snapshot %s is truncated", ErrCorrupt, what)
 	}
 	return fmt.Errorf("read snapshot %s: %w", what, err)
 }
@@ -239,7 +239,7 @@ func (r *snapshotReader) next() error {
 		return r.trailer(head)
 	}
 	if n == 0 || n > snapshotBlockBytesMax || binary.LittleEndian.Uint32(head[4:]) != r.blocks {
-		return fmt.Errorf("%w: snapshot block %d says %d bytes", ErrCorrupt, r.blocks, n)
+		return fmt.Errorf("%w: snapshot block %d declares %d bytes", ErrCorrupt, r.blocks, n)
 	}
 	data := r.buf[snapshotBlockHeader : snapshotBlockHeader+n]
 	if _, err := io.ReadFull(r.r, data); err != nil {
@@ -262,7 +262,7 @@ func (r *snapshotReader) trailer(head []byte) error {
 	}
 	u32 := binary.LittleEndian.Uint32
 	if crc32c.Sum(t[:20]) != u32(t[20:]) || u32(t[4:]) != r.blocks || binary.LittleEndian.Uint64(t[8:]) != r.data || u32(t[16:]) != r.header {
-		return fmt.Errorf("%w: snapshot trailer does not fit the snapshot", ErrCorrupt)
+		return fmt.Errorf("%w: snapshot trailer does not match the snapshot", ErrCorrupt)
 	}
 	if err := r.rest(); err != nil {
 		return err
@@ -276,13 +276,13 @@ func (r *snapshotReader) rest() error {
 	for {
 		n, err := r.r.Read(r.buf)
 		if len(bytes.TrimLeft(r.buf[:n], "\x00")) > 0 {
-			return fmt.Errorf("%w: something follows the trailer of the snapshot", ErrCorrupt)
+			return fmt.Errorf("%w: unexpected data after the snapshot trailer", ErrCorrupt)
 		}
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
 		if err != nil {
-			return fmt.Errorf("read behind the snapshot trailer: %w", err)
+			return fmt.Errorf("read past the snapshot trailer: %w", err)
 		}
 	}
 }

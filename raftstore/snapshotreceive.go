@@ -28,7 +28,7 @@ func (s *snapshotStore) receive(body io.Reader, q *raft.InstallSnapshotRequest, 
 		return nil, err
 	}
 	if held := s.heldOf(q); from > held {
-		return nil, fmt.Errorf("%d bytes of it are here, and the rest begins at %d", held, from)
+		return nil, fmt.Errorf("received %d bytes, but the transfer resumes at %d", held, from)
 	}
 	use, err := s.room.Ask(q.Size - from)
 	if err != nil {
@@ -48,7 +48,7 @@ func (s *snapshotStore) receive(body io.Reader, q *raft.InstallSnapshotRequest, 
 	h, err := verifySnapshot(bufio.NewReaderSize(io.MultiReader(io.NewSectionReader(f, 0, from), w), snapshotBlockBytesMax))
 	switch {
 	case w.ended != nil && w.written < q.Size:
-		return nil, errors.Join(fmt.Errorf("%d of %d bytes have come: %w", w.written, q.Size, w.ended), f.Close())
+		return nil, errors.Join(fmt.Errorf("received %d of %d bytes: %w", w.written, q.Size, w.ended), f.Close())
 	case err == nil && w.written != q.Size:
 		err = fmt.Errorf("%w: %d bytes of a snapshot of %d", ErrCorrupt, w.written, q.Size)
 	case err == nil && h.Group != s.group:

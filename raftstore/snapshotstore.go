@@ -127,9 +127,9 @@ func openSnapshotStore(s *snapshotStore) (corrupt int, err error) {
 		k, err := s.verify(path)
 		if errors.Is(err, ErrCorrupt) {
 			corrupt++
-			s.failStop.log.Error("snapshot does not verify and is put aside", "path", path, "error", err)
+			s.failStop.log.Error("snapshot failed verification and was quarantined", "path", path, "error", err)
 			if err := s.fs.Rename(path, path+snapshotBadSuffix); err != nil {
-				return 0, fmt.Errorf("put corrupt snapshot aside: %w", err)
+				return 0, fmt.Errorf("quarantine corrupt snapshot: %w", err)
 			}
 			continue
 		}
@@ -151,7 +151,7 @@ func (s *snapshotStore) dropAhead(until int64) error {
 		return nil
 	}
 	if err := s.fs.Rename(s.kept[0].Path, s.kept[0].Path+snapshotBadSuffix); err != nil {
-		return fmt.Errorf("put a snapshot aside: %w", err)
+		return fmt.Errorf("quarantine snapshot: %w", err)
 	}
 	s.kept = s.kept[1:]
 	s.publishLocked()

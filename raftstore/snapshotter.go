@@ -24,14 +24,14 @@ func (g *Group[R]) Snapshot(ctx context.Context) (SnapshotInfo, error) {
 	}
 	defer func() { <-g.host.snapshotSlot }()
 	if err := g.host.failStop.err(); err != nil {
-		return SnapshotInfo{}, fmt.Errorf("make snapshot: %w", err)
+		return SnapshotInfo{}, fmt.Errorf("take snapshot: %w", err)
 	}
 	if k, ok := g.snapshots.newest(); ok && k.Index >= g.prog.applied.Load() {
 		return k.SnapshotInfo, nil
 	}
 	if err := g.snapshots.askForRoom(g.prog.logBytes.Load()); err != nil {
 		g.met.snapshotsRefused.Inc()
-		return SnapshotInfo{}, fmt.Errorf("make snapshot: %w", err)
+		return SnapshotInfo{}, fmt.Errorf("take snapshot: %w", err)
 	}
 	if err := g.askForSnapshot(ctx); err != nil {
 		if cause := g.snapshots.failure.Load(); cause != nil {
@@ -40,11 +40,11 @@ func (g *Group[R]) Snapshot(ctx context.Context) (SnapshotInfo, error) {
 		if errors.Is(err, raft.ErrRaftShutdown) {
 			err = ErrClosed
 		}
-		return SnapshotInfo{}, fmt.Errorf("make snapshot: %w", err)
+		return SnapshotInfo{}, fmt.Errorf("take snapshot: %w", err)
 	}
 	k, ok := g.snapshots.newest()
 	if !ok {
-		return SnapshotInfo{}, errors.New("make snapshot: none in the books") // Close of the sink adds it
+		return SnapshotInfo{}, errors.New("take snapshot: no snapshot was recorded") // Close of the sink adds it
 	}
 	return k.SnapshotInfo, nil
 }
@@ -144,7 +144,7 @@ func (g *Group[R]) makeSnapshots() {
 			continue
 		}
 		if left, due := g.host.repeated.Due("snapshot of "+g.cfg.Name, g.host.cfg.now()); due {
-			g.host.cfg.Logger.Error("snapshot failed, the log grows; trying again", "group", g.cfg.Name, "error", err, "failed_since_last_line", left)
+			g.host.cfg.Logger.Error("snapshot failed and the log is growing; retrying", "group", g.cfg.Name, "error", err, "failed_since_last_line", left)
 		}
 		select {
 		case <-g.stop:

@@ -33,7 +33,7 @@ func (g *Group[R]) takeOver(from string) {
 	if !voter || !sleep(g.stop, time.Duration(turn)*takeOverStep) || g.raft.State() != raft.Follower || g.Leader() != from {
 		return // somebody was quicker
 	}
-	g.stand("the leader is gone, and this node could not stand for election at once")
+	g.stand("the leader is unavailable, and this node could not start an election immediately")
 }
 
 // turnWithout is this node's place among the voters other than those named: they stand for election one
@@ -64,7 +64,7 @@ func (g *Group[R]) overtake(candidate, leader string, term uint64) {
 		defer g.host.peers.requests.Done()
 		turn, voter := g.turnWithout(candidate, leader)
 		if voter && sleep(g.stop, time.Duration(turn)*takeOverStep) && g.raft.State() == raft.Follower && g.raft.CurrentTerm() == term && g.Leader() == "" {
-			g.stand("this node has more than one that stands for election, and could not stand itself")
+			g.stand("this node's log is ahead of the candidate's, but it could not start an election")
 		}
 	}()
 }
@@ -97,6 +97,6 @@ func (g *Group[R]) leadAlone() {
 	}
 	go func() {
 		defer g.host.peers.requests.Done()
-		g.stand("this node could not lead at once")
+		g.stand("this node could not become the leader immediately")
 	}()
 }

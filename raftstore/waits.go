@@ -46,7 +46,7 @@ func (w *waits) left(now time.Time) time.Duration {
 	return max(w.last.Sub(now), time.Millisecond)
 }
 
-var errLate = fmt.Errorf("%w: its callers were gone before the leader could propose it", ErrWithdrawn)
+var errLate = fmt.Errorf("%w: its callers cancelled before the leader could propose it", ErrWithdrawn)
 
 // lateLocked ends a batch of another node for which nobody waits any more, and reports whether it did.
 func (f *forwarder[R]) lateLocked(b *batch[R]) bool {

@@ -59,7 +59,7 @@ func (h *Host) lookForStalls() {
 		}
 		// A transfer ends within one of these timeouts.
 		if m.transfer != nil && m.transfer.stuck() > 3*h.cfg.HeartbeatTimeout {
-			h.failStop.fail("group %d: raft has refused every entry for %v because of a transfer of leadership that does not end", m.cfg.ID, m.transfer.stuck())
+			h.failStop.fail("group %d: raft has rejected every entry for %v because a leadership transfer is stuck", m.cfg.ID, m.transfer.stuck())
 		}
 	}
 	op, age, ok := h.guard.Oldest()
@@ -71,7 +71,7 @@ func (h *Host) lookForStalls() {
 	if h.slow != op {
 		h.slow = op
 		h.met.slowWrites.Inc()
-		h.cfg.Logger.Warn("a file operation is slow; the process ends if it does not return",
+		h.cfg.Logger.Warn("a file operation is slow; the process will exit if it stalls",
 			"operation", op.Name, "path", op.Path, "seconds", age.Seconds(), "limit_seconds", h.cfg.StallLimit.Seconds())
 	}
 	if age > h.cfg.StallLimit {

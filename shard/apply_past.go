@@ -34,7 +34,7 @@ func decodePast(b []byte, r *Order, customer *Customer) error {
 		ok = ok && t.Measure == MeasureUses && !t.Meter.IsZero()
 	}
 	if !ok {
-		return fmt.Errorf("redemption of the past: %w", ErrFormat)
+		return fmt.Errorf("historical redemption: %w", ErrFormat)
 	}
 	return nil
 }

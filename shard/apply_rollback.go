@@ -209,7 +209,7 @@ func (s *Shard) giveBack(b *refund, q *Rollback, rec *Record) codeRow {
 	} else if end {
 		rec.Uses--
 	}
-	invariant.Check(rec.Uses >= 0, "S5: more uses given back than taken")
+	invariant.Check(rec.Uses >= 0, "S5: more uses rolled back than redeemed")
 	back := lotsOf(red).back(red.Gift, b.done, b.credits())
 	rec.Details = appendLots(rec.Details[:len(rec.Details):len(rec.Details)], back)
 	rec.Details = appendDebt(rec.Details, 0, v.Debt)

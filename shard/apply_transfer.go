@@ -30,7 +30,7 @@ func (r *Transfer) fields(c *coder) *coder {
 	c.u32(&r.Project, &r.Ordinal, &r.FromOrdinal)
 	c.u16(&r.FromSlot)
 	c.varint(&r.Free)
-	c.check(r.FromSlot < coupon.Slots && coupon.CheckAmount(r.Free) == nil, "points that move")
+	c.check(r.FromSlot < coupon.Slots && coupon.CheckAmount(r.Free) == nil, "transferred points")
 	if c.more(r.Replaces) {
 		c.bits(&r.Replaces)
 		c.bytes(&r.Details, coupon.TailBytesMax/2)

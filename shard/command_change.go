@@ -120,7 +120,7 @@ func (r *Balance) fields(c *coder) *coder {
 			c.varint(&r.Debt)
 			c.check(r.Debt > 0 && r.Debt <= coupon.AmountMax, "debt")
 		}
-		c.check((r.Until > 0 || r.Until == 0 && r.Debt > 0) && r.Until <= stampMax, "end of points")
+		c.check((r.Until > 0 || r.Until == 0 && r.Debt > 0) && r.Until <= stampMax, "points expiration")
 	}
 	c.check(r.Amount >= -coupon.AmountMax && r.Amount <= coupon.AmountMax, "amount of a balance change")
 	return c

@@ -62,7 +62,7 @@ func (o *Opening) fields(c *coder) *coder {
 		c.natural(&u.Uses)
 		c.check(u.Customer.Slot < coupon.Slots && u.Uses >= 1 && u.Uses <= math.MaxInt32, "uses of a customer")
 	}
-	c.check(o.Uses >= 0 && o.Uses <= coupon.IntMax && o.Balance >= 0, "what a code brings along")
+	c.check(o.Uses >= 0 && o.Uses <= coupon.IntMax && o.Balance >= 0, "imported usage of a code")
 	return c
 }
 

@@ -187,7 +187,7 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, fewest int) error {
 	case coupon.CheckAmount(r.Amount) != nil:
 		c.Fail("amount of an order")
 	case r.ReserveUntil < 0 || r.ReserveUntil > stampMax || r.ReserveUntil != 0 && r.Session.IsZero():
-		c.Fail("reservation without name or end")
+		c.Fail("reservation without a name or expiration")
 	}
 	return c.end()
 }
@@ -241,7 +241,7 @@ func (c *cursor) requestDetails() []byte {
 	details := c.Bytes(longDetailsMax)
 	for f := newCursor(details); f.Len() > 0; f.Bytes(longDetailsMax) {
 		if tag := Tag(f.U8()) &^ packed; tag >= TagTakes && tag <= TagChildren || tag == TagNamed || tag == TagLots {
-			c.Fail("detail that is the shard's own")
+			c.Fail("detail reserved for the shard")
 			return nil
 		}
 	}

@@ -70,7 +70,7 @@ func decodeReplace(b []byte, r *Replace, order *Order, customer *Customer) error
 	sale := c.Bytes(longDetailsMax + recordRoom)
 	switch {
 	case keeps>>len(order.Parts) != 0, order.Name == 0, order.ReserveUntil != 0, r.SaleSlot >= coupon.Slots, len(was) == 0:
-		c.Fail("order that redeems anew")
+		c.Fail("replacement order")
 	}
 	if err := c.end(); err != nil {
 		return err
@@ -78,7 +78,7 @@ func decodeReplace(b []byte, r *Replace, order *Order, customer *Customer) error
 	for i := range order.Parts {
 		p := &order.Parts[i]
 		if p.Keeps = keeps>>i&1 != 0; p.isPast() && (!p.Keeps || len(p.Takes) > 0) {
-			return fmt.Errorf("a redemption of the past takes something anew: %w", ErrFormat)
+			return fmt.Errorf("a historical redemption consumes new value: %w", ErrFormat)
 		}
 	}
 	if len(sale) > 0 {

@@ -97,7 +97,7 @@ func decodeReversal(kind Kind, b []byte, r *Reversal) error {
 	}
 	r.Children = children
 	if n == 0 && !goods {
-		c.Fail("reversal of nothing")
+		c.Fail("empty reversal")
 	}
 	if err := c.end(); err != nil {
 		return err
@@ -108,7 +108,7 @@ func decodeReversal(kind Kind, b []byte, r *Reversal) error {
 		}
 		for k := range i {
 			if children[i].Redemption == children[k].Redemption {
-				return fmt.Errorf("a redemption is given back twice: %w", ErrFormat)
+				return fmt.Errorf("a redemption is rolled back twice: %w", ErrFormat)
 			}
 		}
 	}

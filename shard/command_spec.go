@@ -99,7 +99,7 @@ func (s *Spec) fields(c *coder) *coder {
 			s.Opening = new(Opening)
 		}
 		s.Opening.fields(c)
-		c.check(s.Opening.Balance <= s.Gift, "what a code brings along")
+		c.check(s.Opening.Balance <= s.Gift, "imported usage of a code")
 	}
 	c.check(boundedLimits(s.Limit, s.PerCustomer, s.Gift), "limits or balance of a code")
 	return c

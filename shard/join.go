@@ -169,7 +169,7 @@ func (j *Joining) Archived() uint64 { return j.archived }
 func (j *Joining) Next(dst []byte) (_ []byte, err error) {
 	l := j.nextLog()
 	if l == nil {
-		return nil, fmt.Errorf("no record behind %d: %w", j.given, ErrFormat)
+		return nil, fmt.Errorf("no record after %d: %w", j.given, ErrFormat)
 	}
 	l.records++
 	j.given++

@@ -184,7 +184,7 @@ func (s *Shard) readJournal(r *snapshotReader) {
 			return
 		}
 		if rec.Seq != seq || !s.belongs(&rec) {
-			r.fail("place of a record")
+			r.fail("record offset")
 			return
 		}
 		s.journal.appendEncoded(b)

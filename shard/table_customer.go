@@ -191,6 +191,6 @@ func (s *Shard) addUse(slot uint16, code uint32, customer coupon.ID, by int) {
 	} else {
 		s.touch(slot, tableUses, ordinal, row)
 	}
-	invariant.Check(by > 0 || row.count() > 0, "S5: more uses of a customer given back than taken")
+	invariant.Check(by > 0 || row.count() > 0, "S5: more uses of a customer rolled back than redeemed")
 	row.setCount(uint32(int64(row.count()) + int64(by)))
 }

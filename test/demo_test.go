@@ -32,7 +32,7 @@ func TestDemo(t *testing.T) {
 		t.Errorf("%s\n%s", s.try, out)
 	}
 	// What a newcomer sees first is no warning about his clock.
-	if log := s.log.String(); strings.Contains(log, "time leapt ahead") {
+	if log := s.log.String(); strings.Contains(log, "time jumped ahead") {
 		t.Errorf("the first start says %s", log)
 	}
 	// The next start continues: nothing is loaded twice, nothing is forgotten.

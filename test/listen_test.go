@@ -87,7 +87,7 @@ func TestWebhookListen(t *testing.T) {
 	// Who has not started the program yet is told so.
 	shop.Close()
 	scrip("events", "trigger", "order.paid")
-	for shown.Scan() && !strings.Contains(shown.Text(), "start your program") {
+	for shown.Scan() && !strings.Contains(shown.Text(), "start your receiver") {
 	}
 	if !strings.Contains(shown.Text(), "order.paid") {
 		t.Errorf("%q says nothing of a receiver that is away", shown.Text())

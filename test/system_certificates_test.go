@@ -69,7 +69,7 @@ func TestSystemRunbooksCertificates(t *testing.T) {
 
 	s.run("scrip cluster certs ./foreign n4") // an authority of its own
 	s.certified("n4", "foreign")
-	s.logs("is not signed by the authority in certs/ca.crt: other nodes would refuse it")
+	s.logs("is not signed by the CA in certs/ca.crt: other nodes would reject it")
 	s.forget("n4")
 	s.run("cp certs/n2.crt certs/n5.crt; cp certs/n2.key certs/n5.key")
 	s.certified("n5", "certs") // the name of another node

@@ -63,7 +63,7 @@ func TestSystemMovedToASmallerMachine(t *testing.T) {
 	if _, err := c.CreateVoucher(t.Context(), "ONE-MORE", giftOf(100)); err != nil {
 		t.Errorf("a new code after the move: %v", err)
 	}
-	if log := s.log.String(); !strings.Contains(log, "keeps its budget") || !strings.Contains(log, "more than there is") {
+	if log := s.log.String(); !strings.Contains(log, "keeps its current budget") || !strings.Contains(log, "exceeds available memory") {
 		t.Error("the log does not say that the budget was kept, and is above what there is")
 	}
 }

@@ -136,7 +136,7 @@ func (v *Views) CodesEnding(project uint32, end string, limit int, wanted func(*
 		return nil
 	})
 	if err != nil {
-		return nil, fmt.Errorf("find codes by their end: %w", err)
+		return nil, fmt.Errorf("find codes by suffix: %w", err)
 	}
 	return found, nil
 }

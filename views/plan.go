@@ -85,12 +85,12 @@ func (p *listPlan) check() error {
 		return fmt.Errorf("%w: orders and publications have names of their own", ErrQuery)
 	}
 	if q.Former != (coupon.ID{}) && len(p.scopes) != 1 {
-		return fmt.Errorf("%w: a former id has no other filter beside it", ErrQuery)
+		return fmt.Errorf("%w: a former ID cannot be combined with other filters", ErrQuery)
 	}
 	switch q.Kind {
 	case Customers:
 		if q.Code != nil || q.Order != "" || q.Customer != (coupon.ID{}) || q.Campaign != 0 {
-			return fmt.Errorf("%w: customers are filtered by time alone", ErrQuery)
+			return fmt.Errorf("%w: customers can only be filtered by time", ErrQuery)
 		}
 	case Orders:
 		if q.Code != nil || q.Campaign != 0 || q.Order != "" {
@@ -98,11 +98,11 @@ func (p *listPlan) check() error {
 		}
 	case Timeline:
 		if q.Code == nil && q.Customer == (coupon.ID{}) || q.Order != "" || len(p.scopes) != 1 {
-			return fmt.Errorf("%w: a timeline is of one code or one customer", ErrQuery)
+			return fmt.Errorf("%w: a timeline requires one code or one customer", ErrQuery)
 		}
 	case Transactions:
 		if q.Order != "" || q.Customer != (coupon.ID{}) {
-			return fmt.Errorf("%w: transactions are of a code, a campaign or a project", ErrQuery)
+			return fmt.Errorf("%w: transactions require a code, a campaign or a project", ErrQuery)
 		}
 	}
 	return nil

@@ -181,7 +181,7 @@ func (p *projector) countedBefore(rec *shard.Record) (forCustomer, forAll int64,
 	case from == (coupon.ID{}):
 		return 0, 0, nil
 	case !p.src.Event(from, &before):
-		return 0, 0, fmt.Errorf("views: redemption %d has the place of one that the journal does not have", rec.Seq)
+		return 0, 0, fmt.Errorf("views: redemption %d replaces one that is not in the journal", rec.Seq)
 	case before.IsPast():
 		return 1, 0, nil
 	}
@@ -304,7 +304,7 @@ func (p *projector) forget(rec *shard.Record) error { return p.unlist(rec, rec.C
 func (p *projector) unlist(rec *shard.Record, id coupon.ID) error {
 	var creation shard.Record
 	if !p.src.Event(id, &creation) {
-		return fmt.Errorf("views: record %d ends a customer whom the journal does not have", rec.Seq)
+		return fmt.Errorf("views: record %d deletes a customer who is not in the journal", rec.Seq)
 	}
 	if _, err := p.append(customerScope(creation.Project, id), classOther, entryOf(rec)); err != nil {
 		return err

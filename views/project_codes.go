@@ -54,7 +54,7 @@ func (p *projector) imported(rec *shard.Record) error {
 func (p *projector) marked(rec *shard.Record, m shard.Marked) error {
 	slot, ordinal, ok := p.src.Place(rec.Ordinal + m.Offset)
 	if !ok {
-		return fmt.Errorf("place of code %d of record %d: %w", m.Offset, rec.Seq, errFormat)
+		return fmt.Errorf("position of code %d in record %d: %w", m.Offset, rec.Seq, errFormat)
 	}
 	one := *rec
 	one.ID.Slot, one.Ordinal = slot, ordinal

@@ -106,7 +106,7 @@ type ListPage struct {
 }
 
 // ErrQuery: the question has no meaning. Not done.
-var ErrQuery = errors.New("views: not a question")
+var ErrQuery = errors.New("views: invalid query")
 
 // List answers from the narrowest list there is.
 func (v *Views) List(q ListQuery) (page ListPage, err error) {

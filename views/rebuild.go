@@ -51,7 +51,7 @@ func (v *Views) rebuild(d damage) bool {
 	if d.generation != v.generation {
 		return false
 	}
-	v.log.Warn("views: deleted and built again", "dir", v.storeDir(), "reason", d.err)
+	v.log.Warn("views: rebuilding", "dir", v.storeDir(), "reason", d.err)
 	v.generation++
 	for _, f := range v.followers {
 		f.unpublish()
@@ -65,7 +65,7 @@ func (v *Views) rebuild(d damage) bool {
 	errs = append(errs, v.cfg.FS.RemoveAll(v.storeDir()))
 	db, err := v.openStore()
 	if err != nil {
-		v.log.Error("views: cannot begin again; trying later", "error", errors.Join(append(errs, err)...))
+		v.log.Error("views: cannot start the rebuild; will retry", "error", errors.Join(append(errs, err)...))
 		v.damaged(v.generation, err)
 		return true
 	}

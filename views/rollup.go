@@ -18,7 +18,7 @@ const (
 
 // ErrTooManyBuckets: the question asks for more than rollupBucketsMax sums. Not
 // done; ask for a shorter time or longer steps.
-var ErrTooManyBuckets = errors.New("views: too many steps in one question")
+var ErrTooManyBuckets = errors.New("views: too many steps in one query")
 
 // RollupQuery asks for sums over equal steps of time.
 type RollupQuery struct {

@@ -46,7 +46,7 @@ const (
 )
 
 // errOther: the directory belongs to another format or another set of shards.
-var errOther = errors.New("views: other format or other shards")
+var errOther = errors.New("views: format or shard mismatch")
 
 // openStore opens the Pebble under dir, or throws it away and starts an empty
 // one when it is damaged or of another format (V6).
@@ -57,9 +57,9 @@ func (v *Views) openStore() (db *pebble.DB, err error) {
 		return db, nil
 	}
 	if isRefusedBySystem(err) {
-		return nil, fmt.Errorf("%s is kept as it is, since the system refuses to open it: %w", dir, err)
+		return nil, fmt.Errorf("%s cannot be opened and was left unchanged: %w", dir, err)
 	}
-	v.log.Warn("views: the directory cannot be used; it is deleted and built again", "dir", dir, "error", err)
+	v.log.Warn("views: the directory is unusable; rebuilding", "dir", dir, "error", err)
 	v.rebuilds.Add(1)
 	v.generation++ // what the first attempt still has to say of its files is no news
 	if err := fs.RemoveAll(dir); err != nil {

@@ -235,7 +235,7 @@ func TestWhatTheSystemRefusesIsNotBuiltAgain(t *testing.T) {
 			return nil
 		}))
 		_, err := Open(Config{FS: refusing, Dir: "views", Sources: w.sources(), Exit: func(int, string) {}})
-		if !errors.Is(err, cause) || !strings.Contains(err.Error(), "is kept as it is") {
+		if !errors.Is(err, cause) || !strings.Contains(err.Error(), "was left unchanged") {
 			t.Errorf("%v: %v", cause, err)
 		}
 	}

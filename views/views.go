@@ -69,7 +69,7 @@ var (
 	// that is what was not written, and after a rebuild everything: lists would be empty.
 	ErrNotReady = errors.New("views: not ready")
 	// ErrNoRoom is an ErrNotReady that lasts until the disk has room again (Config.Scarce).
-	ErrNoRoom = fmt.Errorf("%w: the disk is short of room", ErrNotReady)
+	ErrNoRoom = fmt.Errorf("%w: low disk space", ErrNotReady)
 	// ErrClosed: Close was called.
 	ErrClosed = errors.New("views: closed")
 )

@@ -14,8 +14,8 @@ import (
 func endServer(log *slog.Logger) func(code int, reason string) {
 	return func(code int, reason string) {
 		if strings.Contains(reason, raftstore.StartAgain) {
-			log.Info("starting again")
-			log.Error("the process could not start itself again", "error", startAgain())
+			log.Info("restarting")
+			log.Error("the process failed to restart itself", "error", startAgain())
 		}
 		os.Exit(code)
 	}

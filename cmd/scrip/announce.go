@@ -42,7 +42,7 @@ func (s *server) announce(a *app, demo *demoCode) error {
 	say := announcement{URL: reachable(s.apiLn.Addr()), OpsURL: reachable(s.opsLn.Addr()), AppID: key.AppID}
 	say.Console = say.URL + "/console/"
 	if token, err := s.engine.FirstStaffLink(a.ctx); err != nil {
-		s.log.Warn("there is no link for the first owner; the next start makes one", "error", err)
+		s.log.Warn("cannot create the first sign-in link; the next start will retry", "error", err)
 	} else if say.Welcome, err = s.welcome(a, say.URL, token); err != nil {
 		return err
 	}
@@ -60,7 +60,7 @@ func (s *server) announce(a *app, demo *demoCode) error {
 		case err == nil:
 			say.Customer = say.URL + link.Path
 		case !client.IsNotFound(err): // the data may be of somebody's own
-			s.log.Warn("there is no link into the page of a customer", "error", err)
+			s.log.Warn("cannot create the customer portal link", "error", err)
 		}
 	}
 	if a.json {
@@ -72,14 +72,14 @@ func (s *server) announce(a *app, demo *demoCode) error {
 		t.field("TLS", say.TLSURL)
 		t.field("Console", say.Console)
 		t.field("First sign-in", say.Welcome)
-		t.field("A customer", say.Customer)
+		t.field("Customer portal", say.Customer)
 		t.field("Ops", say.OpsURL)
-		t.field("Key in", say.Credentials)
+		t.field("Credentials", say.Credentials)
 		t.field("App id", say.AppID)
 		t.field("App token", say.AppToken)
 		if say.Try != "" {
 			t.blank()
-			t.row("Redeem a code of the example campaign. A second time it is refused:")
+			t.row("Redeem a code from the demo campaign. A second attempt is declined:")
 			t.blank()
 			t.row(say.Try)
 		}
@@ -96,7 +96,7 @@ func (s *server) welcome(a *app, url, token string) (string, error) {
 	path := filepath.Join(s.settings.Data, welcomeFile)
 	if token == "" || a.json || a.screen {
 		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			s.log.Warn("an old link for the first owner cannot be removed; it opens nothing once there is one", "file", path, "error", err)
+			s.log.Warn("cannot remove the old first sign-in link; it is invalid once an owner exists", "file", path, "error", err)
 		}
 		if token == "" {
 			return "", nil
@@ -107,12 +107,12 @@ func (s *server) welcome(a *app, url, token string) (string, error) {
 		return errors.Join(keepOwner(s.settings.Data, from), os.Rename(from, to))
 	})
 	if diskspace.IsFull(err) {
-		s.log.Warn("the disk is full: there is no link for the first owner; the next start makes one", "error", err)
+		s.log.Warn("disk is full: cannot write the first sign-in link; the next start will retry", "error", err)
 		return "", nil
 	} else if err != nil {
-		return "", fmt.Errorf("write the link for the first owner: %w", err)
+		return "", fmt.Errorf("write the first sign-in link: %w", err)
 	}
-	s.log.Info("a file has the link that makes who opens it the owner of the console", "file", path)
+	s.log.Info("wrote the first sign-in link to a file; anyone who opens it becomes the console owner", "file", path)
 	return "the link in " + path, nil
 }
 

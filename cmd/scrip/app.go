@@ -51,7 +51,7 @@ func (a *app) fail(err error) int {
 	default:
 		a.say("scrip: %s", oneLine(err.Error()))
 		if code == codeUnknown && client.KeyOf(err) != "" {
-			a.say("scrip: it may have happened; %s", a.again(client.KeyOf(err)))
+			a.say("scrip: the outcome is unknown; %s", a.again(client.KeyOf(err)))
 		}
 	}
 	return code
@@ -61,10 +61,10 @@ func (a *app) fail(err error) int {
 func (a *app) again(key string) string {
 	for _, flag := range a.parsed.Flags() {
 		if flag.Name == "key" {
-			return "ask again with --key " + key
+			return "retry with --key " + key
 		}
 	}
-	return "run the same command again: it goes on where it was"
+	return "run the same command again to resume"
 }
 
 // oneLine keeps errors.Join from spreading an error over several lines.

@@ -16,13 +16,13 @@ import (
 )
 
 type auditCmd struct {
-	Export auditExportCmd `cmd:"" help:"Print the audit log: a line of JSON for each change, each chained to the one before."`
-	Verify auditVerifyCmd `cmd:"" help:"Check that no entry of the audit log was changed or left out. With a file that was exported, also that the server still has the same log."`
+	Export auditExportCmd `cmd:"" help:"Print the audit log as hash-chained JSON lines."`
+	Verify auditVerifyCmd `cmd:"" help:"Check that no audit log entry was changed or removed. Given an exported file, also compare it with the server's log."`
 }
 
 type auditExportCmd struct {
 	opsConnection
-	After uint64 `help:"Only what follows the entry with this number, to go on with an earlier export." placeholder:"NUMBER"`
+	After uint64 `help:"Start after this entry number, to resume an earlier export." placeholder:"NUMBER"`
 }
 
 func (c *auditExportCmd) Run(a *app) error {
@@ -55,7 +55,7 @@ func (c *opsConnection) eachAudit(ctx context.Context, after uint64, visit func(
 
 type auditVerifyCmd struct {
 	opsConnection
-	File string `arg:"" optional:"" help:"What scrip audit export has printed."`
+	File string `arg:"" optional:"" help:"Output of scrip audit export."`
 }
 
 func (c *auditVerifyCmd) Run(a *app) error {
@@ -78,20 +78,20 @@ func (c *auditVerifyCmd) Run(a *app) error {
 	err := c.eachAudit(a.ctx, after, func(_ []byte, r *catalog.Record) error {
 		if !compared {
 			if compared = true; r.Seq != known.Seq || r.Chain != known.Chain {
-				return fmt.Errorf("entry %d of the file is not the server's: the server has another log, or forgot the entry", known.Seq)
+				return fmt.Errorf("entry %d of the file does not match the server, which has a different log or no longer retains the entry", known.Seq)
 			}
 			chain.count--
 		}
 		return chain.add(r)
 	})
 	if err == nil && !compared {
-		err = fmt.Errorf("the server's log ends before entry %d, which the file has", known.Seq)
+		err = fmt.Errorf("the server's log ends before entry %d, which is in the file", known.Seq)
 	}
 	if err != nil {
 		return err
 	}
 	return a.show(map[string]any{"entries": chain.count, "first": chain.first, "last": chain.lastSeq()}, func(t *table) {
-		t.row(fmt.Sprintf("%d entries are whole, from %d to %d.", chain.count, chain.first, chain.lastSeq()))
+		t.row(fmt.Sprintf("%d entries are intact, from %d to %d.", chain.count, chain.first, chain.lastSeq()))
 	})
 }
 

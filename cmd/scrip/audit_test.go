@@ -66,15 +66,15 @@ func TestAudit(t *testing.T) {
 			t.Errorf("want %q: %v", want, r)
 		}
 	}
-	verify("", "4 entries are whole, from 1 to 4.", 0)
-	verify(lines[0]+lines[1]+lines[2], "4 entries are whole, from 1 to 4.", 0)
+	verify("", "4 entries are intact, from 1 to 4.", 0)
+	verify(lines[0]+lines[1]+lines[2], "4 entries are intact, from 1 to 4.", 0)
 	verify(strings.Replace(all, "shop <2>", "shop <3>", 1), "was changed", 1)
 	verify(lines[0]+lines[2], "some are missing", 1)
-	verify("not a log\n", "no entry of an audit log", 1)
+	verify("not a log\n", "not an audit log entry", 1)
 	f.answers["GET /audit?after=3"] = done("")
 	verify(all, "the server's log ends before entry 4", 1)
 	at := strings.Index(lines[3], `"chain":"`) + len(`"chain":"`)
 	other := map[bool]string{true: "0", false: "f"}[lines[3][at] == 'f']
 	f.answers["GET /audit?after=3"] = done(lines[3][:at] + other + lines[3][at+1:])
-	verify(all, "is not the server's", 1)
+	verify(all, "does not match the server", 1)
 }

@@ -11,8 +11,8 @@ import (
 )
 
 type backupCmds struct {
-	Make   backupCmd       `cmd:"" default:"withargs" help:"Back up a running server into a directory of its machine."`
-	Verify backupVerifyCmd `cmd:"" help:"Read a backup to its end, and say which moments can be restored."`
+	Make   backupCmd       `cmd:"" default:"withargs" help:"Back up a running server to a directory on its machine, or to S3."`
+	Verify backupVerifyCmd `cmd:"" help:"Verify a backup and show its restore points."`
 }
 
 type backupCmd struct {
@@ -39,9 +39,9 @@ func (c *backupCmd) Run(a *app) error {
 
 func showBackup(t *table, info *engine.BackupInfo) {
 	t.field("Backup", info.Dir)
-	t.field("Stands at", info.At)
+	t.field("Restore point", info.At)
 	if info.Erasures > 0 {
-		t.field("Erasures", fmt.Sprintf("%d on the list; a restore of an older backup needs it", info.Erasures))
+		t.field("Erasures", fmt.Sprintf("%d on the list, which is required to restore an older backup", info.Erasures))
 	}
 	t.field("Size", rounded(uint64(max(info.Bytes, 0))))
 	t.blank()

@@ -14,10 +14,10 @@ import (
 )
 
 type backupVerifyCmd struct {
-	Place   string `arg:"" help:"The backup: a directory, s3://BUCKET/PREFIX, or what --backup-to of the server is."`
-	Restore bool   `help:"Also restore its newest moment into a directory that is removed afterwards, open it, and say what is in it."`
-	Cluster string `help:"Id of the cluster whose backup --restore means, if the place has several." placeholder:"ID"`
-	In      string `help:"Folder for this directory, on a disk with room for all data; without it, that for temporary files." placeholder:"DIR"`
+	Place   string `arg:"" help:"Backup location: a directory, s3://BUCKET/PREFIX, or the server's --backup-to."`
+	Restore bool   `help:"Also restore the latest point into a temporary directory and report its contents."`
+	Cluster string `help:"Cluster ID for --restore, if the location has backups of several clusters." placeholder:"ID"`
+	In      string `help:"Parent of the temporary directory, with space for all data. Defaults to the system's temporary directory." placeholder:"DIR"`
 	bucketSettings
 }
 

@@ -65,9 +65,9 @@ func TestABackupIsVerified(t *testing.T) {
 			}
 		}
 	}
-	f(in("none"), "the folder "+in("none")+" does not exist")
-	f(in("there"), "holds no whole backup")
-	f(pieces[0], "is no folder")
+	f(in("none"), "the directory "+in("none")+" does not exist")
+	f(in("there"), "contains no complete backup")
+	f(pieces[0], "is not a directory")
 }
 
 // Without it: who forgets --backup-to learns it at the restore; or who means it is warned for ever.
@@ -83,7 +83,7 @@ func TestTheBackupOfAServerThatWasStartedWithoutOne(t *testing.T) {
 		await.Until(t, what, func() bool { return is(call(t, "status", "--data", data).out) })
 	}
 	s = serveOn(t, data, data)
-	says("a warning", func(status string) bool { return strings.Contains(status, "it was kept until") })
+	says("a warning", func(status string) bool { return strings.Contains(status, "it has not been updated since") })
 	s.stop(t)
 	s = serveOn(t, data, data, "--backup-to", "none")
 	says("the end of the backup", func(status string) bool {

@@ -14,57 +14,57 @@ import (
 
 // benchCmd measures a server, and checks what it answered.
 type benchCmd struct {
-	Scenario string `arg:"" optional:"" help:"What to do; listed above." default:"redeem"`
+	Scenario string `arg:"" optional:"" help:"Scenario to run; see the list above." default:"redeem"`
 
-	Target   string `help:"What to measure: spawn (this program, on a temporary data directory), engine (in this process, without HTTP), bare (a handler that does nothing), or the address of a server." default:"spawn" placeholder:"TARGET"`
-	AppID    string `name:"app-id" help:"Server key for an address; without it, DATA/credentials.json is read." env:"SCRIP_APP_ID"`
-	AppToken secret `name:"app-token" help:"Its token, as @FILE; better SCRIP_APP_TOKEN or the configuration file." placeholder:"@FILE" env:"SCRIP_APP_TOKEN"`
-	Data     string `help:"Data directory of a server given by address, for its credentials and to measure its device." placeholder:"DIR" env:"SCRIP_DATA"`
-	Dir      string `help:"Where temporary data directories are made; the system's directory for such if empty." placeholder:"DIR" type:"path"`
-	Shards   int    `help:"Has no effect any more." default:"0"`
+	Target   string `help:"Benchmark target: spawn (this binary with a temporary data directory), engine (in process, without HTTP), bare (a no-op handler), or a server URL." default:"spawn" placeholder:"TARGET"`
+	AppID    string `name:"app-id" help:"API key ID for a server URL. Defaults to the key in DATA/credentials.json." env:"SCRIP_APP_ID"`
+	AppToken secret `name:"app-token" help:"API key token, as @FILE. Prefer SCRIP_APP_TOKEN or the configuration file." placeholder:"@FILE" env:"SCRIP_APP_TOKEN"`
+	Data     string `help:"Data directory of the target server, used for credentials and to measure its disk." placeholder:"DIR" env:"SCRIP_DATA"`
+	Dir      string `help:"Parent of temporary data directories. Defaults to the system's temporary directory." placeholder:"DIR" type:"path"`
+	Shards   int    `help:"Deprecated; has no effect." default:"0"`
 
-	WritesToThisServer bool   `help:"Say that --target may be written into. On a server that bench did not start every scenario makes campaigns and codes, redeems them, and leaves redemptions that nothing deletes."`
-	Delete             string `help:"Measure nothing: delete what the measurement of this name left on the server at --target, but for its redemptions." placeholder:"NAME"`
+	WritesToThisServer bool   `help:"Allow writes to --target. Every scenario creates campaigns and codes, and leaves redemptions that cannot be deleted."`
+	Delete             string `help:"Instead of running, delete the data that the named benchmark left on --target, except redemptions." placeholder:"NAME"`
 
-	Apart bool `help:"Share out the processors: one half for the spawned server, the other for the generator, which then takes nothing from it (Linux)."`
+	Apart bool `help:"Pin the spawned server and the load generator to separate halves of the CPUs (Linux)."`
 
-	Connections int           `short:"c" help:"Connections, or callers in process." default:"64"`
-	Threads     int           `help:"Threads of the generator." default:"1"`
-	Rate        float64       `help:"Arrivals a second, whether or not the server keeps up; 0: each connection asks as soon as it was answered."`
-	Arrivals    string        `help:"How arrivals are spread: poisson, constant, burst." enum:"poisson,constant,burst" default:"poisson"`
-	Burst       int           `help:"Arrivals at once, with --arrivals=burst." default:"100"`
-	Duration    time.Duration `short:"d" help:"Measured time of a run." default:"10s"`
-	WarmUp      time.Duration `help:"Time before it that is not measured." default:"2s"`
-	Runs        int           `help:"How many runs." default:"3"`
-	Requests    int64         `help:"End a run after so many requests."`
-	Wait        time.Duration `help:"How long to wait for an answer." default:"10s"`
+	Connections int           `short:"c" help:"Number of connections, or of in-process callers." default:"64"`
+	Threads     int           `help:"Number of load generator threads." default:"1"`
+	Rate        float64       `help:"Requests per second (open loop). With 0, each connection sends a request as soon as it gets a response."`
+	Arrivals    string        `help:"Arrival distribution: poisson, constant or burst." enum:"poisson,constant,burst" default:"poisson"`
+	Burst       int           `help:"Requests per burst, with --arrivals=burst." default:"100"`
+	Duration    time.Duration `short:"d" help:"Measured duration of each run." default:"10s"`
+	WarmUp      time.Duration `help:"Unmeasured warm-up before each run." default:"2s"`
+	Runs        int           `help:"Number of runs." default:"3"`
+	Requests    int64         `help:"Stop a run after this many requests."`
+	Wait        time.Duration `help:"Response timeout." default:"10s"`
 
-	Codes     uint64             `help:"Codes of all runs together, of flash-sale of each run; 0 is the scenario's own number."`
-	Limit     int64              `help:"Uses of the one code of flash-sale." default:"10000"`
-	Crowd     int64              `help:"Customers for each of those uses." default:"10"`
-	People    int64              `help:"Customers of flash-sale in all, instead of --crowd." placeholder:"N"`
-	Within    time.Duration      `help:"How long the customers of flash-sale take to come; without it three seconds, or as --rate says." placeholder:"TIME"`
-	Times     float64            `help:"How many times the highest load overload offers." default:"3"`
-	Impatient bool               `help:"Let overload ask again at once on connections that were told to wait."`
-	Zipf      float64            `help:"Make some codes hotter than others, by this exponent above 1; 0 is uniform."`
-	Customers uint64             `help:"Name so many customers in turn; 0 names nobody."`
-	BatchSize uint64             `help:"Redemptions in a batch." default:"100"`
-	Balance   int64              `help:"Balance of a gift card, in minor units; 0 is the scenario's own." default:"0"`
-	Share     map[string]float64 `help:"Shares of mixed: redeem, validate, rollback, list-first; overload takes batch=1 to ask in batches." placeholder:"KIND=SHARE"`
-	Full      bool               `help:"Ask for whole answers instead of minimal ones."`
+	Codes     uint64             `help:"Total codes across all runs (per run for flash-sale). 0 uses the scenario's default."`
+	Limit     int64              `help:"Redemption limit of the flash-sale code." default:"10000"`
+	Crowd     int64              `help:"Customers per available use in flash-sale." default:"10"`
+	People    int64              `help:"Total customers in flash-sale, instead of --crowd." placeholder:"N"`
+	Within    time.Duration      `help:"Period over which flash-sale customers arrive. Defaults to three seconds, or is derived from --rate." placeholder:"TIME"`
+	Times     float64            `help:"Multiple of the peak load that overload sends." default:"3"`
+	Impatient bool               `help:"Make overload retry immediately instead of backing off."`
+	Zipf      float64            `help:"Zipf exponent for code popularity, above 1. 0 is uniform."`
+	Customers uint64             `help:"Number of customers to cycle through. 0 sends no customer."`
+	BatchSize uint64             `help:"Redemptions per batch." default:"100"`
+	Balance   int64              `help:"Gift card balance in minor units. 0 uses the scenario's default." default:"0"`
+	Share     map[string]float64 `help:"Operation weights for mixed: redeem, validate, rollback, list-first. For overload, batch=1 sends batches." placeholder:"KIND=SHARE"`
+	Full      bool               `help:"Request full responses instead of minimal ones."`
 
-	FailIf   []string `name:"fail-if" help:"Fail if so, as in p99>50ms, redeem.p99.9>=0.2s, rate<20000, unknown>0; of overload also kept<0.9, accepted-p99>50ms, recovered<0.95. Percentiles and rates are the median of the runs, counts their sum." placeholder:"CONDITION" sep:";"`
+	FailIf   []string `name:"fail-if" help:"Fail on a condition such as p99>50ms, redeem.p99.9>=0.2s, rate<20000 or unknown>0; for overload also kept<0.9, accepted-p99>50ms or recovered<0.95. Percentiles and rates are medians across runs; counts are sums." placeholder:"CONDITION" sep:";"`
 	HTML     string   `name:"html" help:"Also write the report as one HTML page." placeholder:"FILE" type:"path"`
-	Seed     uint64   `help:"Seed of all that is drawn; 0 draws one." default:"0"`
-	Portable bool     `help:"Take the portable driver, a goroutine a connection, where there is an epoll loop." hidden:""`
+	Seed     uint64   `help:"Random seed. 0 picks one." default:"0"`
+	Portable bool     `help:"Use the portable driver (one goroutine per connection) instead of epoll." hidden:""`
 }
 
 // Help adds what does not fit in a line each.
 func (c *benchCmd) Help() string {
 	var b strings.Builder
-	b.WriteString("After each run an audit asks again for every unknown outcome, lists all redemptions, and fails the run if one is missing, double, or beyond a limit.\n\n" +
-		"Every scenario writes into what it measures, gift-cards by the million dollars. By default that is a server of its own, which ends with its data. " +
-		"A server given by address needs --writes-to-this-server; afterwards bench says what stays there, and how to delete it.\n\nScenarios:\n")
+	b.WriteString("After each run, an audit retries every unknown outcome, lists all redemptions, and fails the run if any is missing, duplicated or over " +
+		"a limit.\n\nEvery scenario writes to its target; gift-cards issues millions of dollars. The default target is a temporary server. An " +
+		"existing server requires --writes-to-this-server; afterwards, bench reports the data it left and how to delete it.\n\nScenarios:\n")
 	for _, name := range bench.Scenarios() {
 		fmt.Fprintf(&b, "  %-11s %s\n", name, bench.About(name))
 	}
@@ -118,7 +118,7 @@ func (c *benchCmd) config(a *app) (*bench.Config, error) {
 		return nil, fmt.Errorf("--share: %w", err)
 	}
 	if !slices.Contains(bench.Scenarios(), c.Scenario) {
-		return nil, fmt.Errorf("%q is none of the scenarios %s", c.Scenario, strings.Join(bench.Scenarios(), ", "))
+		return nil, fmt.Errorf("unknown scenario %q; choose from %s", c.Scenario, strings.Join(bench.Scenarios(), ", "))
 	}
 	if c.Seed == 0 {
 		c.Seed = rand.Uint64() >> 1
@@ -154,7 +154,7 @@ func (c *benchCmd) publish(a *app, r *bench.Report) error {
 		err = bench.WriteTable(a.out, r)
 	}
 	if err == nil && len(r.Failures) > 0 {
-		err = fmt.Errorf("the measurement failed: %s", strings.Join(r.Failures, "; "))
+		err = fmt.Errorf("benchmark failed: %s", strings.Join(r.Failures, "; "))
 	}
 	return err
 }

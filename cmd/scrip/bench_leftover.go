@@ -25,10 +25,10 @@ func (c *benchCmd) mayWrite(config *bench.Config) error {
 	}
 	cards := ""
 	if plan.Balance > 0 {
-		cards = fmt.Sprintf(" (gift cards with %s together, if that is the project's currency)", money(plan.Balance, "USD"))
+		cards = fmt.Sprintf(" (gift cards totalling %s, if that is the project's currency)", money(plan.Balance, "USD"))
 	}
-	return usage(fmt.Errorf("--target: nothing was sent. A measurement would write into %s: campaigns: %d, codes: %d%s, and as many redemptions as can be made in the time, "+
-		"which stay in its history for ever. If the server is there for that, add --writes-to-this-server. Without --target, bench starts a server of its own",
+	return usage(fmt.Errorf("--target: nothing was sent. The benchmark would write to %s: campaigns: %d, codes: %d%s, and as many redemptions as time allows, which "+
+		"stay in its history permanently. To allow this, add --writes-to-this-server. Without --target, bench starts a temporary server",
 		c.Target, plan.Campaigns, plan.Codes, cards))
 }
 
@@ -57,7 +57,7 @@ func (c *benchCmd) leftover(a *app, t *bench.Target) *bench.Leftover {
 			return left
 		}
 	}
-	a.say("What stays on %s could not be read: %s\nTo delete what can be: %s", c.Target, oneLine(err.Error()), c.deletion(a, name))
+	a.say("Cannot list the benchmark data left on %s: %s\nTo clean up: %s", c.Target, oneLine(err.Error()), c.deletion(a, name))
 	return nil
 }
 
@@ -90,9 +90,9 @@ func (c *benchCmd) offer(a *app, t *bench.Target, left *bench.Leftover) error {
 	if left == nil {
 		return nil
 	}
-	a.say("\nWhat the measurement leaves on %s, under names that begin with %s: %s", c.Target, left.Name, describeLeftover(left))
-	if !a.agrees("Delete all of it but the redemptions, which cannot be?") {
-		a.say("To delete all of it but the redemptions, which cannot be: %s", left.Delete)
+	a.say("\nBenchmark data left on %s, with the name prefix %s: %s", c.Target, left.Name, describeLeftover(left))
+	if !a.agrees("Delete everything except the redemptions, which are permanent?") {
+		a.say("To delete everything except the redemptions, which are permanent: %s", left.Delete)
 		return nil
 	}
 	return c.remove(a, t, left)
@@ -111,7 +111,7 @@ func (a *app) agrees(question string) bool {
 // delete deletes what an earlier measurement has left.
 func (c *benchCmd) delete(a *app) error {
 	if c.ours() {
-		return usage(errors.New("--delete: name the server with --target; what bench starts itself leaves nothing"))
+		return usage(errors.New("--delete: set --target to a server URL; temporary servers leave no data"))
 	}
 	t, release, err := c.connect(a)
 	if err != nil {
@@ -126,7 +126,7 @@ func (c *benchCmd) delete(a *app) error {
 	switch {
 	case err != nil:
 	case left.Campaigns == 0:
-		a.say("On %s is no campaign whose name begins with %s", c.Target, left.Name)
+		a.say("%s has no campaign whose name begins with %s", c.Target, left.Name)
 	default:
 		err = c.remove(a, t, left)
 	}
@@ -142,11 +142,11 @@ func (c *benchCmd) remove(a *app, t *bench.Target, left *bench.Leftover) error {
 	defer cl.Close()
 	a.say("Deleting from %s: campaigns: %d, codes: %d, customers: %d", c.Target, left.Campaigns, left.Codes, left.Customers)
 	if err := left.Remove(a.ctx, cl); err != nil {
-		return fmt.Errorf("not all was deleted: %w; to go on: %s", err, c.deletion(a, left.Name))
+		return fmt.Errorf("deletion is incomplete: %w; to resume: %s", err, c.deletion(a, left.Name))
 	}
 	a.say("Deleted. Redemptions and rollbacks stay in lists and events: %d", left.Redemptions)
 	if len(left.Owed) > 0 {
-		a.say("What the gift cards held is owed no more: in scrip liability Closing is without it, Issued, Redeemed and Deleted still tell of it.")
+		a.say("The gift card balances are no longer outstanding: scrip liability excludes them from Closing, but still counts them in Issued, Redeemed and Deleted.")
 	}
 	return nil
 }
@@ -154,7 +154,7 @@ func (c *benchCmd) remove(a *app, t *bench.Target, left *bench.Leftover) error {
 func describeLeftover(l *bench.Leftover) string {
 	parts := []string{fmt.Sprintf("campaigns: %d, codes: %d, customers: %d, redemptions and rollbacks: %d", l.Campaigns, l.Codes, l.Customers, l.Redemptions)}
 	for _, currency := range slices.Sorted(maps.Keys(l.Owed)) {
-		parts = append(parts, "owed on gift cards: "+money(l.Owed[currency], currency))
+		parts = append(parts, "gift card liability: "+money(l.Owed[currency], currency))
 	}
 	return strings.Join(parts, ", ")
 }

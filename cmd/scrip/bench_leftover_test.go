@@ -81,7 +81,7 @@ func TestBenchSaysAndDeletesWhatItLeaves(t *testing.T) {
 	b := newBenched(t)
 	before := b.owed()
 	r := call(t, b.bench("gift-cards", "--customers", "5", "--writes-to-this-server")...)
-	for _, want := range []string{"campaigns: 1, codes: 10, customers: 5, redemptions and rollbacks: 60, owed on gift cards: 54", "scrip bench --delete b"} {
+	for _, want := range []string{"campaigns: 1, codes: 10, customers: 5, redemptions and rollbacks: 60, gift card liability: 54", "scrip bench --delete b"} {
 		if !strings.Contains(r.err, want) || r.code != codeDone {
 			t.Fatalf("no %q: %v", want, r)
 		}
@@ -98,7 +98,7 @@ func TestBenchSaysAndDeletesWhatItLeaves(t *testing.T) {
 		t.Errorf("owes %d after the deletion, %d before", owed, before)
 	}
 	r = call(t, strings.Fields(strings.ReplaceAll(line, "'", ""))...)
-	if r.code != codeDone || !strings.Contains(r.err, "is no campaign") {
+	if r.code != codeDone || !strings.Contains(r.err, "has no campaign") {
 		t.Errorf("again: %v", r)
 	}
 }
@@ -133,7 +133,7 @@ func TestBenchTellsScriptsWhatItLeaves(t *testing.T) {
 		t.Errorf("%+v", l)
 	}
 	for _, name := range []string{"b", "black-friday"} {
-		if r := call(t, "bench", "--target", b.url, "--data", b.dir, "--delete", name); r.code == codeDone || !strings.Contains(r.err, "not the name of a measurement") {
+		if r := call(t, "bench", "--target", b.url, "--data", b.dir, "--delete", name); r.code == codeDone || !strings.Contains(r.err, "not a benchmark name") {
 			t.Errorf("%v", r)
 		}
 	}

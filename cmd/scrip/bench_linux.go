@@ -24,7 +24,7 @@ func apart() (rest func() error, err error) {
 		return nil, fmt.Errorf("processors: %w", err)
 	}
 	if all.Count() < 2 {
-		return nil, errors.New("there is one processor, which cannot be shared out")
+		return nil, errors.New("CPU pinning requires at least two CPUs")
 	}
 	for cpu, left := 0, all.Count()/2; first.Count()+second.Count() < all.Count(); cpu++ {
 		switch {

@@ -74,7 +74,7 @@ func (w *watcher) look() {
 	if !moved {
 		return
 	}
-	counts := fmt.Sprintf("%d succeeded, %d refused, %d unknown, %d failed",
+	counts := fmt.Sprintf("%d succeeded, %d declined, %d unknown, %d failed",
 		v.Classes[bench.Succeeded], v.Classes[bench.Refused], v.Classes[bench.Unknown], v.Classes[bench.Failed])
 	if shed := v.Classes[bench.Shed]; shed > 0 {
 		counts += fmt.Sprintf(", %d shed", shed)
@@ -98,7 +98,7 @@ func (w *watcher) block(v bench.LiveView, rate, counts string) {
 			v.Elapsed.Round(time.Second/10), v.Total),
 		"  " + rate,
 		"  " + counts,
-		fmt.Sprintf("  %d under way, %d waiting", v.InFlight, v.Waiting),
+		fmt.Sprintf("  %d in flight, %d waiting", v.InFlight, v.Waiting),
 	}
 	w.say("%s", strings.Join(lines, "\n"))
 	w.lines = len(lines)

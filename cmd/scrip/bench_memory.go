@@ -32,6 +32,6 @@ func memoryFrom(opsURL string) func(ctx context.Context) (int64, error) {
 				return int64(n), err
 			}
 		}
-		return 0, fmt.Errorf("%s does not tell its memory", opsURL)
+		return 0, fmt.Errorf("%s does not report memory usage", opsURL)
 	}
 }

@@ -10,5 +10,5 @@ import (
 func ownGroup() *syscall.SysProcAttr { return nil }
 
 func apart() (rest func() error, err error) {
-	return nil, errors.New("processors can be shared out on Linux only")
+	return nil, errors.New("CPU pinning is only supported on Linux")
 }

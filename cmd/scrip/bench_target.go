@@ -21,7 +21,7 @@ import (
 )
 
 // syncedLog is what every success of Scrip has behind it.
-const syncedLog = "each success is in the synced log (fdatasync) of a group of one voter before it is answered"
+const syncedLog = "each success is synced (fdatasync) to the log of a single-voter group before the response"
 
 // spawnWait bounds the start of a spawned server.
 const spawnWait = 30 * time.Second
@@ -32,7 +32,7 @@ func (c *benchCmd) target(a *app, config *bench.Config) (*bench.Target, func() e
 		return c.open(a, config)
 	}
 	if c.Target != "spawn" && c.Target != "bare" {
-		return nil, nil, usage(errors.New("--apart: only what is spawned can be given processors"))
+		return nil, nil, usage(errors.New("--apart: only a spawned target can be pinned to CPUs"))
 	}
 	rest, err := apart()
 	if err != nil {
@@ -72,7 +72,7 @@ func (c *benchCmd) ours() bool {
 func (c *benchCmd) checkAddress() error {
 	u, err := url.Parse(c.Target)
 	if err != nil || u.Scheme != "http" || u.Host == "" || u.Path != "" && u.Path != "/" {
-		return usage(fmt.Errorf("--target: %q is none of spawn, engine, bare, http://HOST:PORT (TLS would be measured with it; put the generator behind the proxy)", c.Target))
+		return usage(fmt.Errorf("--target: %q must be spawn, engine, bare or http://HOST:PORT (TLS would skew the results; run the generator behind the proxy)", c.Target))
 	}
 	return nil
 }
@@ -169,7 +169,7 @@ func (c *benchCmd) spawnBare() (*bench.Target, func() error, error) {
 	if err != nil {
 		return nil, nil, errors.Join(err, remove())
 	}
-	t := &bench.Target{Name: "bare", Version: version, Address: string(first), Durability: "none: a handler that answers the same bytes to everything"}
+	t := &bench.Target{Name: "bare", Version: version, Address: string(first), Durability: "none: the handler returns a fixed response"}
 	return t, func() error { return errors.Join(child.stop(), remove()) }, nil
 }
 

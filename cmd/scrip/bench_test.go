@@ -61,7 +61,7 @@ func TestBenchOfTheBareHandler(t *testing.T) {
 	args := tiny(t, "redeem", "--target", "bare")
 	p := start(t, nil, args...)
 	p.until(t, "payload")
-	if code := p.end(t); code != codeDone || !strings.Contains(strings.Join(p.said, "\n"), "60 succeeded, 0 refused, 0 unknown, 0 failed") {
+	if code := p.end(t); code != codeDone || !strings.Contains(strings.Join(p.said, "\n"), "60 succeeded, 0 declined, 0 unknown, 0 failed") {
 		t.Errorf("exit code %d: %q %s", code, p.said, p.err.String())
 	}
 	empty(t, args)
@@ -89,7 +89,7 @@ func TestBenchOnATerminal(t *testing.T) {
 	if r.code != codeDone || strings.Contains(r.out, "\x1b") || !strings.Contains(r.err, "run 1 of 1: audit") {
 		t.Errorf("%+v", r)
 	}
-	if up, drawn := strings.Count(r.err, "\x1b[4A\x1b[J"), strings.Count(r.err, "under way"); up != drawn {
+	if up, drawn := strings.Count(r.err, "\x1b[4A\x1b[J"), strings.Count(r.err, "in flight"); up != drawn {
 		t.Errorf("drawn %d times, wiped %d times: %q", drawn, up, r.err)
 	}
 }

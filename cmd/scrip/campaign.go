@@ -10,7 +10,7 @@ import (
 
 type campaignCmd struct {
 	connection
-	Campaign string `arg:"" help:"Name or id of the campaign."`
+	Campaign string `arg:"" help:"Campaign name or ID."`
 }
 
 // campaignState is a campaign and what came of it.

@@ -9,13 +9,13 @@ import (
 )
 
 type campaignCmds struct {
-	Show campaignCmd    `cmd:"" default:"withargs" help:"Show a campaign: its terms, and what is used of its limits."`
-	Set  campaignSetCmd `cmd:"" help:"Change the limits, the discount, the dates or the metadata of a campaign, or switch it on or off."`
+	Show campaignCmd    `cmd:"" default:"withargs" help:"Show a campaign's terms and limit usage."`
+	Set  campaignSetCmd `cmd:"" help:"Update a campaign's limits, discount, dates or metadata, or enable or disable it."`
 }
 
 type campaignSetCmd struct {
 	connection
-	Campaign string `arg:"" help:"Name or id of the campaign."`
+	Campaign string `arg:"" help:"Campaign name or ID."`
 	terms
 }
 
@@ -102,16 +102,16 @@ func (c *campaignSetCmd) change(ctx context.Context, cl *client.Client, req *wir
 func (c *terms) keptByCodes() string {
 	var with []string
 	if c.Limit+c.PerCustomer != "" {
-		with = append(with, "a limit of their own")
+		with = append(with, "their own limit")
 	}
 	if c.Percent != "" || c.Amount != nil {
-		with = append(with, "a discount of their own")
+		with = append(with, "their own discount")
 	}
 	if c.From != "" {
 		with = append(with, "a later start")
 	}
 	if c.Until != "" {
-		with = append(with, "an earlier end")
+		with = append(with, "an earlier expiration")
 	}
 	if with == nil {
 		return ""

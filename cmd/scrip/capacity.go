@@ -10,26 +10,26 @@ import (
 )
 
 type capacityCmd struct {
-	Rate      *float64      `help:"Redemptions a second, day and night." placeholder:"R"`
-	People    int64         `help:"Customers of one sale, instead of --rate: each of them may have a profile, and as many redeem as there are codes." placeholder:"N"`
-	Within    time.Duration `help:"How long the customers of the sale take to come." placeholder:"TIME" default:"5m"`
-	Codes     int64         `help:"Single-use codes of campaigns." required:"" placeholder:"N"`
-	Cards     int64         `help:"Gift cards, and codes with a limit, dates or a holder of their own." placeholder:"N"`
+	Rate      *float64      `help:"Sustained redemptions per second." placeholder:"R"`
+	People    int64         `help:"Customers in one sale, instead of --rate. Assumes that each has a profile and that every code is redeemed." placeholder:"N"`
+	Within    time.Duration `help:"Period over which the customers arrive." placeholder:"TIME" default:"5m"`
+	Codes     int64         `help:"Single-use campaign codes." required:"" placeholder:"N"`
+	Cards     int64         `help:"Gift cards, and codes with their own limit, dates or owner." placeholder:"N"`
 	Customers int64         `help:"Customers with a profile." placeholder:"N"`
-	Limits    int64         `help:"Counters of limits by customer, device, day, week or month: one for each that has used something." placeholder:"N"`
-	Sessions  int64         `help:"Reservations open at one time." placeholder:"N"`
-	Lines     float64       `help:"Lines of an order, on average, with ids, a name and some metadata." placeholder:"N"`
-	Hours     float64       `help:"Hours of redemptions to hold in memory, at least ${default}." default:"24" placeholder:"H"`
-	Days      float64       `help:"Days of history to hold on disk." default:"365" placeholder:"D"`
+	Limits    int64         `help:"Limit counters in use, per customer, device, day, week or month." placeholder:"N"`
+	Sessions  int64         `help:"Concurrent reservations." placeholder:"N"`
+	Lines     float64       `help:"Average line items per order, each with IDs, a name and some metadata." placeholder:"N"`
+	Hours     float64       `help:"Hours of redemptions to retain in memory, at least ${default}." default:"24" placeholder:"H"`
+	Days      float64       `help:"Days of history to retain on disk." default:"365" placeholder:"D"`
 }
 
 // Run prints what memory and disk a server needs. It asks nobody.
 func (c *capacityCmd) Run(a *app) error {
 	if c.Rate != nil && *c.Rate < 0 || c.Codes < 0 || c.Cards < 0 || c.Customers < 0 || c.Limits < 0 || c.Sessions < 0 || c.Days < 0 || c.Lines < 0 || c.Hours < 24 {
-		return usage(errors.New("numbers must not be negative, and --hours not below 24, for which keys are remembered"))
+		return usage(errors.New("values must not be negative, and --hours must be at least 24, the retention of idempotency keys"))
 	}
 	if (c.People > 0) == (c.Rate != nil) {
-		return usage(errors.New("say --rate R for a steady load, or --people N for one sale"))
+		return usage(errors.New("set --rate R for a steady load, or --people N for one sale"))
 	}
 	if c.Rate == nil {
 		c.ofSale()
@@ -45,10 +45,10 @@ func (c *capacityCmd) Run(a *app) error {
 		t.field("Limits and reservations", rounded(uint64(need.Limits)))
 		t.field("Set --memory-budget", rounded(uint64(need.Budget)))
 		if need.Shards > 1 {
-			t.field("Servers, each with its part of the codes", need.Shards)
+			t.field("Servers to partition the codes across", need.Shards)
 		}
-		t.field("Memory of the process", rounded(uint64(need.Resident)))
-		t.field("History, a day", rounded(uint64(need.HistoryDay)))
+		t.field("Process memory", rounded(uint64(need.Resident)))
+		t.field("History per day", rounded(uint64(need.HistoryDay)))
 		t.field(c.diskLabel(), rounded(uint64(need.Disk)))
 	})
 }
@@ -74,6 +74,6 @@ func (c *capacityCmd) ofSale() {
 // disk do not say so.
 func (c *capacityCmd) proposeTrial(a *app) {
 	if c.People > 0 && !a.json {
-		a.say("whether this machine is fast enough: scrip bench flash-sale --people %d --within %v --codes %d --runs 1", c.People, bench.Spoken(c.Within), max(c.Codes, 1))
+		a.say("to test this machine's speed: scrip bench flash-sale --people %d --within %v --codes %d --runs 1", c.People, bench.Spoken(c.Within), max(c.Codes, 1))
 	}
 }

@@ -19,51 +19,51 @@ import (
 
 // clusterCmds ask any node, at its ops address.
 type clusterCmds struct {
-	Status       clusterStatusCmd   `cmd:"" help:"Show all nodes: who leads, who is behind, who is missing."`
-	Drain        clusterDrainCmd    `cmd:"" help:"Let a node lead nothing and take no requests, before work on its machine."`
-	Join         clusterJoinCmd     `cmd:"" help:"Let a drained node take part again."`
-	Remove       clusterRemoveCmd   `cmd:"" help:"Take a node out of the cluster for good."`
-	Replace      clusterReplaceCmd  `cmd:"" help:"Let a new node take the place of another one, which may be dead."`
-	Transfer     clusterTransferCmd `cmd:"" help:"Let a node lead."`
-	MemoryBudget clusterBudgetCmd   `cmd:"" help:"Set how much memory the records may take on every node."`
-	CopyRate     clusterRateCmd     `cmd:"" help:"Set how much each node sends in a second to nodes that are new or were away."`
-	SafeToStop   safeToStopCmd      `cmd:"" help:"Say whether the cluster goes on without a node. Exit code 3: no."`
-	Demo         clusterDemoCmd     `cmd:"" help:"Run three nodes on this machine, and redeem while you kill one."`
-	Certs        clusterCertsCmd    `cmd:"" help:"Make certificates for nodes, and the authority that signs them."`
-	Finalize     finalizeCmd        `cmd:"" help:"After an upgrade of all nodes: use the newest formats from now on. There is no way back to older programs."`
+	Status       clusterStatusCmd   `cmd:"" help:"Show each node's role, replication lag and availability."`
+	Drain        clusterDrainCmd    `cmd:"" help:"Move leadership and requests off a node for maintenance."`
+	Join         clusterJoinCmd     `cmd:"" help:"Return a drained node to service."`
+	Remove       clusterRemoveCmd   `cmd:"" help:"Permanently remove a node from the cluster."`
+	Replace      clusterReplaceCmd  `cmd:"" help:"Replace a running or failed node with a new one."`
+	Transfer     clusterTransferCmd `cmd:"" help:"Transfer leadership to a node."`
+	MemoryBudget clusterBudgetCmd   `cmd:"" help:"Set the memory budget of every node."`
+	CopyRate     clusterRateCmd     `cmd:"" help:"Limit the bytes per second that each node sends to new or recovering nodes."`
+	SafeToStop   safeToStopCmd      `cmd:"" help:"Check whether the cluster stays available without a node. Exits with 3 if not."`
+	Demo         clusterDemoCmd     `cmd:"" help:"Run three local nodes under load to try failover."`
+	Certs        clusterCertsCmd    `cmd:"" help:"Create node certificates and their certificate authority (CA)."`
+	Finalize     finalizeCmd        `cmd:"" help:"Enable the latest data formats after upgrading all nodes. Prevents downgrades."`
 }
 
 // clusterWait is what commands have that wait for a change.
 type clusterWait struct {
 	opsConnection
-	Timeout time.Duration `help:"How long to wait until it is done. It goes on by itself in any case." default:"10m"`
+	Timeout time.Duration `help:"How long to wait for completion. The operation continues after the timeout." default:"10m"`
 }
 
 type (
 	clusterDrainCmd struct {
 		clusterWait
-		Node string `arg:"" help:"Name of the node."`
+		Node string `arg:"" help:"Node name."`
 	}
 	clusterJoinCmd     clusterDrainCmd
 	clusterRemoveCmd   clusterDrainCmd
 	clusterTransferCmd clusterDrainCmd
 	clusterReplaceCmd  struct {
 		clusterWait
-		Node string `arg:"" name:"old" help:"Name of the node that leaves."`
-		New  string `arg:"" help:"Name of the one that takes its place. The same name is right for a node that came back with an empty disk."`
+		Node string `arg:"" name:"old" help:"Name of the node to replace."`
+		New  string `arg:"" help:"Name of the replacement. Use the same name for a node that returned with an empty disk."`
 	}
 	safeToStopCmd struct {
 		opsConnection
-		Node string `arg:"" help:"Name of the node."`
+		Node string `arg:"" help:"Node name."`
 	}
 	finalizeCmd      struct{ opsConnection }
 	clusterBudgetCmd struct {
 		opsConnection
-		Size byteSize `arg:"" help:"Such as 8GiB. Every node must have so much."`
+		Size byteSize `arg:"" help:"Size, such as 8GiB. Every node must have this much memory."`
 	}
 	clusterRateCmd struct {
 		opsConnection
-		Size byteSize `arg:"" help:"Such as 20MiB. It is 64MiB unless you change it."`
+		Size byteSize `arg:"" help:"Bytes per second, such as 20MiB. Initially 64MiB."`
 	}
 )
 
@@ -139,7 +139,7 @@ func (c *clusterWait) change(a *app, change engine.ClusterChange, done func(befo
 		select {
 		case <-time.After(clusterLook):
 		case <-ctx.Done():
-			return fmt.Errorf("it is not done yet, and goes on; scrip cluster status shows how far it is: %w", ctx.Err())
+			return fmt.Errorf("the operation is still in progress; follow it with scrip cluster status: %w", ctx.Err())
 		}
 	}
 }
@@ -178,7 +178,7 @@ func troubles(s *engine.ClusterStatus) (text string) {
 
 type clusterStatusCmd struct {
 	opsConnection
-	Watch bool `help:"Print it again every two seconds, until Ctrl-C."`
+	Watch bool `help:"Refresh every two seconds until Ctrl-C."`
 }
 
 // clusterWatch is the pause of --watch.
@@ -229,7 +229,7 @@ func showCluster(t *table, s *engine.ClusterStatus) {
 		}
 		state := n.State
 		if state == engine.NodeNoVote {
-			state = "without a vote"
+			state = "non-voting"
 		}
 		more := slices.DeleteFunc([]string{n.Trouble, reasons, n.NoVote}, func(text string) bool { return text == "" })
 		if n.DiskLow {
@@ -244,7 +244,7 @@ func showCluster(t *table, s *engine.ClusterStatus) {
 			more = append([]string{"replaces " + n.Replaces}, more...)
 		}
 		if end := n.CertificateEnds; end != nil && time.Until(*end) < certificateWarn {
-			more = append(more, "its certificate ends on "+end.Format(time.DateOnly))
+			more = append(more, "its certificate expires on "+end.Format(time.DateOnly))
 		}
 		t.row(n.Name, state, yesNo(n.Ready), n.Version, free, n.Address, strings.Join(more, "; "))
 	}
@@ -267,7 +267,7 @@ func showCluster(t *table, s *engine.ClusterStatus) {
 	}
 	if isNewer(s) {
 		t.blank()
-		t.row("All nodes run a newer version. If there is no way back: scrip cluster finalize")
+		t.row("All nodes run a newer version. Once you no longer need to downgrade, run: scrip cluster finalize")
 	}
 }
 
@@ -283,7 +283,7 @@ func refusals(s *engine.ClusterStatus) (all []string) {
 		}
 	}
 	for _, why := range order {
-		all = append(all, "refused by "+strings.Join(of[why], ", ")+", redemptions too: "+why)
+		all = append(all, "rejected by "+strings.Join(of[why], ", ")+", including redemptions: "+why)
 	}
 	return all
 }
@@ -297,7 +297,7 @@ func isNewer(s *engine.ClusterStatus) bool {
 
 // copyText says what a node gets.
 func copyText(c *engine.ClusterCopy) string {
-	text := fmt.Sprintf("gets %s from %s: %s", c.What, c.From, rounded(uint64(c.SentBytes)))
+	text := fmt.Sprintf("receiving %s from %s: %s", c.What, c.From, rounded(uint64(c.SentBytes)))
 	if c.Bytes > 0 {
 		text += " of " + rounded(uint64(c.Bytes))
 	}
@@ -330,7 +330,7 @@ func (c *safeToStopCmd) Run(a *app) error {
 	if err := c.ask(ctx, http.MethodGet, "/cluster/safe-to-stop", url.Values{"node": {c.Node}}, &answer); err != nil {
 		return err
 	}
-	return a.show(answer, func(t *table) { t.row("The cluster goes on without " + c.Node + ".") })
+	return a.show(answer, func(t *table) { t.row("The cluster stays available without " + c.Node + ".") })
 }
 
 func (c *clusterBudgetCmd) Run(a *app) error {
@@ -338,7 +338,7 @@ func (c *clusterBudgetCmd) Run(a *app) error {
 }
 
 func (c *clusterRateCmd) Run(a *app) error {
-	return c.setSize(a, engine.ClusterCopyRate, c.Size, "Each node sends at most "+c.Size.String()+" a second of snapshots and history.")
+	return c.setSize(a, engine.ClusterCopyRate, c.Size, "Each node sends snapshots and history at up to "+c.Size.String()+" per second.")
 }
 
 // setSize changes a size that holds for the whole cluster.

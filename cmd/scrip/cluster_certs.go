@@ -23,10 +23,10 @@ import (
 
 // clusterCertsCmd makes what nodes prove their names with, for who has no authority of his own.
 type clusterCertsCmd struct {
-	Dir     string        `arg:"" help:"Folder for the files. An authority that is there signs again."`
-	Nodes   []string      `arg:"" help:"Names of nodes."`
-	Cluster string        `help:"Id of a cluster that exists: scrip cluster status shows it. Without one a new cluster gets its id from its certificates." placeholder:"ID"`
-	Valid   time.Duration `help:"How long the certificates of the nodes are valid." default:"8760h"`
+	Dir     string        `arg:"" help:"Output directory. An existing CA in it is reused."`
+	Nodes   []string      `arg:"" help:"Node names."`
+	Cluster string        `help:"ID of an existing cluster, from scrip cluster status. If omitted, a new cluster takes its ID from its certificates." placeholder:"ID"`
+	Valid   time.Duration `help:"Validity period of the node certificates." default:"8760h"`
 }
 
 const (
@@ -65,7 +65,7 @@ func (c *clusterCertsCmd) Run(a *app) error {
 	}{cluster, c.Dir, c.Nodes}
 	return a.show(out, func(t *table) {
 		t.field("Cluster", cluster)
-		t.field("Authority", c.path(authorityName, ".crt")+"; its key signs for any node: keep it off the machines of the nodes")
+		t.field("Authority", c.path(authorityName, ".crt")+"; its key can sign a certificate for any node, so do not store it on the nodes")
 		for _, node := range c.Nodes {
 			t.field(node, c.path(node, ".crt")+" "+c.path(node, ".key"))
 		}
@@ -88,11 +88,11 @@ func (c *clusterCertsCmd) authority() (*authority, error) {
 			Subject: pkix.Name{CommonName: cluster}, IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign})
 	}
 	if err != nil {
-		return nil, fmt.Errorf("the authority in %s: %w", c.Dir, err)
+		return nil, fmt.Errorf("CA in %s: %w", c.Dir, err)
 	}
 	key, ok := pair.PrivateKey.(crypto.Signer)
 	if has := pair.Leaf.Subject.CommonName; !ok || c.Cluster != "" && c.Cluster != has {
-		return nil, usage(fmt.Errorf("the authority in %s is of cluster %s: give another folder for %s", c.Dir, has, c.Cluster))
+		return nil, usage(fmt.Errorf("the CA in %s belongs to cluster %s: use another directory for %s", c.Dir, has, c.Cluster))
 	}
 	return &authority{pair.Leaf, key}, nil
 }
@@ -100,7 +100,7 @@ func (c *clusterCertsCmd) authority() (*authority, error) {
 // issue makes a key and a certificate in the files of a name. Without an authority it signs itself.
 func (c *clusterCertsCmd) issue(name string, life time.Duration, by *authority, cert *x509.Certificate) (*authority, error) {
 	if name != authorityName && strings.ContainsAny(name, "/\\ ") || by != nil && name == authorityName {
-		return nil, usage(fmt.Errorf("%q is no name of a node", name))
+		return nil, usage(fmt.Errorf("%q is not a valid node name", name))
 	}
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {

@@ -23,10 +23,10 @@ import (
 
 // clusterDemoCmd is `make cluster`.
 type clusterDemoCmd struct {
-	Data   string        `help:"Folder for the data of the nodes." default:"./data/cluster" placeholder:"DIR"`
-	Port   int           `help:"The nodes take requests on this port and the two above it, operators from ten above it on, and other nodes from twenty above." default:"8101"`
-	Rest   time.Duration `help:"How long after its end a node is started again." default:"10s"`
-	Rounds int           `hidden:"" help:"End after so many reports."`
+	Data   string        `help:"Directory for the nodes' data." default:"./data/cluster" placeholder:"DIR"`
+	Port   int           `help:"First of three API ports. Ops ports start 10 higher, and cluster ports 20 higher." default:"8101"`
+	Rest   time.Duration `help:"Delay before a stopped node is restarted." default:"10s"`
+	Rounds int           `hidden:"" help:"Exit after this many reports."`
 }
 
 const (
@@ -154,7 +154,7 @@ func (d *clusterDemo) connect() (*client.Client, credentials, error) {
 			select {
 			case err := <-n.ended:
 				n.cmd = nil
-				return nil, key, fmt.Errorf("node %s ended (%w): see %s", n.name, err, filepath.Join(d.Data, n.name+".log"))
+				return nil, key, fmt.Errorf("node %s exited (%w): see %s", n.name, err, filepath.Join(d.Data, n.name+".log"))
 			default:
 			}
 		}
@@ -216,17 +216,17 @@ func (d *clusterDemo) explain(cl *client.Client, key credentials) (before uses, 
 	if err != nil {
 		return before, err
 	}
-	d.say("Three nodes hold the same data in %s. Any of them redeems:\n", d.Data)
+	d.say("Three nodes replicate the data in %s. You can redeem on any of them:\n", d.Data)
 	for _, n := range d.nodes {
 		d.say("  %s", (&demoCode{yourCode}).curl(n.api, key))
 	}
 	leader := s.Groups[len(s.Groups)-1].Leader
 	for _, n := range d.nodes {
 		if n.name == leader {
-			d.say("\nNow %s leads. Kill it in another terminal, and see that the others go on:\n\n  kill -9 %d\n", n.name, n.cmd.Process.Pid)
+			d.say("\nThe leader is %s. Kill it from another terminal to see the others take over:\n\n  kill -9 %d\n", n.name, n.cmd.Process.Pid)
 		}
 	}
-	d.say("It is started again after %v. Ctrl-C ends all.\n", d.Rest)
+	d.say("It restarts after %v. Ctrl-C stops all nodes.\n", d.Rest)
 	return before, nil
 }
 
@@ -284,7 +284,7 @@ func (d *clusterDemo) watch(ctx context.Context) {
 		for i, n := range d.nodes {
 			d.tend(i, n)
 		}
-		leader := "nobody leads"
+		leader := "no leader"
 		if s, err := d.status(ctx); err == nil && s.Groups[len(s.Groups)-1].Leader != "" {
 			leader = s.Groups[len(s.Groups)-1].Leader + " leads"
 		}
@@ -312,13 +312,13 @@ func (d *clusterDemo) tend(i int, n *demoNode) {
 			n.began = time.Now()
 			return
 		}
-		d.say("%s is started again, with process id %d", n.name, n.cmd.Process.Pid)
+		d.say("%s restarted with process ID %d", n.name, n.cmd.Process.Pid)
 		return
 	}
 	select {
 	case err := <-n.ended:
 		n.cmd, n.began = nil, time.Now()
-		d.say("%s has ended (%v)", n.name, err)
+		d.say("%s exited (%v)", n.name, err)
 	default:
 	}
 }
@@ -332,7 +332,7 @@ func (d *clusterDemo) audit(cl *client.Client, before uses) error {
 		return err
 	}
 	demo, yours := now.demo-before.demo, now.yours-before.yours
-	d.say("\n%d redemptions were answered, and the code was used %d times. By your lines yours was used: %d.", d.done, demo, yours)
+	d.say("\n%d redemptions were acknowledged, and the code was used %d times. Uses of your code: %d.", d.done, demo, yours)
 	if d.failed == 0 && int64(d.done) != demo {
 		return errors.New("these numbers must be equal")
 	}

@@ -20,16 +20,16 @@ func TestDemoOfACluster(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p.until(t, "It is started again")
+	p.until(t, "It restarts")
 	if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
 		t.Fatal(err)
 	}
-	p.until(t, leader+" has ended")
-	p.until(t, leader+" is started again")
+	p.until(t, leader+" exited")
+	p.until(t, leader+" restarted")
 	p.signal(t, syscall.SIGTERM)
 	// It compares what was answered with what the code says.
 	code, all := p.end(t), strings.Join(p.said, "\n")
-	if code != codeDone || !strings.Contains(all, " redemptions were answered") || strings.Contains(all, " failed: ") || !strings.Contains(all, "yours was used: 1.") {
+	if code != codeDone || !strings.Contains(all, " redemptions were acknowledged") || strings.Contains(all, " failed: ") || !strings.Contains(all, "Uses of your code: 1.") {
 		t.Errorf("exit %d\n%s\n%s", code, all, p.err.String())
 	}
 }

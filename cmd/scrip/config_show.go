@@ -14,7 +14,7 @@ type configCmd struct {
 // would do when called the same way.
 type configShowCmd struct {
 	serverSettings
-	Effective bool `help:"Also those that have their default, and where each value comes from."`
+	Effective bool `help:"Include defaults, and show the source of each value."`
 }
 
 // setting is one line of config show.

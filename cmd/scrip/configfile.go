@@ -111,13 +111,13 @@ func (r *fileResolver) read(m *yaml.Node) (errs []error) {
 		key, value := m.Content[i], m.Content[i+1]
 		switch _, twice := r.values[key.Value]; {
 		case !slices.Contains(known, key.Value):
-			text := fmt.Sprintf("line %d: there is no setting %q", key.Line, key.Value)
+			text := fmt.Sprintf("line %d: unknown setting %q", key.Line, key.Value)
 			if near := wire.Nearest(key.Value, known); near != "" {
 				text += fmt.Sprintf("; did you mean %q?", near)
 			}
 			errs = append(errs, errors.New(text))
 		case twice:
-			errs = append(errs, fmt.Errorf("line %d: %s stands here twice", key.Line, key.Value))
+			errs = append(errs, fmt.Errorf("line %d: %s is set twice", key.Line, key.Value))
 		case value.Kind != yaml.ScalarNode || value.Tag == "!!null":
 			errs = append(errs, fmt.Errorf("line %d: %s must have one value", key.Line, key.Value))
 		default:

@@ -32,7 +32,7 @@ func (c *connection) credentials(a *app) (credentials, error) {
 		return credentials{}, usage(err)
 	}
 	if (c.AppID == "") != (token == "") {
-		return credentials{}, usage(errors.New("--app-id and --app-token come together"))
+		return credentials{}, usage(errors.New("--app-id and --app-token must be set together"))
 	}
 	warnOfToken(a, c.AppToken, "app-token")
 	given := credentials{AppID: c.AppID, AppToken: token, URL: c.Server}
@@ -77,11 +77,11 @@ func (c *connection) complete(given credentials) (credentials, error) {
 		return given, nil
 	}
 	if !ok || local.AppID == "" {
-		return given, usage(fmt.Errorf("no server key: give --app-id and --app-token, or with --data the data directory of the server (%s has no %s)",
+		return given, usage(fmt.Errorf("no API key: set --app-id and --app-token, or point --data at the server's data directory (%s has no %s)",
 			c.Data, credentialsFile))
 	}
 	if !local.isFor(given.URL) {
-		return given, usage(fmt.Errorf("the key in %s is for %s, not for %s: give --app-id and --app-token", c.Data, local.URL, given.URL))
+		return given, usage(fmt.Errorf("the key in %s is for %s, not for %s: set --app-id and --app-token", c.Data, local.URL, given.URL))
 	}
 	given.AppID, given.AppToken, given.OpsURL = local.AppID, local.AppToken, local.OpsURL
 	return given, nil

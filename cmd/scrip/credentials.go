@@ -43,7 +43,7 @@ func (c *credentials) isShort() bool {
 }
 
 // errBrokenCredentials: what lies there is empty or was cut, and holds no key.
-var errBrokenCredentials = errors.New("it cannot be read: scrip keys create --offline --role ADMIN makes another")
+var errBrokenCredentials = errors.New("it cannot be read: create a new key with scrip keys create --offline --role ADMIN")
 
 // readCredentials returns those of a data directory; ok is false if there are
 // none, and if the file is broken, which err says then.
@@ -85,7 +85,7 @@ func firstCredentials(ctx context.Context, s *serverSettings, log *slog.Logger) 
 	kept, ok, err := readCredentials(s.Data)
 	place := placeNew(os.Link) // fails if another process was quicker
 	if errors.Is(err, errBrokenCredentials) {
-		log.Warn("the credentials file is broken and taken as missing", "error", err)
+		log.Warn("ignoring the corrupt credentials file", "error", err)
 		place, err = os.Rename, nil
 	}
 	if err != nil || ok {
@@ -105,7 +105,7 @@ func firstCredentials(ctx context.Context, s *serverSettings, log *slog.Logger) 
 		return given, err
 	}
 	if given.AppID != "" && len(given.AppToken) < chosenCharsMin && len(s.Join) == 0 { // a cluster has its key already
-		return given, usage(fmt.Errorf("the token of the first key (SCRIP_APP_TOKEN) can be guessed: it must have at least %d characters, better %d, as openssl rand -hex 32 gives them",
+		return given, usage(fmt.Errorf("the token of the first key (SCRIP_APP_TOKEN) can be guessed: it must have at least %d characters, preferably %d; generate one with openssl rand -hex 32",
 			chosenCharsMin, engine.TokenCharsMin))
 	}
 	if err := engine.MayBegin(ctx, engine.Config{Dir: s.Data, Backup: s.backupSettings.config(), Cluster: s.cluster(), Logger: slog.New(slog.DiscardHandler)}); err != nil {

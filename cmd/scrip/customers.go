@@ -1,8 +1,8 @@
 package main
 
 type customersCmd struct {
-	Import customersImportCmd `cmd:"" help:"Change or create customers from a CSV file or a workbook."`
-	Export customersExportCmd `cmd:"" help:"Write all customers to a file that an import reads, on another server, too."`
+	Import customersImportCmd `cmd:"" help:"Create or update customers from a CSV or Excel file."`
+	Export customersExportCmd `cmd:"" help:"Export all customers to a file that any Scrip server can import."`
 }
 
 type customersImportCmd struct {
@@ -17,7 +17,7 @@ func (c *customersImportCmd) Run(a *app) error {
 
 type customersExportCmd struct {
 	connection
-	File string `arg:"" optional:"" default:"-" help:"The file; - is standard output."`
+	File string `arg:"" optional:"" default:"-" help:"Output file, or - for standard output."`
 }
 
 // Run writes every column that an import reads.

@@ -45,7 +45,7 @@ func refuseForeign(dir string) error {
 	if n := len(foreign) - foreignShown; n > 0 {
 		foreign, more = foreign[:foreignShown], fmt.Sprintf(" and %d more", n)
 	}
-	return fmt.Errorf("%s has no data of Scrip, but %q%s: give --data a directory of its own", dir, foreign, more)
+	return fmt.Errorf("%s is not a Scrip data directory and contains %q%s: point --data at a dedicated directory", dir, foreign, more)
 }
 
 // hasData reports whether a directory is one of Scrip's, or cannot be looked at, which its opening explains.
@@ -79,9 +79,9 @@ func withAccess(err error, dir string) error {
 	}
 	switch {
 	case errors.Is(err, fs.ErrPermission):
-		return fmt.Errorf("%w: this process runs as the user %s, who has to own %s with all that is in it, and to be let through the folders above", err, ownName(), dir)
+		return fmt.Errorf("%w: this process runs as the user %s, who must own %s and its contents, and have access to its parent directories", err, ownName(), dir)
 	case errors.Is(err, syscall.EROFS):
-		return fmt.Errorf("%w: mount it for writing. If it was, Linux has found an error of the disk: read the kernel's log first", err)
+		return fmt.Errorf("%w: mount it read-write. If it already was, Linux has detected a disk error: check the kernel log first", err)
 	}
 	return err
 }

@@ -61,9 +61,9 @@ func TestWhoMayNotUseTheDataDirectoryIsToldWhy(t *testing.T) {
 			t.Errorf("%s: %v, want %q", path, err, want)
 		}
 	}
-	f("/srv/scrip/cluster.secret", syscall.EACCES, ", who has to own /srv/scrip with all that is in it, and to be let through the folders above")
-	f("/srv", syscall.EACCES, "let through the folders above")
-	f("/srv/scrip/replica/LOCK", syscall.EROFS, "read the kernel's log first")
+	f("/srv/scrip/cluster.secret", syscall.EACCES, ", who must own /srv/scrip and its contents, and have access to its parent directories")
+	f("/srv", syscall.EACCES, "access to its parent directories")
+	f("/srv/scrip/replica/LOCK", syscall.EROFS, "check the kernel log first")
 	f("/etc/scrip/n1.key", syscall.EACCES, "permission denied")
 	f("/srv/scrip", syscall.ENOTDIR, "not a directory")
 }
@@ -81,7 +81,7 @@ func TestADataDiskThatIsNotMounted(t *testing.T) {
 	}
 	for _, more := range []string{"--ops-token=auto", "--demo"} {
 		r := call(t, "serve", "--data", in("data"), "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0", "--backup-to", in("kept"), more)
-		if r.code != codeNotDone || !strings.Contains(r.err, "is the disk of the data mounted?") || !strings.Contains(r.err, "give --backup-to another place") {
+		if r.code != codeNotDone || !strings.Contains(r.err, "is the data disk mounted?") || !strings.Contains(r.err, "use a different --backup-to") {
 			t.Errorf("%s: %v", more, r)
 		}
 	}

@@ -53,11 +53,11 @@ func makeDemo(ctx context.Context, s *serverSettings, log *slog.Logger) error {
 		Logger: slog.New(slog.DiscardHandler), Clock: past, HeartbeatTimeout: demoBeat, Starting: ctx, Version: version,
 	})
 	if err != nil {
-		return fmt.Errorf("make the demo: %w", err)
+		return fmt.Errorf("create the demo: %w", err)
 	}
 	shop := newDemoShop(e, past, now)
 	if err := errors.Join(shop.live(ctx), e.Close()); err != nil {
-		return fmt.Errorf("make the demo: %w", err)
+		return fmt.Errorf("create the demo: %w", err)
 	}
 	if err := copyDemo(files, "demo", s.Data); err != nil {
 		return fmt.Errorf("write the demo: %w", err)
@@ -125,7 +125,7 @@ func placeDemo(dir string) error {
 	for _, e := range made {
 		// Two first starts at the same instant: the one that comes second has lost.
 		if _, err := os.Lstat(filepath.Join(dir, e.Name())); err == nil {
-			return errors.Join(fmt.Errorf("%s has data already: start again", dir), os.RemoveAll(from))
+			return errors.Join(fmt.Errorf("%s already has data: restart the server", dir), os.RemoveAll(from))
 		}
 		if err := os.Rename(filepath.Join(from, e.Name()), filepath.Join(dir, e.Name())); err != nil {
 			return err

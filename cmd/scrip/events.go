@@ -12,16 +12,16 @@ import (
 )
 
 type eventsCmds struct {
-	List    eventsCmd        `cmd:"" default:"withargs" help:"Print what happens, one event a line."`
-	Trigger eventsTriggerCmd `cmd:"" help:"Send a test event to webhooks and queues, and say what they answer."`
+	List    eventsCmd        `cmd:"" default:"withargs" help:"Print events, one per line."`
+	Trigger eventsTriggerCmd `cmd:"" help:"Send a test event to webhooks and queues, and show their responses."`
 }
 
 type eventsCmd struct {
 	connection
-	Follow bool   `help:"Go on with what happens, until Ctrl-C."`
-	Cursor string `help:"Begin after this cursor; without it, at the oldest event, or with --follow now." placeholder:"CURSOR" xor:"start"`
+	Follow bool   `help:"Stream new events until Ctrl-C."`
+	Cursor string `help:"Start after this cursor. Defaults to the oldest event, or to now with --follow." placeholder:"CURSOR" xor:"start"`
 	All    bool   `name:"from-beginning" help:"With --follow, begin at the oldest event." xor:"start"`
-	Limit  int    `help:"Print so many events; 0 means all there are. Not with --follow." default:"20" placeholder:"N"`
+	Limit  int    `help:"Maximum number of events, or 0 for all. Does not apply to --follow." default:"20" placeholder:"N"`
 }
 
 func (c *eventsCmd) Run(a *app) error {
@@ -29,7 +29,7 @@ func (c *eventsCmd) Run(a *app) error {
 		return usage(errors.New("--limit must not be negative"))
 	}
 	if c.All && !c.Follow {
-		return usage(errors.New("--from-beginning goes with --follow; a list begins there by itself"))
+		return usage(errors.New("--from-beginning requires --follow; lists already start at the oldest event"))
 	}
 	cl, err := c.client(a)
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 type eventsTriggerCmd struct {
 	connection
 	Type string `arg:"" help:"Type of the event, such as redemption.succeeded."`
-	To   string `help:"Send it to this webhook or queue, too, or to all that want the type." placeholder:"ID|all"`
+	To   string `help:"Also send it to this webhook or queue, or to all that subscribe to the type." placeholder:"ID|all"`
 }
 
 func (c *eventsTriggerCmd) Run(a *app) error {
@@ -25,7 +25,7 @@ func (c *eventsTriggerCmd) Run(a *app) error {
 		return err
 	}
 	if len(sent.Receivers) == 0 && sent.Listeners == 0 {
-		a.say("scrip: nobody has got %s: start scrip webhook listen, or name a receiver with --to", c.Type)
+		a.say("scrip: no receiver for %s: start scrip webhook listen, or select one with --to", c.Type)
 	}
 	err = a.show(sent, func(t *table) {
 		for _, r := range sent.Receivers {

@@ -20,8 +20,8 @@ const (
 	codeUnavailable = 7
 )
 
-const exitCodesHelp = "Exit codes: 0 done, 1 not done, 2 wrong usage, 3 refused by the rules, 4 not found, " +
-	"5 not allowed, 6 unknown (ask again with the same key), 7 unavailable."
+const exitCodesHelp = "Exit codes: 0 done, 1 not done, 2 wrong usage, 3 refused by the rules, 4 not " +
+	"found, 5 not allowed, 6 unknown (retry with the same key), 7 unavailable."
 
 // usageError is a mistake in how scrip was called.
 type usageError struct{ err error }
@@ -30,7 +30,7 @@ func (e *usageError) Error() string { return e.err.Error() }
 func (e *usageError) Unwrap() error { return e.err }
 
 // errPartly ends a verb that did its work but for some rows, which it has told.
-var errPartly = errors.New("some rows were not done")
+var errPartly = errors.New("some rows failed")
 
 // exitCode is the one place where an error gets its code. The order matters: an
 // unknown outcome is unknown whatever else is known about it, and a code that

@@ -46,9 +46,9 @@ func TestExitCodes(t *testing.T) {
 		}
 		f(refusal(info.Key), want, info.Key)
 	}
-	f(refusal(wire.KeyOutcomeUnknown), codeUnknown, "ask again with --key k-1")
-	f(reply{502, "<html>"}, codeUnknown, "ask again with --key k-1")
-	f(reply{200, "<html>"}, codeUnknown, "ask again with --key k-1")
+	f(refusal(wire.KeyOutcomeUnknown), codeUnknown, "retry with --key k-1")
+	f(reply{502, "<html>"}, codeUnknown, "retry with --key k-1")
+	f(reply{200, "<html>"}, codeUnknown, "retry with --key k-1")
 }
 
 // Without this nobody can ask again after an unknown outcome: the key was drawn
@@ -96,23 +96,23 @@ func TestUsage(t *testing.T) {
 	f("expected", "redeem")
 	f("unknown flag", "redeem", "X", "--custmer", "a")
 	f("--output", "version", "-o", "xml")
-	f(`--people: "200,000" is no whole number: write 200000`, "capacity", "--people", "200,000", "--codes", "1")
-	f(`--codes: "10k" is no whole number, such as 20000`, "capacity", "--people", "2", "--codes", "10k")
+	f(`--people: "200,000" is not an integer: use 200000`, "capacity", "--people", "200,000", "--codes", "1")
+	f(`--codes: "10k" is not an integer such as 20000`, "capacity", "--people", "2", "--codes", "10k")
 	f("--customer: a value is missing", "redeem", "X", "--customer")
 	f("--customer: a value is missing; write --customer=--amount", "redeem", "X", "--customer", "--amount", "5")
 	f("--limit: a value is missing; write --limit=-1", "voucher", "set", "X", "--limit", "-1")
 	f("if -5 is a code, write -- before it", "voucher", "-5")
-	f("no server key", "redeem", "X", "--data", t.TempDir())
-	f("come together", "redeem", "X", "--app-id", "a")
+	f("no API key", "redeem", "X", "--data", t.TempDir())
+	f("must be set together", "redeem", "X", "--app-id", "a")
 	f("http://host:port", "redeem", "X", "--server", "localhost:8080", "--app-id", "a", token)
 	f("no such file", "redeem", "X", "--app-id", "a", "--app-token", "@/does/not/exist")
 	f("is empty", "redeem", "X", "--app-id", "a", "--app-token", "@"+write(t, "token", "\n"))
 	f("--now", "explain", "X", "--now", "tomorrow")
-	f("goes with --follow", "events", "--from-beginning")
+	f("requires --follow", "events", "--from-beginning")
 	f("--cursor", "events", "--follow", "--from-beginning", "--cursor", "c1")
 	f("--since", "refusals", "--since", "yesterday")
 	f("not counted by code", "refusals", "--counts", "--code", "X")
-	f("goes with --counts", "refusals", "--step", "day")
+	f("requires --counts", "refusals", "--step", "day")
 	f("--limit", "refusals", "--limit", "-1")
 	f("--to", "liability", "--to", "yesterday")
 	f("--count", "generate", "--campaign", "c", "--count", "0")
@@ -132,7 +132,7 @@ func TestCapacityWithoutRedemptions(t *testing.T) {
 
 // Without this --help ends like an error, and packagers' scripts fail.
 func TestHelpAndVersion(t *testing.T) {
-	if r := call(t, "--help"); r.code != 0 || !strings.Contains(r.out, "6 unknown (ask again with the same key)") {
+	if r := call(t, "--help"); r.code != 0 || !strings.Contains(r.out, "6 unknown (retry with the same key)") {
 		t.Errorf("%v", r)
 	}
 	if r := call(t, "import", "--help"); r.code != 0 || !strings.Contains(r.out, "--dry-run") || !strings.Contains(r.out, "scrip import undo --help") {
@@ -169,7 +169,7 @@ func TestCtrlCWhileAJobRuns(t *testing.T) {
 		}
 	}
 	r := callUntil(t, ctx, server.connected(t, "import", write(t, "codes.csv", "Code\nA\n"), "--campaign", "summer")...)
-	if r.code != codeNotDone || !strings.Contains(r.err, "the job aa_1 goes on at the server") {
+	if r.code != codeNotDone || !strings.Contains(r.err, "the job aa_1 continues on the server") {
 		t.Errorf("%v", r)
 	}
 }

@@ -5,8 +5,8 @@ import "github.com/scrip-engine/scrip/wire"
 type explainCmd struct {
 	connection
 	cart
-	Code string `arg:"" help:"The code, or the id of a promotion tier or stack."`
-	Now  when   `help:"Decide for this instant, or the beginning of this day, instead of the present." placeholder:"TIME"`
+	Code string `arg:"" help:"Code, or ID of a promotion tier or stack."`
+	Now  when   `help:"Evaluate at this time, or at the start of this date, instead of now." placeholder:"TIME"`
 }
 
 // Run prints the checks. That the code could not be redeemed is the answer, and
@@ -32,7 +32,7 @@ func (c *explainCmd) Run(a *app) error {
 func showExplanation(t *table, e *wire.ExplainResponse) {
 	verdict := "would be redeemed"
 	if !e.Valid {
-		verdict = "would be refused: " + e.Key
+		verdict = "would be declined: " + e.Key
 	}
 	t.field("Code", e.Code)
 	t.field("Result", verdict)
@@ -47,7 +47,7 @@ func showExplanation(t *table, e *wire.ExplainResponse) {
 	}
 	showPoints(t, e.LoyaltyCard)
 	t.blank()
-	t.row("CHECK", "", "REFUSED WITH", "FOUND", "WANTED")
+	t.row("CHECK", "", "DECLINED WITH", "FOUND", "WANTED")
 	showChecks(t, e.Checks)
 	for i := range e.Redeemables {
 		one := &e.Redeemables[i]
@@ -65,7 +65,7 @@ func showChecks(t *table, checks []wire.ExplainCheck) {
 func passedText(passed wire.Opt[bool]) string {
 	switch ok, known := passed.Get(); {
 	case !known:
-		return "not asked"
+		return "not checked"
 	case ok:
 		return "passed"
 	}

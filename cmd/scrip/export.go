@@ -13,15 +13,15 @@ import (
 
 type exportCmd struct {
 	connection
-	Object   string   `arg:"" help:"What to export: codes, as an import on another server reads them, or voucher, redemption, customer, voucher_transactions, product, sku and the like."`
-	Fields   []string `help:"Columns; without it, the few that identify an object." placeholder:"NAME,…"`
-	Campaign string   `help:"Only what belongs to this campaign."`
-	Filters  string   `help:"Conditions in JSON." placeholder:"JSON"`
-	Keep     string   `help:"Of voucher with --campaign: write only the free codes, and hand them out no more. Say what for." placeholder:"PURPOSE"`
-	Order    string   `help:"Field to sort by, with - before it for descending." placeholder:"FIELD"`
+	Object   string   `arg:"" help:"Data to export: codes (for import on another server), or an object type such as voucher, redemption, customer, voucher_transactions, product or sku."`
+	Fields   []string `help:"Columns to export. Defaults to the identifying columns." placeholder:"NAME,…"`
+	Campaign string   `help:"Filter by campaign."`
+	Filters  string   `help:"Filters, as JSON." placeholder:"JSON"`
+	Keep     string   `help:"For voucher with --campaign: export only unassigned codes and reserve them for this purpose, so they are no longer assigned." placeholder:"PURPOSE"`
+	Order    string   `help:"Sort field. Prefix with - for descending order." placeholder:"FIELD"`
 	Format   string   `help:"csv or jsonl." default:"csv" enum:"csv,jsonl"`
-	For      string   `help:"spreadsheet: text that a spreadsheet would run or change has an apostrophe before it, which an import removes. So are files; standard output is for programs." enum:",programs,spreadsheet" default:""`
-	Output   string   `short:"f" name:"file" help:"Write to this file; - is standard output." default:"-" placeholder:"FILE"`
+	For      string   `help:"With spreadsheet, text that a spreadsheet would evaluate or alter is prefixed with an apostrophe, which imports remove. Defaults to spreadsheet for files and programs for standard output." enum:",programs,spreadsheet" default:""`
+	Output   string   `short:"f" name:"file" help:"Output file, or - for standard output." default:"-" placeholder:"FILE"`
 }
 
 // Run waits for the file, loads it and deletes it on the server.
@@ -76,7 +76,7 @@ func (c *exportCmd) sheet(w io.Writer) io.Writer {
 // codes writes all codes with everything that an import reads.
 func (c *exportCmd) codes(a *app, cl *client.Client) error {
 	if len(c.Fields) > 0 || c.Keep != "" || c.Filters != "" || c.Order != "" || c.Format != wire.ExportCSV {
-		return usage(errors.New("codes are written whole, as CSV: of --fields, --filters, --keep, --order and --format nothing goes with them. Choose columns of voucher"))
+		return usage(errors.New("codes are always exported in full as CSV, without --fields, --filters, --keep, --order or --format. To select columns, export voucher"))
 	}
 	err := saveAs(a, c.Output, func(w io.Writer) error { return cl.ExportCSV(a.ctx, c.Campaign, c.sheet(w)) })
 	if err == nil && c.Output != "-" && !a.json {
@@ -100,7 +100,7 @@ func canSave(path string) error {
 // besides makes the file that is to become path. An error names the path that was given.
 func besides(path string) (*os.File, error) {
 	if about, err := os.Stat(path); err == nil && about.IsDir() {
-		return nil, usage(fmt.Errorf("%s is a folder: name a file", path))
+		return nil, usage(fmt.Errorf("%s is a directory: specify a file", path))
 	}
 	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+newSuffix+"*")
 	var failed *os.PathError

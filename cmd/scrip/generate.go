@@ -11,15 +11,15 @@ import (
 
 type generateCmd struct {
 	connection
-	Campaign string `required:"" help:"Name or id of the campaign that gets the codes."`
-	Count    int64  `required:"" help:"How many codes."`
-	Pattern  string `help:"Form of the codes, such as SUMMER-####-####: each # is a random character. Without it, the campaign's." placeholder:"PATTERN"`
-	Create   string `help:"If there is no such campaign, create it from this JSON file." placeholder:"FILE"`
-	Rule     string `help:"Id of a validation rule that the campaign follows from now on, before the codes are there." placeholder:"ID"`
-	CSV      string `name:"csv" help:"Afterwards, write all codes of the campaign to this file; - is stdout." placeholder:"OUT"`
-	PINs     string `name:"pins" help:"Draw a PIN for each code, and write the new codes with their PINs to this file, for who prints the cards." placeholder:"OUT"`
-	For      string `help:"Who opens this file. For a spreadsheet, text that it would run or change has an apostrophe before it, which an import removes." enum:"programs,spreadsheet" default:"programs"`
-	Key      string `help:"Idempotency key: the same key never generates twice. Drawn if empty; after exit code 6, ask again with it." placeholder:"KEY"`
+	Campaign string `required:"" help:"Name or ID of the target campaign."`
+	Count    int64  `required:"" help:"Number of codes."`
+	Pattern  string `help:"Code pattern, such as SUMMER-####-####, where each # is a random character. Defaults to the campaign's pattern." placeholder:"PATTERN"`
+	Create   string `help:"Create the campaign from this JSON file if it does not exist." placeholder:"FILE"`
+	Rule     string `help:"ID of a validation rule to assign to the campaign before the codes are created." placeholder:"ID"`
+	CSV      string `name:"csv" help:"Afterwards, export all of the campaign's codes to this file, or - for standard output." placeholder:"OUT"`
+	PINs     string `name:"pins" help:"Generate a PIN for each code, and write the new codes and PINs to this file for printing." placeholder:"OUT"`
+	For      string `help:"File consumer. With spreadsheet, text that a spreadsheet would evaluate or alter is prefixed with an apostrophe, which imports remove." enum:"programs,spreadsheet" default:"programs"`
+	Key      string `help:"Idempotency key, generated if omitted. After exit code 6, retry with the same key." placeholder:"KEY"`
 }
 
 // generateReport is what a generation came to.
@@ -41,7 +41,7 @@ func (c *generateCmd) Run(a *app) error {
 		return usage(errors.New("--csv - and -o json would both write to stdout"))
 	}
 	if c.PINs == "-" || c.PINs != "" && c.PINs == c.CSV {
-		return usage(errors.New("--pins needs a file of its own"))
+		return usage(errors.New("--pins requires a separate file"))
 	}
 	cl, err := c.client(a)
 	if err != nil {
@@ -74,8 +74,8 @@ func (c *generateCmd) Run(a *app) error {
 			t.field("Created", report.Created)
 			t.field("Failed", report.Failed)
 			t.field("Code", report.Code)
-			t.field("Codes in", report.CSV)
-			t.field("PINs in", report.PINs)
+			t.field("Codes file", report.CSV)
+			t.field("PINs file", report.PINs)
 			t.field("Job", report.Job)
 		})
 	}

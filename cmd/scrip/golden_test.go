@@ -193,7 +193,7 @@ func TestImport(t *testing.T) {
 	campaign := write(t, "campaign.json", `{"name":"another name","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":500}}}`)
 	args := server.connected(t, "import", file, "--campaign", "summer sale", "--create", campaign)
 	r := call(t, args...)
-	if r.code != codeNotDone || !strings.HasPrefix(r.err, "created the campaign summer sale (camp_1)\n1 rejected: duplicate_found, as row 3, A-2\n") {
+	if r.code != codeNotDone || !strings.HasPrefix(r.err, "created the campaign summer sale (camp_1)\n1 rejected: duplicate_found, such as row 3, A-2\n") {
 		t.Errorf("%v", r)
 	}
 	golden(t, "import.text", strings.ReplaceAll(r.out, filepath.Dir(file), "DIR"))

@@ -5,8 +5,8 @@ import (
 )
 
 type guessersCmd struct {
-	Ls     guessersListCmd   `cmd:"" help:"List networks, customers and public keys with codes that could not be applied lately."`
-	Forget guessersForgetCmd `cmd:"" help:"Let one of them go on at once."`
+	Ls     guessersListCmd   `cmd:"" help:"List networks, customers and public keys with recent failed code attempts."`
+	Forget guessersForgetCmd `cmd:"" help:"Unblock a network, customer or public key."`
 }
 
 type guessersListCmd struct{ connection }
@@ -22,7 +22,7 @@ func (c *guessersListCmd) Run(a *app) error {
 		return err
 	}
 	return a.show(list.Data, func(t *table) {
-		t.row("ID", "WRONG GUESSES", "SINCE", "STOPPED UNTIL")
+		t.row("ID", "FAILED ATTEMPTS", "SINCE", "BLOCKED UNTIL")
 		for _, g := range list.Data {
 			t.row(g.ID, g.WrongGuesses, g.Since, g.StoppedUntil)
 		}
@@ -31,7 +31,7 @@ func (c *guessersListCmd) Run(a *app) error {
 
 type guessersForgetCmd struct {
 	connection
-	ID string `arg:"" help:"Its id in the list, or any address of the network."`
+	ID string `arg:"" help:"ID from scrip guessers ls, or any address in the network."`
 }
 
 func (c *guessersForgetCmd) Run(a *app) error {

@@ -44,7 +44,7 @@ func TestAServerEndsWithItsTerminal(t *testing.T) {
 	}
 	_, at := p.err.await(t, 0, `"msg":"serving"`)
 	p.signal(t, syscall.SIGHUP) // from somebody, while the terminal is open
-	_, at = p.err.await(t, at, "the settings were read again")
+	_, at = p.err.await(t, at, "configuration reloaded")
 	if err := screen.Close(); err != nil {
 		t.Fatal(err)
 	}

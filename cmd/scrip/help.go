@@ -35,6 +35,6 @@ func helpOfValue(v *kong.Value) string {
 		return kong.DefaultHelpValueFormatter(v)
 	}
 	said := *v
-	said.Help += " By default " + v.Default + "."
+	said.Help += " Default: " + v.Default + "."
 	return kong.DefaultHelpValueFormatter(&said)
 }

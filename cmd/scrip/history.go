@@ -13,16 +13,16 @@ import (
 )
 
 type historyCmd struct {
-	Import historyImportCmd `cmd:"" help:"Write down what customers ordered and redeemed before you moved here. Import your codes first."`
+	Import historyImportCmd `cmd:"" help:"Import past orders and redemptions from another system. Import your codes first."`
 }
 
 type historyImportCmd struct {
 	connection
-	File      string `arg:"" help:"Orders or redemptions as Shopify, WooCommerce, Magento, Stripe or Voucherify export them, or a list of your own: CSV or .xlsx."`
-	DryRun    bool   `help:"Show how the file is understood and what would come of it. Nothing is changed."`
-	Dates     string `help:"The order of the numbers in dates, if the file does not tell: dmy or mdy." enum:",dmy,mdy" default:""`
-	Answers   string `help:"Answers to the questions about the file, such as 4821b-0937a. A terminal asks for those that are missing."`
-	Customers string `help:"For the orders of Voucherify: its export of customers, with id and source_id." placeholder:"FILE"`
+	File      string `arg:"" help:"CSV or .xlsx file of orders or redemptions from Shopify, WooCommerce, Magento, Stripe, Voucherify or your own system."`
+	DryRun    bool   `help:"Preview the column mapping and results without changing anything."`
+	Dates     string `help:"Date order, if the file is ambiguous: dmy or mdy." enum:",dmy,mdy" default:""`
+	Answers   string `help:"Answers to the import questions, such as 4821b-0937a. In a terminal, you are prompted for missing answers."`
+	Customers string `help:"For Voucherify orders: the customer export, with id and source_id." placeholder:"FILE"`
 }
 
 // Run uploads the file and follows the job. The same file again adds only what is missing.

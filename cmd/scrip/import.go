@@ -19,19 +19,19 @@ import (
 
 type importCmd struct {
 	connection
-	File     string   `arg:"" help:"List of codes: CSV, a workbook (.xlsx) or JSON. - reads standard input."`
-	Campaign string   `help:"Name or id of the campaign that gets the codes. Without it, they go to the campaigns that the file names, or stand alone."`
-	DryRun   bool     `help:"Show how the file is understood and what would come of it. Nothing is created."`
-	From     string   `help:"The program that wrote the file, if its header does not tell." placeholder:"NAME"`
-	Amounts  string   `help:"How money is written: major is 12.50, minor 1250." enum:",major,minor" default:""`
-	Dates    string   `help:"The order of the numbers in dates: dmy, mdy or ymd." enum:",dmy,mdy,ymd" default:""`
-	Drop     []string `help:"Import the codes without what this column says. May be repeated." placeholder:"COLUMN" sep:"none"`
-	Skip     []string `help:"Leave out the codes that would lose what this column says. May be repeated." placeholder:"COLUMN" sep:"none"`
-	Answers  string   `help:"Answers to the questions about the file, such as 4821b-0937a. A terminal asks for those that are missing."`
-	Fix      []string `help:"Correct one row without changing the file: CODE:column=value, CODE:off, CODE:on, CODE:skip, CODE:free_shipping or CODE:undo. 'line 7' may stand for the code. May be repeated." placeholder:"CODE:WHAT" sep:"none"`
-	Create   string   `help:"If there is no such campaign, create it from this JSON file." placeholder:"FILE"`
-	Again    bool     `help:"Import the file once more, though it was imported before: codes were deleted since, or the import was undone."`
-	Rejects  string   `help:"Write the rows that were not imported to this file; without it, FILE.rejects.csv." placeholder:"FILE"`
+	File     string   `arg:"" help:"CSV, Excel (.xlsx) or JSON file of codes, or - for standard input."`
+	Campaign string   `help:"Name or ID of the target campaign. If omitted, codes join the campaigns named in the file or are standalone."`
+	DryRun   bool     `help:"Preview the column mapping and results without creating anything."`
+	From     string   `help:"Source system, if it cannot be detected from the header." placeholder:"NAME"`
+	Amounts  string   `help:"Amount format: major (12.50) or minor (1250)." enum:",major,minor" default:""`
+	Dates    string   `help:"Date order: dmy, mdy or ymd." enum:",dmy,mdy,ymd" default:""`
+	Drop     []string `help:"Import the codes without this column's data. Repeatable." placeholder:"COLUMN" sep:"none"`
+	Skip     []string `help:"Skip codes that would lose this column's data. Repeatable." placeholder:"COLUMN" sep:"none"`
+	Answers  string   `help:"Answers to the import questions, such as 4821b-0937a. In a terminal, you are prompted for missing answers."`
+	Fix      []string `help:"Correct a row without editing the file: CODE:column=value, CODE:off, CODE:on, CODE:skip, CODE:free_shipping or CODE:undo. You can use 'line 7' instead of a code. Repeatable." placeholder:"CODE:WHAT" sep:"none"`
+	Create   string   `help:"Create the campaign from this JSON file if it does not exist." placeholder:"FILE"`
+	Again    bool     `help:"Reimport a file, for example after deleting its codes or undoing the import."`
+	Rejects  string   `help:"Write rejected rows to this file. Defaults to FILE.rejects.csv." placeholder:"FILE"`
 }
 
 // Run uploads the file and follows the job. Its key is the digest of the file and
@@ -92,7 +92,7 @@ func (c *importCmd) send(a *app, cl *client.Client, create *wire.CampaignCreate,
 		done, err := follow(a, cl, job.AsyncActionID, "importing")
 		if job.Replayed && !once && cameToNothing(err) { // what stood in its way may be gone
 			if !a.json {
-				a.say("nothing of it came in then, so it is imported now")
+				a.say("the earlier import created nothing, so the file is being imported again")
 			}
 			if _, err := file.Seek(0, io.SeekStart); err != nil {
 				return fmt.Errorf("read %s: %w", c.File, err)
@@ -101,14 +101,14 @@ func (c *importCmd) send(a *app, cl *client.Client, create *wire.CampaignCreate,
 			continue
 		}
 		if job.Replayed && !a.json {
-			a.say("--again imports it once more")
+			a.say("use --again to reimport it")
 		}
 		if err != nil {
 			c.advise(a, try, err)
 			return err
 		}
 		if job.Questions != nil && !a.json {
-			a.say("The codes were made without an answer to these questions:")
+			a.say("The codes were created with these questions unanswered:")
 			a.sayQuestions(*job.Questions, c.Answers, "scrip import undo "+done.ID, c.command())
 		}
 		return c.report(a, cl, done, metadata)
@@ -255,7 +255,7 @@ func follow(a *app, cl *client.Client, id, what string) (*wire.AsyncAction, erro
 	done, err := cl.Wait(ctx, id, func(job *wire.AsyncAction) {
 		bar.set(job.Progress)
 		if job.WaitsFor != waits && job.WaitsFor != "" {
-			fmt.Fprintln(a.err, "the job waits, and goes on by itself:", job.WaitsFor)
+			fmt.Fprintln(a.err, "the job is paused and will resume automatically:", job.WaitsFor)
 		}
 		waits = job.WaitsFor
 	})
@@ -282,7 +282,7 @@ func stillRuns(ctx context.Context, what, id string, err error) error {
 	if err == nil || ctx.Err() == nil {
 		return err
 	}
-	return fmt.Errorf("stopped waiting; the %s %s goes on at the server: %w", what, id, ctx.Err())
+	return fmt.Errorf("stopped waiting; the %s %s continues on the server: %w", what, id, ctx.Err())
 }
 
 // importReport is what an import came to.
@@ -317,25 +317,25 @@ func (c *importCmd) report(a *app, cl *client.Client, job *wire.AsyncAction, met
 		calm := a.asks() || c.Answers != "" || c.Fix != nil // a program of the first releases learns of them by the exit code
 		var by map[string]int64
 		if by, unwritten = saveRejects(a, cl, job.ID, r.Rejects, calm); unwritten != nil {
-			r.Rejects, unwritten = "", fmt.Errorf("%w; the same command with --rejects FILE writes them there, and imports nothing twice", unwritten)
+			r.Rejects, unwritten = "", fmt.Errorf("%w; rerun the command with --rejects FILE to save them; nothing is imported twice", unwritten)
 		}
 		if r.LeftOut = by[wire.ReasonLeftOut]; calm {
 			r.There = by[wire.KeyDuplicateFound]
 		}
 		if calm && r.Rejected > r.LeftOut+r.There && !a.json {
-			a.say("To bring the rejected rows in, run the command again with --fix; --dry-run says how. The other codes stay as they are.")
+			a.say("To import the rejected rows, rerun the command with --fix; --dry-run shows how. Other codes are not affected.")
 		}
 	}
 	err := a.show(r, func(t *table) {
 		t.field("Created", r.Created)
 		t.field("Rejected", r.Rejected-r.LeftOut-r.There)
 		if r.There > 0 {
-			t.field("There already", r.There)
+			t.field("Existing", r.There)
 		}
 		if r.LeftOut > 0 {
-			t.field("Left out", r.LeftOut)
+			t.field("Skipped", r.LeftOut)
 		}
-		t.field("Rejects in", r.Rejects)
+		t.field("Rejects file", r.Rejects)
 		t.field("Job", r.Job)
 	})
 	if err = errors.Join(err, unwritten); err == nil && r.Rejected > r.LeftOut+r.There {

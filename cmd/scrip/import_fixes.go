@@ -19,43 +19,43 @@ type correction struct{ text, says, asks string }
 
 // Corrections that stand for several, of which one is chosen next: there are more than letters.
 const (
-	forProducts  = "which products, how many"
-	forOneFree   = "one free of several"
-	forCustomers = "who may use it, where"
+	forProducts  = "products and quantities"
+	forOneFree   = "buy X, get one free"
+	forCustomers = "customers and stores"
 )
 
 var corrections = []correction{
-	{text: "as it is"},
-	{text: "switched off", says: wire.FixOff},
-	{text: "switched on", says: wire.FixOn},
-	{text: "leave it out", says: wire.FixSkip},
-	{"least order", "minimum_order_amount", "The least that an order must cost, as 20.00"},
-	{"most off", "discount_amount_limit", "The most that it takes off, as 40.00"},
-	{"uses in all", "redemption_quantity", "How often it can be used: a number, or unlimited"},
-	{text: "once for each customer", says: "redemption_per_customer=1"},
+	{text: "keep unchanged"},
+	{text: "disabled", says: wire.FixOff},
+	{text: "enabled", says: wire.FixOn},
+	{text: "skip this row", says: wire.FixSkip},
+	{"minimum order", "minimum_order_amount", "Minimum order amount, such as 20.00"},
+	{"maximum discount", "discount_amount_limit", "Maximum discount, such as 40.00"},
+	{"total uses", "redemption_quantity", "Redemption limit: a number, or unlimited"},
+	{text: "once per customer", says: "redemption_per_customer=1"},
 	{text: "first order only", says: "first_order=yes"},
-	{"first day", "start_date", "Its first day, as 2027-01-31"},
-	{"last day", "expiration_date", "Its last day, as 2027-01-31, or 12 months after it was issued; nothing for no end"},
-	{"money left", "gift_balance", "What the card has left, as 12.50"},
-	{"what it gives", "value", "What it gives, as 10%, or 5.00 with your currency"},
+	{"first day", "start_date", "Start date, such as 2027-01-31"},
+	{"last day", "expiration_date", "Last valid day, such as 2027-01-31, or 12 months after it was issued; leave empty for no expiration"},
+	{"remaining balance", "gift_balance", "Remaining balance, such as 12.50"},
+	{"discount", "value", "Discount, such as 10%, or 5.00 with your currency"},
 	{text: forProducts},
-	{"another cell", "", "A column of the file and what belongs there, as Status=active; nothing behind = empties it"},
+	{"another cell", "", "Column and value, such as Status=active; omit the value to clear the cell"},
 	{text: "free shipping", says: wire.FixShipping},
-	{"a free item", "free_item", "The product, by the id that it has in your orders"},
+	{"a free item", "free_item", "Product ID, as used in your orders"},
 	{text: forOneFree},
-	{"days of the week", "validity_day_of_week", "On which days, as Tuesday, Mon-Fri or weekends"},
-	{"hours", "validity_hours", "At which hours, as 15:00-17:30"},
+	{"days of the week", "validity_day_of_week", "Valid days, such as Tuesday, Mon-Fri or weekends"},
+	{"hours", "validity_hours", "Valid hours, such as 15:00-17:30"},
 	{text: forCustomers},
-	{"uses so far", "redeemed_quantity", "How often it was used before the import"},
-	{text: "take corrections back", says: wire.FixUndo},
-	{"uses of each customer", "redemption_per_customer", "How often each customer can use it"},
+	{"uses so far", "redeemed_quantity", "Number of uses before the import"},
+	{text: "undo corrections", says: wire.FixUndo},
+	{"uses per customer", "redemption_per_customer", "Redemption limit per customer"},
 	{text: "not with other discounts", says: "exclusive=yes"},
 }
 
 const (
-	asksProducts    = "The ids that they have in your orders, with | between them"
-	asksCollections = "Their names, with commas between them. The import makes a collection of each that Scrip does not have"
-	asksItems       = "How many items, with the free one: 2 for 2x1, 3 for 3 for 2, 6 for buy 5 get the 6th. For the second at half price: 2 50%"
+	asksProducts    = "Product IDs as used in your orders, separated by |"
+	asksCollections = "Comma-separated names. The import creates any missing collections"
+	asksItems       = "Number of items, including the free one: 2 for 2x1, 3 for 3 for 2, 6 for buy 5 get the 6th. For the second at half price: 2 50%"
 )
 
 // correctionWays are those that one stands for.
@@ -65,25 +65,25 @@ var correctionWays = map[string][]correction{
 		{"only for these categories or collections", "collections", asksCollections},
 		{"for all but these products", "except", asksProducts},
 		{"for all but these categories or collections", "except_collections", asksCollections},
-		{"only from so many items on", "minimum_items", "How many of what it is for the order must have"},
+		{"minimum quantity", "minimum_items", "Minimum number of eligible items in the order"},
 		{"only if the order has one of these products", "with_products", asksProducts},
 		{"not at all if the order has one of these products", "without_products", asksProducts},
 	},
 	forCustomers: {
-		{"one customer", "holder", "The e-mail address, the phone with +, or the id that the customer has in your orders"},
-		{"a group, such as members", "segments", "Its name. The import makes a segment of it, if Scrip has none"},
+		{"one customer", "holder", "Email address, phone number starting with +, or customer ID as used in your orders"},
+		{"a group, such as members", "segments", "Segment name. The import creates the segment if it is missing"},
 		{text: "anybody", says: "holder="},
-		{"only in some branches", "campaign", "The name of a campaign that you have made for these branches: docs/guides/point-of-sale.md"},
+		{"only in some stores", "campaign", "Name of an existing campaign restricted to these stores; see docs/guides/point-of-sale.md"},
 	},
 	forOneFree: {
-		{"the cheapest is free or reduced, once an order", "one_free_of", asksItems},
-		{"as often as the order has so many: of six, 3 for 2 gives two", "one_free_in_every", asksItems},
+		{"the cheapest is free or reduced, once per order", "one_free_of", asksItems},
+		{"repeatedly: with six items, 3 for 2 makes two free", "one_free_in_every", asksItems},
 	},
 }
 
 // correct goes through rows, and returns the corrections that somebody has typed.
 func (a *app) correct(rows []wire.ImportRow) (fixes []string, err error) {
-	a.say("\nFor each row type one letter or several. a keeps it as it is, and z all that follow. A later correction replaces an earlier one.")
+	a.say("\nEnter one or more letters for each row: a keeps the row unchanged, and z keeps all remaining rows. A later correction replaces an earlier one.")
 	rows = rejectedFirst(rows)
 	for i := 0; i < len(rows); i++ {
 		if i%10 == 0 {
@@ -100,7 +100,7 @@ func (a *app) correct(rows []wire.ImportRow) (fixes []string, err error) {
 		}
 		these := []wire.ImportRow{row}
 		if alike := slices.DeleteFunc(slices.Clone(rows), func(other wire.ImportRow) bool { return !isAlike(other) }); said != nil && len(alike) > 0 {
-			if line, _ := a.prompt(fmt.Sprintf("  Other rows that say the same: %d. For them, too? (yes or no): ", len(alike))); line == "yes" || line == "y" {
+			if line, _ := a.prompt(fmt.Sprintf("  Matching rows: %d. Apply to them too? (yes or no): ", len(alike))); line == "yes" || line == "y" {
 				these, rows = append(these, alike...), slices.DeleteFunc(rows, isAlike)
 			}
 		}
@@ -223,17 +223,17 @@ func worthWords(row *wire.ImportRow) string {
 			said = append(said, fmt.Sprintf(format, args...))
 		}
 	}
-	add(!v.Active.Or(true), "switched off")
+	add(!v.Active.Or(true), "disabled")
 	add(v.Gift != nil, "a card with %s", row.Money)
 	if d := v.Discount; d != nil {
 		add(d.AmountOff.Set, "%s off", row.Money)
 		oneFree := d.PercentOff.Value == 100_00 && d.AggregatedQuantityLimit.Or(0) == 1
 		add(d.PercentOff.Set && !oneFree, "%g %% off", float64(d.PercentOff.Value)/100)
-		add(!oneFree && d.Effect == wire.EffectApplyToCheapest, "the cheapest item alone")
+		add(!oneFree && d.Effect == wire.EffectApplyToCheapest, "the cheapest item only")
 		add(oneFree, "the cheapest item is free")
 		if d.Buy != nil {
 			add(d.Buy.Repeat.Or(1) == 1, "in an order of %d or more", d.Buy.Quantity.Value)
-			add(d.Buy.Repeat.Or(1) == 1 && d.AggregatedQuantityLimit.Set, "once an order")
+			add(d.Buy.Repeat.Or(1) == 1 && d.AggregatedQuantityLimit.Set, "once per order")
 			add(d.Buy.Repeat.Or(1) > 1, "one in every %d", d.Buy.Quantity.Value)
 		}
 		add(d.UnitType == promo.ShippingUnit, "free shipping")
@@ -254,12 +254,12 @@ func worthWords(row *wire.ImportRow) string {
 	r := &v.Redemption
 	uses, limited := r.Quantity.Get()
 	add(limited || v.Discount != nil && !r.Quantity.Set, "uses left: %d", max(uses, 1)-r.RedeemedQuantity.Or(0))
-	add(r.Quantity.Null && v.Discount != nil, "no limit in all")
-	add(r.PerCustomer.Set, "%d for each customer", r.PerCustomer.Value)
+	add(r.Quantity.Null && v.Discount != nil, "no total limit")
+	add(r.PerCustomer.Set, "%d per customer", r.PerCustomer.Value)
 	add(row.Least != "", "for orders from %s", row.Least)
 	add(row.Except != nil, "not for %s", strings.Join(row.Except, " and "))
 	add(row.Segments != nil, "only by customers in %s", strings.Join(row.Segments, " or "))
-	add(row.Only != nil, "for an order of nothing but %s", strings.Join(row.Only, " and "))
+	add(row.Only != nil, "for an order containing only %s", strings.Join(row.Only, " and "))
 	add(v.Campaign == wire.ExclusiveCampaign, "with no other discount")
 	add(v.Campaign != wire.ExclusiveCampaign && v.Campaign != "", "in the campaign %s", v.Campaign)
 	add(row.With != nil, "in an order with %s", strings.Join(row.With, " or "))
@@ -294,9 +294,9 @@ func forgetRows(shown map[string]bool, fixes []string) {
 
 // sayAnew says a summary, and lists the rows to look at. Of what was shown before it repeats nothing that is as it was.
 func (a *app) sayAnew(summary []string, rows []wire.ImportRow, shown map[string]bool) {
-	before, title := maps.Clone(shown), "\nRows to look at. Scrip does not read remarks:"
+	before, title := maps.Clone(shown), "\nRows to review. Scrip does not interpret notes:"
 	if len(before) > 0 {
-		title = "\nRows that you have corrected, or that have changed. rows shows everything again:"
+		title = "\nCorrected or changed rows. Enter rows to show all again:"
 	}
 	clear(shown)
 	section := func(title string, lines []string) {
@@ -335,5 +335,5 @@ func (a *app) sayReview(rows []wire.ImportRow) {
 			known = append(known, one.says)
 		}
 	}
-	a.say("Behind the colon stands a column of the file with its cell, or one of: %s", strings.Join(known, ", "))
+	a.say("After the colon, use column=value or one of: %s", strings.Join(known, ", "))
 }

@@ -15,7 +15,7 @@ func (a *app) askLosses(refused []string, all []wire.ImportLoss, codes *importCm
 		}
 		a.say("\n%s", oneLine(why))
 		a.sayLosing(all, unquoted(found[1]))
-		a.say("      a  leave the codes out that would lose it\n      b  import them without it")
+		a.say("      a  skip the codes that would lose it\n      b  import them without it")
 		for line, ok := "", true; line != "a" && line != "b"; {
 			switch line, ok = a.prompt("Answer (a or b): "); {
 			case !ok:

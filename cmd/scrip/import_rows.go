@@ -14,8 +14,8 @@ import (
 // listFlags are those of a file whose rows are objects.
 type listFlags struct {
 	connection
-	DryRun  bool   `help:"Show how the file is understood and what would come of it. Nothing is changed."`
-	Answers string `help:"Answers to the questions about the file, such as 4821b-0937a. A terminal asks for those that are missing."`
+	DryRun  bool   `help:"Preview the column mapping and results without changing anything."`
+	Answers string `help:"Answers to the import questions, such as 4821b-0937a. In a terminal, you are prompted for missing answers."`
 }
 
 // run uploads a list of customers, products or SKUs and follows the job, or tries it. verb is the command without its file.
@@ -55,7 +55,7 @@ func importAsking(a *app, cl *client.Client, try trial, answers, command, path s
 		return err
 	}
 	if a.tellRead(job); job.Questions != nil && !a.json {
-		a.say("The rows are imported without an answer to these questions:")
+		a.say("The rows are imported with these questions unanswered:")
 		a.sayQuestions(*job.Questions, answers, command)
 	}
 	return followRows(a, cl, job, path)
@@ -77,7 +77,7 @@ func followRows(a *app, cl *client.Client, job *wire.Accepted, path string) erro
 	show := func(t *table) {
 		t.field("Done", done.Result.DoneCount)
 		t.field("Failed", done.Result.FailedCount)
-		t.field("Rejects in", rejects)
+		t.field("Rejects file", rejects)
 	}
 	if err := errors.Join(a.show(done, show), unwritten); err != nil {
 		return err
@@ -114,7 +114,7 @@ func (a *app) tellRead(job *wire.Accepted) (metadata []string) {
 		return metadata
 	}
 	if job.Replayed {
-		a.say("this file was imported before, and nothing is imported twice: what follows is what came of it then")
+		a.say("this file was imported before and is not imported twice; showing the earlier result")
 	}
 	if job.Notes != nil {
 		for _, note := range *job.Notes {
@@ -137,9 +137,9 @@ func openRows(path string) (*os.File, error) {
 	switch about, err := os.Stat(path); {
 	case err != nil: // Open says it
 	case about.IsDir():
-		return nil, fmt.Errorf("%s is a folder: name one file", path)
+		return nil, fmt.Errorf("%s is a directory: specify one file", path)
 	case about.Size() > coupon.UploadBytesMax:
-		return nil, fmt.Errorf("%s has %d MiB, and a file may have %d: split it, with the header in each part", path, (about.Size()+1<<20-1)>>20, coupon.UploadBytesMax>>20)
+		return nil, fmt.Errorf("%s is %d MiB and the limit is %d: split it, repeating the header in each part", path, (about.Size()+1<<20-1)>>20, coupon.UploadBytesMax>>20)
 	}
 	return os.Open(path)
 }

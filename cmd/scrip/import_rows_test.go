@@ -40,7 +40,7 @@ func TestAListOfCustomersIsTried(t *testing.T) {
 
 // Without this a folder is sent again and again, and then nobody knows what came of it.
 func TestAFolderIsNoFileOfRows(t *testing.T) {
-	if _, err := openRows(t.TempDir()); err == nil || !strings.Contains(err.Error(), "is a folder: name one file") {
+	if _, err := openRows(t.TempDir()); err == nil || !strings.Contains(err.Error(), "is a directory: specify one file") {
 		t.Error(err)
 	}
 }

@@ -87,7 +87,7 @@ func showTried(a *app, r *wire.ImportReport, sums func(*table)) error {
 }
 
 // errRefusedFile ends a dry run of a file that an import would refuse. The reasons were told.
-var errRefusedFile = errors.New("the file would be refused")
+var errRefusedFile = errors.New("the file would be rejected")
 
 func orNothing(field string) string {
 	if field == "" {
@@ -100,7 +100,7 @@ func showSums(t *table, r *wire.ImportReport) {
 	t.field("Codes", r.Codes)
 	t.field("Rejected", r.Rejected)
 	if r.Inactive > 0 {
-		t.field("Switched off", r.Inactive)
+		t.field("Disabled", r.Inactive)
 	}
 	for _, m := range r.Money {
 		t.row(strings.ReplaceAll(m.Of, "_", " "), fmt.Sprintf("%d, from %s to %s", m.Count, m.Smallest, m.Largest), sumOf(m.Sum))
@@ -214,9 +214,9 @@ func (c *importCmd) printCommands(a *app, text string) {
 	if ways[0]+drop == "" {
 		return
 	}
-	intro := "To settle it, run "
+	intro := "To resolve this, run "
 	if strings.Contains(text, "call the column") {
-		intro = "To settle the rest, change the names of the columns, and run "
+		intro = "To resolve the rest, rename the columns and run "
 	}
 	if len(ways) == 1 {
 		a.say("%sthis:", intro)

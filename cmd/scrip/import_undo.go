@@ -12,13 +12,13 @@ import (
 )
 
 type importCmds struct {
-	File importCmd     `cmd:"" default:"withargs" help:"Import a list of codes."`
-	Undo importUndoCmd `cmd:"" help:"Delete the codes that an import or a generation made, but for those that somebody has used."`
+	File importCmd     `cmd:"" default:"withargs" help:"Import codes from a file."`
+	Undo importUndoCmd `cmd:"" help:"Delete the unused codes created by an import or generation job."`
 }
 
 type importUndoCmd struct {
 	connection
-	Job string `arg:"" help:"The job, as scrip import printed it."`
+	Job string `arg:"" help:"Job ID, as printed by scrip import."`
 }
 
 // Run follows the job and shows which codes stay.
@@ -46,12 +46,12 @@ func (c *importUndoCmd) Run(a *app) error {
 	}
 	return errors.Join(err, a.show(done, func(t *table) {
 		t.field("Deleted", result.DoneCount)
-		t.field("Still there", result.FailedCount)
+		t.field("Not deleted", result.FailedCount)
 		for _, f := range result.Failed {
 			t.row(f.Code, cmp.Or(why[f.Code], f.Reason))
 		}
 		if result.FailedTruncated {
-			t.row("…", "and more: /v1/async-actions/"+job.AsyncActionID+"/rejects.csv has all")
+			t.row("…", "and more; see /v1/async-actions/"+job.AsyncActionID+"/rejects.csv")
 		}
 	}))
 }
@@ -60,7 +60,7 @@ func (c *importUndoCmd) Run(a *app) error {
 func whyLeft(a *app, cl *client.Client, job string) (map[string]string, error) {
 	var text bytes.Buffer
 	if err := cl.RejectsCSV(a.ctx, job, &text); err != nil {
-		return nil, fmt.Errorf("read why codes are still there: %w", err)
+		return nil, fmt.Errorf("list the codes that were not deleted: %w", err)
 	}
 	rows, err := csv.NewReader(&text).ReadAll()
 	why := make(map[string]string, len(rows))

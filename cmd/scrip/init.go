@@ -29,7 +29,7 @@ func (c *initCmd) Run(a *app) error {
 		return err
 	}
 	if !made {
-		return errors.New("the data directory " + c.Data + " exists already")
+		return errors.New("the data directory " + c.Data + " already exists")
 	}
 	out := struct {
 		Data        string `json:"data"`
@@ -39,7 +39,7 @@ func (c *initCmd) Run(a *app) error {
 	}{c.Data, filepath.Join(c.Data, credentialsFile), key.AppID, len(status.Shards)}
 	return a.show(out, func(t *table) {
 		t.field("Data", out.Data)
-		t.field("Key in", out.Credentials)
+		t.field("Credentials", out.Credentials)
 		t.field("App id", out.AppID)
 		t.field("Shards", out.Shards)
 	})

@@ -8,13 +8,13 @@ import (
 )
 
 type jobsCmd struct {
-	Ls     jobsListCmd   `cmd:"" help:"List the newest jobs: imports, generations and changes of many."`
-	Cancel jobsCancelCmd `cmd:"" help:"End a job before it has done all. What it has done stays done."`
+	Ls     jobsListCmd   `cmd:"" help:"List recent import, generation and bulk update jobs."`
+	Cancel jobsCancelCmd `cmd:"" help:"Cancel a job. Completed work is not undone."`
 }
 
 type jobsListCmd struct {
 	connection
-	Limit int `help:"How many." default:"20" placeholder:"N"`
+	Limit int `help:"Maximum number of jobs." default:"20" placeholder:"N"`
 }
 
 func (c *jobsListCmd) Run(a *app) error {
@@ -28,7 +28,7 @@ func (c *jobsListCmd) Run(a *app) error {
 		return err
 	}
 	return a.show(list.Data, func(t *table) {
-		t.row("ID", "JOB", "STATUS", "PERCENT", "SINCE", "CAMPAIGN", "WHY IT WAITS")
+		t.row("ID", "JOB", "STATUS", "PERCENT", "SINCE", "CAMPAIGN", "WAIT REASON")
 		for _, j := range list.Data {
 			t.row(j.ID, j.Type, jobStatus(&j), j.Progress, j.CreatedAt, j.Campaign, inShort(j.WaitsFor))
 		}
@@ -53,7 +53,7 @@ func jobStatus(j *wire.AsyncAction) string {
 
 type jobsCancelCmd struct {
 	connection
-	Job string `arg:"" help:"The job, as scrip jobs ls shows it."`
+	Job string `arg:"" help:"Job ID, from scrip jobs ls."`
 }
 
 // Run waits until nothing of the job is on its way any more, and says what it has done.
@@ -79,6 +79,6 @@ func (c *jobsCancelCmd) Run(a *app) error {
 	return a.show(over, func(t *table) {
 		t.field("Status", jobStatus(over))
 		t.field("Done", result.DoneCount)
-		t.field("Left alone", result.FailedCount)
+		t.field("Unchanged", result.FailedCount)
 	})
 }

@@ -38,7 +38,7 @@ func TestTimeoutEndsTheWaitForAJob(t *testing.T) {
 	f := func(left string, args ...string) {
 		t.Helper()
 		r := call(t, server.connected(t, append(args, "--timeout", "300ms")...)...)
-		if r.code != codeNotDone || !strings.Contains(r.err, left+" goes on at the server") {
+		if r.code != codeNotDone || !strings.Contains(r.err, left+" continues on the server") {
 			t.Errorf("%v: %+v", args, r)
 		}
 	}

@@ -10,28 +10,28 @@ import (
 )
 
 type keysCmd struct {
-	Create keysCreateCmd `cmd:"" help:"Make a server key, or with the role CLIENT a public key. Its token is printed once."`
-	Shop   keysShopCmd   `cmd:"" help:"Make a key for a shop, and print it with the address, to paste into the environment of the shop."`
-	Ls     keysListCmd   `cmd:"" help:"List the keys."`
-	Rotate keysRotateCmd `cmd:"" help:"Give a key a second token beside the first, to change over without a gap."`
-	Revoke keysRevokeCmd `cmd:"" help:"End a key at once."`
+	Create keysCreateCmd `cmd:"" help:"Create an API key, or a public key with the CLIENT role. The token is shown only once."`
+	Shop   keysShopCmd   `cmd:"" help:"Create an API key for a shop, and print it with the server URL as environment variables."`
+	Ls     keysListCmd   `cmd:"" help:"List API keys."`
+	Rotate keysRotateCmd `cmd:"" help:"Add a second token to a key, to rotate it without downtime."`
+	Revoke keysRevokeCmd `cmd:"" help:"Revoke a key immediately."`
 
-	EndTokens keysEndTokensCmd `cmd:"" help:"End every bearer token at once: another key signs them from now on. For after a leak of the data directory or a backup."`
+	EndTokens keysEndTokensCmd `cmd:"" help:"Revoke all bearer tokens by replacing the signing key. Use this if a data directory or backup has leaked."`
 }
 
 type keysCreateCmd struct {
 	connection
-	Name string `help:"What the key is for."`
-	Role string `help:"What it may do (${enum}). CHECKOUT validates, reserves, redeems and gives back; SHOP also writes orders, customers and products." enum:"ADMIN,USER,VIEWER,CHECKOUT,SHOP,CLIENT,MANAGEMENT" default:"USER"`
+	Name string `help:"Descriptive name of the key."`
+	Role string `help:"Role (${enum}). CHECKOUT can validate, reserve, redeem and roll back; SHOP can also write orders, customers and products." enum:"ADMIN,USER,VIEWER,CHECKOUT,SHOP,CLIENT,MANAGEMENT" default:"USER"`
 	Key  string `help:"Idempotency key." placeholder:"KEY"`
 
-	Scope   []string `help:"An area that the key is for, as offers, or offers:read; may be given several times. Without it, all that the role may do." placeholder:"AREA"`
-	Network []string `help:"A network that it opens from, as 192.0.2.0/24; may be given several times. Without it, everywhere." placeholder:"CIDR"`
-	Expires when     `help:"Its last day, as 2027-01-31, or when it ends by itself, as 2027-01-31T12:00:00Z." placeholder:"TIME"`
+	Scope   []string `help:"Restrict the key to a scope, such as offers or offers:read. Repeatable. Defaults to everything the role allows." placeholder:"AREA"`
+	Network []string `help:"Restrict the key to a network, such as 192.0.2.0/24. Repeatable. Defaults to any network." placeholder:"CIDR"`
+	Expires when     `help:"Last valid day (2027-01-31) or expiration time (2027-01-31T12:00:00Z)." placeholder:"TIME"`
 
-	Offline bool   `help:"Make it in the data directory itself, whose server is stopped: the way in where no key opens it."`
-	ByOps   bool   `help:"Ask the server at its ops address: the same way in while it runs, and for the nodes of a cluster."`
-	Ops     string `help:"That address; without it, the one in DATA/credentials.json, else http://127.0.0.1:8081." placeholder:"URL" env:"SCRIP_OPS"`
+	Offline bool   `help:"Create the key directly in a stopped server's data directory, to recover access."`
+	ByOps   bool   `help:"Create the key through the ops port, to recover access to a running server or cluster."`
+	Ops     string `help:"Ops URL. Defaults to the one in DATA/credentials.json, then http://127.0.0.1:8081." placeholder:"URL" env:"SCRIP_OPS"`
 
 	opsProof
 }
@@ -61,7 +61,7 @@ func (c *keysCreateCmd) Run(a *app) error {
 
 type keysRotateCmd struct {
 	connection
-	ID  string `arg:"" help:"The key's id, key_…"`
+	ID  string `arg:"" help:"Key ID (key_…)."`
 	Key string `help:"Idempotency key." placeholder:"KEY"`
 }
 
@@ -89,7 +89,7 @@ func (c *keysRotateCmd) keep(a *app, key *wire.APIKey) error {
 		return err
 	}
 	if c.Server != "" && !kept.isFor(c.Server) {
-		a.say("scrip: %s/%s has a key %s for %s, and is left as it is", c.Data, credentialsFile, key.AppID, kept.URL)
+		a.say("scrip: %s/%s has a key %s for %s and was not changed", c.Data, credentialsFile, key.AppID, kept.URL)
 		return nil
 	}
 	kept.AppToken = key.Secret
@@ -116,7 +116,7 @@ func (a *app) showKey(key *wire.APIKey) error {
 
 type keysRevokeCmd struct {
 	connection
-	ID string `arg:"" help:"The key's id, key_…"`
+	ID string `arg:"" help:"Key ID (key_…)."`
 }
 
 func (c *keysRevokeCmd) Run(a *app) error {

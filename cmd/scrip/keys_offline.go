@@ -21,7 +21,7 @@ func (c *keysCreateCmd) offline(a *app) (err error) {
 	ring, err := engine.OpenKeyring(engine.Config{Dir: c.Data,
 		Logger: slog.New(slog.NewTextHandler(a.err, &slog.HandlerOptions{Level: slog.LevelError}))})
 	if errors.Is(err, raftstore.ErrLocked) {
-		return fmt.Errorf("a server is using %s: stop it first, or ask it with --by-ops instead of --offline", c.Data)
+		return fmt.Errorf("a server is using %s: stop it first, or use --by-ops instead of --offline", c.Data)
 	}
 	if err != nil {
 		return withAccess(err, c.Data)
@@ -89,5 +89,5 @@ func (c *keysEndTokensCmd) Run(a *app) error {
 	if err := c.ask(a.ctx, http.MethodPost, "/signing-key", nil, &done); err != nil {
 		return err
 	}
-	return a.show(done, func(t *table) { t.field("Bearer tokens", "ended; new ones are signed with another key") })
+	return a.show(done, func(t *table) { t.field("Bearer tokens", "revoked; new tokens are signed with a new key") })
 }

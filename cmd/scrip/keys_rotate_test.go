@@ -32,7 +32,7 @@ func TestRotatingTheKeptKeyKeepsTheWayIn(t *testing.T) {
 	}
 	again := serveOn(t, dir, dir)
 	again.stop(t)
-	if said := strings.Join(again.said, ""); strings.Contains(said, credentialsFile) || !strings.Contains(again.err.String(), "opens this directory no longer") {
+	if said := strings.Join(again.said, ""); strings.Contains(said, credentialsFile) || !strings.Contains(again.err.String(), "is no longer valid") {
 		t.Errorf("%s\n%s", said, again.err.String())
 	}
 }
@@ -48,7 +48,7 @@ func TestAStartGoesOnWithoutBrokenCredentials(t *testing.T) {
 	s := start(t, nil, "serve", "--data", dir, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0", "-o", "json")
 	s.until(t, "{")
 	(&served{process: s}).stop(t)
-	if !strings.Contains(s.err.String(), "taken as missing") || strings.Contains(strings.Join(s.said, ""), credentialsFile) {
+	if !strings.Contains(s.err.String(), "ignoring the corrupt credentials file") || strings.Contains(strings.Join(s.said, ""), credentialsFile) {
 		t.Errorf("%q\n%s", s.said, s.err.String())
 	}
 }

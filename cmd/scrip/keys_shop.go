@@ -12,8 +12,8 @@ import (
 
 type keysShopCmd struct {
 	connection
-	Name string `help:"Which shop it is for." default:"shop"`
-	URL  string `help:"The address of Scrip as the shop reaches it; without it, the one that this command asks." placeholder:"URL"`
+	Name string `help:"Name of the shop." default:"shop"`
+	URL  string `help:"URL at which the shop reaches Scrip. Defaults to the URL that this command uses." placeholder:"URL"`
 }
 
 // shopEnvironment is what a shop needs to ask Scrip, by the names of its variables.
@@ -25,7 +25,7 @@ type shopEnvironment struct {
 
 func (c *keysShopCmd) Run(a *app) error {
 	if u, err := url.Parse(c.URL); c.URL != "" && (err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" || strings.ContainsAny(c.URL, " '\"`$;&|<>()\\#?")) {
-		return usage(fmt.Errorf("--url %q is no address like https://scrip.example.com", c.URL))
+		return usage(fmt.Errorf("--url %q is not a URL such as https://scrip.example.com", c.URL))
 	}
 	asked, err := c.credentials(a)
 	if err != nil {
@@ -45,11 +45,11 @@ func (c *keysShopCmd) Run(a *app) error {
 		return err
 	}
 	if key.Secret == "" { // the answer to a retry has none
-		return fmt.Errorf("the key %s was made, and its token was lost on the way: revoke it, and run this again", key.ID)
+		return fmt.Errorf("the key %s was created, but its token was lost in transit: revoke it and rerun this command", key.ID)
 	}
-	a.say("scrip: the key %s is for the project %s, which counts in %s. Its token is not shown again", key.ID, project.Name, project.Currency)
+	a.say("scrip: the key %s is for the project %s, whose currency is %s. Its token will not be shown again", key.ID, project.Name, project.Currency)
 	if !project.CancelRollsBack {
-		a.say("scrip: the connectors give back what a cancelled order has taken. A checkout of your own rolls it back, or you switch on cancel_rolls_back in the settings of the project")
+		a.say("scrip: connectors roll back the redemptions of cancelled orders. In a custom checkout, roll them back yourself or enable cancel_rolls_back in the project settings")
 	}
 	first, _, _ := strings.Cut(asked.URL, ",")
 	env := shopEnvironment{strings.TrimSuffix(cmp.Or(c.URL, first), "/"), key.AppID, key.Secret}

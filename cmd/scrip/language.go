@@ -13,8 +13,8 @@ import (
 )
 
 type languageCmds struct {
-	English languageEnglishCmd `cmd:"" help:"Print all texts in English, as the file that you translate."`
-	Check   languageCheckCmd   `cmd:"" help:"Say which texts of a file cannot be used, and which it lacks."`
+	English languageEnglishCmd `cmd:"" help:"Print the English strings as a translation template."`
+	Check   languageCheckCmd   `cmd:"" help:"Report invalid and missing translations in a language file."`
 }
 
 type languageEnglishCmd struct{}
@@ -40,8 +40,8 @@ func (*languageEnglishCmd) Run(a *app) error {
 }
 
 type languageCheckCmd struct {
-	File    string `arg:"" help:"The file, called by its language: fr.json, pt-BR.json."`
-	Missing bool   `help:"Name each text that is missing."`
+	File    string `arg:"" help:"Language file, named by its language tag: fr.json, pt-BR.json."`
+	Missing bool   `help:"List every missing translation."`
 }
 
 // Run fails if a text cannot be used. It asks nobody.
@@ -63,7 +63,7 @@ func (c *languageCheckCmd) Run(a *app) error {
 	err = a.show(found, func(t *table) {
 		t.field("Language", l.Tag+", "+l.Name)
 		for _, why := range l.Unfit {
-			t.field("Left out", why)
+			t.field("Skipped", why)
 		}
 		if !c.Missing {
 			t.field("Missing", len(l.Missing))
@@ -74,7 +74,7 @@ func (c *languageCheckCmd) Run(a *app) error {
 		}
 	})
 	if err == nil && len(l.Unfit) > 0 {
-		err = fmt.Errorf("%s has texts that cannot be used: they stay English", c.File)
+		err = fmt.Errorf("%s has invalid translations, which fall back to English", c.File)
 	}
 	return err
 }
@@ -94,7 +94,7 @@ func readLanguages(folder string, log *slog.Logger) (languages.Set, error) {
 	}
 	for _, l := range all {
 		if len(l.Unfit) > 0 {
-			log.Warn("some texts of a language cannot be used and stay English: scrip language check names them", "language", l.Tag, "texts", len(l.Unfit), "first", l.Unfit[0])
+			log.Warn("invalid translations fall back to English; list them with scrip language check", "language", l.Tag, "texts", len(l.Unfit), "first", l.Unfit[0])
 		}
 	}
 	return all, nil

@@ -11,10 +11,10 @@ import (
 
 type liabilityCmd struct {
 	connection
-	Campaign string `help:"Only of this campaign, by its name or id." placeholder:"NAME"`
-	From     when   `help:"The first day, as 2026-11-01, or the instant of opening; before the first card without it." placeholder:"TIME"`
-	To       when   `help:"The day or the instant of closing, of which nothing is in it yet; now without it." placeholder:"TIME"`
-	Cards    string `help:"Write what each card held at closing to this file, as CSV for a spreadsheet; - is standard output, for programs." placeholder:"FILE"`
+	Campaign string `help:"Filter by campaign name or ID." placeholder:"NAME"`
+	From     when   `help:"Start date (2026-11-01) or time. Defaults to before the first card was issued." placeholder:"TIME"`
+	To       when   `help:"End date or time, exclusive. Defaults to now." placeholder:"TIME"`
+	Cards    string `help:"Write each card's closing balance to this CSV file, escaped for spreadsheets. Use - for unescaped standard output." placeholder:"FILE"`
 }
 
 // Run prints what is owed on gift cards, and what changed it.
@@ -41,7 +41,7 @@ func (c *liabilityCmd) Run(a *app) error {
 // last row. Where not all money was sold, it says below what is owed on which.
 func showLiability(t *table, owed *wire.Liability) {
 	if len(owed.Data) == 0 {
-		t.row("Nothing is owed, and nothing moved.")
+		t.row("No outstanding liability or transactions.")
 	}
 	for _, row := range []struct {
 		name   string

@@ -36,49 +36,49 @@ const signalEcho = time.Second
 // grammar is the command line. Kong reads it by reflection.
 type grammar struct {
 	Config string `help:"Read settings from this YAML file." placeholder:"FILE" env:"SCRIP_CONFIG"`
-	Output string `short:"o" help:"Print text for people, or JSON (${enum})." enum:"text,json" default:"text" env:"SCRIP_OUTPUT"`
-	Ask    string `help:"If a change needs a second person, ask for the release, with this reason." placeholder:"REASON"`
+	Output string `short:"o" help:"Output format (${enum})." enum:"text,json" default:"text" env:"SCRIP_OUTPUT"`
+	Ask    string `help:"If the change requires approval, request it with this reason." placeholder:"REASON"`
 
 	AsksVersion versionFlag `name:"version" hidden:"" help:"Print the version."`
 
-	Serve     serveCmd     `cmd:"" help:"Serve the API on a data directory."`
-	Init      initCmd      `cmd:"" help:"Make a data directory and its first key, without serving."`
+	Serve     serveCmd     `cmd:"" help:"Run the server."`
+	Init      initCmd      `cmd:"" help:"Create a data directory and its first API key without starting the server."`
 	Import    importCmds   `cmd:"" help:"Import codes from a file, or undo an import."`
-	Generate  generateCmd  `cmd:"" help:"Generate codes of a campaign."`
-	Publish   publishCmd   `cmd:"" help:"Give each customer of a segment or a file a code of a campaign."`
-	Export    exportCmd    `cmd:"" help:"Write vouchers, redemptions, customers or ledgers to a file."`
+	Generate  generateCmd  `cmd:"" help:"Generate codes for a campaign."`
+	Publish   publishCmd   `cmd:"" help:"Assign a campaign code to each customer in a segment or file."`
+	Export    exportCmd    `cmd:"" help:"Export vouchers, redemptions, customers or ledgers."`
 	Customers customersCmd `cmd:"" help:"Import and export customers."`
 	Products  productsCmd  `cmd:"" help:"Import products and SKUs."`
 	History   historyCmd   `cmd:"" help:"Import the orders and redemptions of another system."`
 	Redeem    redeemCmd    `cmd:"" help:"Redeem a code."`
-	Campaign  campaignCmds `cmd:"" help:"Show a campaign, or change it."`
-	Voucher   voucherCmds  `cmd:"" help:"Show a voucher, or change it."`
-	Order     orderCmd     `cmd:"" help:"Show an order: its items, and what was redeemed on it."`
-	Explain   explainCmd   `cmd:"" help:"Say why a code could be redeemed, or why not. Changes nothing."`
-	Offers    offersCmd    `cmd:"" help:"Say what a customer may use on a cart, the best deal first."`
-	Keys      keysCmd      `cmd:"" help:"Manage server keys."`
-	Projects  projectsCmd  `cmd:"" help:"Make projects, and list them."`
-	Audit     auditCmd     `cmd:"" help:"Who has changed what."`
-	Staff     staffCmd     `cmd:"" help:"Let people into the console."`
+	Campaign  campaignCmds `cmd:"" help:"Show or update a campaign."`
+	Voucher   voucherCmds  `cmd:"" help:"Create, show or update a voucher."`
+	Order     orderCmd     `cmd:"" help:"Show an order's items and redemptions."`
+	Explain   explainCmd   `cmd:"" help:"Explain why a code would be accepted or declined, without redeeming it."`
+	Offers    offersCmd    `cmd:"" help:"List a customer's eligible offers for a cart, best first."`
+	Keys      keysCmd      `cmd:"" help:"Manage API keys."`
+	Projects  projectsCmd  `cmd:"" help:"Create and list projects."`
+	Audit     auditCmd     `cmd:"" help:"Export and verify the audit log."`
+	Staff     staffCmd     `cmd:"" help:"Manage console access."`
 	Jobs      jobsCmd      `cmd:"" help:"List jobs, or cancel one."`
-	Requests  requestsCmd  `cmd:"" help:"List what waits for a second person, and release or decline it."`
-	Guessers  guessersCmd  `cmd:"" help:"Show who tries codes through public keys, and let somebody go on."`
-	Events    eventsCmds   `cmd:"" help:"Print what happens, one event a line, or try whether events arrive."`
-	Webhook   webhookCmds  `cmd:"" help:"Try a receiver of webhooks on this machine."`
-	Refusals  refusalsCmd  `cmd:"" help:"Print what was refused lately, or count it."`
-	Liability liabilityCmd `cmd:"" help:"Say what is owed on gift cards, and what changed it."`
+	Requests  requestsCmd  `cmd:"" help:"List, approve and decline approval requests."`
+	Guessers  guessersCmd  `cmd:"" help:"List and unblock clients tracked by brute-force protection."`
+	Events    eventsCmds   `cmd:"" help:"Print events, or send a test event."`
+	Webhook   webhookCmds  `cmd:"" help:"Test a webhook receiver locally."`
+	Refusals  refusalsCmd  `cmd:"" help:"List or count recently declined redemptions."`
+	Liability liabilityCmd `cmd:"" help:"Report outstanding gift card liability and its changes."`
 	Status    statusCmd    `cmd:"" help:"Show the state of a running server."`
-	Cluster   clusterCmds  `cmd:"" help:"Show the nodes of a cluster, and change which there are."`
+	Cluster   clusterCmds  `cmd:"" help:"Manage cluster nodes."`
 	Backup    backupCmds   `cmd:"" help:"Back up a running server, or verify a backup."`
-	Restore   restoreCmd   `cmd:"" help:"Make a data directory from a backup."`
-	Bench     benchCmd     `cmd:"" help:"Measure a server, and audit what it answered."`
-	Capacity  capacityCmd  `cmd:"" help:"Say what memory and disk a load needs."`
-	Language  languageCmds `cmd:"" help:"Add a language to English and German."`
-	Settings  configCmd    `cmd:"" name:"config" help:"Show the settings of serve."`
+	Restore   restoreCmd   `cmd:"" help:"Restore a data directory from a backup."`
+	Bench     benchCmd     `cmd:"" help:"Benchmark a server and audit its responses."`
+	Capacity  capacityCmd  `cmd:"" help:"Estimate the memory and disk needed for a workload."`
+	Language  languageCmds `cmd:"" help:"Create and check translation files."`
+	Settings  configCmd    `cmd:"" name:"config" help:"Show the server configuration."`
 
 	BenchBare  benchBareCmd  `cmd:"" name:"bench-bare" hidden:""`
 	Version    versionCmd    `cmd:"" help:"Print the version."`
-	Completion completionCmd `cmd:"" help:"Print a script that completes scrip's commands in a shell."`
+	Completion completionCmd `cmd:"" help:"Print a shell completion script."`
 }
 
 // exited carries kong's request to end, for --help, out of its parser.

@@ -20,9 +20,9 @@ func (m *minorUnits) UnmarshalText(text []byte) error {
 	}
 	whole, cents, found := strings.Cut(strings.ReplaceAll(string(text), ",", "."), ".")
 	if n, err := strconv.ParseInt(whole+cents, 10, 64); found && err == nil && len(cents) == 2 {
-		return fmt.Errorf("money is in minor units: write %d for %s", n, text)
+		return fmt.Errorf("amounts are in minor units: use %d for %s", n, text)
 	}
-	return fmt.Errorf("%q is no whole number: money is in minor units, 1250 for 12.50", text)
+	return fmt.Errorf("%q is not an integer: amounts are in minor units, such as 1250 for 12.50", text)
 }
 
 // money prints minor units as people write them: 1999 and USD as "19.99 USD". A

@@ -6,10 +6,10 @@ import (
 
 type offersCmd struct {
 	connection
-	Amount   minorUnits `arg:"" help:"What the cart costs in minor units: 1999 is 19.99 USD."`
-	Customer string     `help:"Who buys: a source id of yours." placeholder:"ID"`
-	Currency string     `help:"The cart's currency, ISO 4217; without it, the project's." placeholder:"CODE"`
-	Limit    int64      `help:"How many offers to show, 50 at most." default:"10" placeholder:"N"`
+	Amount   minorUnits `arg:"" help:"Cart total in minor units: 1999 is 19.99 USD."`
+	Customer string     `help:"Customer source ID." placeholder:"ID"`
+	Currency string     `help:"Cart currency (ISO 4217). Defaults to the project's currency." placeholder:"CODE"`
+	Limit    int64      `help:"Number of offers to show, up to 50." default:"10" placeholder:"N"`
 }
 
 // Run prints what the customer may use, the best deal first.

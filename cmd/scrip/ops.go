@@ -73,7 +73,7 @@ func (c *opsConnection) ask(ctx context.Context, method, path string, query url.
 		return err
 	}
 	if err := json.Unmarshal(body, into); err != nil {
-		return fmt.Errorf("this is no ops address of Scrip: %w", err)
+		return fmt.Errorf("not a Scrip ops address: %w", err)
 	}
 	return nil
 }
@@ -119,7 +119,7 @@ func (c *opsConnection) fetch(ctx context.Context, method, path string, query ur
 }
 
 func unreachable(err error) error {
-	e := wire.NewError(wire.KeyUnavailable, "the ops address does not answer")
+	e := wire.NewError(wire.KeyUnavailable, "the ops address is not responding")
 	return errors.Join(&e, err)
 }
 
@@ -127,7 +127,7 @@ func opsFailure(base string, status int, body []byte) error {
 	var e wire.Error
 	if json.Unmarshal(body, &e) == nil && e.Key != "" {
 		if status == http.StatusNotFound && e.RequestID != "" { // only the API numbers its requests
-			return usage(fmt.Errorf("%s is the address of the API: --ops needs the one for operators, which the server has as --ops-addr", base))
+			return usage(fmt.Errorf("%s is the API address: set --ops to the server's --ops-addr", base))
 		}
 		return &e
 	}

@@ -61,7 +61,7 @@ func TestTheOperatorsPortAsksForCertificates(t *testing.T) {
 	}
 	put(authority, others.PEM())
 	s.signal(t, syscall.SIGHUP)
-	s.err.await(t, 0, "the settings were read again")
+	s.err.await(t, 0, "configuration reloaded")
 	runs(codeDone, "--data", data, "--ops-client-cert", stranger, "--ops-client-key", strangerKey)
 	s.signal(t, syscall.SIGTERM)
 	if code := s.end(t); code != codeDone {

@@ -28,7 +28,7 @@ func (s *server) takeOpsToken() error {
 		token = s.key.OpsToken
 	}
 	if token == "" && s.settings.OpsToken != "" {
-		s.log.Warn("the operators' port asks for no token, as before: to have it ask, write one into a file and name that as --ops-token @FILE")
+		s.log.Warn("the ops port is unauthenticated; to require a token, write one to a file and set --ops-token @FILE")
 	}
 	s.guardOps(token)
 	return nil

@@ -8,7 +8,7 @@ import (
 
 type orderCmd struct {
 	connection
-	Order string `arg:"" help:"The order's id in your system, or the one that Scrip gave it."`
+	Order string `arg:"" help:"Your order ID, or the ID assigned by Scrip."`
 }
 
 func (c *orderCmd) Run(a *app) error {
@@ -41,7 +41,7 @@ func (c *orderCmd) Run(a *app) error {
 		for _, id := range slices.Sorted(maps.Keys(o.Redemptions)) {
 			state := "redeemed"
 			if r := o.Redemptions[id]; r.RollbackDate != 0 {
-				state = "given back"
+				state = "rolled back"
 			}
 			t.row("Redemption", id, state)
 		}

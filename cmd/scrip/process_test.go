@@ -282,7 +282,7 @@ func verbs(t *testing.T, dir string) {
 		}
 	}
 	f(codeDone, "redeemed", "redeem", "summer15", "--customer", "ann", "--amount", "100000", "--key", "k-1")
-	f(codeDone, "redeemed before, with the same key", "redeem", "summer15", "--customer", "ann", "--amount", "100000", "--key", "k-1")
+	f(codeDone, "already redeemed with this key", "redeem", "summer15", "--customer", "ann", "--amount", "100000", "--key", "k-1")
 	f(codeRefused, wire.KeyIdempotencyKeyConflict, "redeem", "summer15", "--customer", "ann", "--amount", "1", "--key", "k-1")
 	f(codeRefused, wire.KeyVoucherExpired, "redeem", "EARLYBIRD-2025")
 	f(codeNotFound, wire.KeyNotFound, "redeem", "no-such-code")
@@ -326,7 +326,7 @@ func TestBackupAndRestore(t *testing.T) {
 	if code := server.end(t); code != 0 {
 		t.Fatal(code, server.err.String())
 	}
-	if r := call(t, "restore", "--from", backup, "--data", restored); r.code != 0 || !strings.Contains(r.out, "Stands at") {
+	if r := call(t, "restore", "--from", backup, "--data", restored); r.code != 0 || !strings.Contains(r.out, "Restore point") {
 		t.Fatal(r)
 	}
 	if r := call(t, "restore", "--from", backup, "--data", restored); r.code == 0 {
@@ -419,7 +419,7 @@ func TestInitWithAGivenKey(t *testing.T) {
 		t.Errorf("%+v, %v", c, err)
 	}
 	again := start(t, env, "init")
-	if code := again.end(t); code != codeNotDone || !strings.Contains(again.err.String(), "exists already") {
+	if code := again.end(t); code != codeNotDone || !strings.Contains(again.err.String(), "already exists") {
 		t.Errorf("exit %d, %s", code, again.err.String())
 	}
 	littered := t.TempDir()

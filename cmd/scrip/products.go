@@ -1,13 +1,13 @@
 package main
 
 type productsCmd struct {
-	Import productsImportCmd `cmd:"" help:"Change or create products, or their SKUs, from a CSV file or a workbook."`
+	Import productsImportCmd `cmd:"" help:"Create or update products or SKUs from a CSV or Excel file."`
 }
 
 type productsImportCmd struct {
 	listFlags
-	File string `arg:"" help:"CSV or .xlsx file with a header row; the column source_id is required. Prices are like 12.50."`
-	SKUs bool   `name:"skus" help:"The rows are SKUs; the column product_id is required, too."`
+	File string `arg:"" help:"CSV or .xlsx file with a header row and a source_id column. Prices are in major units, such as 12.50."`
+	SKUs bool   `name:"skus" help:"Import SKUs. Also requires a product_id column."`
 }
 
 // Run uploads the file and follows the job. The same file again changes nothing.

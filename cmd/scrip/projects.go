@@ -3,17 +3,17 @@ package main
 import "github.com/scrip-engine/scrip/wire"
 
 type projectsCmd struct {
-	Create projectsCreateCmd `cmd:"" help:"Make a project, with its first ADMIN key. The key is printed once."`
+	Create projectsCreateCmd `cmd:"" help:"Create a project and its first ADMIN key. The key is shown only once."`
 	Ls     projectsListCmd   `cmd:"" help:"List the projects."`
 }
 
 type projectsCreateCmd struct {
 	connection
-	Name          string `arg:"" help:"Its name."`
-	Currency      string `help:"Of its amounts; without it, that of the first project. Fixed for ever." placeholder:"CODE"`
-	TimeZone      string `help:"By whose clocks its days begin and end, as Europe/Budapest; UTC without it." placeholder:"ZONE"`
-	CaseSensitive bool   `help:"Codes differ by case. Fixed for ever."`
-	Defaults      string `help:"Whose defaults hold in it: scrip or voucherify; without it, those of the first project." placeholder:"scrip|voucherify"`
+	Name          string `arg:"" help:"Project name."`
+	Currency      string `help:"Currency. Defaults to that of the first project. Cannot be changed later." placeholder:"CODE"`
+	TimeZone      string `help:"Time zone, such as Europe/Budapest. Defaults to UTC." placeholder:"ZONE"`
+	CaseSensitive bool   `help:"Make codes case-sensitive. Cannot be changed later."`
+	Defaults      string `help:"Default behaviour: scrip or voucherify. If omitted, same as the first project." placeholder:"scrip|voucherify"`
 	Key           string `help:"Idempotency key." placeholder:"KEY"`
 }
 

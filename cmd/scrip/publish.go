@@ -20,12 +20,12 @@ import (
 
 type publishCmd struct {
 	connection
-	Campaign  string   `required:"" help:"Name or id of the campaign whose codes are given away."`
-	Customers []string `arg:"" optional:"" help:"Source ids of customers."`
-	Segment   string   `help:"Give a code to every customer of this segment, a name or id." placeholder:"SEGMENT"`
-	From      string   `help:"Give a code to every customer in this list, which is read as scrip customers import reads it." placeholder:"FILE"`
+	Campaign  string   `required:"" help:"Name or ID of the campaign to assign codes from."`
+	Customers []string `arg:"" optional:"" help:"Customer source IDs."`
+	Segment   string   `help:"Assign a code to every customer in this segment (name or ID)." placeholder:"SEGMENT"`
+	From      string   `help:"Assign a code to every customer in this file, in the format of scrip customers import." placeholder:"FILE"`
 	CSV       string   `name:"csv" help:"Write customers and their codes to this file; - is stdout." default:"-" placeholder:"OUT"`
-	For       string   `help:"Who opens this file. For a spreadsheet, text that it would run or change has an apostrophe before it." enum:"programs,spreadsheet" default:"programs"`
+	For       string   `help:"File consumer. With spreadsheet, text that a spreadsheet would evaluate or alter is prefixed with an apostrophe." enum:"programs,spreadsheet" default:"programs"`
 }
 
 const (
@@ -50,7 +50,7 @@ type publishReport struct {
 // after a crash, or when the segment has grown.
 func (c *publishCmd) Run(a *app) error {
 	if c.CSV == "-" && a.json {
-		return usage(errors.New("--csv - and -o json would both write to stdout: name a file"))
+		return usage(errors.New("--csv - and -o json would both write to stdout: specify a file"))
 	}
 	cl, err := c.client(a)
 	if err != nil {
@@ -72,9 +72,9 @@ func (c *publishCmd) Run(a *app) error {
 		report.CSV = c.CSV
 		err = a.show(report, func(t *table) {
 			t.field("Published", report.Published)
-			t.field("Had one before", report.Before)
+			t.field("Already assigned", report.Before)
 			t.field("Failed", report.Failed)
-			t.field("Codes in", report.CSV)
+			t.field("Codes file", report.CSV)
 		})
 	}
 	if err == nil && report.Failed > 0 {
@@ -176,7 +176,7 @@ func (c *publishCmd) batches(ctx context.Context, cl *client.Client) iter.Seq2[[
 func (c *publishCmd) everybody(ctx context.Context, cl *client.Client) iter.Seq2[wire.Customer, error] {
 	return func(yield func(wire.Customer, error) bool) {
 		if len(c.Customers) == 0 && c.From == "" && c.Segment == "" {
-			yield(wire.Customer{}, usage(errors.New("name customers, --from a file or a --segment")))
+			yield(wire.Customer{}, usage(errors.New("specify customers as arguments, with --from or with --segment")))
 			return
 		}
 		for _, id := range c.Customers {
@@ -276,7 +276,7 @@ func customersIn(f *os.File) (*lists.Table, error) {
 	}
 	all, err := io.ReadAll(io.LimitReader(f, pipedBytesMax+1))
 	if err == nil && len(all) > pipedBytesMax {
-		err = fmt.Errorf("the list has more than %d bytes", pipedBytesMax)
+		err = fmt.Errorf("the file exceeds %d bytes", pipedBytesMax)
 	}
 	if err != nil {
 		return nil, err

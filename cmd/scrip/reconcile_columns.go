@@ -84,9 +84,9 @@ func (c *readColumns) missing() error {
 	}
 	switch {
 	case !has("code"):
-		return errors.New("no column has codes: name it code. Exports of Scrip have it as voucher_code or voucher_id")
+		return errors.New("no code column found: name it code. Scrip exports use voucher_code or voucher_id")
 	case !has("order", "key", "id"):
-		return fmt.Errorf("nothing tells one redemption of a code from another: add a column order_id, idempotency_key or redemption_id. Not read: %s", c.notRead())
+		return fmt.Errorf("redemptions of the same code cannot be distinguished: add a column order_id, idempotency_key or redemption_id. Not read: %s", c.notRead())
 	}
 	return nil
 }
@@ -113,7 +113,7 @@ func (c *readColumns) notRead() string {
 			others = append(others, column.says)
 		}
 	}
-	return fmt.Sprintf("%s. A list can also have %s", strings.Join(c.NotRead, ", "), strings.Join(others, ", "))
+	return fmt.Sprintf("%s. Other supported columns: %s", strings.Join(c.NotRead, ", "), strings.Join(others, ", "))
 }
 
 // cell is what a row has in a column. Files for spreadsheets have an apostrophe before some texts.

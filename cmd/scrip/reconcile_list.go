@@ -20,11 +20,11 @@ import (
 
 // Why rows are left out that are no mistakes.
 const (
-	wasRefused   = "were refused then"
-	isNothing    = "are about an amount of 0"
-	inLedger     = "are redemptions and refunds in the ledger of a card: the list of redemptions brings these back"
-	isTwice      = "stand in the list once more"
-	isHistory    = "are from before you moved here, and took nothing: write them down again with past when the server runs"
+	wasRefused   = "were originally declined"
+	isNothing    = "have an amount of 0"
+	inLedger     = "are redemptions and refunds in a card ledger: restore them from the redemptions file"
+	isTwice      = "are duplicates"
+	isHistory    = "predate the migration and consumed nothing: record them again with past once the server is running"
 	rowsReadMost = 1 << 24 // a list is in memory whole
 )
 
@@ -70,7 +70,7 @@ func (r *reconciliation) read(path, project string) (err error) {
 			return err
 		}
 		if len(r.all) == rowsReadMost {
-			return usage(fmt.Errorf("--reconcile %s: it has more than %d rows: cut it into several lists by the codes, so that all rows of a code stay together", path, rowsReadMost))
+			return usage(fmt.Errorf("--reconcile %s: the file has more than %d rows: split it, keeping all rows of a code together", path, rowsReadMost))
 		}
 		l.cells = append([]string(nil), cells...)
 		if row, why := l.row(rows.Line()); why == "" {
@@ -119,7 +119,7 @@ func (l *knownList) row(line int) (row *reconciled, why string) {
 		return nil, inLedger // neither order nor customer is there
 	case is("RETURN"):
 		row.Kind = kindRefund
-		row.fail("goods came back: return them when the server runs, so that it computes anew what the codes gave")
+		row.fail("items were returned: submit the return once the server is running, so that discounts are recalculated")
 	case is("REFUND", "ROLLBACK"):
 		row.Kind = kindRefund
 		why = l.fillRefund(row)
@@ -135,13 +135,13 @@ func (l *knownList) row(line int) (row *reconciled, why string) {
 		case row.use.GivenBack == 0 && !row.use.RolledBack:
 			return nil, isHistory
 		default:
-			row.fail("is from before you moved here: write it down again with past when the server runs, and roll it back")
+			row.fail("predates the migration: record it again with past once the server is running, then roll it back")
 		}
 	default:
-		row.fail(fmt.Sprintf("%q is no known type: leave it empty for a redemption, or write refund or topup", strings.TrimSpace(l.cell("object")+" "+l.cell("kind"))))
+		row.fail(fmt.Sprintf("%q is not a known type: leave it empty for a redemption, or use refund or topup", strings.TrimSpace(l.cell("object")+" "+l.cell("kind"))))
 	}
 	if state = l.cell("state"); !isRedeemed(state) {
-		row.fail(fmt.Sprintf("its status is %q: empty the cell if the code or card was used for it and nothing was given back; else leave the row out, or list the refund, too", state))
+		row.fail(fmt.Sprintf("its status is %q: clear the cell if the code or card was used and not refunded; otherwise remove the row or add the refund", state))
 	}
 	if why == "" && row.State != stateFailed {
 		why = l.tellApart(row)
@@ -175,13 +175,13 @@ func (l *knownList) tellApart(row *reconciled) (why string) {
 	case first.use == row.use && first.credits == row.credits && first.back == row.back:
 		return isTwice
 	default:
-		row.fail(fmt.Sprintf("line %d has the same id with something else: one of the two is wrong", first.Line))
+		row.fail(fmt.Sprintf("line %d has the same ID with different data: correct one of them", first.Line))
 	}
 	if on := (reference{code: row.Code, order: row.Order}); row.Kind == kindRedemption && row.Order != "" {
 		if first := l.orders[on]; first == nil {
 			l.orders[on] = row
 		} else if first.use.ID == "" || row.use.ID == "" {
-			row.fail(fmt.Sprintf("line %d has this order and code, too: if she paid twice, both need their redemption_id", first.Line))
+			row.fail(fmt.Sprintf("line %d has the same order and code: if the customer paid twice, both rows need a redemption_id", first.Line))
 		}
 	}
 	return ""
@@ -233,7 +233,7 @@ func (l *knownList) signed(row *reconciled, column string) (n int64, said bool) 
 }
 
 func notAnAmount(text string) string {
-	return fmt.Sprintf("%q is no amount in minor units, such as 1250 for 12.50", text)
+	return fmt.Sprintf("%q is not an amount in minor units, such as 1250 for 12.50", text)
 }
 
 func (l *knownList) fillUse(row *reconciled) {
@@ -247,7 +247,7 @@ func (l *knownList) fillUse(row *reconciled) {
 		row.use.PaidNothing = row.use.Credits == 0
 	}
 	if row.use.Key == "" && row.use.ID == "" && row.use.Order == "" {
-		row.fail("has neither an order nor a key nor an id")
+		row.fail("has no order, key or ID")
 	}
 }
 
@@ -262,7 +262,7 @@ func (l *knownList) fillRefund(row *reconciled) (why string) {
 		return isNothing
 	}
 	if row.back = back; row.use.ID == "" && row.use.Order == "" {
-		row.fail("says neither by its order nor by its id which redemption was given back")
+		row.fail("has no order or ID that identifies the refunded redemption")
 	}
 	return ""
 }

@@ -146,9 +146,9 @@ func (r *reconciliation) readDates() {
 	}
 	switch {
 	case unclear != "":
-		r.Order = fmt.Sprintf("not by the dates in %s, since %s; what was given back first", name, unclear)
+		r.Order = fmt.Sprintf("not by the dates in %s, since %s; refunded rows first", name, unclear)
 	case dated == 0:
-		r.Order = "the list has no dates; what was given back first"
+		r.Order = "the file has no dates; refunded rows first"
 	case dated < len(times):
 		r.Order = fmt.Sprintf("by the dates in %s, the oldest first, and %d without a date last", name, len(times)-dated)
 	default:

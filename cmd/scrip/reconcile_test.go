@@ -81,7 +81,7 @@ func TestAListSaysHowItIsRead(t *testing.T) {
 	list := listed(t, "type,redemption_id,id,order_id,code,amount,idempotency_kye,date\n"+
 		",r_1,,1,C,0,k,\n,r_1,,1,C,0,k,\nrefund,,,1,C,0,,\ntopup,,,t,C,0,,\ntopup,,,t-1,C,5,,\ntopup,,,t-1,C,6,,\ntopup,,,t-2,C,,,\n,r_2,,,C,5,,\n,r_2,,,C,6,,\n")
 	read, not := list.Columns.lines()
-	if read != "type, redemption_id, order_id, code, amount, date" || !strings.HasPrefix(not, "id (redemption_id is read as redemption_id), idempotency_kye. A list can also have idempotency_key,") {
+	if read != "type, redemption_id, order_id, code, amount, date" || !strings.HasPrefix(not, "id (redemption_id is read as redemption_id), idempotency_kye. Other supported columns: idempotency_key,") {
 		t.Errorf("read %q, not %q", read, not)
 	}
 	if want := []leftOut{{1, isTwice}, {2, isNothing}}; !slices.Equal(list.LeftOut, want) {
@@ -94,12 +94,12 @@ func TestAListSaysHowItIsRead(t *testing.T) {
 			t.Error("0 is unknown")
 		}
 	}
-	for line, want := range map[int]string{2: "", 6: "", 7: "line 6 has the same id with something else", 8: "has no amount", 9: "", 10: "line 9 has the same id"} {
+	for line, want := range map[int]string{2: "", 6: "", 7: "line 6 has the same ID with different data", 8: "has no amount", 9: "", 10: "line 9 has the same ID"} {
 		if got := reasons[line]; !strings.HasPrefix(got, want) || want == "" && got != "" {
 			t.Errorf("line %d: %q", line, got)
 		}
 	}
-	if err := new(reconciliation).read(write(t, "bad.csv", "voucher_code,ordr\nC,1\n"), ""); err == nil || !strings.Contains(err.Error(), "ordr. A list can also have order_id") {
+	if err := new(reconciliation).read(write(t, "bad.csv", "voucher_code,ordr\nC,1\n"), ""); err == nil || !strings.Contains(err.Error(), "ordr. Other supported columns: order_id") {
 		t.Error(err)
 	}
 }
@@ -154,14 +154,14 @@ func TestExportsBringBackWhatCardsHad(t *testing.T) {
 	s.stop(t)
 
 	r := call(t, "restore", "--from", in("kept"), "--data", in("small"), "--disk-low", "900000000GiB", "--reconcile", in("ledgers.csv"))
-	if _, err := os.Stat(in("small")); r.code == codeDone || !strings.Contains(r.err, "below 900000000GiB (--disk-low) changes are refused") || !os.IsNotExist(err) {
+	if _, err := os.Stat(in("small")); r.code == codeDone || !strings.Contains(r.err, "below 900000000GiB (--disk-low), this command and the server reject writes") || !os.IsNotExist(err) {
 		t.Error("a disk that is too small:", r, err)
 	}
 	r = call(t, "restore", "--from", in("kept"), "--to", at.String(), "--data", in("new"))
 	if r.code != codeDone {
 		t.Fatal(r)
 	}
-	for _, step := range [][2]string{{"ledgers.csv", "Credited 2"}, {"redemptions.csv", "Redeemed 7"}, {"ledgers.csv", "There already 4"}, {"redemptions.csv", "There already 7"}} {
+	for _, step := range [][2]string{{"ledgers.csv", "Credited 2"}, {"redemptions.csv", "Redeemed 7"}, {"ledgers.csv", "Existing 4"}, {"redemptions.csv", "Existing 7"}} {
 		r := call(t, "restore", "--data", in("new"), "--reconcile", in(step[0]), "--yes")
 		if r.code != codeDone || !strings.Contains(strings.Join(strings.Fields(r.out), " "), step[1]) {
 			t.Errorf("%s: %v", step[0], r)

@@ -13,20 +13,20 @@ import (
 
 // cart is what redeem and explain say about the purchase.
 type cart struct {
-	Customer string      `help:"Who redeems: a source id of yours." placeholder:"ID"`
+	Customer string      `help:"Customer source ID." placeholder:"ID"`
 	Amount   *minorUnits `help:"The order's amount in minor units: 1999 is 19.99 USD." placeholder:"N"`
-	Currency string      `help:"The order's currency, ISO 4217; without it, the project's." placeholder:"CODE"`
-	OrderID  string      `help:"The order's id in your system." placeholder:"ID"`
-	Credits  *int64      `help:"Take only this much of a gift card, in minor units." placeholder:"N"`
-	Points   *int64      `help:"Spend this many points of a loyalty card." placeholder:"N"`
-	PIN      string      `name:"pin" help:"The PIN of a card that has one." placeholder:"PIN"`
-	Scanned  bool        `help:"The card was read and not typed, so it needs no PIN."`
+	Currency string      `help:"Order currency (ISO 4217). Defaults to the project's currency." placeholder:"CODE"`
+	OrderID  string      `help:"Your order ID." placeholder:"ID"`
+	Credits  *int64      `help:"Amount to spend from a gift card, in minor units." placeholder:"N"`
+	Points   *int64      `help:"Points to spend from a loyalty card." placeholder:"N"`
+	PIN      string      `name:"pin" help:"Card PIN, if it has one." placeholder:"PIN"`
+	Scanned  bool        `help:"The card was scanned rather than typed, so no PIN is required."`
 
-	Item             []string          `help:"A line of the order: a product with a quantity and a price, as shoe:2:4999. Repeat it for more." placeholder:"PRODUCT:N:PRICE" sep:"none"`
-	Metadata         map[string]string `help:"Metadata of the redemption, as till=7." placeholder:"KEY=VALUE"`
-	OrderMetadata    map[string]string `help:"Metadata of the order." placeholder:"KEY=VALUE"`
-	CustomerMetadata map[string]string `help:"Metadata of the customer." placeholder:"KEY=VALUE"`
-	Email            string            `help:"The customer's e-mail address." placeholder:"ADDRESS"`
+	Item             []string          `help:"Line item as product, quantity and unit price, such as shoe:2:4999. Repeatable." placeholder:"PRODUCT:N:PRICE" sep:"none"`
+	Metadata         map[string]string `help:"Redemption metadata, such as register=7." placeholder:"KEY=VALUE"`
+	OrderMetadata    map[string]string `help:"Order metadata." placeholder:"KEY=VALUE"`
+	CustomerMetadata map[string]string `help:"Customer metadata." placeholder:"KEY=VALUE"`
+	Email            string            `help:"Customer email address." placeholder:"ADDRESS"`
 }
 
 // order is nil where nothing is said of one.
@@ -47,7 +47,7 @@ func (c *cart) order() (*wire.Order, error) {
 			}
 			n, err := strconv.ParseInt(parts[i+1], 10, 64)
 			if err != nil || n < 0 || len(parts) > 3 {
-				return nil, usage(fmt.Errorf("--item %s: write a product, its quantity and the price of one in minor units, as shoe:2:4999", text))
+				return nil, usage(fmt.Errorf("--item %s: expected product, quantity and unit price in minor units, such as shoe:2:4999", text))
 			}
 			*into = wire.Some(n)
 		}
@@ -70,7 +70,7 @@ func metadataOf(values map[string]string) wire.Raw {
 	}
 	raw, err := json.Marshal(object)
 	if err != nil {
-		panic("texts have no JSON: " + err.Error())
+		panic("cannot encode strings as JSON: " + err.Error())
 	}
 	return raw
 }
@@ -108,8 +108,8 @@ func (c *cart) request(code string) (*wire.RedeemRequest, error) {
 type redeemCmd struct {
 	connection
 	cart
-	Code string `arg:"" help:"The code, or the id of a promotion tier or stack."`
-	Key  string `help:"Idempotency key: the same key never redeems twice. Drawn if empty; after exit code 6, ask again with it." placeholder:"KEY"`
+	Code string `arg:"" help:"Code, or ID of a promotion tier or stack."`
+	Key  string `help:"Idempotency key, generated if omitted. After exit code 6, retry with the same key." placeholder:"KEY"`
 }
 
 func (c *redeemCmd) Run(a *app) error {
@@ -151,7 +151,7 @@ func showRedemption(t *table, r *wire.Redemption) {
 	}
 	word := "redeemed"
 	if r.Replayed {
-		word = "redeemed before, with the same key: nothing was taken now"
+		word = "already redeemed with this key; not redeemed again"
 	}
 	t.field("Code", code)
 	t.field("Result", word)

@@ -13,13 +13,13 @@ import (
 
 type refusalsCmd struct {
 	connection
-	Campaign string `help:"Only of this campaign, by its name or id." placeholder:"NAME"`
-	Code     string `help:"Only of this code, or of codes that end in these four characters." placeholder:"CODE"`
-	Error    string `help:"Only with this error key, such as quantity_exceeded." placeholder:"KEY"`
-	Since    string `help:"Only since this day or instant, or for so long, such as 90m." placeholder:"TIME"`
-	Limit    int    `help:"Print so many at most; 0 means all that are kept. Not with --counts." default:"20" placeholder:"N"`
-	Counts   bool   `help:"Count them instead, also those that are no longer kept one by one."`
-	Step     string `help:"With --counts, a row for each ${enum}; without it, for the whole time." enum:"minute,hour,day," default:""`
+	Campaign string `help:"Filter by campaign name or ID." placeholder:"NAME"`
+	Code     string `help:"Filter by code, or by its last four characters." placeholder:"CODE"`
+	Error    string `help:"Filter by error key, such as quantity_exceeded." placeholder:"KEY"`
+	Since    string `help:"Start date or time, or a duration such as 90m." placeholder:"TIME"`
+	Limit    int    `help:"Maximum number of entries, or 0 for all retained. Does not apply to --counts." default:"20" placeholder:"N"`
+	Counts   bool   `help:"Print counts, including declines that are no longer retained individually."`
+	Step     string `help:"With --counts, group by ${enum}. Defaults to the whole period." enum:"minute,hour,day," default:""`
 }
 
 // Run prints what the nodes refused: one by one from their memory, or counted.
@@ -44,9 +44,9 @@ func (c *refusalsCmd) check(now time.Time) (since wire.Time, err error) {
 	case c.Limit < 0:
 		return 0, errors.New("--limit must not be negative")
 	case c.Step != "" && !c.Counts:
-		return 0, errors.New("--step goes with --counts")
+		return 0, errors.New("--step requires --counts")
 	case c.Code != "" && c.Counts:
-		return 0, errors.New("refusals are not counted by code: leave out --counts or --code")
+		return 0, errors.New("declines are not counted by code: omit --counts or --code")
 	case c.Since == "":
 		return 0, nil
 	}
@@ -138,7 +138,7 @@ func showRefusals(t *table, out *refusalList, name func(id string) string) {
 		t.field("More", "yes, older ones")
 	}
 	if out.Kept != nil {
-		t.field("Kept since", out.Kept.Since)
+		t.field("Retained since", out.Kept.Since)
 		t.field("Dropped", out.Kept.Dropped)
 		if missing := out.Kept.MissingNodes; missing != nil {
 			missingNodes(t, *missing)
@@ -165,7 +165,7 @@ func (c *refusalsCmd) count(a *app, cl *client.Client, since wire.Time) error {
 		t.blank()
 		t.field("Total", counts.Total)
 		t.field("Counted since", counts.Since)
-		t.field("May miss seconds", counts.MayMissSeconds)
+		t.field("Possible gap (seconds)", counts.MayMissSeconds)
 		missingNodes(t, counts.MissingNodes)
 	})
 }
@@ -173,6 +173,6 @@ func (c *refusalsCmd) count(a *app, cl *client.Client, since wire.Time) error {
 // missingNodes names the nodes whose refusals are not in the answer.
 func missingNodes(t *table, nodes []string) {
 	if len(nodes) > 0 {
-		t.field("Without nodes", strings.Join(nodes, ", "))
+		t.field("Missing nodes", strings.Join(nodes, ", "))
 	}
 }

@@ -53,7 +53,7 @@ func saveRejects(a *app, cl *client.Client, job, path string, calm bool) (by map
 
 func fateOf(reason string) string {
 	if reason == wire.ReasonLeftOut {
-		return "left out"
+		return "skipped"
 	}
 	return "rejected"
 }
@@ -91,7 +91,7 @@ func kindsOfRejects(list io.Reader) (lines []string) {
 				example += " (" + row[3] + ")"
 			}
 			if len(row) < 4 || !tellsLine.MatchString(row[3]) {
-				example += ", as row " + row[0]
+				example += ", such as row " + row[0]
 			}
 			if row[1] != "" {
 				example += ", " + row[1]
@@ -110,7 +110,7 @@ func kindsOfRejects(list io.Reader) (lines []string) {
 		rest += k.rows
 	}
 	if rest > 0 {
-		lines = append(lines, fmt.Sprintf("%d rejected for other reasons, which the list has", rest))
+		lines = append(lines, fmt.Sprintf("%d rejected for other reasons; see the rejects file", rest))
 	}
 	return lines
 }

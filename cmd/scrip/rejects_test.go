@@ -11,7 +11,7 @@ import (
 // learn that they have imported it before.
 func TestKindsOfRejects(t *testing.T) {
 	got := kindsOfRejects(strings.NewReader("row,code,reason,details\n1,A-1,invalid_voucher,\"line 2: a, b\"\n2,A-2,duplicate_found,It exists.\n3,A-3,duplicate_found,It exists.\n4,,invalid_code,\n"))
-	want := []string{"2 rejected: duplicate_found (It exists.), as row 2, A-2", "1 rejected: invalid_voucher (line 2: a, b), A-1", "1 rejected: invalid_code, as row 4"}
+	want := []string{"2 rejected: duplicate_found (It exists.), such as row 2, A-2", "1 rejected: invalid_voucher (line 2: a, b), A-1", "1 rejected: invalid_code, such as row 4"}
 	if !slices.Equal(got, want) {
 		t.Errorf("%q", got)
 	}
@@ -33,14 +33,14 @@ func TestKindsOfRejectsWithOneKey(t *testing.T) {
 		list += row + "\n"
 	}
 	got := kindsOfRejects(strings.NewReader(list))
-	want := []string{`3 rejected: invalid_payload (email is "a", which is no e-mail address), as row 1`, "2 rejected: invalid_payload (line 4: a quote is not closed)"}
+	want := []string{`3 rejected: invalid_payload (email is "a", which is no e-mail address), such as row 1`, "2 rejected: invalid_payload (line 4: a quote is not closed)"}
 	if !slices.Equal(got, want) {
 		t.Errorf("%q", got)
 	}
 	for i := range rejectKindsMax + 2 {
 		list += "9,,invalid_code,reason " + strings.Repeat("x", i) + "\n"
 	}
-	if got = kindsOfRejects(strings.NewReader(list)); len(got) != rejectKindsMax+1 || got[rejectKindsMax] != "4 rejected for other reasons, which the list has" {
+	if got = kindsOfRejects(strings.NewReader(list)); len(got) != rejectKindsMax+1 || got[rejectKindsMax] != "4 rejected for other reasons; see the rejects file" {
 		t.Errorf("%q", got)
 	}
 }
@@ -50,7 +50,7 @@ func TestNoPlaceForAFile(t *testing.T) {
 	server, folder := newFake(t, nil), t.TempDir()
 	for path, want := range map[string]string{
 		folder + "/missing/x.csv": "write " + folder + "/missing/x.csv: no such file or directory",
-		folder:                    folder + " is a folder: name a file",
+		folder:                    folder + " is a directory: specify a file",
 	} {
 		for _, args := range [][]string{{"customers", "export", path}, {"export", "voucher", "-f", path}, {"export", "codes", "-f", path}, {"generate", "--campaign", "x", "--count", "2", "--csv", path},
 			{"publish", "ann", "--campaign", "x", "--csv", path}} {

@@ -32,11 +32,11 @@ func (s *server) reload(a *app) {
 	taken, later, err := s.readAgain(a)
 	switch {
 	case err != nil:
-		s.log.Error("the settings were read again and have a mistake: those from before stay", "error", oneLine(err.Error()))
+		s.log.Error("configuration reload failed; keeping the previous settings", "error", oneLine(err.Error()))
 	case len(later) > 0:
-		s.log.Warn("the settings were read again, and some need a restart", "taken", strings.Join(taken, ", "), "need_a_restart", strings.Join(later, ", "))
+		s.log.Warn("configuration reloaded; some changes need a restart", "taken", strings.Join(taken, ", "), "need_a_restart", strings.Join(later, ", "))
 	default:
-		s.log.Info("the settings were read again", "taken", strings.Join(taken, ", "))
+		s.log.Info("configuration reloaded", "taken", strings.Join(taken, ", "))
 	}
 }
 
@@ -85,7 +85,7 @@ func needed(later []string) error {
 	if len(later) == 0 {
 		return nil
 	}
-	return fmt.Errorf("a restart would take %s, too", strings.Join(later, ", "))
+	return fmt.Errorf("a restart would also apply %s", strings.Join(later, ", "))
 }
 
 // take puts the live settings into effect, or none of them.

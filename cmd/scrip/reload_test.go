@@ -33,7 +33,7 @@ func TestSIGHUPReadsTheSettingsAgain(t *testing.T) {
 		put(file, text)
 		p.signal(t, syscall.SIGHUP)
 		var line string
-		line, at = p.err.await(t, at, "the settings were read again")
+		line, at = p.err.await(t, at, "configuration reload")
 		for _, w := range want {
 			if !strings.Contains(line, w) {
 				t.Errorf("%q: %s, want %s", text, line, w)

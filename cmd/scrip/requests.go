@@ -13,16 +13,16 @@ import (
 )
 
 type requestsCmd struct {
-	Ls       requestsListCmd     `cmd:"" default:"withargs" help:"List the requests that wait."`
-	Show     requestsShowCmd     `cmd:"" help:"Show what a request would change."`
-	Release  requestsReleaseCmd  `cmd:"" help:"Release a request, as the person who has made the key. It needs the role ADMIN."`
+	Ls       requestsListCmd     `cmd:"" default:"withargs" help:"List pending approval requests."`
+	Show     requestsShowCmd     `cmd:"" help:"Show the changes in an approval request."`
+	Release  requestsReleaseCmd  `cmd:"" help:"Approve a request as the user who created the API key. Requires the ADMIN role."`
 	Decline  requestsDeclineCmd  `cmd:"" help:"Decline a request."`
-	Withdraw requestsWithdrawCmd `cmd:"" help:"Take back a request of this key."`
+	Withdraw requestsWithdrawCmd `cmd:"" help:"Withdraw a request made with this API key."`
 }
 
 type requestsListCmd struct {
 	connection
-	All bool `help:"Those that are over, too."`
+	All bool `help:"Include closed requests."`
 }
 
 func (c *requestsListCmd) Run(a *app) error {
@@ -42,10 +42,10 @@ func (c *requestsListCmd) Run(a *app) error {
 		}
 	}
 	if !a.json && !slices.ContainsFunc(list.Data, func(r wire.Request) bool { return !r.Mine }) {
-		a.say("The requests of others are listed only for a key with the role ADMIN (in the console: Everything).")
+		a.say("Listing other users' requests requires a key with the role ADMIN.")
 	}
 	return a.show(shown, func(t *table) {
-		t.row("ID", "STATUS", "FOR", "ABOUT", "ASKED BY", "SINCE", "REASON")
+		t.row("ID", "STATUS", "FOR", "ABOUT", "REQUESTED BY", "SINCE", "REASON")
 		for _, r := range shown {
 			t.row(r.ID, r.Status, r.Kind, r.About.Name, cmp.Or(r.AskedBy.Name, r.AskedBy.ID), r.CreatedAt, r.Reason)
 		}
@@ -55,7 +55,7 @@ func (c *requestsListCmd) Run(a *app) error {
 // oneRequest is what the verbs about a single request have in common.
 type oneRequest struct {
 	connection
-	ID string `arg:"" help:"Its id in the list."`
+	ID string `arg:"" help:"Approval request ID."`
 }
 
 func (c *oneRequest) run(a *app, act func(*client.Client) (*wire.Request, error)) error {
@@ -72,9 +72,9 @@ func (c *oneRequest) run(a *app, act func(*client.Client) (*wire.Request, error)
 		t.field("Request", r.ID)
 		t.field("Status", r.Status)
 		t.field("For", r.Kind+" "+r.About.Name)
-		t.field("Asked by", cmp.Or(r.AskedBy.Name, r.AskedBy.ID))
+		t.field("Requested by", cmp.Or(r.AskedBy.Name, r.AskedBy.ID))
 		if r.AskedAs != nil {
-			t.field("A key of", cmp.Or(r.AskedAs.Name, r.AskedAs.ID))
+			t.field("Key owner", cmp.Or(r.AskedAs.Name, r.AskedAs.ID))
 		}
 		for _, line := range [][2]string{{"Reason", r.Reason}, {"Answer", r.Answer}, {"Result", r.ResultID}} {
 			if line[1] != "" {
@@ -85,7 +85,7 @@ func (c *oneRequest) run(a *app, act func(*client.Client) (*wire.Request, error)
 			t.field("Codes", r.Codes)
 		}
 		if r.Money != 0 {
-			t.field("Onto cards", wire.Money(r.Money, r.Currency))
+			t.field("Added to cards", wire.Money(r.Money, r.Currency))
 		}
 		for _, change := range r.Changes {
 			t.field(change.Field, changedValue(change.Field, change.Before, r.Currency)+" → "+changedValue(change.Field, change.After, r.Currency))
@@ -126,7 +126,7 @@ func (c *requestsReleaseCmd) Run(a *app) error {
 
 type requestsDeclineCmd struct {
 	oneRequest
-	Reason string `help:"Why not, for who has asked."`
+	Reason string `help:"Reason, shown to the requester."`
 }
 
 func (c *requestsDeclineCmd) Run(a *app) error {
@@ -149,7 +149,7 @@ func (c *requestsWithdrawCmd) Run(a *app) error {
 // withKeyThatDecides says which key would not have been refused.
 func withKeyThatDecides(r *wire.Request, err error) (*wire.Request, error) {
 	if answer := (*wire.Error)(nil); errors.As(err, &answer) && answer.Key == wire.KeyForbidden {
-		err = fmt.Errorf("%w\nTo decide, use a key with the role ADMIN (in the console: Everything), of an owner or admin who has not asked", err)
+		err = fmt.Errorf("%w\nTo approve or decline, use a key with the role ADMIN that belongs to an owner or admin other than the requester", err)
 	}
 	return r, err
 }
@@ -157,10 +157,10 @@ func withKeyThatDecides(r *wire.Request, err error) (*wire.Request, error) {
 // withWayToAsk says how a change goes on that needs a second person.
 func withWayToAsk(err error) error {
 	if id := client.Requested(err); id != "" {
-		return fmt.Errorf("%w See what becomes of it: scrip requests show %s", err, id)
+		return fmt.Errorf("%w Check its status with: scrip requests show %s", err, id)
 	}
 	if answer := (*wire.Error)(nil); errors.As(err, &answer) && answer.Key == wire.KeyReleaseRequired {
-		return fmt.Errorf("%w\nTo ask for the release, add --ask REASON", err)
+		return fmt.Errorf("%w\nTo request approval, add --ask REASON", err)
 	}
 	return err
 }

@@ -76,7 +76,7 @@ func TestAskAndRelease(t *testing.T) {
 		t.Helper()
 		return regexp.MustCompile(`ask_\w+`).FindString(f(olga, codeNotAllowed, "scrip requests show ask_", append(more, "--ask", "for the flyer")...))
 	}
-	f(ravi, codeDone, "only for a key with the role ADMIN", "requests")
+	f(ravi, codeDone, "requires a key with the role ADMIN", "requests")
 	f(olga, codeNotAllowed, "--ask REASON", more...)
 	f(ravi, codeDone, "declined", "requests", "decline", asked(), "--reason", "not yet")
 	f(olga, codeDone, "withdrawn", "requests", "withdraw", asked())
@@ -87,7 +87,7 @@ func TestAskAndRelease(t *testing.T) {
 	id := asked()
 	f(ravi, codeDone, "for the flyer", "requests")
 	f(ravi, codeDone, wire.AsyncGenerate, "requests", "show", id)
-	f(ravi, codeDone, "A key of", "requests", "show", id)
+	f(ravi, codeDone, "Key owner", "requests", "show", id)
 	f(olga, codeNotAllowed, "Nobody releases what she has asked for", "requests", "release", id)
 	f(olga, codeNotAllowed, "a key with the role ADMIN", "requests", "decline", id)
 	f(ravi, codeDone, "done", "requests", "release", id)

@@ -11,22 +11,22 @@ import (
 )
 
 type restoreCmd struct {
-	From string `help:"The backup: a directory, s3://BUCKET/PREFIX, or what --backup-to of the server was. Without it, --reconcile works on a directory that was restored before." placeholder:"PLACE"`
-	Data string `help:"Data directory to make. One that exists has to be empty." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
-	To   moment `help:"Moment to restore, such as 2026-12-20T17:00:00Z, of a backup that the server kept with --backup-to." default:"latest" placeholder:"TIME"`
+	From string `help:"Backup location: a directory, s3://BUCKET/PREFIX, or the server's --backup-to. If omitted, --reconcile uses a previously restored directory." placeholder:"PLACE"`
+	Data string `help:"Data directory to create. If it exists, it must be empty." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
+	To   moment `help:"Point in time to restore, such as 2026-12-20T17:00:00Z. Requires a continuous backup (--backup-to)." default:"latest" placeholder:"TIME"`
 
-	Cluster string `help:"Id of the cluster whose backup is meant, if the place has several; --list and scrip status show them." placeholder:"ID"`
+	Cluster string `help:"Cluster ID, if the location has backups of several clusters. See --list or scrip status." placeholder:"ID"`
 
-	List      bool   `help:"Show which moments can be restored, and restore nothing."`
-	Reconcile string `help:"List of redemptions, refunds and top-ups of cards that your shop knows of, CSV or Excel. What the restored state lacks is shown, and comes back when you agree." placeholder:"FILE"`
-	Project   string `help:"Project of the codes in this list, by name or id." default:"default" placeholder:"PROJECT"`
-	Yes       bool   `help:"Bring back what is missing without asking."`
+	List      bool   `help:"List restore points without restoring."`
+	Reconcile string `help:"CSV or Excel file of your shop's redemptions, refunds and card top-ups. Entries missing from the restored data are shown, and applied after confirmation." placeholder:"FILE"`
+	Project   string `help:"Name or ID of the project to reconcile." default:"default" placeholder:"PROJECT"`
+	Yes       bool   `help:"Apply missing entries without confirmation."`
 
-	KeepLogs bool `help:"Keep the several logs of a directory that v1.0 or v1.1 made with --shards. Without it they become one, which takes the memory of a server."`
+	KeepLogs bool `help:"Keep the separate logs of a directory created by v1.0 or v1.1 with --shards. By default they are merged, which needs as much memory as a server."`
 
-	DiskLow byteSize `help:"What is to stay free on the disk, as for scrip serve: with less the restore warns, and nothing is brought back." default:"512MiB" env:"SCRIP_DISK_LOW"`
+	DiskLow byteSize `help:"Minimum free disk space, as for scrip serve. Below it, restore warns and reconciliation applies nothing." default:"512MiB" env:"SCRIP_DISK_LOW"`
 
-	Erasures []string `help:"Newer list of erasures than the backup's: the file, or the data or backup directory that it lies in. May be given several times." placeholder:"PATH" sep:"none"`
+	Erasures []string `help:"Erasure list newer than the backup's: the file, or its data or backup directory. Repeatable." placeholder:"PATH" sep:"none"`
 	bucketSettings
 }
 
@@ -96,10 +96,10 @@ func (c *restoreCmd) onRoom(a *app, free, takes uint64) error {
 func (c *restoreCmd) diskIsLow(free, takes uint64) error {
 	needs := ""
 	if takes > 0 {
-		needs = fmt.Sprintf(", and what is restored takes %s of that", rounded(takes))
+		needs = fmt.Sprintf(", of which the restored data needs %s", rounded(takes))
 	}
 	missing := byteSize((takes+uint64(c.DiskLow)-free)>>20+1) << 20
-	return fmt.Errorf("the disk of %s has %s free%s: below %s (--disk-low) changes are refused, by this command and by the server. Free %s, take a larger disk, or give both a smaller --disk-low",
+	return fmt.Errorf("the disk of %s has %s free%s: below %s (--disk-low), this command and the server reject writes. Free %s, use a larger disk, or lower --disk-low for both",
 		c.Data, rounded(free), needs, c.DiskLow, missing)
 }
 
@@ -108,7 +108,7 @@ func (c *restoreCmd) restore(a *app) error {
 		From: c.From, Dir: c.Data, At: wire.Time(c.To), Cluster: c.Cluster, Erasures: c.Erasures, Bucket: c.bucket(), KeepLogs: c.KeepLogs,
 		OnBackup: func(found *engine.BackupInfo) {
 			if found.Cluster != "" {
-				a.say("This is the backup of the cluster %s: %s", found.Cluster, cmp.Or(found.Of, "its version did not note more"))
+				a.say("This is the backup of the cluster %s: %s", found.Cluster, cmp.Or(found.Of, "no details were recorded by that version"))
 			}
 		},
 		OnRoom: func(free, takes uint64) error { return c.onRoom(a, free, takes) },
@@ -119,24 +119,24 @@ func (c *restoreCmd) restore(a *app) error {
 	info.Dir = c.Data
 	return a.show(info, func(t *table) {
 		t.field("Restored", info.Dir)
-		t.field("Stands at", fmt.Sprintf("%s; what was acknowledged after that is not in it", info.At))
+		t.field("Restore point", fmt.Sprintf("%s; later writes are not included", info.At))
 		if info.At < wire.Time(c.To) {
-			t.field("Asked for", fmt.Sprintf("%s; the backup has nothing newer than the state before", wire.Time(c.To)))
+			t.field("Requested", fmt.Sprintf("%s; the backup has nothing newer than the restored state", wire.Time(c.To)))
 		}
 		if info.Until != 0 {
-			t.field("Left out", fmt.Sprintf("what the backup has after that, up to %s; restore with --to latest for it", info.Until))
+			t.field("Skipped", fmt.Sprintf("later changes in the backup, up to %s; use --to latest to include them", info.Until))
 		}
 		if info.Beyond != 0 {
-			t.field("Missing", fmt.Sprintf("the backup has pieces up to %s that cannot be restored, since others before them are missing or damaged", info.Beyond))
+			t.field("Missing", fmt.Sprintf("the backup has files up to %s that cannot be restored, because earlier ones are missing or damaged", info.Beyond))
 		}
 		if info.Joined > 0 {
-			t.field("Logs", fmt.Sprintf("%d have become one: nothing is refused any more because of shards", info.Joined))
+			t.field("Logs", fmt.Sprintf("%d merged into one; cross-shard restrictions no longer apply", info.Joined))
 		}
 		if info.NotJoined != "" {
-			t.field("Logs", fmt.Sprintf("stay several, since %s; a later backup makes one of them", info.NotJoined))
+			t.field("Logs", fmt.Sprintf("not merged, because %s; restore a later backup to merge them", info.NotJoined))
 		}
-		t.field("Erasures", fmt.Sprintf("%d on the list; who of them is in the backup is forgotten again at the first start", info.Erasures))
-		t.field("Next", "scrip serve reads, and refuses changes until it is started once with --end-recovery")
+		t.field("Erasures", fmt.Sprintf("%d on the list; those in the backup are erased again at the first start", info.Erasures))
+		t.field("Next", "scrip serve is read-only until it is started once with --end-recovery")
 		t.blank()
 		t.row("GROUP", "INDEX", "TIME")
 		for _, g := range info.Groups {

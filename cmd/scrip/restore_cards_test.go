@@ -30,7 +30,7 @@ func TestWhatCardsPaidThatAreMissingComesBackOnceTheyAreIssuedAgain(t *testing.T
 			t.Errorf("%s: %v, want %q", list, r, want)
 		}
 	}
-	reconcile(list, codeNotDone, "Missing codes issue them again when the recovery is ended, stop the server, and reconcile "+rest, "--from", in("kept"), "--to", at.String())
+	reconcile(list, codeNotDone, "Missing codes reissue them after leaving recovery mode, stop the server, and reconcile "+rest, "--from", in("kept"), "--to", at.String())
 	for _, from := range []string{"kept", "once"} { // a wrong disk may be mounted there
 		r := call(t, "restore", "--from", in(from), "--data", in("from-"+from))
 		if want := ": projects default; written by the machine "; r.code != codeDone || !strings.HasPrefix(r.err, "This is the backup of the cluster c-") || !strings.Contains(r.err, want) || !strings.Contains(r.err, in("data")) {
@@ -51,7 +51,7 @@ func TestWhatCardsPaidThatAreMissingComesBackOnceTheyAreIssuedAgain(t *testing.T
 	}
 	s.stop(t)
 	reconcile(rest, codeDone, "Redeemed 1 Refunded 1")
-	reconcile(list, codeDone, "There already 3")
+	reconcile(list, codeDone, "Existing 3")
 	s = serveOn(t, in("new"), in("new"))
 	for code, want := range map[string]string{"OLD": `"balance": 800`, "SOLD-LATER": `"balance": 4000`} {
 		if r := call(t, "voucher", code, "--data", in("new"), "-o", "json"); !strings.Contains(r.out, want) {

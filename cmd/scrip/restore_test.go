@@ -67,37 +67,37 @@ func TestALostServerComesBack(t *testing.T) {
 			t.Errorf("%v, want %q", r, want)
 		}
 	}
-	restore(codeNotDone, "There already 1 Missing 1 Failed 1", "--from", in("kept"), "--to", at.String())
-	restore(codeNotDone, "There already 1 Redeemed 1 Failed 1", "--yes")
-	restore(codeNotDone, "4 C redemption failed has neither an order nor a key nor an id")
-	restore(codeNotDone, "There already 2 Failed 1")
+	restore(codeNotDone, "Existing 1 Missing 1 Failed 1", "--from", in("kept"), "--to", at.String())
+	restore(codeNotDone, "Existing 1 Redeemed 1 Failed 1", "--yes")
+	restore(codeNotDone, "4 C redemption failed has no order, key or ID")
+	restore(codeNotDone, "Existing 2 Failed 1")
 	rest, err := os.ReadFile(strings.TrimSuffix(list, ".csv") + ".rest.csv")
-	if want := "Order ID,Coupon,Order total,reason\n,C,500,has neither an order nor a key nor an id\n"; err != nil || string(rest) != want {
+	if want := "Order ID,Coupon,Order total,reason\n,C,500,has no order, key or ID\n"; err != nil || string(rest) != want {
 		t.Errorf("the rows that failed are %q, %v", rest, err)
 	}
 	list = write(t, "money.csv", "type,id,order_id,code,amount,refunded\nrefund,,o-0,CARD,\n,,o-00,CARD,500,500\nTOPUP,t-7,,CARD,250\n,,o-9,CARD,1200\nrefund,,o-9,CARD,200\nrefund,,o-8,CARD,5\n")
 	restore(codeNotDone, "Redeemed 1 Refunded 3 Credited 1 Failed 1 Not restored "+strings.TrimSuffix(list, ".csv")+".rest.csv", "--yes")
-	restore(codeNotDone, "There already 5 Failed 1", "--yes")
+	restore(codeNotDone, "Existing 5 Failed 1", "--yes")
 
 	// All of a redemption was given back that comes back in the same run, or that cannot.
 	list = write(t, "back.csv", "type,order_id,code,order_total,amount\nrefund,o-10,CARD,,\n,o-10,CARD,100,100\n,o-11,CARD,100,100\nrefund,o-11,CARD,,30\nrefund,o-11,CARD,,\n"+
 		",o-12,CARD,9999,9999\nrefund,o-12,CARD,,\n")
 	restore(codeNotDone, "Missing 5 Failed 2")
-	restore(codeNotDone, "There already 0 Redeemed 2 Refunded 3 Failed 2", "--yes")
-	if rest, err := os.ReadFile(strings.TrimSuffix(list, ".csv") + ".rest.csv"); err != nil || !strings.Contains(string(rest), "\nrefund,o-12,CARD,,,its redemption could not be brought back\n") {
+	restore(codeNotDone, "Existing 0 Redeemed 2 Refunded 3 Failed 2", "--yes")
+	if rest, err := os.ReadFile(strings.TrimSuffix(list, ".csv") + ".rest.csv"); err != nil || !strings.Contains(string(rest), "\nrefund,o-12,CARD,,,its redemption could not be restored\n") {
 		t.Errorf("the rows that failed are %q, %v", rest, err)
 	}
-	restore(codeNotDone, "There already 5 ", "--yes")
+	restore(codeNotDone, "Existing 5 ", "--yes")
 
 	// A refund that is mended counts with those that were right, and nobody guesses what a row means.
 	list = write(t, "mend.csv", "type,order_id,code,order_total,amount\n,o-20,CARD,50,100\nrefund,o-20,CARD,,60\nrefund,o-20,CARD,,3.00\n,o-1,A,500,\n,o-1,A,500,\nvoid,o-21,CARD,,50\n")
-	restore(codeNotDone, "There already 1 Redeemed 1 Refunded 1 Failed 3", "--yes")
+	restore(codeNotDone, "Existing 1 Redeemed 1 Refunded 1 Failed 3", "--yes")
 	rest, err = os.ReadFile(strings.TrimSuffix(list, ".csv") + ".rest.csv")
 	if want := "\nrefund,o-20,CARD,,60,done, and has"; err != nil || !strings.Contains(strings.ReplaceAll(string(rest), `"`, ""), want) {
 		t.Errorf("the rows that failed are %q, %v", rest, err)
 	}
 	list = write(t, "mended.csv", "type,order_id,code,order_total,amount\nrefund,o-20,CARD,,40\nrefund,o-20,CARD,,60\n")
-	restore(codeDone, "There already 1 Refunded 1", "--yes")
+	restore(codeDone, "Existing 1 Refunded 1", "--yes")
 
 	key, err := os.ReadFile(in("data/" + credentialsFile)) // it is not in a backup
 	if err == nil {
@@ -156,7 +156,7 @@ func TestASecondServerLeavesThePlaceAlone(t *testing.T) {
 		text = call(t, "status", "--data", in("staging")).out
 		return strings.Contains(text, "Backup at risk")
 	})
-	if !strings.Contains(text, "holds the backup of another cluster") || !strings.Contains(text, "--backup-to a place of its own") {
+	if !strings.Contains(text, "contains the backup of another cluster") || !strings.Contains(text, "--backup-to to a dedicated destination") {
 		t.Errorf("the status says\n%s", text)
 	}
 	staging.stop(t)

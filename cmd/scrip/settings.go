@@ -16,50 +16,50 @@ import (
 // work with the same. Each is a flag, a SCRIP_ variable and a key of the
 // configuration file with one name.
 type serverSettings struct {
-	Data            string        `help:"Data directory. One process at a time." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
-	HTTPAddr        string        `name:"http-addr" help:"Address of the public API." default:"127.0.0.1:8080" placeholder:"HOST:PORT" env:"SCRIP_HTTP_ADDR"`
-	HTTPSAddr       string        `name:"https-addr" help:"Address of the public API with TLS, beside --http-addr." placeholder:"HOST:PORT" env:"SCRIP_HTTPS_ADDR"`
-	TLSCert         string        `name:"tls-cert" help:"Certificate for --https-addr with those between it and its authority, PEM. It is read again when it changes." placeholder:"FILE" env:"SCRIP_TLS_CERT"`
-	TLSKey          string        `name:"tls-key" help:"Its key, PEM." placeholder:"FILE" env:"SCRIP_TLS_KEY"`
-	OpsAddr         string        `name:"ops-addr" help:"Address for operators: /metrics, /livez, /readyz, /status, pprof, backup. Without --ops-token it asks nobody who she is; keep it private." default:"127.0.0.1:8081" placeholder:"HOST:PORT" env:"SCRIP_OPS_ADDR"`
-	OpsCert         string        `name:"ops-cert" help:"Certificate of --ops-addr, PEM: it speaks TLS then. It is read again when it changes." placeholder:"FILE" env:"SCRIP_OPS_CERT"`
-	OpsKey          string        `name:"ops-key" help:"Its key, PEM." placeholder:"FILE" env:"SCRIP_OPS_KEY"`
-	OpsClientCA     string        `name:"ops-client-ca" help:"Authority of operators, PEM: who shows no certificate of it gets /livez, /readyz and /metrics alone. With --ops-cert; it is read again when it changes." placeholder:"FILE" env:"SCRIP_OPS_CLIENT_CA"`
-	OpsToken        secret        `name:"ops-token" help:"Token that --ops-addr asks for, but for /livez, /readyz and /metrics, as @FILE. With auto a new data directory gets one, which commands find there." placeholder:"auto|@FILE" env:"SCRIP_OPS_TOKEN"`
-	Shards          int           `help:"Only for a data directory that v1.0 or v1.1 made with several shards: their number, or 0. New ones need no number." default:"0" env:"SCRIP_SHARDS"`
+	Data            string        `help:"Data directory. Only one process can use it at a time." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
+	HTTPAddr        string        `name:"http-addr" help:"Listen address of the public API." default:"127.0.0.1:8080" placeholder:"HOST:PORT" env:"SCRIP_HTTP_ADDR"`
+	HTTPSAddr       string        `name:"https-addr" help:"TLS listen address of the public API, in addition to --http-addr." placeholder:"HOST:PORT" env:"SCRIP_HTTPS_ADDR"`
+	TLSCert         string        `name:"tls-cert" help:"PEM certificate chain for --https-addr. Reloaded when it changes." placeholder:"FILE" env:"SCRIP_TLS_CERT"`
+	TLSKey          string        `name:"tls-key" help:"PEM private key for the corresponding certificate." placeholder:"FILE" env:"SCRIP_TLS_KEY"`
+	OpsAddr         string        `name:"ops-addr" help:"Listen address of the ops port: /metrics, /livez, /readyz, /status, pprof and backup. Unauthenticated unless --ops-token is set; keep it private." default:"127.0.0.1:8081" placeholder:"HOST:PORT" env:"SCRIP_OPS_ADDR"`
+	OpsCert         string        `name:"ops-cert" help:"PEM certificate that enables TLS on --ops-addr. Reloaded when it changes." placeholder:"FILE" env:"SCRIP_OPS_CERT"`
+	OpsKey          string        `name:"ops-key" help:"PEM private key for the corresponding certificate." placeholder:"FILE" env:"SCRIP_OPS_KEY"`
+	OpsClientCA     string        `name:"ops-client-ca" help:"PEM CA for ops client certificates (mTLS). Clients without one can access only /livez, /readyz and /metrics. Requires --ops-cert. Reloaded when it changes." placeholder:"FILE" env:"SCRIP_OPS_CLIENT_CA"`
+	OpsToken        secret        `name:"ops-token" help:"Token for --ops-addr, as @FILE; /livez, /readyz and /metrics are exempt. With auto, a token is generated for a new data directory, where commands find it." placeholder:"auto|@FILE" env:"SCRIP_OPS_TOKEN"`
+	Shards          int           `help:"Shard count of a data directory created by v1.0 or v1.1, or 0. Not needed for new directories." default:"0" env:"SCRIP_SHARDS"`
 	Currency        string        `help:"Currency of a new data directory, ISO 4217." default:"USD" env:"SCRIP_CURRENCY"`
-	TimeZone        string        `help:"Time zone of a new data directory, by whose clocks days begin and end, as Europe/Budapest; UTC without it." placeholder:"ZONE" env:"SCRIP_TIME_ZONE"`
-	Defaults        string        `help:"Whose defaults hold in a new data directory: scrip, or voucherify for programs that were written for Voucherify; scrip without it." placeholder:"scrip|voucherify" env:"SCRIP_DEFAULTS"`
-	CaseSensitive   bool          `help:"Let codes of a new data directory differ by case alone." env:"SCRIP_CASE_SENSITIVE"`
-	AppID           string        `name:"app-id" help:"Id of the first server key of a new data directory; drawn if empty." env:"SCRIP_APP_ID"`
-	AppToken        secret        `name:"app-token" help:"Its token, as @FILE; better SCRIP_APP_TOKEN or the configuration file." placeholder:"@FILE" env:"SCRIP_APP_TOKEN"`
-	MemoryBudget    budgetSize    `help:"Bound of the records in memory, all shards together; auto follows the memory of the machine or the container, up to 12GiB." default:"auto" env:"SCRIP_MEMORY_BUDGET"`
-	DiskLow         byteSize      `help:"Refuse changes while less than this is free on the disk." default:"512MiB" env:"SCRIP_DISK_LOW"`
-	PublicURL       string        `name:"public-url" help:"Address under which browsers reach the API, such as https://codes.shop.example. It begins the addresses of QR codes and barcodes; without it they begin with their path." placeholder:"URL" env:"SCRIP_PUBLIC_URL"`
-	Languages       string        `help:"Folder with a file for each language beside English and German, such as fr.json: see scrip language." placeholder:"DIR" env:"SCRIP_LANGUAGES"`
-	TrustedProxies  proxyList     `help:"Addresses or networks of proxies whose X-Forwarded-For is believed, with commas. It says to public keys from which network a shopper comes." placeholder:"CIDR,…" env:"SCRIP_TRUSTED_PROXIES"`
-	WebhookNetworks proxyList     `help:"Networks of your own that webhooks may send events to, with commas. Others get none, but for public addresses." placeholder:"CIDR,…" env:"SCRIP_WEBHOOK_NETWORKS"`
-	StopAfter       time.Duration `name:"stop-after" help:"How long a stopping server goes on as usual after it has said that it is not ready. Load balancers need some seconds to notice." default:"0s" env:"SCRIP_STOP_AFTER"`
-	ShutdownTimeout time.Duration `help:"How long requests under way may take to end at a stop." default:"15s" env:"SCRIP_SHUTDOWN_TIMEOUT"`
-	NoIOUring       bool          `name:"no-io-uring" help:"Read and answer requests one by one; by default io_uring is used for many at once, where Linux permits it." env:"SCRIP_NO_IO_URING"`
-	LogLevel        string        `help:"Log this and what is worse (${enum})." enum:"debug,info,warn,error" default:"info" env:"SCRIP_LOG_LEVEL"`
-	LogFormat       string        `help:"Format of the log (${enum}); auto is text on a terminal." enum:"auto,json,text" default:"auto" env:"SCRIP_LOG_FORMAT"`
-	NodeID          string        `name:"node-id" help:"Name of this node in its cluster. With --cluster-addr." placeholder:"NAME" env:"SCRIP_NODE_ID"`
-	ClusterAddr     string        `name:"cluster-addr" help:"Address for the other nodes of a cluster; without it the server is alone." placeholder:"HOST:PORT" env:"SCRIP_CLUSTER_ADDR"`
-	Advertise       string        `name:"cluster-advertise" help:"Address that other nodes are told; by default --cluster-addr." placeholder:"HOST:PORT" env:"SCRIP_CLUSTER_ADVERTISE"`
-	Join            addressList   `help:"Cluster addresses of other nodes, with commas: a new data directory joins the cluster that it finds there. While there is none, the first of the list begins one. The list may have this node, and may be the same on all." placeholder:"HOST:PORT,…" env:"SCRIP_JOIN"`
-	NoVote          bool          `name:"no-vote" help:"Take requests as the others do, and have no vote: so the node may come and go at any time. With --join." env:"SCRIP_NO_VOTE"`
-	ElectionTimeout time.Duration `name:"election-timeout" help:"How long the leader of a cluster may be silent before the others elect a new one. Give more where machines or the network stall for so long." default:"650ms" env:"SCRIP_ELECTION_TIMEOUT"`
-	ClusterCA       string        `name:"cluster-ca" help:"Authority that has signed the certificates of all nodes, PEM." placeholder:"FILE" env:"SCRIP_CLUSTER_CA"`
-	ClusterCert     string        `name:"cluster-cert" help:"Certificate of this node, PEM. It is read again when it changes." placeholder:"FILE" env:"SCRIP_CLUSTER_CERT"`
-	ClusterKey      string        `name:"cluster-key" help:"Its key, PEM." placeholder:"FILE" env:"SCRIP_CLUSTER_KEY"`
-	ClusterInsecure bool          `name:"cluster-insecure" help:"Talk to nodes on other machines without certificates: whoever reaches --cluster-addr can then read and change everything." env:"SCRIP_CLUSTER_INSECURE"`
-	EndRecovery     bool          `help:"Let a restored data directory serve changes from now on. For one start." env:"SCRIP_END_RECOVERY"`
-	AcceptDataLoss  bool          `help:"Start although the disk has lost acknowledged changes, without these and in recovery. For one start, where no backup is better." env:"SCRIP_ACCEPT_DATA_LOSS"`
+	TimeZone        string        `help:"Time zone of a new data directory, such as Europe/Budapest. Defaults to UTC." placeholder:"ZONE" env:"SCRIP_TIME_ZONE"`
+	Defaults        string        `help:"Default behaviour of a new data directory: scrip (if omitted), or voucherify for clients written for Voucherify." placeholder:"scrip|voucherify" env:"SCRIP_DEFAULTS"`
+	CaseSensitive   bool          `help:"Make codes case-sensitive in a new data directory." env:"SCRIP_CASE_SENSITIVE"`
+	AppID           string        `name:"app-id" help:"ID of the first API key in a new data directory. Generated if omitted." env:"SCRIP_APP_ID"`
+	AppToken        secret        `name:"app-token" help:"API key token, as @FILE. Prefer SCRIP_APP_TOKEN or the configuration file." placeholder:"@FILE" env:"SCRIP_APP_TOKEN"`
+	MemoryBudget    budgetSize    `help:"Memory limit for records across all shards. With auto, it is derived from machine or container memory, up to 12GiB." default:"auto" env:"SCRIP_MEMORY_BUDGET"`
+	DiskLow         byteSize      `help:"Reject writes while free disk space is below this size." default:"512MiB" env:"SCRIP_DISK_LOW"`
+	PublicURL       string        `name:"public-url" help:"Public base URL, such as https://codes.shop.example. If omitted, QR code and barcode URLs are relative." placeholder:"URL" env:"SCRIP_PUBLIC_URL"`
+	Languages       string        `help:"Directory of translation files, such as fr.json. English and German are built in. See scrip language." placeholder:"DIR" env:"SCRIP_LANGUAGES"`
+	TrustedProxies  proxyList     `help:"Comma-separated addresses or networks of proxies whose X-Forwarded-For header is trusted to identify the client." placeholder:"CIDR,…" env:"SCRIP_TRUSTED_PROXIES"`
+	WebhookNetworks proxyList     `help:"Comma-separated private networks that webhooks may target. Otherwise only public addresses are allowed." placeholder:"CIDR,…" env:"SCRIP_WEBHOOK_NETWORKS"`
+	StopAfter       time.Duration `name:"stop-after" help:"How long to keep serving at shutdown after reporting not ready, so that load balancers can react." default:"0s" env:"SCRIP_STOP_AFTER"`
+	ShutdownTimeout time.Duration `help:"How long to wait for in-flight requests at shutdown." default:"15s" env:"SCRIP_SHUTDOWN_TIMEOUT"`
+	NoIOUring       bool          `name:"no-io-uring" help:"Disable io_uring, which batches network I/O where Linux allows it." env:"SCRIP_NO_IO_URING"`
+	LogLevel        string        `help:"Minimum log level (${enum})." enum:"debug,info,warn,error" default:"info" env:"SCRIP_LOG_LEVEL"`
+	LogFormat       string        `help:"Log format (${enum}). With auto, text is used on a terminal." enum:"auto,json,text" default:"auto" env:"SCRIP_LOG_FORMAT"`
+	NodeID          string        `name:"node-id" help:"Unique name of this node in the cluster. Requires --cluster-addr." placeholder:"NAME" env:"SCRIP_NODE_ID"`
+	ClusterAddr     string        `name:"cluster-addr" help:"Listen address for cluster traffic. If omitted, the server runs standalone." placeholder:"HOST:PORT" env:"SCRIP_CLUSTER_ADDR"`
+	Advertise       string        `name:"cluster-advertise" help:"Address advertised to other nodes. Defaults to --cluster-addr." placeholder:"HOST:PORT" env:"SCRIP_CLUSTER_ADVERTISE"`
+	Join            addressList   `help:"Comma-separated cluster addresses for a new node to join. If no cluster exists, the first node listed bootstraps one. All nodes can use the same list." placeholder:"HOST:PORT,…" env:"SCRIP_JOIN"`
+	NoVote          bool          `name:"no-vote" help:"Run as a non-voting node, which serves requests and can start or stop at any time. Requires --join." env:"SCRIP_NO_VOTE"`
+	ElectionTimeout time.Duration `name:"election-timeout" help:"How long followers wait for the leader before starting an election. Increase it if machines or the network stall for this long." default:"650ms" env:"SCRIP_ELECTION_TIMEOUT"`
+	ClusterCA       string        `name:"cluster-ca" help:"PEM certificate of the CA that signed all node certificates." placeholder:"FILE" env:"SCRIP_CLUSTER_CA"`
+	ClusterCert     string        `name:"cluster-cert" help:"PEM certificate of this node. Reloaded when it changes." placeholder:"FILE" env:"SCRIP_CLUSTER_CERT"`
+	ClusterKey      string        `name:"cluster-key" help:"PEM private key for the corresponding certificate." placeholder:"FILE" env:"SCRIP_CLUSTER_KEY"`
+	ClusterInsecure bool          `name:"cluster-insecure" help:"Allow cluster traffic between machines without TLS. Anyone who can reach --cluster-addr can then read and change all data." env:"SCRIP_CLUSTER_INSECURE"`
+	EndRecovery     bool          `help:"Leave recovery mode, so that a restored data directory accepts writes. Use for one start only." env:"SCRIP_END_RECOVERY"`
+	AcceptDataLoss  bool          `help:"Start in recovery mode even though the disk has lost acknowledged writes. Use for one start only, if there is no newer backup." env:"SCRIP_ACCEPT_DATA_LOSS"`
 	backupSettings
 	mailSettings
 	signInSettings
-	Demo bool `help:"Begin a new data directory with the first three weeks of a made-up shop, and print a curl line that redeems one of its codes." env:"SCRIP_DEMO"`
+	Demo bool `help:"Seed a new data directory with three weeks of demo data, and print a curl command that redeems a code." env:"SCRIP_DEMO"`
 }
 
 // check finds what kong's types cannot.
@@ -81,16 +81,16 @@ func (s *serverSettings) check() error {
 		errs = append(errs, fmt.Errorf("--public-url %q is not of the form https://host", s.PublicURL))
 	}
 	if (s.AppID == "") != (s.AppToken == "") {
-		errs = append(errs, errors.New("--app-id and --app-token come together"))
+		errs = append(errs, errors.New("--app-id and --app-token must be set together"))
 	}
 	if s.OpsToken != "" && s.OpsToken != autoToken && !s.OpsToken.isFile() && len(s.OpsToken) < engine.TokenCharsMin {
 		errs = append(errs, fmt.Errorf("--ops-token must have at least %d characters", engine.TokenCharsMin))
 	}
 	if given := s.HTTPSAddr != ""; given != (s.TLSCert != "") || given != (s.TLSKey != "") {
-		errs = append(errs, errors.New("--https-addr, --tls-cert and --tls-key come together"))
+		errs = append(errs, errors.New("--https-addr, --tls-cert and --tls-key must be set together"))
 	}
 	if given := s.OpsCert != ""; given != (s.OpsKey != "") || !given && s.OpsClientCA != "" {
-		errs = append(errs, errors.New("--ops-cert and --ops-key come together, and --ops-client-ca needs them"))
+		errs = append(errs, errors.New("--ops-cert and --ops-key must be set together, and --ops-client-ca requires both"))
 	}
 	errs = append(errs, s.checkCluster())
 	errs = append(errs, s.backupSettings.check(), s.mailSettings.check(s.PublicURL), s.signInSettings.check(s.PublicURL))
@@ -99,11 +99,11 @@ func (s *serverSettings) check() error {
 
 // connection says how a verb reaches a server.
 type connection struct {
-	Server   string        `help:"Address of the server, or of several nodes of a cluster with commas; without it, the one in DATA/credentials.json, else http://127.0.0.1:8080." placeholder:"URL" env:"SCRIP_SERVER"`
-	AppID    string        `name:"app-id" help:"Server key; without it, DATA/credentials.json is read." env:"SCRIP_APP_ID"`
-	AppToken secret        `name:"app-token" help:"Its token, as @FILE; better SCRIP_APP_TOKEN or the configuration file." placeholder:"@FILE" env:"SCRIP_APP_TOKEN"`
-	Data     string        `help:"Data directory of the server, for its credentials." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
-	Timeout  time.Duration `help:"How long to try at most, with all retries. Written out, a server that is away is tried for so long, and it also ends the wait for a job, which goes on at the server." default:"30s" env:"SCRIP_TIMEOUT"`
+	Server   string        `help:"Server URL, or comma-separated node URLs. Defaults to the one in DATA/credentials.json, then http://127.0.0.1:8080." placeholder:"URL" env:"SCRIP_SERVER"`
+	AppID    string        `name:"app-id" help:"API key ID. Defaults to the key in DATA/credentials.json." env:"SCRIP_APP_ID"`
+	AppToken secret        `name:"app-token" help:"API key token, as @FILE. Prefer SCRIP_APP_TOKEN or the configuration file." placeholder:"@FILE" env:"SCRIP_APP_TOKEN"`
+	Data     string        `help:"Server data directory to read credentials from." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
+	Timeout  time.Duration `help:"Total timeout, including retries. If set explicitly, it also applies to waiting for an unavailable server or for a job, which continues on the server." default:"30s" env:"SCRIP_TIMEOUT"`
 }
 
 // autoToken as --ops-token stands for the one in the credentials file.
@@ -111,17 +111,17 @@ const autoToken = "auto"
 
 // opsConnection says how a verb reaches a server's ops address.
 type opsConnection struct {
-	Ops  string `help:"Ops address of the server; without it, the one in DATA/credentials.json, else http://127.0.0.1:8081." placeholder:"URL" env:"SCRIP_OPS"`
-	Data string `help:"Data directory of the server, for that address." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
+	Ops  string `help:"Ops URL. Defaults to the one in DATA/credentials.json, then http://127.0.0.1:8081." placeholder:"URL" env:"SCRIP_OPS"`
+	Data string `help:"Server data directory to read the ops URL from." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
 
 	opsProof
 }
 
 // opsProof is what a verb shows at the ops address.
 type opsProof struct {
-	OpsToken      secret `name:"ops-token" help:"Token of that address, as @FILE, if it asks for one; without it, the one in DATA/credentials.json." placeholder:"@FILE" env:"SCRIP_OPS_TOKEN"`
-	OpsClientCert string `name:"ops-client-cert" help:"Your certificate for that address, PEM, if it asks for one." placeholder:"FILE" env:"SCRIP_OPS_CLIENT_CERT"`
-	OpsClientKey  string `name:"ops-client-key" help:"Its key, PEM." placeholder:"FILE" env:"SCRIP_OPS_CLIENT_KEY"`
+	OpsToken      secret `name:"ops-token" help:"Ops token, as @FILE. Defaults to the one in DATA/credentials.json." placeholder:"@FILE" env:"SCRIP_OPS_TOKEN"`
+	OpsClientCert string `name:"ops-client-cert" help:"PEM client certificate, if the ops port requires one." placeholder:"FILE" env:"SCRIP_OPS_CLIENT_CERT"`
+	OpsClientKey  string `name:"ops-client-key" help:"PEM private key for the corresponding certificate." placeholder:"FILE" env:"SCRIP_OPS_CLIENT_KEY"`
 }
 
 // secret is a token, or @ and the name of a file that has it. It prints as ***.
@@ -200,7 +200,7 @@ func (b *budgetSize) UnmarshalText(text []byte) error {
 		return fmt.Errorf("%w, or auto", err)
 	}
 	if *b < budgetLeast {
-		return fmt.Errorf("--memory-budget is %d bytes, and must be %s or more, or auto: a size has a unit, such as 4GiB", uint64(*b), byteSize(budgetLeast))
+		return fmt.Errorf("--memory-budget is %d bytes, but must be at least %s, or auto: include a unit, such as 4GiB", uint64(*b), byteSize(budgetLeast))
 	}
 	return nil
 }

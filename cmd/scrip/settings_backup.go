@@ -10,16 +10,16 @@ import (
 
 // backupSettings are those of the backup that a server keeps.
 type backupSettings struct {
-	BackupTo   string        `name:"backup-to" help:"Keep a backup here, a few seconds behind: a directory of another disk, or s3://BUCKET/PREFIX. Restore any moment of it with scrip restore --to. With none a backup that was kept before ends." placeholder:"PLACE" env:"SCRIP_BACKUP_TO"`
-	BackupKeep time.Duration `name:"backup-keep" help:"How long every moment can be restored." default:"168h" env:"SCRIP_BACKUP_KEEP"`
+	BackupTo   string        `name:"backup-to" help:"Continuous backup destination: a directory on another disk, or s3://BUCKET/PREFIX. It lags by a few seconds; restore any point with scrip restore --to. Use none to stop an existing backup." placeholder:"PLACE" env:"SCRIP_BACKUP_TO"`
+	BackupKeep time.Duration `name:"backup-keep" help:"Retention period for point-in-time recovery." default:"168h" env:"SCRIP_BACKUP_KEEP"`
 	bucketSettings
 }
 
 // bucketSettings say how a bucket is reached. Its keys come from the usual variables and files of AWS.
 type bucketSettings struct {
-	S3Endpoint  string `name:"s3-endpoint" help:"Address of the S3-compatible store; without it AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL, then Amazon." placeholder:"URL" env:"SCRIP_S3_ENDPOINT"`
-	S3Region    string `name:"s3-region" help:"Its region; without it AWS_REGION, AWS_DEFAULT_REGION, then what the store says." env:"SCRIP_S3_REGION"`
-	S3PathStyle bool   `name:"s3-path-style" help:"Put the bucket into the path of an address, and not into the name of the host, as many stores other than Amazon need it." env:"SCRIP_S3_PATH_STYLE"`
+	S3Endpoint  string `name:"s3-endpoint" help:"S3-compatible endpoint. Defaults to AWS_ENDPOINT_URL_S3, then AWS_ENDPOINT_URL, then Amazon S3." placeholder:"URL" env:"SCRIP_S3_ENDPOINT"`
+	S3Region    string `name:"s3-region" help:"S3 region. Defaults to AWS_REGION, then AWS_DEFAULT_REGION, then the region reported by the endpoint." env:"SCRIP_S3_REGION"`
+	S3PathStyle bool   `name:"s3-path-style" help:"Use path-style S3 URLs, which many non-Amazon services require." env:"SCRIP_S3_PATH_STYLE"`
 }
 
 func (s *bucketSettings) bucket() engine.Bucket {
@@ -39,7 +39,7 @@ const noBackup = "none"
 
 func (s *backupSettings) check() error {
 	if s.BackupKeep < time.Minute {
-		return fmt.Errorf("--backup-keep %s is too short: give at least a minute", s.BackupKeep)
+		return fmt.Errorf("--backup-keep %s is too short: use at least a minute", s.BackupKeep)
 	}
 	return nil
 }
@@ -55,7 +55,7 @@ func (m *moment) UnmarshalText(text []byte) error {
 	}
 	t, err := time.Parse(time.RFC3339Nano, string(text))
 	if err != nil || t.UnixMilli() <= 0 {
-		return fmt.Errorf("%q is no time such as 2026-12-20T17:00:00Z, nor latest", text)
+		return fmt.Errorf("%q must be latest or a time such as 2026-12-20T17:00:00Z", text)
 	}
 	*m = moment(t.UnixMilli())
 	return nil

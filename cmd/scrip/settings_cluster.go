@@ -42,19 +42,19 @@ func (s *serverSettings) checkCluster() error {
 	if s.ClusterAddr == "" {
 		others := []string{s.NodeID, s.Advertise, s.Join.String(), s.ClusterCA, s.ClusterCert, s.ClusterKey}
 		if s.ClusterInsecure || s.NoVote || slices.ContainsFunc(others, func(v string) bool { return v != "" }) {
-			return errors.New("--cluster-addr is missing: the other settings of a cluster need it")
+			return errors.New("--cluster-addr is missing: the other cluster settings require it")
 		}
 		return nil
 	}
 	var errs []error
 	if s.NodeID == "" {
-		errs = append(errs, errors.New("--cluster-addr needs --node-id, a name that no other node has"))
+		errs = append(errs, errors.New("--cluster-addr needs --node-id, a unique node name"))
 	}
 	if s.NoVote && len(s.Join) == 0 {
-		errs = append(errs, errors.New("--no-vote needs --join: such a node begins no cluster"))
+		errs = append(errs, errors.New("--no-vote needs --join: a non-voting node cannot bootstrap a cluster"))
 	}
 	if given := s.ClusterCA != ""; given != (s.ClusterCert != "") || given != (s.ClusterKey != "") {
-		errs = append(errs, errors.New("--cluster-ca, --cluster-cert and --cluster-key come together"))
+		errs = append(errs, errors.New("--cluster-ca, --cluster-cert and --cluster-key must be set together"))
 	}
 	if s.ElectionTimeout < electionTimeoutMin || s.ElectionTimeout > electionTimeoutMax {
 		errs = append(errs, fmt.Errorf("--election-timeout must be between %v and %v", electionTimeoutMin, electionTimeoutMax))

@@ -13,24 +13,24 @@ import (
 
 // mailSettings say how mails leave the server.
 type mailSettings struct {
-	MailServer   string `name:"mail-server" help:"Mail server (SMTP) for invitations, new passwords, and codes for customers." placeholder:"HOST:PORT" env:"SCRIP_MAIL_SERVER"`
-	MailFrom     string `name:"mail-from" help:"Sender of the mails, such as Shop <codes@shop.example>." placeholder:"SENDER" env:"SCRIP_MAIL_FROM"`
-	MailUser     string `name:"mail-user" help:"User at the mail server, if it wants one." env:"SCRIP_MAIL_USER"`
-	MailPassword secret `name:"mail-password" help:"Its password, as @FILE; better SCRIP_MAIL_PASSWORD or the configuration file." placeholder:"@FILE" env:"SCRIP_MAIL_PASSWORD"`
-	MailTLS      string `name:"mail-tls" help:"Encryption on the way there (${enum}); auto is TLS at port 465, and STARTTLS at any other." enum:"auto,starttls,tls,none" default:"auto" env:"SCRIP_MAIL_TLS"`
-	MailHello    string `name:"mail-hello" help:"Name by which the server greets the mail server; by default the host of --public-url." placeholder:"HOST" env:"SCRIP_MAIL_HELLO"`
+	MailServer   string `name:"mail-server" help:"SMTP server for invitations, password resets and customer emails." placeholder:"HOST:PORT" env:"SCRIP_MAIL_SERVER"`
+	MailFrom     string `name:"mail-from" help:"Sender address, such as Shop <codes@shop.example>." placeholder:"SENDER" env:"SCRIP_MAIL_FROM"`
+	MailUser     string `name:"mail-user" help:"SMTP user name, if required." env:"SCRIP_MAIL_USER"`
+	MailPassword secret `name:"mail-password" help:"SMTP password, as @FILE. Prefer SCRIP_MAIL_PASSWORD or the configuration file." placeholder:"@FILE" env:"SCRIP_MAIL_PASSWORD"`
+	MailTLS      string `name:"mail-tls" help:"SMTP encryption (${enum}). With auto, port 465 uses TLS and other ports use STARTTLS." enum:"auto,starttls,tls,none" default:"auto" env:"SCRIP_MAIL_TLS"`
+	MailHello    string `name:"mail-hello" help:"Host name for the SMTP greeting (EHLO). Defaults to the host of --public-url." placeholder:"HOST" env:"SCRIP_MAIL_HELLO"`
 }
 
 // check finds settings of mails that do not fit together.
 func (s *mailSettings) check(publicURL string) error {
 	if s.MailServer == "" {
 		if s.MailFrom != "" || s.MailUser != "" || s.MailPassword != "" || s.MailHello != "" {
-			return errors.New("--mail-server is missing: the other settings of mails need it")
+			return errors.New("--mail-server is missing: the other email settings require it")
 		}
 		return nil
 	}
 	if publicURL == "" {
-		return errors.New("--mail-server needs --public-url: the links in mails begin with it")
+		return errors.New("--mail-server needs --public-url for the links in emails")
 	}
 	return nil
 }

@@ -21,7 +21,7 @@ func (l *proxyList) UnmarshalText(text []byte) error {
 			network, err = addr.Prefix(addr.BitLen())
 		}
 		if err != nil {
-			return fmt.Errorf("%q is no address and no network such as 10.0.0.0/8", one)
+			return fmt.Errorf("%q is not an IP address or a network such as 10.0.0.0/8", one)
 		}
 		*l = append(*l, network.Masked())
 	}

@@ -13,13 +13,13 @@ import (
 
 // signInSettings name the identity provider by which people sign in.
 type signInSettings struct {
-	OIDCIssuer       string     `name:"oidc-issuer" help:"Identity provider (OpenID Connect) by which people sign in to the console." placeholder:"URL" env:"SCRIP_OIDC_ISSUER"`
-	OIDCClientID     string     `name:"oidc-client-id" help:"Id of this server at the provider." env:"SCRIP_OIDC_CLIENT_ID"`
-	OIDCClientSecret secret     `name:"oidc-client-secret" help:"Its secret, as @FILE; better SCRIP_OIDC_CLIENT_SECRET or the configuration file." placeholder:"@FILE" env:"SCRIP_OIDC_CLIENT_SECRET"`
-	OIDCName         string     `name:"oidc-name" help:"What the sign-in page calls the provider; without it, its host." env:"SCRIP_OIDC_NAME"`
-	OIDCRoles        groupRoles `name:"oidc-roles" help:"Which role each group of the provider has, with commas." placeholder:"GROUP=ROLE,…" env:"SCRIP_OIDC_ROLES"`
-	OIDCGroups       string     `name:"oidc-groups-claim" help:"Claim of the ID token that has the groups." default:"groups" env:"SCRIP_OIDC_GROUPS_CLAIM"`
-	OIDCScopes       string     `name:"oidc-scopes" help:"Scopes to ask for beside openid, with commas." default:"email,profile" env:"SCRIP_OIDC_SCOPES"`
+	OIDCIssuer       string     `name:"oidc-issuer" help:"OpenID Connect issuer URL for console single sign-on." placeholder:"URL" env:"SCRIP_OIDC_ISSUER"`
+	OIDCClientID     string     `name:"oidc-client-id" help:"OIDC client ID." env:"SCRIP_OIDC_CLIENT_ID"`
+	OIDCClientSecret secret     `name:"oidc-client-secret" help:"OIDC client secret, as @FILE. Prefer SCRIP_OIDC_CLIENT_SECRET or the configuration file." placeholder:"@FILE" env:"SCRIP_OIDC_CLIENT_SECRET"`
+	OIDCName         string     `name:"oidc-name" help:"Provider name shown on the sign-in page. Defaults to the issuer's host." env:"SCRIP_OIDC_NAME"`
+	OIDCRoles        groupRoles `name:"oidc-roles" help:"Comma-separated mappings from provider groups to roles." placeholder:"GROUP=ROLE,…" env:"SCRIP_OIDC_ROLES"`
+	OIDCGroups       string     `name:"oidc-groups-claim" help:"ID token claim that lists the user's groups." default:"groups" env:"SCRIP_OIDC_GROUPS_CLAIM"`
+	OIDCScopes       string     `name:"oidc-scopes" help:"Comma-separated scopes to request in addition to openid." default:"email,profile" env:"SCRIP_OIDC_SCOPES"`
 }
 
 // groupRoles has a role for each group.
@@ -59,7 +59,7 @@ func (s *signInSettings) check(publicURL string) error {
 	u, err := url.Parse(s.OIDCIssuer)
 	switch {
 	case s.OIDCIssuer == "" && (s.OIDCClientID != "" || s.OIDCClientSecret != "" || s.OIDCName != "" || len(s.OIDCRoles) > 0):
-		return errors.New("--oidc-issuer is missing: the other settings of the identity provider need it")
+		return errors.New("--oidc-issuer is missing: the other OIDC settings require it")
 	case s.OIDCIssuer == "":
 		return nil
 	case err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "":
@@ -67,9 +67,9 @@ func (s *signInSettings) check(publicURL string) error {
 	case s.OIDCClientID == "":
 		return errors.New("--oidc-issuer needs --oidc-client-id")
 	case len(s.OIDCRoles) == 0:
-		return errors.New("--oidc-issuer needs --oidc-roles: without them nobody would be let in")
+		return errors.New("--oidc-issuer needs --oidc-roles: otherwise no user can sign in")
 	case publicURL == "":
-		return errors.New("--oidc-issuer needs --public-url: the provider sends people back there")
+		return errors.New("--oidc-issuer needs --public-url for the redirect URI")
 	}
 	return nil
 }

@@ -162,12 +162,12 @@ func TestSettingsThatCannotWork(t *testing.T) {
 			t.Errorf("%v: %v", args, r)
 		}
 	}
-	f("come together", "--app-id", "a")
-	f("come together", "--app-token", "@x")
+	f("must be set together", "--app-id", "a")
+	f("must be set together", "--app-token", "@x")
 	f("--data", "--data", "")
 	f("--shutdown-timeout", "--shutdown-timeout", "0s")
 	f("--memory-budget is 0 bytes", "--memory-budget", "0")
-	f("--memory-budget is 4 bytes, and must be 1MiB or more, or auto: a size has a unit, such as 4GiB", "--memory-budget", "4")
+	f("--memory-budget is 4 bytes, but must be at least 1MiB, or auto: include a unit, such as 4GiB", "--memory-budget", "4")
 	f("--memory-budget is 1048575 bytes", "--memory-budget", "1048575")
 	f("--disk-low", "--disk-low", "0")
 	f("--cluster-addr is missing", "--no-vote")
@@ -242,13 +242,13 @@ func TestSlipsOfTheCommandLine(t *testing.T) {
 			t.Errorf("%q: %q, want %q", args, r.err, want)
 		}
 	}
-	f("write 1250 for 12.50", "redeem", "CODE", "--amount", "12.50")
-	f("write 1250 for 12,50", "offers", "12,50")
+	f("use 1250 for 12.50", "redeem", "CODE", "--amount", "12.50")
+	f("use 1250 for 12,50", "offers", "12,50")
 	f("1250 for 12.50", "redeem", "CODE", "--amount", "much")
 	f("if -5 is a code, write -- before it", "voucher", "-5")
 	t.Setenv("SCRIP_MEMORY_BUDGT", "1GiB")
 	t.Setenv("SCRIP_OTHER_PROGRAM", "1")
-	f("SCRIP_MEMORY_BUDGT is no setting; did you mean SCRIP_MEMORY_BUDGET?", "config", "show")
+	f("unknown environment variable SCRIP_MEMORY_BUDGT; did you mean SCRIP_MEMORY_BUDGET?", "config", "show")
 	if r := call(t, "config", "show"); strings.Contains(r.err, "OTHER") {
 		t.Errorf("a variable of somebody else: %q", r.err)
 	}

@@ -22,7 +22,7 @@ func (a *app) warnOfVariables(model *kong.Application, environment []string) {
 			continue
 		}
 		if i := slices.IndexFunc(known, func(k string) bool { return wire.IsNear(name, k) }); i >= 0 {
-			a.say("scrip: the variable %s is no setting; did you mean %s?", name, known[i])
+			a.say("scrip: unknown environment variable %s; did you mean %s?", name, known[i])
 		}
 	}
 }

@@ -9,13 +9,13 @@ import (
 )
 
 type staffCmd struct {
-	Link staffLinkCmd `cmd:"" help:"Print a link with which somebody sets a password: for a member of the team who cannot sign in, or with --new for another owner."`
+	Link staffLinkCmd `cmd:"" help:"Print a password reset link for a team member, or add an owner with --new."`
 }
 
 type staffLinkCmd struct {
 	opsConnection
-	Email string `arg:"" help:"The member's e-mail address."`
-	New   bool   `help:"Make an owner with this address."`
+	Email string `arg:"" help:"Team member's email address."`
+	New   bool   `help:"Create an owner with this address."`
 }
 
 func (c *staffLinkCmd) Run(a *app) error {
@@ -31,7 +31,7 @@ func (c *staffLinkCmd) Run(a *app) error {
 	address := welcomeAddress(local.URL, link.Token)
 	return a.show(map[string]any{"url": address, "expires_at": link.ExpiresAt, "role": link.Member.Role}, func(t *table) {
 		t.field("Link", address)
-		t.field("Opens until", link.ExpiresAt)
+		t.field("Valid until", link.ExpiresAt)
 		t.field("Role", link.Member.Role)
 	})
 }

@@ -40,7 +40,7 @@ func showStatus(t *table, s *engine.Status) {
 	t.field("Ready", yesNo(s.Ready))
 	t.field("Draining", yesNo(s.Draining))
 	if s.Refuses != "" {
-		t.field("Changes", "refused, redemptions too: "+s.Refuses)
+		t.field("Changes", "rejected, including redemptions: "+s.Refuses)
 	}
 	if s.Recovery != nil {
 		t.field("Recovery", "restored to "+s.Recovery.At.String()+"; see serve --end-recovery")
@@ -48,11 +48,11 @@ func showStatus(t *table, s *engine.Status) {
 	if s.Backup != nil {
 		showKept(t, s.Backup)
 	}
-	t.field("Disk free", rounded(s.DiskFreeBytes)+" on this node with the file reserve, changes stop below "+byteSize(s.DiskLowBytes).String())
+	t.field("Disk free", rounded(s.DiskFreeBytes)+" on this node including the reserve file; writes stop below "+byteSize(s.DiskLowBytes).String())
 	t.field("Campaigns", s.Campaigns)
 	t.field("Jobs", s.ActiveJobs)
 	if len(s.ReservedCodes) > 0 {
-		t.field("Named like an action", strings.Join(s.ReservedCodes, ", ")+"; codes that anybody may guess: delete what is not yours")
+		t.field("Named like an action", strings.Join(s.ReservedCodes, ", ")+"; these codes are easy to guess: delete any created by mistake")
 	}
 	t.blank()
 	t.row("GROUP", "STATE", "TERM", "COMMITTED", "APPLIED", "QUEUE", "LOG", "IMAGE")
@@ -69,10 +69,10 @@ func showStatus(t *table, s *engine.Status) {
 func showKept(t *table, k *engine.KeptBackup) {
 	text := "everything up to " + k.Until.String()
 	if k.Until == 0 {
-		text = "nothing can be restored from this place yet"
+		text = "nothing can be restored from this destination yet"
 	}
 	if k.Until != 0 && k.From != 0 {
-		text = "everything from " + k.From.String() + " up to " + k.Until.String() + "; scrip restore --list shows what is left of older moments"
+		text = "everything from " + k.From.String() + " up to " + k.Until.String() + "; scrip restore --list shows older restore points"
 	}
 	if k.Error != "" {
 		text += "; not up to date: " + k.Error
@@ -87,7 +87,7 @@ func showKept(t *table, k *engine.KeptBackup) {
 		}
 	}
 	if k.Checked != 0 {
-		t.field("Backup checked", "everything up to "+k.Checked.String()+" was read, and can be restored")
+		t.field("Backup checked", "everything up to "+k.Checked.String()+" was verified and can be restored")
 	}
 	if k.Warnings != nil {
 		for _, warning := range *k.Warnings {
@@ -97,7 +97,7 @@ func showKept(t *table, k *engine.KeptBackup) {
 }
 
 func showGone(t *table, until wire.Time) {
-	t.field("Backup before", "the one up to "+until.String()+" is no longer in this place. If its disk or a copy is whole, keep it: scrip restore --from reads it where it is")
+	t.field("Previous backup", "the backup up to "+until.String()+" is no longer at this destination. If its disk or a copy is intact, keep it: scrip restore --from can read it")
 }
 
 func yesNo(b bool) string {

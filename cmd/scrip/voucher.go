@@ -14,8 +14,8 @@ import (
 
 type voucherCmd struct {
 	connection
-	Code   string `arg:"" help:"The code, or the voucher's id."`
-	Events int    `help:"How many events of the timeline to show at most." default:"100" placeholder:"N"`
+	Code   string `arg:"" help:"Code or voucher ID."`
+	Events int    `help:"Maximum number of timeline events." default:"100" placeholder:"N"`
 }
 
 // voucherState is the voucher and what happened to it.
@@ -60,7 +60,7 @@ func (c *voucherCmd) Run(a *app) error {
 		}
 	})
 	if untold != nil {
-		err = errors.Join(err, fmt.Errorf("what happened to the code cannot be shown: %w", untold))
+		err = errors.Join(err, fmt.Errorf("cannot show the code's timeline: %w", untold))
 	}
 	return err
 }
@@ -102,9 +102,9 @@ func closedBy(m *wire.Campaign) string {
 	now := wire.Time(time.Now().UnixMilli())
 	switch {
 	case m.ExpirationDate != 0 && m.ExpirationDate <= now:
-		return "over since " + m.ExpirationDate.String()
+		return "expired since " + m.ExpirationDate.String()
 	case m.StartDate > now:
-		return "closed until " + m.StartDate.String()
+		return "inactive until " + m.StartDate.String()
 	case !m.Active:
 		return "disabled"
 	}
@@ -143,7 +143,7 @@ func showVoucher(t *table, v *wire.Voucher, currency string) {
 // holderText says who may redeem, where not everybody may.
 func holderText(v *wire.Voucher) string {
 	if v.HolderOnly && v.HolderID == "" {
-		return "nobody yet, and only a holder may redeem"
+		return "unassigned; only an owner can redeem"
 	}
 	return v.HolderID
 }
@@ -159,7 +159,7 @@ func stateOf(v *wire.Voucher) string {
 	case v.ExpirationDate != 0 && v.ExpirationDate <= now:
 		return "expired"
 	case v.StartDate > now:
-		return "enabled, and not begun"
+		return "enabled, not yet started"
 	}
 	return "enabled"
 }
@@ -172,12 +172,12 @@ func showUses(t *table, v *wire.Voucher) {
 }
 
 func usesText(quantity, perCustomer wire.Opt[int64]) string {
-	text := "any number of uses"
+	text := "unlimited uses"
 	if q, ok := quantity.Get(); ok {
 		text = strconv.FormatInt(q, 10) + " uses"
 	}
 	if n, ok := perCustomer.Get(); ok {
-		text += fmt.Sprintf(", at most %d a customer", n)
+		text += fmt.Sprintf(", at most %d per customer", n)
 	}
 	return text
 }

@@ -15,25 +15,25 @@ import (
 )
 
 type voucherCmds struct {
-	Show voucherCmd    `cmd:"" default:"withargs" help:"Show a voucher: its state and its timeline."`
-	Set  voucherSetCmd `cmd:"" help:"Change the limits, the discount, the dates or the metadata of a code, or switch it on or off."`
+	Show voucherCmd    `cmd:"" default:"withargs" help:"Show a voucher's state and timeline."`
+	Set  voucherSetCmd `cmd:"" help:"Update a code's limits, discount, dates or metadata, or enable or disable it."`
 }
 
 // terms are what a code or a campaign gives, how often and when.
 type terms struct {
-	Limit       string            `help:"How often a code may be redeemed; none for no limit." placeholder:"N"`
-	PerCustomer string            `help:"How often each customer may redeem a code; none for no limit." placeholder:"N"`
-	Percent     string            `help:"Take off so many per cent, as 20 or 12.5." placeholder:"N" xor:"discount"`
-	Amount      *minorUnits       `help:"Take off so much, in minor units: 500 is 5.00 USD." placeholder:"N" xor:"discount"`
-	From        string            `help:"The first day, as 2027-01-31, or moment, as 2027-01-31T09:00:00Z; none for no start." placeholder:"DATE"`
-	Until       string            `help:"The last day, or the moment at which it ends; none for no end." placeholder:"DATE"`
-	Active      string            `help:"Whether codes can be redeemed at all: true or false." placeholder:"BOOL"`
-	Metadata    map[string]string `help:"Metadata, as source=flyer. Others stay as they are." placeholder:"KEY=VALUE"`
+	Limit       string            `help:"Redemption limit per code, or none for unlimited." placeholder:"N"`
+	PerCustomer string            `help:"Redemption limit per code and customer, or none for unlimited." placeholder:"N"`
+	Percent     string            `help:"Percentage discount, such as 20 or 12.5." placeholder:"N" xor:"discount"`
+	Amount      *minorUnits       `help:"Fixed discount in minor units: 500 is 5.00 USD." placeholder:"N" xor:"discount"`
+	From        string            `help:"Start date (2027-01-31) or time (2027-01-31T09:00:00Z), or none." placeholder:"DATE"`
+	Until       string            `help:"Last valid day or expiration time, or none." placeholder:"DATE"`
+	Active      string            `help:"Enable or disable redemption: true or false." placeholder:"BOOL"`
+	Metadata    map[string]string `help:"Metadata to set, such as source=flyer. Other keys are unchanged." placeholder:"KEY=VALUE"`
 }
 
 type voucherSetCmd struct {
 	connection
-	Code string `arg:"" help:"The code, or the voucher's id."`
+	Code string `arg:"" help:"Code or voucher ID."`
 	terms
 }
 
@@ -89,7 +89,7 @@ func (c *voucherSetCmd) ofCard(ctx context.Context, cl *client.Client, req *wire
 	if err != nil || card.Type == wire.VoucherDiscount {
 		return refused // which says more than that the code cannot be read now
 	}
-	return fmt.Errorf(`%w. To add to the balance of a card, or to take from it, send {"amount": 1000} or {"amount": -1000} to POST /v1/vouchers/%s/balance`,
+	return fmt.Errorf(`%w. To adjust a card's balance, send {"amount": 1000} or {"amount": -1000} to POST /v1/vouchers/%s/balance`,
 		refused, url.PathEscape(card.Code))
 }
 
@@ -98,7 +98,7 @@ func (c *terms) nothing() bool {
 }
 
 func (c *terms) empty() error {
-	return usage(errors.New("say what is to change, as --limit 200 --percent 20 --until 2027-01-31"))
+	return usage(errors.New("specify at least one change, such as --limit 200 --percent 20 --until 2027-01-31"))
 }
 
 func (c *terms) limits() (out wire.RedemptionLimitEdit, err error) {
@@ -117,7 +117,7 @@ func limitSaid(flag, text string) (wire.Opt[int64], error) {
 	}
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil || n < 1 {
-		return wire.Opt[int64]{}, usage(fmt.Errorf("%s %s: write a number from 1, or none for no limit", flag, text))
+		return wire.Opt[int64]{}, usage(fmt.Errorf("%s %s: expected a positive integer, or none for unlimited", flag, text))
 	}
 	return wire.Some(n), nil
 }
@@ -130,7 +130,7 @@ func (c *terms) discount() (*wire.Discount, error) {
 		var percent wire.Percent
 		number := strings.TrimSpace(strings.TrimSuffix(strings.TrimSpace(c.Percent), "%")) // 20% and 12,5, as in a file
 		if err := percent.UnmarshalJSON([]byte(strings.Replace(number, ",", ".", 1))); err != nil {
-			return nil, usage(fmt.Errorf("--percent %s: write a number, as 20 or 12.5", c.Percent))
+			return nil, usage(fmt.Errorf("--percent %s: expected a number such as 20 or 12.5", c.Percent))
 		}
 		return &wire.Discount{Type: wire.DiscountPercent, PercentOff: wire.Some(percent)}, nil
 	}
@@ -143,7 +143,7 @@ func (c *terms) active() (wire.Opt[bool], error) {
 	}
 	on, ok := spelling.YesNo(c.Active)
 	if !ok {
-		return wire.Opt[bool]{}, usage(fmt.Errorf("--active %s: write true or false", c.Active))
+		return wire.Opt[bool]{}, usage(fmt.Errorf("--active %s: expected true or false", c.Active))
 	}
 	return wire.Some(on), nil
 }
@@ -172,13 +172,13 @@ func dateSaid(flag, text string, days int, zone func() (string, error)) (wire.Op
 		}
 		place, err := time.LoadLocation(name)
 		if err != nil {
-			return wire.Opt[wire.Time]{}, fmt.Errorf("%s %s: this machine does not know the time zone %s; write a moment, as %sT00:00:00Z", flag, text, name, text)
+			return wire.Opt[wire.Time]{}, fmt.Errorf("%s %s: the time zone %s is not installed on this machine; use a timestamp such as %sT00:00:00Z", flag, text, name, text)
 		}
 		return wire.Some(wire.Time(time.Date(day.Year(), day.Month(), day.Day()+days, 0, 0, 0, 0, place).UnixMilli())), nil
 	}
 	at, err := wire.ParseTime(text)
 	if err != nil {
-		return wire.Opt[wire.Time]{}, usage(fmt.Errorf("%s %s: write a day, as 2027-01-31, a moment, as 2027-01-31T09:00:00Z, or none", flag, text))
+		return wire.Opt[wire.Time]{}, usage(fmt.Errorf("%s %s: expected a date (2027-01-31), a timestamp (2027-01-31T09:00:00Z) or none", flag, text))
 	}
 	return wire.Some(at), nil
 }

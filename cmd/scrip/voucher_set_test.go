@@ -89,8 +89,8 @@ func TestWhatIsShownOfDates(t *testing.T) {
 		}
 	}
 	f([]string{"voucher", "OLD"}, "State expired")
-	f([]string{"voucher", "LATER"}, "State enabled, and not begun")
-	f([]string{"campaign", "Sale"}, "State over since 2001-01-01", "Limit 50.00 EUR off orders, per_campaign a day", "Limit 3 redemptions, per_identifier device",
+	f([]string{"voucher", "LATER"}, "State enabled, not yet started")
+	f([]string{"campaign", "Sale"}, "State expired since 2001-01-01", "Limit 50.00 EUR off orders, per_campaign a day", "Limit 3 redemptions, per_identifier device",
 		"Used 7.50 EUR of 50.00 EUR off orders", "Codes 20", "Redeemed 6")
 }
 
@@ -112,7 +112,7 @@ func TestWhatSetSays(t *testing.T) {
 			t.Errorf("%v: %s, want %q and not %q", args, said, want, not)
 		}
 	}
-	f("Codes with a limit of their own or an earlier end keep it.", "discount of", "campaign", "set", "Sale", "--until", "2027-01-31", "--limit", "3")
+	f("Codes with their own limit or an earlier expiration keep it.", "own discount", "campaign", "set", "Sale", "--until", "2027-01-31", "--limit", "3")
 	f("Campaign Sale", "keep it", "campaign", "set", "Empty", "--until", "2027-01-31")
 	f("Campaign Sale", "keep it", "campaign", "set", "Sale", "--metadata", "a=b")
 	f("State disabled Notice Used up. Notice Codes with a limit", "enabled", "campaign", "set", "Sale", "--limit", "3", "--active", "false")

@@ -15,14 +15,14 @@ import (
 )
 
 type webhookCmds struct {
-	Listen webhookListenCmd `cmd:"" help:"Show events as they happen, and send each to a program on your machine."`
+	Listen webhookListenCmd `cmd:"" help:"Stream events and forward them to a local webhook receiver."`
 }
 
 type webhookListenCmd struct {
 	connection
-	ForwardTo string   `required:"" help:"Where your program takes events, such as http://127.0.0.1:3000/hooks." placeholder:"URL"`
-	Events    []string `help:"Types of events, with commas; without it all." placeholder:"TYPE"`
-	Secret    secret   `help:"Secret that signs, as @FILE; without it each start draws another one." placeholder:"@FILE"`
+	ForwardTo string   `required:"" help:"Receiver URL, such as http://127.0.0.1:3000/hooks." placeholder:"URL"`
+	Events    []string `help:"Comma-separated event types. Defaults to all." placeholder:"TYPE"`
+	Secret    secret   `help:"Signing secret, as @FILE. If omitted, one is generated at each start." placeholder:"@FILE"`
 }
 
 // nearby are the networks of a developer's machine: events go there without TLS, as no webhook's do by themselves.
@@ -49,7 +49,7 @@ func (c *webhookListenCmd) Run(a *app) error {
 	}
 	for _, kind := range c.Events {
 		if !slices.Contains(wire.EventTypes(), kind) {
-			return usage(fmt.Errorf("--events has %q, which no event is; docs/guides/webhooks.md lists them", kind))
+			return usage(fmt.Errorf("--events: unknown event type %q; see docs/guides/webhooks.md", kind))
 		}
 	}
 	signs, err := c.Secret.reveal("secret")
@@ -67,7 +67,7 @@ func (c *webhookListenCmd) Run(a *app) error {
 	if _, err := cl.Project(a.ctx); err != nil { // following would wait for a server that is away, and say nothing
 		return err
 	}
-	a.say("Events go to %s, signed with the secret %s\nCtrl-C ends it", c.ForwardTo, signs)
+	a.say("Forwarding events to %s, signed with the secret %s\nPress Ctrl-C to stop", c.ForwardTo, signs)
 	err = cl.Follow(a.ctx, client.EventQuery{Tests: true}, func(e wire.Event) error {
 		if e.Data.Past || len(c.Events) > 0 && !slices.Contains(c.Events, e.Type) {
 			return nil
@@ -93,7 +93,7 @@ func (c *webhookListenCmd) forward(ctx context.Context, to *webhooks.Sender, sig
 	out.Millis = time.Since(began).Milliseconds()
 	switch {
 	case errors.Is(err, syscall.ECONNREFUSED):
-		out.Error = "nothing listens at " + c.ForwardTo + ": start your program"
+		out.Error = "nothing is listening at " + c.ForwardTo + ": start your receiver"
 	case err != nil:
 		out.Error = err.Error()
 	}

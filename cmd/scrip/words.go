@@ -23,9 +23,9 @@ func inWords(err error, args []string) error {
 	if found := noNumber.FindStringSubmatch(text); found != nil {
 		digits := strings.NewReplacer(",", "", "_", "", " ", "", "'", "").Replace(found[2])
 		if digits != found[2] && onlyDigits(digits) {
-			return fmt.Errorf("%s%q is no whole number: write %s", found[1], found[2], digits)
+			return fmt.Errorf("%s%q is not an integer: use %s", found[1], found[2], digits)
 		}
-		return fmt.Errorf("%s%q is no whole number, such as 20000", found[1], found[2])
+		return fmt.Errorf("%s%q is not an integer such as 20000", found[1], found[2])
 	}
 	if found := noValue.FindStringSubmatch(text); found != nil {
 		return errors.New(found[1] + "a value is missing")

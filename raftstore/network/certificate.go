@@ -51,11 +51,11 @@ func (c Certificates) read() (*tls.Certificate, *x509.CertPool, error) {
 	}
 	pem, err := os.ReadFile(c.Authority)
 	if err != nil {
-		return nil, nil, fmt.Errorf("read authority: %w", err)
+		return nil, nil, fmt.Errorf("read CA: %w", err)
 	}
 	roots := x509.NewCertPool()
 	if !roots.AppendCertsFromPEM(pem) {
-		return nil, nil, fmt.Errorf("read authority: %s has no certificate", c.Authority)
+		return nil, nil, fmt.Errorf("read CA: %s has no certificate", c.Authority)
 	}
 	chain := make([]*x509.Certificate, len(own.Certificate))
 	for i, der := range own.Certificate {
@@ -64,7 +64,7 @@ func (c Certificates) read() (*tls.Certificate, *x509.CertPool, error) {
 		}
 	}
 	if isOfAnother(verify(chain, roots)) {
-		return nil, nil, fmt.Errorf("the certificate %s is not signed by the authority in %s: other nodes would refuse it", c.Certificate, c.Authority)
+		return nil, nil, fmt.Errorf("the certificate %s is not signed by the CA in %s: other nodes would reject it", c.Certificate, c.Authority)
 	}
 	return &own, roots, nil
 }
@@ -94,7 +94,7 @@ func (t *TCP) explain(err error) error {
 	if t.keeper == nil || err == nil || !strings.Contains(err.Error(), refusedCertificate) {
 		return err
 	}
-	return fmt.Errorf("the node there does not accept the certificate of this one, %s: it is not signed by the authority of that node's --cluster-ca, or has ended (%w)",
+	return fmt.Errorf("the peer rejected this node's certificate, %s: it has expired or is not signed by the peer's --cluster-ca (%w)",
 		t.keeper.files.Certificate, err)
 }
 
@@ -127,11 +127,11 @@ func (k *keeper) config() *tls.Config {
 		InsecureSkipVerify: true, // VerifyConnection does it, for both sides the same
 		VerifyConnection: func(s tls.ConnectionState) error {
 			if len(s.PeerCertificates) == 0 {
-				return errors.New("the other side has no certificate")
+				return errors.New("the peer has no certificate")
 			}
 			err := verify(s.PeerCertificates, roots)
 			if isOfAnother(err) {
-				return fmt.Errorf("the certificate of the other side, for %s, is not signed by the authority of --cluster-ca, %s",
+				return fmt.Errorf("the peer's certificate for %s is not signed by the CA in --cluster-ca, %s",
 					namedIn(s.PeerCertificates[0]), k.files.Authority)
 			}
 			return err

@@ -73,7 +73,7 @@ func ReadFrame(r io.Reader) (Frame, error) {
 	}
 	u32 := binary.LittleEndian.Uint32
 	if head[0] != frameVersion {
-		return Frame{}, fmt.Errorf("%w: version %d, this binary knows %d", ErrCorrupt, head[0], frameVersion)
+		return Frame{}, fmt.Errorf("%w: version %d, this binary supports %d", ErrCorrupt, head[0], frameVersion)
 	}
 	n := u32(head[20:])
 	if n > BodyBytesMax {

@@ -53,11 +53,11 @@ func (t *TCP) judge(h hello) string {
 		return h.judge(t.me(), "")
 	case forDiscovery:
 		if t.cfg.AnswerDiscovery == nil {
-			return "this node answers members alone"
+			return "this node accepts only cluster members"
 		}
 		return h.judgeVersion(t.me())
 	}
-	return fmt.Sprintf("a connection for purpose %d is unknown here", h.purpose)
+	return fmt.Sprintf("unknown connection purpose %d", h.purpose)
 }
 
 func (t *TCP) hello(p purpose, refusal string) hello {
@@ -124,7 +124,7 @@ func (t *TCP) call(ctx context.Context, address string, judge func(hello) string
 	}
 	raw, err = (&net.Dialer{Timeout: dialLimit}).DialContext(ctx, "tcp", address)
 	if errors.Is(err, syscall.ECONNREFUSED) {
-		return nil, nil, h, fmt.Errorf("%w: nobody listens there: %w", ErrUnreachable, err)
+		return nil, nil, h, fmt.Errorf("%w: nothing is listening at that address: %w", ErrUnreachable, err)
 	}
 	if err != nil {
 		return nil, nil, h, fmt.Errorf("%w: %w", ErrUnreachable, err)
@@ -146,9 +146,9 @@ func notANode(p purpose, err error) error {
 	switch {
 	case p != forDiscovery:
 	case errors.Is(err, os.ErrDeadlineExceeded):
-		return fmt.Errorf("something listens there, but does not answer as a node: is it the --cluster-addr of one? (%w)", err)
+		return fmt.Errorf("the peer did not complete the handshake: is this a node's --cluster-addr? (%w)", err)
 	case errors.Is(err, errNotScrip), errors.Is(err, io.EOF), errors.As(err, &plain):
-		return fmt.Errorf("something answers there, but not as a node: is it the --cluster-addr of one, and have both certificates, or neither? (%w)", err)
+		return fmt.Errorf("invalid handshake from the peer: is this a node's --cluster-addr, and do both nodes use TLS, or neither? (%w)", err)
 	}
 	return err
 }

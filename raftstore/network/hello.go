@@ -46,7 +46,7 @@ const (
 )
 
 // errNotScrip: something else has called, or was called.
-var errNotScrip = errors.New("the other side does not speak Scrip's protocol")
+var errNotScrip = errors.New("the peer does not speak Scrip's protocol")
 
 func appendHello(dst []byte, h hello) []byte {
 	start := len(dst)
@@ -103,9 +103,9 @@ func (h hello) judge(self Self, expected string) string {
 	case h.cluster != self.Cluster:
 		return fmt.Sprintf("node %s belongs to cluster %s, node %s to cluster %s", h.node, h.cluster, self.Node, self.Cluster)
 	case h.node == "" || h.node == self.Node:
-		return fmt.Sprintf("both sides say that they are node %s: a node has called itself, or two have the same id", self.Node)
+		return fmt.Sprintf("both peers identify as node %s: a node connected to itself, or two have the same id", self.Node)
 	case expected != "" && h.node != expected:
-		return fmt.Sprintf("node %s answers where node %s was expected", h.node, expected)
+		return fmt.Sprintf("reached node %s, but expected node %s", h.node, expected)
 	}
 	return ""
 }

@@ -197,7 +197,7 @@ func (l *link) read(c *conn) {
 		f, err := ReadFrame(r)
 		if err != nil {
 			if errors.Is(err, ErrCorrupt) {
-				l.t.warn("what a node sends does not verify", l.node, err)
+				l.t.warn("received corrupt data from a node", l.node, err)
 			}
 			select {
 			case l.broken <- c:

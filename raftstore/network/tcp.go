@@ -95,7 +95,7 @@ func NewTCP(cfg TCPConfig) (*TCP, error) {
 		t.addresses[node] = address
 	}
 	if cfg.Certificates != nil {
-		k, err := newKeeper(*cfg.Certificates, func(err error) { t.warn("certificates cannot be read; the last ones are used", "", err) })
+		k, err := newKeeper(*cfg.Certificates, func(err error) { t.warn("cannot reload certificates; keeping the previous ones", "", err) })
 		if err != nil {
 			return nil, fmt.Errorf("open cluster network: %w", err)
 		}
@@ -123,7 +123,7 @@ func NewTCP(cfg TCPConfig) (*TCP, error) {
 func (c TCPConfig) advertises() error {
 	a, err := net.ResolveTCPAddr("tcp", c.Listen)
 	if err == nil && c.Advertise == "" && (a.IP == nil || a.IP.IsUnspecified()) {
-		return fmt.Errorf("%s is every address of this machine: Advertise must say which one other nodes use", c.Listen)
+		return fmt.Errorf("%s is a wildcard address: set Advertise to the address that other nodes use", c.Listen)
 	}
 	return err
 }
@@ -258,7 +258,7 @@ func (t *TCP) accept() {
 			return
 		}
 		if err != nil {
-			t.warn("cannot accept connections of other nodes", "", err)
+			t.warn("cannot accept peer connections", "", err)
 			select {
 			case <-t.ctx.Done():
 			case <-time.After(100 * time.Millisecond):
@@ -285,7 +285,7 @@ func (t *TCP) welcome(raw net.Conn) {
 	if err != nil {
 		t.drop(raw)
 		if t.ctx.Err() == nil {
-			t.warn("a connection was refused", hostOf(raw.RemoteAddr()), err)
+			t.warn("rejected a peer connection", hostOf(raw.RemoteAddr()), err)
 		}
 		return
 	}

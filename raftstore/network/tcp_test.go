@@ -311,13 +311,13 @@ func TestAWrongAddressIsExplained(t *testing.T) {
 			t.Errorf("%v, want %q", err, want)
 		}
 	}
-	f(plain, quits.Addr().String(), "something answers there, but not as a node")
-	f(plain, secure.Address(), "something answers there, but not as a node")
-	f(secure, other.Listener.Addr().String(), "something answers there, but not as a node")
+	f(plain, quits.Addr().String(), "invalid handshake from the peer")
+	f(plain, secure.Address(), "invalid handshake from the peer")
+	f(secure, other.Listener.Addr().String(), "invalid handshake from the peer")
 	if err := quits.Close(); err != nil {
 		t.Fatal(err)
 	}
-	f(plain, quits.Addr().String(), "nobody listens there")
+	f(plain, quits.Addr().String(), "nothing is listening at that address")
 }
 
 // Without it: an operator who mixed up two authorities reads "bad certificate", many times a
@@ -336,14 +336,14 @@ func TestACertificateOfAnotherAuthorityIsExplained(t *testing.T) {
 	f := open(t, "c", "f", TCPConfig{Certificates: theirs.node("f", "c", "f"), Peers: map[string]string{"a": a.Address()}})
 	for range 3 {
 		_, err := f.Stream(context.Background(), "a", Frame{}, nil)
-		if err == nil || !strings.Contains(err.Error(), "for scrip://c/a, is not signed by the authority of --cluster-ca, "+filepath.Join(theirs.dir, "ca.crt")) {
+		if err == nil || !strings.Contains(err.Error(), "for scrip://c/a, is not signed by the CA in --cluster-ca, "+filepath.Join(theirs.dir, "ca.crt")) {
 			t.Errorf("the caller reads %v", err)
 		}
 	}
 	if err := errors.Join(f.Close(), a.Close()); err != nil { // nobody writes to the log any more
 		t.Fatal(err)
 	}
-	if said := log.String(); strings.Count(said, "\n") != 1 || !strings.Contains(said, "about=127.0.0.1 ") || !strings.Contains(said, "not signed by the authority of that node's --cluster-ca") {
+	if said := log.String(); strings.Count(said, "\n") != 1 || !strings.Contains(said, "about=127.0.0.1 ") || !strings.Contains(said, "not signed by the peer's --cluster-ca") {
 		t.Errorf("the log of the called one:\n%s", said)
 	}
 }

@@ -52,12 +52,12 @@ func (e *Base) byLeader(ctx context.Context, project string, finish func() error
 			select {
 			case <-time.After(node.ReadAgain):
 			case <-ctx.Done():
-				return fmt.Errorf("the first start of the cluster is not finished, and no leader finishes it: %w", ctx.Err())
+				return fmt.Errorf("cluster bootstrap is incomplete, and there is no leader to finish it: %w", ctx.Err())
 			}
 		}
 		if !e.Core.IsAlone() { // a new leader may not hold yet what another one has made
 			if _, err := e.Core.CatLog.ReadIndex(ctx); err != nil {
-				return fmt.Errorf("the first start of the cluster is not finished: %w", err)
+				return fmt.Errorf("cluster bootstrap is incomplete: %w", err)
 			}
 		}
 		err := finish()
@@ -92,15 +92,15 @@ func (e *Base) bootstrapCluster(ctx context.Context) error {
 		_, err := e.Core.Change(ctx, catalog.Header{NotAfter: e.Core.NotAfter()}, &catalog.Init{
 			ID: e.Core.Host.ClusterID(), Secret: secret, Slots: coupon.Slots, Shards: uint32(max(e.cfg.Logs, 1)), Currency: e.cfg.Currency})
 		if err != nil {
-			return fmt.Errorf("make the cluster: %w", err)
+			return fmt.Errorf("create the cluster: %w", err)
 		}
 		cluster = e.Core.Catalog.View().Cluster()
 	}
 	if cluster.Secret != secret {
-		return fmt.Errorf("%s/%s is not the secret of this data directory; put back the right file", e.cfg.Dir, node.SecretFile)
+		return fmt.Errorf("%s/%s is not the secret of this data directory; restore the correct file", e.cfg.Dir, node.SecretFile)
 	}
 	if e.cfg.Shards != 0 && cluster.Shards > 1 && e.cfg.Shards != int(cluster.Shards) {
-		return fmt.Errorf("the data directory was made with %d shards, not %d; the number is fixed", cluster.Shards, e.cfg.Shards)
+		return fmt.Errorf("the data directory was created with %d shards, not %d; the number cannot be changed", cluster.Shards, e.cfg.Shards)
 	}
 	e.Core.Secret = cluster.Derived()
 	return e.bootstrapSigning(ctx, made)
@@ -115,18 +115,18 @@ func (e *Base) bootstrapProject(ctx context.Context, name string) error {
 			_, err = e.Core.Change(ctx, catalog.Header{NotAfter: e.Core.NotAfter()}, made)
 		}
 		if err != nil {
-			return fmt.Errorf("make the project: %w", err)
+			return fmt.Errorf("create the project: %w", err)
 		}
 		if project, ok = e.Core.Catalog.View().ProjectByRef(name); !ok {
-			return fmt.Errorf("the project %s was made and is not there", name)
+			return fmt.Errorf("project %s is missing after creation", name)
 		}
 	}
 	if len(e.Core.Catalog.View().Keys(project.Ordinal)) > 0 {
 		if zone := offers.ZoneShown(project.TimeZone); e.cfg.TimeZone != "" && e.cfg.TimeZone != zone {
-			e.Core.Log.Info("the setting time-zone is for a new data directory: the project has another one, which PUT /v1/project changes", "project", name, "time_zone", zone)
+			e.Core.Log.Info("the setting time-zone applies only to a new data directory; change the project's time zone with PUT /v1/project", "project", name, "time_zone", zone)
 		}
 		if whose := offers.DefaultsShown(project); e.cfg.Defaults != "" && e.cfg.Defaults != whose {
-			e.Core.Log.Warn("the setting defaults is for a new data directory: the project has others, which PUT /v1/project changes", "project", name, "defaults", whose)
+			e.Core.Log.Warn("the setting defaults applies only to a new data directory; change the project's defaults with PUT /v1/project", "project", name, "defaults", whose)
 		}
 		return nil
 	}
@@ -145,7 +145,7 @@ func (e *Base) bootstrapProject(ctx context.Context, name string) error {
 		Project: project.Ordinal, AppID: first.AppID, Name: "first key", Class: catalog.ServerKey, Role: core.RoleAdmin,
 		Token: sha256.Sum256([]byte(first.AppToken))})
 	if err != nil {
-		return fmt.Errorf("make the first key: %w", err)
+		return fmt.Errorf("create the first key: %w", err)
 	}
 	if len(first.AppToken) < TokenCharsMin {
 		e.Core.Log.Warn("the token of the first key is short, and can be guessed", "least_chars", TokenCharsMin)
@@ -190,7 +190,7 @@ func (e *Base) bootstrapSigning(ctx context.Context, made bool) error {
 		until = e.Core.NotAfter() + core.BearerSeconds*1000
 	}
 	if err := e.Core.SignAnew(ctx, until); err != nil {
-		return fmt.Errorf("make the key that signs bearer tokens: %w", err)
+		return fmt.Errorf("create the bearer token signing key: %w", err)
 	}
 	return nil
 }

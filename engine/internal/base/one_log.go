@@ -26,7 +26,7 @@ func OneLog(parts ...core.Renumber) node.LastStep {
 		}
 		j := &joiner{cfg: cfg, into: into, parts: parts, catalog: catalog.New()}
 		if err := errors.Join(j.run(ctx, info), j.release()); err != nil {
-			return fmt.Errorf("make one log of several, which --keep-logs leaves out: %w", err)
+			return fmt.Errorf("merge the logs (skip this with --keep-logs): %w", err)
 		}
 		return nil
 	}
@@ -76,10 +76,10 @@ func (j *joiner) run(ctx context.Context, info *node.BackupInfo) error {
 // underWay says what the logs have begun each on its own, and can finish only so; "" for nothing.
 func underWay(v catalog.View) string {
 	if jobs := v.ActiveJobs(); len(jobs) > 0 {
-		return "the job " + jobs[0].ID + " was under way"
+		return "the job " + jobs[0].ID + " was in progress"
 	}
 	if len(v.PendingFences()) > 0 {
-		return "a change of a campaign or a project was under way"
+		return "a campaign or project update was in progress"
 	}
 	return ""
 }

@@ -245,7 +245,7 @@ func (e *Node) OpenRecovery() error {
 	}
 	e.Recovery = info
 	if !e.Settings.EndRecovery {
-		e.Log.Warn("restored from a backup: changes are refused until the recovery is ended", "at", info.restoredTo())
+		e.Log.Warn("restored from a backup: writes are rejected until you leave recovery mode", "at", info.restoredTo())
 	}
 	return nil
 }
@@ -268,7 +268,7 @@ func (e *Node) EndRecovery() error {
 		e.Recovery = nil // of this process; the next finds the marker
 		return nil
 	}
-	e.Log.Info("the recovery is ended", "restored_to", e.Recovery.restoredTo())
+	e.Log.Info("left recovery mode", "restored_to", e.Recovery.restoredTo())
 	if err := e.FS.Rename(e.FS.PathJoin(e.Settings.Dir, recoveryFile), e.FS.PathJoin(e.Settings.Dir, restoredFile)); err != nil {
 		return err
 	}

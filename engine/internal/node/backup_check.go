@@ -50,16 +50,16 @@ func (e *Node) CheckBackup(ctx context.Context) {
 	if err == nil {
 		until, gap = wire.Time(found.Until()), found.Gap
 		if n := len(found.Broken) + found.More; n > 0 {
-			err = fmt.Errorf("%d pieces are missing or damaged, such as %s: %w", n, found.Broken[0].Name, found.Broken[0].Err)
+			err = fmt.Errorf("%d files are missing or damaged, such as %s: %w", n, found.Broken[0].Name, found.Broken[0].Err)
 			e.Kept.mend(found.Broken)
 		}
 	}
 	if err != nil {
 		trouble = err.Error()
 		trouble = trouble[:min(len(trouble), troubleBytesMax)]
-		e.Log.Error("the backup is not as it should be: new snapshots are written if pieces are broken", "to", e.Settings.Backup.To, "error", err)
+		e.Log.Error("backup verification failed; new snapshots will be written if files are damaged", "to", e.Settings.Backup.To, "error", err)
 	} else {
-		e.Log.Info("the backup was read and can be restored", "to", e.Settings.Backup.To, "everything_until", until, "bytes", found.Bytes)
+		e.Log.Info("backup verified", "to", e.Settings.Backup.To, "everything_until", until, "bytes", found.Bytes)
 	}
 	e.Kept.checked(until, trouble, gap, e.Clock.UnixMilli())
 }

@@ -22,9 +22,9 @@ func makeEmpty(fsys vfs.FS, dir string) (undo func() error, err error) {
 	case errors.Is(err, fs.ErrNotExist):
 		return func() error { return fsys.RemoveAll(dir) }, durable.MakeDir(fsys, dir)
 	case err != nil:
-		return nil, errors.Join(errors.New("it exists already"), err)
+		return nil, errors.Join(errors.New("it already exists"), err)
 	case slices.ContainsFunc(names, isOurs):
-		return nil, errors.New("it exists already, and is not empty")
+		return nil, errors.New("it already exists and is not empty")
 	}
 	return func() error {
 		names, err := fsys.List(dir)

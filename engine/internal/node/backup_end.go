@@ -47,7 +47,7 @@ func (e *Node) BringToEnd(k *backups.Keeper) *backups.Keeper {
 	case err == nil && !begins:
 		e.Log.Info("the backup is complete", "to", state.To, "everything_until", saidUntil(state.Until))
 	case state.Until == 0:
-		e.Log.Warn("stopped without a backup: nothing can be restored from its place", "to", state.To, "error", err)
+		e.Log.Warn("stopped without a backup: nothing can be restored from the destination", "to", state.To, "error", err)
 	default:
 		e.Log.Warn("stopped before the backup was complete: it lacks the last changes", "to", state.To, "everything_until", saidUntil(state.Until),
 			"seconds", float64(e.Clock.UnixMilli()-int64(state.Until))/1000, "error", err)
@@ -92,7 +92,7 @@ func (e *Node) untilOf(ctx context.Context, clusters []string) (until wire.Time,
 	return until, err
 }
 
-var errPlaceSlow = errors.New("the place of the backup does not answer")
+var errPlaceSlow = errors.New("the backup destination is not responding")
 
 // whileItAnswers ends f when the place has been silent for backupLastSilence.
 func (e *Node) whileItAnswers(ctx context.Context, f func(context.Context) error) error {

@@ -12,7 +12,7 @@ import (
 )
 
 var (
-	errBackupThere = errors.New("it exists already")
+	errBackupThere = errors.New("it already exists")
 )
 
 // backupError is the answer for a backup that did not come about. All are of the
@@ -43,4 +43,4 @@ func (e *Node) backupError(dir string, err error) *wire.Error {
 }
 
 // errNotRestored: the directory lacks nothing that a list could bring back.
-var errNotRestored = errors.New("it was not restored from a backup: send the redemptions to the server, which knows by their keys and orders what it has")
+var errNotRestored = errors.New("it was not restored from a backup: send the redemptions to the server, which deduplicates them by key and order")

@@ -128,7 +128,7 @@ func (e *Node) BackupRound(ctx context.Context, k *backups.Keeper) (*backups.Kee
 	}
 	err := k.Round(ctx)
 	if errors.Is(err, backups.ErrGap) || errors.Is(err, backups.ErrLost) || errors.Is(err, backups.ErrTaken) {
-		e.Log.Warn("the backup cannot go on from its end: it is looked at again, and begun anew if it has to be", "to", e.Settings.Backup.To, "reason", err)
+		e.Log.Warn("cannot resume the backup; rechecking it and starting a new one if necessary", "to", e.Settings.Backup.To, "reason", err)
 		if errors.Is(err, backups.ErrLost) {
 			e.Kept.lost(err, e.Clock.UnixMilli())
 		}
@@ -158,7 +158,7 @@ func (e *Node) openKeeper(ctx context.Context, stops bool) (*backups.Keeper, err
 		return nil, err
 	}
 	if cfg.Ended != "" {
-		e.Log.Warn("the server that wrote to the place of the backup has ended, and this one goes on there", "to", e.Settings.Backup.To)
+		e.Log.Warn("the server that wrote to the backup destination has stopped; taking over", "to", e.Settings.Backup.To)
 	}
 	e.tellFound(k.Found())
 	return k, nil
@@ -169,21 +169,21 @@ func (e *Node) tellFound(f backups.Found) {
 	e.Kept.find(f, e.Host.ClusterID(), e.Clock.UnixMilli())
 	to, until := e.Settings.Backup.To, wire.Time(f.Until)
 	if state, _ := e.Kept.Look(); until == 0 && state.Gone != 0 {
-		e.Log.Warn("the backup that was in this place is gone from it, and another one begins. The old one can still be restored if its disk or a copy is whole: "+
-			"keep that, write nothing to it, and give scrip restore --from the path where it is", "to", to, "old_until", saidUntil(state.Gone))
+		e.Log.Warn("the previous backup is missing from the destination; starting a new one. If its disk "+
+			"or a copy is intact, keep it unmodified: scrip restore --from can still read it", "to", to, "old_until", saidUntil(state.Gone))
 		return
 	}
 	if f.Other {
-		e.Log.Warn("the place of the backup is not the one that it was: is its disk mounted?", "to", to, "everything_until", saidUntil(until))
+		e.Log.Warn("the backup destination has changed unexpectedly: is its disk mounted?", "to", to, "everything_until", saidUntil(until))
 	}
 	if f.Lost {
-		e.Log.Warn("pieces of the backup are missing in its place: they are written again if the log still has them", "to", to, "everything_until", saidUntil(until))
+		e.Log.Warn("backup files are missing from the destination; rewriting those still in the log", "to", to, "everything_until", saidUntil(until))
 	}
 	if e.Kept.isOnSameDisk() {
-		e.Log.Warn("the backup is on the disk of the data, and would be lost with it", "to", to)
+		e.Log.Warn("the backup is on the data disk and would be lost with it", "to", to)
 	}
 	if f.Begins && (f.Other || f.Lost || f.Until != 0) {
-		e.Log.Warn("another backup begins: what came after the old one and before the new one cannot be restored", "to", to, "old_until", saidUntil(until))
+		e.Log.Warn("starting a new backup: the period between the old and new backups cannot be restored", "to", to, "old_until", saidUntil(until))
 	}
 }
 
@@ -221,9 +221,9 @@ func (e *Node) TellBackup(k *backups.Keeper, err error) {
 	}
 	if err != nil {
 		if _, due := e.Seldom.Due("backup", time.Now()); due || was == "" {
-			e.Log.Error("the backup is not up to date: trying again", "to", now.To, "everything_until", saidUntil(now.Until), "error", err)
+			e.Log.Error("the backup is not up to date; retrying", "to", now.To, "everything_until", saidUntil(now.Until), "error", err)
 		}
 	} else if was != "" && !begins {
-		e.Log.Info("the backup goes on", "to", now.To, "everything_until", saidUntil(now.Until))
+		e.Log.Info("backup resumed", "to", now.To, "everything_until", saidUntil(now.Until))
 	}
 }

@@ -20,7 +20,7 @@ func (e *Node) MissBackup(ctx context.Context) {
 		e.forgetKept(ctx, kept)
 		return
 	}
-	e.Log.Warn("this server has kept a backup, and was started without --backup-to: nothing new gets into it. Start it with --backup-to as before, or end the backup with --backup-to none",
+	e.Log.Warn("this server has a continuous backup but was started without --backup-to, so it is not being updated. Restart with the previous --backup-to, or disable the backup with --backup-to none",
 		"to", kept.To, "everything_until", saidUntil(kept.Until))
 	e.Kept.miss(kept)
 	<-ctx.Done()
@@ -36,7 +36,7 @@ func (e *Node) forgetKept(ctx context.Context, kept *keptNote) {
 		case <-time.After(backupEvery):
 		}
 	}
-	e.Log.Info("no backup is kept any more. What there is can still be restored", "to", kept.To, "everything_until", saidUntil(kept.Until))
+	e.Log.Info("continuous backup disabled; the existing backup can still be restored", "to", kept.To, "everything_until", saidUntil(kept.Until))
 }
 
 // miss notes the backup that nobody keeps any more; nil: that is over.

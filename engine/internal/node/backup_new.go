@@ -54,7 +54,7 @@ func (e *Node) mayBegin(ctx context.Context) error {
 		return err
 	})
 	if err != nil {
-		e.Log.Warn("this directory is new, and nobody knows whether there is a backup of an older one, since its place cannot be read", "to", e.Settings.Backup.To, "error", err)
+		e.Log.Warn("the data directory is new, and the backup destination cannot be read to check for an earlier backup", "to", e.Settings.Backup.To, "error", err)
 		return ctx.Err()
 	}
 	var newest backups.Span
@@ -66,10 +66,10 @@ func (e *Node) mayBegin(ctx context.Context) error {
 	if newest.Until == 0 {
 		return nil
 	}
-	return fmt.Errorf("%s is empty, and %s has the backup of the cluster %s up to %s: %w Nothing was changed. Mount it, and start again. "+
-		"If it is lost, restore that backup; for a new shop give --backup-to another place",
+	return fmt.Errorf("%s is empty, but %s has the backup of the cluster %s up to %s: %w Nothing was changed. Mount the disk "+
+		"and restart. If it is lost, restore that backup; for a new installation, use a different --backup-to",
 		e.Settings.Dir, e.Settings.Backup.To, newest.ClusterID, wire.Time(newest.Until), ErrNotMounted)
 }
 
 // ErrNotMounted: a data directory is empty, and the place of its backup is not.
-var ErrNotMounted = errors.New("is the disk of the data mounted?")
+var ErrNotMounted = errors.New("is the data disk mounted?")

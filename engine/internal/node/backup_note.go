@@ -76,7 +76,7 @@ func (e *Node) putBackupNote(ctx context.Context, said any, change func(*backupN
 	if old, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentBackup, backupNoteKey); ok {
 		put.Document, put.Basis = old.Ordinal, old.Version
 		if err := json.Unmarshal(old.Body, &note); err != nil {
-			e.Log.Warn("what was noted of the backups cannot be read, and is noted anew", "error", err)
+			e.Log.Warn("cannot read the saved backup status; recreating it", "error", err)
 		}
 	}
 	change(&note)
@@ -87,7 +87,7 @@ func (e *Node) putBackupNote(ctx context.Context, said any, change func(*backupN
 	}
 	if err != nil && ctx.Err() == nil {
 		if _, due := e.Seldom.Due("backup note", time.Now()); due {
-			e.Log.Warn("what is known of the backups is not noted: after a restart their age may be wrong", "error", err)
+			e.Log.Warn("cannot save the backup status; the backup age may be wrong after a restart", "error", err)
 		}
 	}
 	return err == nil

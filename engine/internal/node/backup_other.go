@@ -96,9 +96,9 @@ func (k *BackupKeeper) meet(found *backups.OtherError, cluster string, now int64
 	n.Holder, n.Stranger, n.Writes = o.ClusterID, !o.Kin, o.writes
 	k.changed = k.changed || *n != before
 	if !o.Kin && !o.Emptied {
-		return fmt.Errorf("%w: nothing is written there; give --backup-to a place of its own", found)
+		return fmt.Errorf("%w: nothing is written there; set --backup-to to a dedicated destination", found)
 	}
-	return fmt.Errorf("%w: nothing is written there until the other one has been silent for %s, at %s if it has ended; if both go on, or to have a backup at once, give --backup-to a place of its own",
+	return fmt.Errorf("%w: nothing is written there until the other server has been idle for %s (at %s if it has stopped); to run both, or to back up immediately, set --backup-to to a dedicated destination",
 		found, o.silence(), wire.Time(o.since+o.silence().Milliseconds()))
 }
 

@@ -57,7 +57,7 @@ func (k *BackupKeeper) expects(on placeDisk) (place string, until int64, err err
 	defer k.mu.Unlock()
 	k.sameDisk = on.withData
 	if k.note.Apart && !on.apart {
-		return "", 0, fmt.Errorf("%s is no longer on a disk of its own: mount it, or give --backup-to another directory", k.state.To)
+		return "", 0, fmt.Errorf("%s is no longer on a separate disk: mount it, or set --backup-to to another directory", k.state.To)
 	}
 	k.changed = k.changed || k.note.Apart != on.apart
 	k.note.Apart = on.apart

@@ -88,7 +88,7 @@ func BackupSpans(ctx context.Context, cfg RestoreConfig) ([]BackupSpan, error) {
 	}
 	spans, err := backups.Spans(ctx, store)
 	if err == nil && len(spans) == 0 {
-		err = fmt.Errorf("%w: %s holds no whole backup", backups.ErrNone, store)
+		err = fmt.Errorf("%w: %s contains no complete backup", backups.ErrNone, store)
 	}
 	var all []BackupSpan
 	for _, s := range spans {
@@ -116,10 +116,10 @@ func (cfg *RestoreConfig) place() (objects.Store, error) {
 	}
 	info, err := cfg.FS.Stat(cfg.From)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%w: the folder %s does not exist", backups.ErrNone, cfg.From)
+		return nil, fmt.Errorf("%w: the directory %s does not exist", backups.ErrNone, cfg.From)
 	}
 	if err == nil && !info.IsDir() {
-		err = fmt.Errorf("%w: %s is no folder", backups.ErrNone, cfg.From)
+		err = fmt.Errorf("%w: %s is not a directory", backups.ErrNone, cfg.From)
 	}
 	return store, err
 }
@@ -152,7 +152,7 @@ func restoreWhole(ctx context.Context, cfg *RestoreConfig, last LastStep) (info 
 			return info, err
 		}
 		if info.At != cfg.At {
-			return info, fmt.Errorf("the backup %s stands at %s and at no other moment: leave --to out, or restore from a backup that is kept all the time", cfg.From, info.At)
+			return info, fmt.Errorf("the backup %s has a single restore point, %s: omit --to, or restore from a continuous backup", cfg.From, info.At)
 		}
 	}
 	if info, err = restore(ctx, cfg, last); err != nil {
@@ -260,7 +260,7 @@ func catalogIndexOf(cmd []byte) uint64 {
 // addFile writes a file of a folder of the data directory.
 func (cfg *RestoreConfig) addFile(folder, name string, r io.Reader) error {
 	if !fs.ValidPath(folder) || !fs.ValidPath(name) || cfg.FS.PathBase(name) != name {
-		return errors.New("no name of a file in a data directory")
+		return errors.New("invalid file name for a data directory")
 	}
 	dir := cfg.FS.PathJoin(cfg.Dir, folder)
 	if err := durable.MakeDir(cfg.FS, dir); err != nil {

@@ -98,7 +98,7 @@ func (k *BackupKeeper) Look() (state KeptBackup, runs bool) {
 	state = k.state
 	state.From, state.Gone, state.GoneBefore, state.Checked = k.note.From, k.note.Gone, k.note.olderGone(), k.note.Checked
 	if silent > silenceMax && state.Error == "" {
-		state.Error = fmt.Sprintf("the place has not answered for %.0f s", silent.Seconds())
+		state.Error = fmt.Sprintf("the destination has not responded for %.0f s", silent.Seconds())
 	}
 	return state, k.runs
 }
@@ -238,22 +238,22 @@ func (k *BackupKeeper) Warnings() map[string]string {
 	defer k.mu.Unlock()
 	all := map[string]string{}
 	if k.missed != nil {
-		all[warnNotKept] = "it was kept until somebody started this server without --backup-to, and gets nothing new"
+		all[warnNotKept] = "it has not been updated since this server was started without --backup-to"
 	}
 	if !k.runs {
 		return all
 	}
 	if k.sameDisk {
-		all[warnSameDisk] = "it is on the disk of the data, and would be lost with it"
+		all[warnSameDisk] = "it is on the data disk and would be lost with it"
 	}
 	if at := k.note.Other; at != 0 {
-		all[warnOtherPlace] = fmt.Sprintf("on %s the place was empty or another one, and nothing new can be restored from it yet: is its disk mounted?", at)
+		all[warnOtherPlace] = fmt.Sprintf("on %s the destination was empty or replaced, and nothing new can be restored from it yet: is its disk mounted?", at)
 	}
 	if k.other.writes {
-		all[warnOther] = k.other.Error() + ": give each its own place. First see that the disk of this server's data is mounted: without it, the backup there is that of your shop"
+		all[warnOther] = k.other.Error() + ": use a separate destination for each. First check that this server's data disk is mounted: if it is not, that backup contains your data"
 	}
 	if at := k.note.Lost; at != 0 {
-		all[warnLost] = fmt.Sprintf("since %s pieces are missing that had been written: is its disk mounted, and does nobody else delete there?", at)
+		all[warnLost] = fmt.Sprintf("files have been missing since %s: check that the disk is mounted and that nothing else deletes from it", at)
 	}
 	if k.note.Trouble != "" {
 		all[warnBroken] = fmt.Sprintf("the check of %s failed: %s", k.note.CheckedAt, k.note.Trouble)

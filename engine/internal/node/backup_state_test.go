@@ -41,7 +41,7 @@ func TestAPlaceThatHangs(t *testing.T) {
 		}
 		go func() { ended <- ask(ctx) }()
 		time.Sleep(20 * time.Second) // sleep: the time without an answer is the subject
-		if s, _ := e.Kept.Look(); s.Until != 5000 || !strings.Contains(s.Error, "not answered for 20 s") {
+		if s, _ := e.Kept.Look(); s.Until != 5000 || !strings.Contains(s.Error, "not responded for 20 s") {
 			t.Errorf("after a while it is said to be %+v", s)
 		}
 		cancel()

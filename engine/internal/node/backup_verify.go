@@ -84,7 +84,7 @@ func verifyWhole(cfg *RestoreConfig) (*BackupReport, error) {
 }
 
 // ErrBackupBroken: pieces of a backup are missing or damaged.
-var ErrBackupBroken = errors.New("pieces of the backup are missing or damaged")
+var ErrBackupBroken = errors.New("backup files are missing or damaged")
 
 // Err is ErrBackupBroken where a report has problems.
 func (r *BackupReport) Err() error {

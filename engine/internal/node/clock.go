@@ -71,11 +71,11 @@ func (e *Node) ReplicatedTime() (now, last, leapt int64) {
 func (e *Node) NoteTime() {
 	now, last, leapt := e.ReplicatedTime()
 	if ahead := last - now; ahead > replicatedAheadMin.Milliseconds() {
-		e.Log.Warn("replicated time is ahead of the clock: dates and reservations go by it until the clock has caught up, or an operator turns it back (docs/operations/runbooks.md)",
+		e.Log.Warn("replicated time is ahead of the clock: dates and reservations use it until the clock catches up or an operator sets it back (docs/operations/runbooks.md)",
 			"ahead_seconds", ahead/1000, "replicated", coupon.FormatInstant(last))
 	}
 	if leapt > leapMin.Milliseconds() {
-		e.Log.Warn("time leapt ahead at this start: right after a long stop, wrong if the clock is wrong (docs/operations/runbooks.md)",
+		e.Log.Warn("time jumped ahead at startup: expected after long downtime; otherwise check the clock (docs/operations/runbooks.md)",
 			"leapt_seconds", leapt/1000, "replicated", coupon.FormatInstant(last))
 	}
 }
@@ -118,7 +118,7 @@ func (e *Node) AcceptClock(at wire.Time) (ClockStatus, error) {
 	ms, accepted := e.Stamper.accept(near)
 	if !near(ms) {
 		return ClockStatus{}, core.Field(&c, wire.KeyInvalidQueryParams, "at",
-			"is not within two minutes of this node's clock, which says "+wire.Time(ms).String()+": correct the clock, or state the time it is")
+			"is not within two minutes of this node's clock ("+wire.Time(ms).String()+"): correct the clock, or send the current time")
 	}
 	_, last, _ := e.ReplicatedTime()
 	if accepted || last-ms <= replicatedAheadMin.Milliseconds() {
@@ -129,7 +129,7 @@ func (e *Node) AcceptClock(at wire.Time) (ClockStatus, error) {
 	if err := e.turnBack(); err != nil {
 		return ClockStatus{}, core.Replication(&c, err)
 	}
-	e.Log.Warn("an operator turned replicated time back", "from", coupon.FormatInstant(last), "to", coupon.FormatInstant(ms))
+	e.Log.Warn("an operator set replicated time back", "from", coupon.FormatInstant(last), "to", coupon.FormatInstant(ms))
 	s := e.ClockStatus()
 	s.Accepted, s.TurnedBackSeconds = true, (last-ms)/1000
 	return s, nil

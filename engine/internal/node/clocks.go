@@ -109,7 +109,7 @@ func (e *Node) askClock(ctx context.Context, node string) clockOf {
 	answer, err := e.Host.Ask(ctx, node, core.AskClock, nil)
 	ended := e.Clock.UnixMilli()
 	if err == nil && len(answer) < 8 {
-		err = errors.New("no time in the answer")
+		err = errors.New("no time in the response")
 	}
 	if err != nil {
 		return clockOf{err: err}
@@ -125,7 +125,7 @@ func (e *Node) wrongClock(node string) string {
 	if c == nil || e.Clock.Now().Sub(c.At) > comparisonHolds || !slices.Contains(c.Wrong, node) {
 		return ""
 	}
-	return "its clock is more than " + clocksApartMax.String() + " apart from the others: it does not lead"
+	return "its clock differs from the others by more than " + clocksApartMax.String() + ", so it cannot be the leader"
 }
 
 func isApart(millis int64) bool { return max(millis, -millis) > clocksApartMax.Milliseconds() }
@@ -137,9 +137,9 @@ func (e *Node) WatchClocks(ctx context.Context) {
 	for {
 		e.CompareClocks(ctx)
 		if apart, known := e.Stamper.apart(); known && isApart(apart) {
-			e.letOthersLead(ctx, "the clock of this node is wrong, and it still leads")
+			e.letOthersLead(ctx, "this node's clock is wrong, but it is still the leader")
 		} else if known && e.Disk.Low.Load() && !e.IsFull() {
-			e.letOthersLead(ctx, "the disk of this node is nearly full, and it still leads")
+			e.letOthersLead(ctx, "this node's disk is nearly full, but it is still the leader")
 		}
 		select {
 		case <-ctx.Done():

@@ -41,18 +41,18 @@ var nodeNames = regexp.MustCompile(`^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$`)
 func Check(c *Cluster) error {
 	var errs []error
 	if !nodeNames.MatchString(c.Name) {
-		errs = append(errs, fmt.Errorf("the name of a node has small letters, digits, dots and dashes, and at most 63 characters: %q has not", c.Name))
+		errs = append(errs, fmt.Errorf("invalid node name %q: use at most 63 lowercase letters, digits, dots and hyphens", c.Name))
 	}
 	for _, address := range append([]string{c.Listen}, c.Join...) {
 		if _, _, err := net.SplitHostPort(address); err != nil {
-			errs = append(errs, fmt.Errorf("address of a node: %q is not of the form host:port", address))
+			errs = append(errs, fmt.Errorf("node address: %q is not of the form host:port", address))
 		}
 	}
 	if given := c.Authority != ""; given != (c.Certificate != "") || given != (c.Key != "") {
-		errs = append(errs, errors.New("the certificate of a node, its key and the authority come together"))
+		errs = append(errs, errors.New("the node certificate, key and CA must be set together"))
 	}
 	if c.NoVote && len(c.Join) == 0 {
-		errs = append(errs, errors.New("a node without a vote begins no cluster: it needs addresses of nodes to join"))
+		errs = append(errs, errors.New("a non-voting node cannot bootstrap a cluster: specify nodes to join"))
 	}
 	return errors.Join(errs...)
 }
@@ -97,7 +97,7 @@ func (d *door) Open(self network.Self, r network.Receiver) error {
 	}
 	for _, o := range *d.n.Notes.Load() {
 		if name := d.n.e.Settings.Cluster.Name; o.Node == self.Node && o.Name != name {
-			d.n.e.Log.Warn("this is the directory of a node with another name, which becomes the one it was started with", "was", o.Name, "is", name)
+			d.n.e.Log.Warn("the data directory has a different node name; renaming it to the configured name", "was", o.Name, "is", name)
 		}
 	}
 	return d.TCP.Open(self, r)

@@ -18,8 +18,8 @@ func (e *Node) refuseAlone() error {
 	if err != nil || len(others) == 0 {
 		return err
 	}
-	return fmt.Errorf("%w: %s. Ask a running node for changes, such as keys; to serve, start this one with --cluster-addr and --node-id. "+
-		"If more than half of the nodes are lost for ever: see docs/operations/high-availability.md, Quorum loss", ErrMember, strings.Join(others, ", "))
+	return fmt.Errorf("%w: %s. Send changes, such as new keys, to a running node; to serve, start this one with --cluster-addr and --node-id. "+
+		"If a majority of nodes is permanently lost, see docs/operations/high-availability.md, Quorum loss", ErrMember, strings.Join(others, ", "))
 }
 
 // lostNodes are the others of a directory that is opened alone.
@@ -47,7 +47,7 @@ func (e *Node) forsake() error {
 	if err := errors.Join(e.LossAccepter()(0), raftstore.Forsake(e.Settings.FS, dir)); err != nil {
 		return err
 	}
-	e.Log.Warn("this node goes on alone, as another cluster: the others are given up", "nodes", strings.Join(others, ", "))
+	e.Log.Warn("continuing as a new single-node cluster; the other nodes are abandoned", "nodes", strings.Join(others, ", "))
 	return durable.Remove(e.Settings.FS, dir, nodesFile)
 }
 

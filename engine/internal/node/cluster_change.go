@@ -55,7 +55,7 @@ func (e *Node) ChangeCluster(ctx context.Context, change ClusterChange) error {
 func (e *Node) askLeader(ctx context.Context, leader, of string, kind uint8, question []byte) error {
 	c := new(core.Call)
 	if leader == "" {
-		return core.Fail(c, wire.KeyUnavailable, "No node leads "+of+" at the moment")
+		return core.Fail(c, wire.KeyUnavailable, "There is currently no leader for "+of)
 	}
 	answer, err := e.Host.Ask(ctx, leader, kind, question)
 	if err != nil {
@@ -87,10 +87,10 @@ func answerChange[T any](f func(context.Context, T) error) func(context.Context,
 func (e *Node) changeCluster(ctx context.Context, change ClusterChange) error {
 	c := new(core.Call)
 	if e.Nodes == nil {
-		return core.Fail(c, wire.KeyInvalidPayload, "This server is alone: start it with --cluster-addr and --node-id to make it the first of a cluster")
+		return core.Fail(c, wire.KeyInvalidPayload, "This server is standalone: start it with --cluster-addr and --node-id to make it the first node of a cluster")
 	}
 	if e.CatLog.Leader() != e.Host.NodeID() {
-		return core.Fail(c, wire.KeyUnavailable, "Another node has begun to lead; ask again")
+		return core.Fail(c, wire.KeyUnavailable, "The leader has changed; retry the request")
 	}
 	if change.Do == clusterSignOff {
 		return e.Nodes.signedOff(ctx, change.Node)
@@ -128,7 +128,7 @@ func (e *Node) changeCluster(ctx context.Context, change ClusterChange) error {
 		}
 		return e.Nodes.mark(ctx, o, map[string]string{ClusterDrain: noteDrained, ClusterRemove: noteLeaving}[change.Do])
 	}
-	return core.Field(c, wire.KeyInvalidPayload, "do", "is no change of a cluster: "+change.Do)
+	return core.Field(c, wire.KeyInvalidPayload, "do", "is not a cluster operation: "+change.Do)
 }
 
 // changeGroup does what the leader of a group is asked for.
@@ -169,7 +169,7 @@ func (e *Node) eachLeader(ctx context.Context, q groupChange) error {
 
 func (e *Node) transferAll(ctx context.Context, s *ClusterStatus, to Note) error {
 	if to.State != "" || !slices.ContainsFunc(s.Nodes, func(n ClusterNode) bool { return n.ID == to.Node && n.Reached && n.State == NodeMember }) {
-		return core.Fail(new(core.Call), wire.KeyClusterAtRisk, "Node "+to.Name+" cannot lead: it does not answer, or is no member, or is drained")
+		return core.Fail(new(core.Call), wire.KeyClusterAtRisk, "Node "+to.Name+" cannot become the leader: it is unreachable, drained or not a member")
 	}
 	return e.eachLeader(ctx, groupChange{Transfer: to.Node})
 }
@@ -186,7 +186,7 @@ func (e *Node) finalize(ctx context.Context, s *ClusterStatus) error {
 		newest = min(newest, n.Supports)
 	}
 	if len(silent) > 0 {
-		return core.Fail(new(core.Call), wire.KeyClusterAtRisk, "All nodes must say which versions they support, and "+strings.Join(silent, ", ")+" does not answer")
+		return core.Fail(new(core.Call), wire.KeyClusterAtRisk, "All nodes must report their supported versions, but "+strings.Join(silent, ", ")+" is not responding")
 	}
 	return e.eachLeader(ctx, groupChange{Raise: newest})
 }

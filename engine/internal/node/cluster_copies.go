@@ -20,7 +20,7 @@ func copyRateOf(notes []Note) (rate int64) {
 
 func (n *Nodes) setCopyRate(ctx context.Context, bytes int64) error {
 	if bytes < raftstore.CopyRateMin {
-		return core.Field(new(core.Call), wire.KeyInvalidQueryParams, "bytes", fmt.Sprintf("must be at least %d a second", raftstore.CopyRateMin))
+		return core.Field(new(core.Call), wire.KeyInvalidQueryParams, "bytes", fmt.Sprintf("must be at least %d per second", raftstore.CopyRateMin))
 	}
 	all := n.Listed()
 	for i := range all {

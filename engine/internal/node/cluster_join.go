@@ -105,7 +105,7 @@ func (n *Nodes) enter(ctx context.Context) (cluster string, joins bool, err erro
 		case err != nil:
 			return "", false, err
 		case f.cluster != "":
-			n.e.Log.Info("this node joins a cluster", "cluster", f.cluster, "found_at", f.at)
+			n.e.Log.Info("joining a cluster", "cluster", f.cluster, "found_at", f.at)
 			return f.cluster, true, nil
 		case f.fresh && f.begins:
 			if err := n.lookOut(ctx); err != nil {
@@ -114,7 +114,7 @@ func (n *Nodes) enter(ctx context.Context) (cluster string, joins bool, err erro
 			if err := n.e.mayBegin(ctx); err != nil {
 				return "", false, err
 			}
-			n.e.Log.Info("this node begins a cluster")
+			n.e.Log.Info("bootstrapping a cluster")
 			return n.door.CertifiedCluster(), false, nil
 		}
 		missing := strings.Join(f.why, "; ")
@@ -142,7 +142,7 @@ func (n *Nodes) lookOut(ctx context.Context) error {
 		return ctx.Err()
 	}
 	if who, called := n.door.Stranger(); called {
-		return fmt.Errorf("%s is empty, and node %s of cluster %s looks for a member here: to join that again, start with --join %s",
+		return fmt.Errorf("%s is empty, but node %s of cluster %s expects a member here: to rejoin, start with --join %s",
 			n.e.Settings.Dir, who.Name, who.Cluster, who.Address)
 	}
 	return nil
@@ -170,11 +170,11 @@ func (n *Nodes) look(ctx context.Context) (f found, err error) {
 		case n.door.IsMe(r.who): // by another name of its address
 			f.begins = f.begins || r.at == n.first() && !n.e.Settings.Cluster.NoVote
 		case r.who.Cluster != "" && f.cluster != "" && r.who.Cluster != f.cluster:
-			return f, fmt.Errorf("%s belongs to cluster %s, and %s to cluster %s: the list of nodes to join must be of one cluster", f.at, f.cluster, r.at, r.who.Cluster)
+			return f, fmt.Errorf("%s belongs to cluster %s, and %s to cluster %s: all nodes to join must be in one cluster", f.at, f.cluster, r.at, r.who.Cluster)
 		case r.who.Cluster != "":
 			f.cluster, f.at = r.who.Cluster, r.at
 		case r.answer.First != n.first():
-			f.fresh, f.why = false, append(f.why, fmt.Sprintf("%s: its list begins with %s, this one's with %s; give all nodes the same", r.at, r.answer.First, n.first()))
+			f.fresh, f.why = false, append(f.why, fmt.Sprintf("%s: its join list begins with %s, but this node's begins with %s; use the same list on all nodes", r.at, r.answer.First, n.first()))
 		}
 	}
 	return f, nil
@@ -242,7 +242,7 @@ func (n *Nodes) answerDiscovery(ctx context.Context, who network.Caller, questio
 	}
 	var q discoveryQuestion
 	if err := json.Unmarshal(question, &q); err != nil {
-		return nil, fmt.Errorf("a question that cannot be understood: %w", err)
+		return nil, fmt.Errorf("malformed request: %w", err)
 	}
 	a := discoveryAnswer{NoVote: true, First: n.first(), Nodes: *n.Notes.Load(), Twin: n.twin(ctx, cmp.Or(who.Node, q.Node), who)}
 	if n.catalogOpen.Load() {
@@ -311,7 +311,7 @@ func (n *Nodes) refuseForeign(ctx context.Context, self network.Self) error {
 			case r.who.Cluster == self.Cluster:
 				twin = cmp.Or(twin, r.answer.Twin)
 			case len(others) == 0: // otherwise the other one is wrong
-				return fmt.Errorf("%s belongs to cluster %s, and the node at %s to cluster %s: to join that, start with an empty directory; this one's data stays as it is",
+				return fmt.Errorf("%s belongs to cluster %s, and the node at %s to cluster %s: to join it, start with an empty directory; no data was changed",
 					n.e.Settings.Dir, self.Cluster, r.at, r.who.Cluster)
 			}
 		}
@@ -319,7 +319,7 @@ func (n *Nodes) refuseForeign(ctx context.Context, self network.Self) error {
 			return nil
 		}
 		if time.Since(began) > cmp.Or(n.e.Settings.TwinWait, twinTime) { // it has not just ended
-			return fmt.Errorf("a copy of %s is in use: node %s runs at %s. Two of one node would vote twice; give this one an empty directory", n.e.Settings.Dir, self.Node, twin)
+			return fmt.Errorf("a copy of %s is in use: node %s is running at %s. A duplicate node would vote twice; start this one with an empty directory", n.e.Settings.Dir, self.Node, twin)
 		}
 		select {
 		case <-time.After(discoveryPause):

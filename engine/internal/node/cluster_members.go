@@ -74,8 +74,8 @@ func (n *Nodes) Admit(ctx context.Context, who Note) (member bool, err error) {
 			err = n.Write(ctx, old, who)
 		}
 	case named >= 0:
-		err = fmt.Errorf("there is a node %s already, with another data directory. If that one runs, give this node another name. "+
-			"If its disk is lost, an empty one cannot go on for it, since it has forgotten how it voted: scrip cluster replace %s %s lets it take the place", who.Name, who.Name, who.Name)
+		err = fmt.Errorf("node %s already exists with another data directory. If it is running, give this node another name. "+
+			"If its disk is lost, so is its voting record: replace it with scrip cluster replace %s %s", who.Name, who.Name, who.Name)
 	case known < 0:
 		if err = n.mayJoin(ctx, who); err == nil {
 			err = n.Write(ctx, who)
@@ -90,7 +90,7 @@ func (n *Nodes) Admit(ctx context.Context, who Note) (member bool, err error) {
 			err = n.Write(ctx, o)
 		}
 		if err == nil && all[known].Name != who.Name {
-			n.e.Log.Warn("a node was started under another name, and is called by that from now on", "was", all[known].Name, "is", who.Name, "node", who.Node)
+			n.e.Log.Warn("node renamed after starting with a different name", "was", all[known].Name, "is", who.Name, "node", who.Node)
 		}
 	}
 	if err != nil {
@@ -300,7 +300,7 @@ func (n *Nodes) step(ctx context.Context, g core.Grouped, o Note) error {
 	err := g.Promote(ctx, o.Node, 0)
 	if missing := (*raftstore.VotersMissingError)(nil); errors.As(err, &missing) {
 		gone := nameOf(n.present(), missing.Nodes[0])
-		return fmt.Errorf("it has all data, and votes when %s is back, or in its place: scrip cluster replace %s %s", gone, gone, o.Name)
+		return fmt.Errorf("it has all data and will vote once %s is back or is replaced: scrip cluster replace %s %s", gone, gone, o.Name)
 	}
 	return err
 }

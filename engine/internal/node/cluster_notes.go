@@ -60,7 +60,7 @@ func (n *Nodes) load() (notes []Note, err error) {
 		err = json.Unmarshal(text, &notes)
 	}
 	if err != nil {
-		n.e.Log.Warn("the list of known nodes cannot be read: others are found by the addresses to join", "file", n.path(), "error", err)
+		n.e.Log.Warn("cannot read the list of known nodes; using the join addresses", "file", n.path(), "error", err)
 		return nil, nil
 	}
 	return notes, nil
@@ -119,7 +119,7 @@ func (n *Nodes) Named(name string) (Note, bool) {
 func (n *Nodes) Write(ctx context.Context, notes ...Note) error {
 	projects := n.e.Catalog.View().Projects()
 	if len(projects) == 0 {
-		return errors.New("the cluster is not made yet")
+		return errors.New("the cluster is not initialized yet")
 	}
 	put, all := &catalog.PutDocuments{Project: projects[0].Ordinal}, n.documents()
 	rate := copyRateOf(n.present())
@@ -146,10 +146,10 @@ func (n *Nodes) Change(ctx context.Context, b catalog.Body) error {
 		err = core.Replication(new(core.Call), err) // whoever asked asks again
 	}
 	if core.IsDuplicate(err) { // until listOnce has come by
-		err = core.Fail(new(core.Call), wire.KeyUnavailable, "The list of nodes is just being put in order")
+		err = core.Fail(new(core.Call), wire.KeyUnavailable, "The node list is being updated")
 	}
 	if err != nil {
-		return fmt.Errorf("the list of nodes stays as it is: %w", err)
+		return fmt.Errorf("the node list was not changed: %w", err)
 	}
 	n.wake.Ring()
 	return nil
@@ -211,7 +211,7 @@ func (n *Nodes) adopt(notes []Note) {
 			err = durable.WriteFile(n.e.FS, n.path(), append(text, '\n'))
 		}
 		if err != nil {
-			n.e.Log.Warn("the list of known nodes is not on the disk: the next start finds others by the addresses to join", "error", err)
+			n.e.Log.Warn("cannot save the list of known nodes; the next start will use the join addresses", "error", err)
 			return
 		}
 	}
@@ -305,6 +305,6 @@ func (n *Nodes) note(group string, o Note, err error) {
 	text := n.readable(err)
 	if n.trouble[at] != text {
 		n.trouble[at] = text
-		n.e.Log.Warn("the members of a group are not what they should be yet", "group", group, "node", o.Name, "error", text)
+		n.e.Log.Warn("group membership has not converged yet", "group", group, "node", o.Name, "error", text)
 	}
 }

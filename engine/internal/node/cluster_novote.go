@@ -51,7 +51,7 @@ func whyNoVote(o Note, lacks string, members []raftstore.Member) error {
 	case lacks != "":
 		return fmt.Errorf("%w: %s", errNoVote, lacks)
 	case o.Replaces == "" && voters >= raftstore.VotersMax:
-		return fmt.Errorf("%w: %d nodes vote, which is the most", errNoVote, voters)
+		return fmt.Errorf("%w: the maximum of %d voters is reached", errNoVote, voters)
 	}
 	return nil
 }
@@ -105,7 +105,7 @@ func (n *Nodes) forgetSilent(ctx context.Context, since map[string]time.Time) er
 		err := n.mark(ctx, o, noteGone)
 		if errs = append(errs, err); err == nil {
 			delete(since, o.Node)
-			n.e.Log.Info("nobody has reached a node without a vote: the cluster goes on without it, and lets it in again when it is back", "node", o.Name)
+			n.e.Log.Info("removing an unreachable non-voting node; it will rejoin when it returns", "node", o.Name)
 		}
 	}
 	return errors.Join(errs...)
@@ -138,7 +138,7 @@ func (e *Node) SignOff() {
 		err = e.askLeader(ctx, e.CatLog.Leader(), "the catalog", core.AskClusterChange, question)
 	}
 	if err != nil {
-		e.Log.Info("the other nodes will notice by themselves that this one has stopped", "error", e.Nodes.readable(err))
+		e.Log.Info("could not announce the shutdown; other nodes will detect it", "error", e.Nodes.readable(err))
 	}
 }
 
@@ -159,7 +159,7 @@ func (n *Nodes) mayJoin(ctx context.Context, who Note) error {
 	}
 	err := n.e.VersionFor(ctx, noVoteVersion)
 	if errors.Is(err, core.ErrOlderNodes) {
-		return errors.New("the cluster does not know --no-vote yet: when all nodes run this version, say: scrip cluster finalize")
+		return errors.New("the cluster does not support --no-vote yet: upgrade all nodes, then run scrip cluster finalize")
 	}
 	return err
 }
@@ -168,7 +168,7 @@ func (n *Nodes) mayJoin(ctx context.Context, who Note) error {
 func (n *Nodes) knowsNoVote(ctx context.Context, address string) error {
 	r := n.ask(ctx, address, &discoveryQuestion{First: n.first()})
 	if r.err == nil && !r.answer.NoVote {
-		r.err = errors.New("that node is older, and does not know --no-vote: upgrade it first")
+		r.err = errors.New("that node is too old to support --no-vote: upgrade it first")
 	}
 	return r.err
 }

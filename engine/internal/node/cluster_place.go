@@ -31,11 +31,11 @@ func (n *Nodes) keepPlace(ctx context.Context) {
 		}
 		leader = answer.Leader
 		if err != nil {
-			n.e.waits("its place in the cluster: " + n.readable(err))
+			n.e.waits("cluster membership: " + n.readable(err))
 		}
 		if is := errors.Is(err, network.ErrRefused); is && !refused || err != nil && remind.due(time.Now()) {
 			refused = is // the reason for it is told at once
-			n.e.Log.Warn("this node is no member of the cluster yet", "error", strings.ReplaceAll(err.Error(), "\n", "; "))
+			n.e.Log.Warn("this node is not a cluster member yet", "error", strings.ReplaceAll(err.Error(), "\n", "; "))
 		}
 		select {
 		case <-time.After(discoveryPause):

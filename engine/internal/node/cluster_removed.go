@@ -46,7 +46,7 @@ func (n *Nodes) leave() {
 		n.e.Stop()
 		return
 	}
-	n.e.Log.Error("this node was removed from the cluster, and refuses all requests: stop it. To join again it needs an empty directory")
+	n.e.Log.Error("this node was removed from the cluster and rejects all requests: stop it. To rejoin, it needs an empty directory")
 }
 
 func (n *Nodes) isRemoved() bool { return n != nil && n.removed.Load() }

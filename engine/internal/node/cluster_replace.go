@@ -21,9 +21,9 @@ func (n *Nodes) replace(ctx context.Context, s *ClusterStatus, old Note, name st
 	w, waits := n.waiter(ctx, name)
 	switch {
 	case waits && listed && by.Node != old.Node:
-		return core.Fail(c, wire.KeyClusterAtRisk, fmt.Sprintf("There is a node %s already, with another directory than the one that waits: scrip cluster replace %s %s comes first", name, name, name))
+		return core.Fail(c, wire.KeyClusterAtRisk, fmt.Sprintf("Node %s already exists with a different data directory than the waiting node: first run scrip cluster replace %s %s", name, name, name))
 	case waits && listed && runs:
-		return core.Fail(c, wire.KeyClusterAtRisk, fmt.Sprintf("Two nodes %s run, and the one at %s is a member. Give the new one another name", name, old.Address))
+		return core.Fail(c, wire.KeyClusterAtRisk, fmt.Sprintf("Two nodes named %s are running, and the one at %s is a member. Give the new one another name", name, old.Address))
 	case waits:
 		by = Note{Node: w.ID, Name: name, Address: w.Address}
 	case listed && by.Node != old.Node: // it has joined by itself
@@ -32,9 +32,9 @@ func (n *Nodes) replace(ctx context.Context, s *ClusterStatus, old Note, name st
 	case listed && runs && n.replaced(name, name):
 		return nil
 	case listed && runs:
-		return core.Fail(c, wire.KeyClusterAtRisk, fmt.Sprintf("Node %s runs and is a member, and no other directory waits for its place: leave it running", name))
+		return core.Fail(c, wire.KeyClusterAtRisk, fmt.Sprintf("Node %s is a running member, and no replacement is waiting: leave it running", name))
 	default:
-		return core.Fail(c, wire.KeyNotFound, fmt.Sprintf("No node %s waits to join: start it with an empty data directory, --node-id %s and --join, then ask again", name, name))
+		return core.Fail(c, wire.KeyNotFound, fmt.Sprintf("No node %s is waiting to join: start it with an empty data directory, --node-id %s and --join, then retry", name, name))
 	}
 	by.Replaces = old.Node
 	if old.Replaces != "" && old.Replaces != by.Node { // it was lost before it had the place, which is still to be taken

@@ -82,9 +82,9 @@ func (n *Nodes) away() []string {
 		switch {
 		case o.Node != n.e.Host.NodeID() || o.State == "":
 		case o.State == noteGone:
-			return []string{"it was away, and waits until the cluster has let it in again"}
+			return []string{"it was unavailable and is waiting to rejoin the cluster"}
 		case o.State == noteDrained:
-			return []string{"drained: scrip cluster join " + o.Name + " lets it take requests again"}
+			return []string{"drained: scrip cluster join " + o.Name + " returns it to service"}
 		default:
 			return []string{removedReason}
 		}
@@ -163,9 +163,9 @@ func (n *Nodes) whySilent(err error) string {
 		_, why, _ := strings.Cut(text, network.ErrRefused.Error()+": ")
 		return "no connection: " + why
 	case errors.Is(err, network.ErrUnreachable):
-		return "nobody answers at its address"
+		return "its address is unreachable"
 	case errors.Is(err, raftstore.ErrNoAnswer):
-		return "it does not answer"
+		return "it is not responding"
 	default:
 		return text
 	}

@@ -32,12 +32,12 @@ func Without(s *ClusterStatus, node string, removed bool) error {
 		why := ""
 		switch {
 		case l.current <= l.voters/2:
-			why = fmt.Sprintf("Without node %s %d of %d voters of %s would be left, and more than half must be", node, l.current, l.voters, g.Name)
+			why = fmt.Sprintf("Without node %s, %d of %d voters of %s would remain, but a majority is required", node, l.current, l.voters, g.Name)
 			if len(l.missing) > 0 {
 				why += "; not current: " + strings.Join(l.missing, ", ")
 			}
 		case l.room <= l.voters/2 && !(removed && l.stands):
-			why = fmt.Sprintf("Without node %s %d of %d voters of %s would have room on their disks, and more than half must: all changes would be refused with disk_full. Free some on %s",
+			why = fmt.Sprintf("Without node %s, %d of %d voters of %s would have disk space, but a majority is required: all writes would be rejected with disk_full. Free space on %s",
 				node, l.room, l.voters, g.Name, strings.Join(l.full, ", "))
 		default:
 			continue

@@ -27,7 +27,7 @@ func (e *Node) LossAccepter() func(until int64) error {
 			return err
 		}
 		e.Recovery = info
-		e.Log.Warn("the loss of acknowledged changes was accepted: the directory is in recovery", "whole_until", info.restoredTo())
+		e.Log.Warn("loss of acknowledged writes accepted; the directory is in recovery mode", "whole_until", info.restoredTo())
 		return nil
 	}
 }
@@ -36,7 +36,7 @@ func (e *Node) LossAccepter() func(until int64) error {
 // or that an older version has accepted, it is not known.
 func (i *BackupInfo) restoredTo() string {
 	if i.At == 0 {
-		return "an instant that is not known"
+		return "an unknown time"
 	}
 	return i.At.String()
 }
@@ -48,16 +48,16 @@ func (e *Node) WithRemedy(err error) error {
 		return err
 	}
 	if c := e.Settings.Cluster; c != nil && e.Nodes.hasOthers() {
-		return fmt.Errorf("%w. The other nodes have what is missing here, and this one may not go on with this disk: it has forgotten how it voted, "+
-			"and --accept-data-loss does not change that. Move the directory away, start with an empty one, and let it take the place: "+
-			"scrip cluster replace %s %s (docs/operations/high-availability.md)", err, c.Name, c.Name)
+		return fmt.Errorf("%w. The other nodes have the missing data. This disk has lost its voting record and cannot "+
+			"be reused, even with --accept-data-loss. Move the directory away, start with an empty "+
+			"one, and run: scrip cluster replace %s %s (docs/operations/high-availability.md)", err, c.Name, c.Name)
 	}
 	if e.Settings.Cluster != nil {
-		return fmt.Errorf("%w. This is the only node of its cluster: restore the newest backup into another directory. "+
-			"If what is whole here is newer than that, start once with --accept-data-loss and without --cluster-addr: see docs/operations/backup.md, Disk corruption", err)
+		return fmt.Errorf("%w. This is the only node of its cluster: restore the newest backup into another directory. If the intact data here is "+
+			"newer, start once with --accept-data-loss and without --cluster-addr: see docs/operations/backup.md, Disk corruption", err)
 	}
-	return fmt.Errorf("%w. Keep this directory, and restore the newest backup into another. "+
-		"If what is whole here is newer than that, start once with --accept-data-loss: see docs/operations/backup.md, Disk corruption", err)
+	return fmt.Errorf("%w. Keep this directory, and restore the newest backup into another. If the intact data here "+
+		"is newer, start once with --accept-data-loss: see docs/operations/backup.md, Disk corruption", err)
 }
 
 func (e *Node) InRecovery() string {

@@ -241,14 +241,14 @@ func (e *Node) CompareOnce(ctx context.Context) {
 		n := differ(&d)
 		e.Counters.differing.WithLabelValues(d.Group).Set(float64(n))
 		if n > 0 {
-			e.Log.Error("nodes hold different things: replace the one that differs from most", "group", d.Group, "index", d.Index, "nodes", d.Nodes)
+			e.Log.Error("replicas have diverged: replace the node that differs from the majority", "group", d.Group, "index", d.Index, "nodes", d.Nodes)
 		}
 	}
 }
 
 func newDiffering(reg prometheus.Registerer) *prometheus.GaugeVec {
 	g := prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: "scrip_engine_differing_replicas",
-		Help: "Replicas of a group that held something else than most, when its leader last compared them."}, []string{"group"})
+		Help: "Replicas that differed from the majority at the leader's last comparison."}, []string{"group"})
 	reg.MustRegister(g)
 	return g
 }

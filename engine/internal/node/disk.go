@@ -56,7 +56,7 @@ func (d *diskWatch) Look() {
 	free, err := d.Room.Free()
 	if err != nil {
 		if _, due := d.said.Due("unknown", time.Now()); due && !errors.Is(err, vfs.ErrUnsupported) {
-			d.log.Warn("free disk space is not known", "error", err)
+			d.log.Warn("cannot determine free disk space", "error", err)
 		}
 		return
 	}
@@ -68,10 +68,10 @@ func (d *diskWatch) Look() {
 	changed := low != d.Low.Swap(low)
 	switch {
 	case changed && !low:
-		d.log.Info("there is room on the disk again: changes go on", "free_bytes", free, "watermark_bytes", d.Mark)
+		d.log.Info("disk space recovered; accepting writes", "free_bytes", free, "watermark_bytes", d.Mark)
 	case low:
 		if _, due := d.said.Due("low", time.Now()); due {
-			d.log.Warn("the disk is nearly full: without other nodes that have room, changes are refused with disk_full",
+			d.log.Warn("the disk is nearly full: writes are rejected with disk_full unless enough other nodes have space",
 				"free_bytes", free, "watermark_bytes", d.Mark)
 		}
 	}
@@ -118,7 +118,7 @@ func (e *Node) WatchDisk(ctx context.Context) {
 		if !errors.Is(err, fs.ErrNotExist) || ctx.Err() != nil || e.Disk.gone.Swap(true) {
 			return
 		}
-		e.Log.Error(goneReason+": all changes are refused. Stop this node, and restore its data before it starts again", "data", e.Settings.Dir)
+		e.Log.Error(goneReason+": all writes are rejected. Stop this node and restore its data before restarting", "data", e.Settings.Dir)
 		e.Host.Leave()
 	})
 }
@@ -131,7 +131,7 @@ func (d *diskWatch) watch(ctx context.Context, look func()) {
 	for {
 		if err := d.Room.Hold(); err != nil {
 			if _, due := d.said.Due("reserve", time.Now()); due {
-				d.log.Warn("no space is held for the log", "error", err)
+				d.log.Warn("cannot reserve disk space for the log", "error", err)
 			}
 		}
 		select {
@@ -177,7 +177,7 @@ func (e *Node) removeUnfinished() error {
 			if err := e.Settings.FS.Remove(join(dir, name)); err != nil {
 				return err
 			}
-			e.Log.Info("what a crash left unfinished is removed", "file", join(dir, name))
+			e.Log.Info("removed incomplete files left by a crash", "file", join(dir, name))
 		}
 	}
 	return nil

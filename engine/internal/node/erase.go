@@ -119,7 +119,7 @@ func (e *Node) OwesAnything() bool {
 // was forgotten nevertheless.
 func (e *Node) PayErasures(ctx context.Context) {
 	if err := errors.Join(e.Erasures.CatchUp(e.Shards), e.Erasures.end(e.allEnded())); err != nil && ctx.Err() == nil {
-		e.Log.Error("a forgotten customer, or a key that has ended, is not on the list of erasures yet", "error", err)
+		e.Log.Error("an erased customer or revoked key is not on the erasure list yet", "error", err)
 	}
 	forgotten, failed := e.forgottenCount(), false
 	for _, g := range e.Shards {
@@ -127,7 +127,7 @@ func (e *Node) PayErasures(ctx context.Context) {
 			continue
 		}
 		if err := e.EraseTraces(ctx, g); err != nil && ctx.Err() == nil {
-			e.Log.Warn("traces of a forgotten customer not erased yet", "shard", g.Index, "error", err)
+			e.Log.Warn("an erased customer's data is not fully purged yet", "shard", g.Index, "error", err)
 			e.EraseSoon()
 			failed = true
 		}
@@ -135,7 +135,7 @@ func (e *Node) PayErasures(ctx context.Context) {
 	mailed := e.owesMails()
 	if mailed {
 		if err := e.eraseMails(ctx); err != nil && ctx.Err() == nil {
-			e.Log.Warn("addresses of mails are not erased yet", "error", err)
+			e.Log.Warn("email addresses are not erased yet", "error", err)
 			e.EraseSoon()
 			failed = true
 		}
@@ -145,7 +145,7 @@ func (e *Node) PayErasures(ctx context.Context) {
 		return
 	}
 	if err := e.eraseLog(ctx); err != nil {
-		e.Log.Warn("the log's files may still hold a forgotten customer", "error", err)
+		e.Log.Warn("log files may still contain an erased customer's data", "error", err)
 		e.EraseSoon()
 		return
 	}

@@ -57,10 +57,10 @@ const (
 )
 
 var (
-	errErasuresDamaged = errors.New("the list of erasures is damaged")
-	errErasuresForeign = errors.New("the list of erasures of another cluster")
+	errErasuresDamaged = errors.New("the erasure list is damaged")
+	errErasuresForeign = errors.New("the erasure list belongs to another cluster")
 	errErasuresFull    = errors.New("too many erasures")
-	errErasuresClosed  = errors.New("the list of erasures is closed")
+	errErasuresClosed  = errors.New("the erasure list is closed")
 )
 
 // ErasureTag says which cluster's ids a list holds.
@@ -190,7 +190,7 @@ func (l *erasureList) CatchUp(shards []*core.ShardGroup) error {
 		for n := g.State.ForgottenCount(); next[i] < n; next[i]++ {
 			f, ok := g.State.Forgotten(next[i])
 			if !ok {
-				l.err = fmt.Errorf("shard %d: forgetting %d of %d is not in the journal", i, next[i], n)
+				l.err = fmt.Errorf("shard %d: erasure %d of %d is not in the journal", i, next[i], n)
 				return l.err
 			}
 			b = appendErasure(b, f, len(b)/erasureBytes)

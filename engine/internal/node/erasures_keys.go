@@ -43,7 +43,7 @@ func endedSecret(token *catalog.Digest256) coupon.ID {
 func (e *Node) endedKey(k *catalog.Key) coupon.ID {
 	number, ok := e.Secret.ParseCatalogID(coupon.PrefixKey, k.ID)
 	if !ok {
-		panic("C7: the key " + k.ID + " has an id that is none")
+		panic("C7: the key " + k.ID + " has an invalid ID")
 	}
 	return coupon.ID{Slot: EndedKeySlot, Seq: number}
 }
@@ -63,8 +63,8 @@ func (e *Node) endedOf(k *catalog.Key) (list []shard.Forgotten) {
 // acknowledged.
 func (e *Node) ListEnded(c *core.Call, key uint32) error {
 	if err := e.Erasures.end(e.endedOf(e.Catalog.View().Key(key))); err != nil {
-		e.Log.Error("a key that was revoked is not on the list of erasures yet", "error", err)
-		return core.Fail(c, wire.KeyOutcomeUnknown, "The key is ended, and not on the list of erasures yet; ask again")
+		e.Log.Error("a revoked key is not on the erasure list yet", "error", err)
+		return core.Fail(c, wire.KeyOutcomeUnknown, "The key is revoked but not on the erasure list yet; retry the request")
 	}
 	return nil
 }
@@ -161,7 +161,7 @@ func (e *Node) warnIfShutOut() {
 	found := false
 	e.eachKey(func(k *catalog.Key) { found = found || k.Role == core.RoleAdmin && k.Open(e.DayOf(e.Catalog.View())) })
 	if !found {
-		e.Log.Warn("no ADMIN key opens this data directory; make one while it is stopped: scrip keys create --offline --role ADMIN --data DIR",
+		e.Log.Warn("this data directory has no valid ADMIN key; stop the server and run: scrip keys create --offline --role ADMIN --data DIR",
 			"data", e.Settings.Dir)
 	}
 }

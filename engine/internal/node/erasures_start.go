@@ -29,7 +29,7 @@ func (e *Node) OpenErasures(ctx context.Context) error {
 		return err
 	}
 	if err := e.eraseAgain(ctx, listed); err != nil {
-		return fmt.Errorf("forget who is on the list of erasures: %w", err)
+		return fmt.Errorf("apply the erasure list: %w", err)
 	}
 	all, err := e.allErasures(listed, l.seen)
 	if err != nil {
@@ -37,7 +37,7 @@ func (e *Node) OpenErasures(ctx context.Context) error {
 	}
 	if torn || len(all) != len(listed) {
 		if err := durable.WritePrivateFile(l.fs, l.fs.PathJoin(l.dir, erasuresFile), EncodeErasures(l.tag, all)); err != nil {
-			return fmt.Errorf("write the list of erasures: %w", err)
+			return fmt.Errorf("write the erasure list: %w", err)
 		}
 	}
 	l.count = len(all)
@@ -59,7 +59,7 @@ func (e *Node) allErasures(listed []shard.Forgotten, seen []uint32) ([]shard.For
 		for n := g.State.ForgottenCount(); seen[i] < n; seen[i]++ {
 			f, ok := g.State.Forgotten(seen[i])
 			if !ok {
-				return nil, fmt.Errorf("shard %d: forgetting %d of %d is not in the journal", i, seen[i], n)
+				return nil, fmt.Errorf("shard %d: erasure %d of %d is not in the journal", i, seen[i], n)
 			}
 			known = append(known, f)
 		}
@@ -94,7 +94,7 @@ func (e *Node) eraseAgain(ctx context.Context, listed []shard.Forgotten) error {
 	if count == 0 && len(keys) == 0 {
 		return nil
 	}
-	e.Log.Info("customers who were forgotten after this state are forgotten again, and keys that were revoked are revoked",
+	e.Log.Info("reapplying customer erasures and key revocations made after the restore point",
 		"customers", count, "keys", len(keys))
 	if e.Recovery != nil && !e.Settings.EndRecovery {
 		// Their records get ids, which must not be those that were lost.
@@ -188,7 +188,7 @@ func forgotNobody(fsys vfs.FS, dir string, tag coupon.Hash, missing error) error
 		return missing
 	}
 	if own, err := tagOf(secret); err != nil || own != tag {
-		return errors.Join(fmt.Errorf("%s is of another cluster", dir), err)
+		return errors.Join(fmt.Errorf("%s belongs to another cluster", dir), err)
 	}
 	var info BackupInfo
 	manifest, err := durable.ReadFile(fsys, fsys.PathJoin(dir, manifestFile))

@@ -64,6 +64,6 @@ func (e *Node) handOverAll() {
 	ctx, cancel := context.WithTimeout(e.Running, drainWait)
 	defer cancel()
 	if err := e.handOver(ctx, nil); err != nil {
-		e.Log.Warn("this node still leads as it stops: others take over when it has ended", "error", err)
+		e.Log.Warn("stopping while still the leader; another node will take over after exit", "error", err)
 	}
 }

@@ -70,7 +70,7 @@ func (e *Node) CatchUpHistory(ctx context.Context, g *core.ShardGroup) error {
 		}
 		old, _ := g.State.Archivable(e.Clock.UnixMilli())
 		if err := e.WriteHistory(ctx, g, max(archived, old)); err != nil {
-			return fmt.Errorf("write what was archived: %w", err)
+			return fmt.Errorf("write archived records: %w", err)
 		}
 	}
 }
@@ -185,7 +185,7 @@ func (e *Node) readHistoryQuestion(question []byte) (g *core.ShardGroup, seq uin
 	r := binread.New(question)
 	index, seq := r.U16(), r.U64()
 	if !r.Ok() || int(index) >= len(e.Shards) {
-		return nil, 0, errors.New("not a question about the history")
+		return nil, 0, errors.New("invalid history request")
 	}
 	return e.Shards[index], seq, nil
 }
@@ -228,7 +228,7 @@ func (e *Node) FetchHistory(ctx context.Context, g *core.ShardGroup, node string
 	for {
 		more, err := e.fetchSegment(ctx, g, node)
 		if err != nil {
-			return fmt.Errorf("copy the history of shard %d behind record %d: %w", g.Index, g.History.Durable(), err)
+			return fmt.Errorf("copy the history of shard %d after record %d: %w", g.Index, g.History.Durable(), err)
 		}
 		if !more {
 			return nil

@@ -31,7 +31,7 @@ func (e *Node) ProposeSettings(ctx context.Context, restored bool) error {
 		}
 	}
 	if most := shard.BudgetBytesMax * int64(len(e.Shards)); e.Settings.MemoryBudgetBytes > most {
-		return fmt.Errorf("a memory budget of %d GiB is too much: it can be %d GiB at most", e.Settings.MemoryBudgetBytes>>30, most>>30)
+		return fmt.Errorf("a memory budget of %d GiB exceeds the maximum of %d GiB", e.Settings.MemoryBudgetBytes>>30, most>>30)
 	}
 	for _, g := range e.Shards {
 		q := shard.Settings{Budget: e.newBudget(g)}
@@ -66,12 +66,12 @@ func (e *Node) newBudget(g *core.ShardGroup) int64 {
 	want, has := e.Settings.MemoryBudgetBytes/int64(len(e.Shards)), g.State.Memory()
 	held := has.Logical > want-want/budgetSpare
 	if e.Settings.BudgetFollows && has.Budget > want && held {
-		e.Log.Warn("the records take more memory than the default budget of this machine: the shard keeps its budget; give the process more memory, or set --memory-budget",
+		e.Log.Warn("records exceed this machine's default memory budget; the shard keeps its current budget. Add memory or set --memory-budget",
 			"shard", g.Index, "held_bytes", has.Logical, "budget_bytes", has.Budget, "default_bytes", want)
 		want = has.Budget
 	}
 	if all := want * int64(len(e.Shards)); !e.Settings.Memory.Holds(all) {
-		e.Log.Warn("the memory budget is more than there is: the process may be ended by the system before it refuses with capacity",
+		e.Log.Warn("the memory budget exceeds available memory: the process may be OOM-killed before it rejects writes with capacity",
 			"budget_bytes", all, "memory_bytes", e.Settings.Memory.Bytes, "of", e.Settings.Memory.Of)
 	}
 	if want == has.Budget {
@@ -103,7 +103,7 @@ func drawGeneration(not uint16) uint16 {
 func (e *Node) setMemoryBudget(ctx context.Context, bytes int64) error {
 	c := &core.Call{}
 	if len(e.Host.Nodes()) == 1 {
-		return core.Field(c, wire.KeyInvalidQueryParams, "bytes", "is for several nodes: start this one with another --memory-budget")
+		return core.Field(c, wire.KeyInvalidQueryParams, "bytes", "applies only to clusters: restart this server with a different --memory-budget")
 	}
 	shards := int64(len(e.Shards))
 	if bytes < memoryBudgetMin || bytes > shard.BudgetBytesMax*shards {
@@ -159,7 +159,7 @@ func (e *Node) lacksMemory(budget int64) string {
 
 func (e *Node) answerMemory(_ context.Context, _ string, question []byte) ([]byte, error) {
 	if len(question) < 8 {
-		return nil, errors.New("no budget in the question")
+		return nil, errors.New("no budget in the request")
 	}
 	return []byte(e.lacksMemory(int64(binary.LittleEndian.Uint64(question)))), nil
 }

@@ -30,13 +30,13 @@ func newMetrics(reg prometheus.Registerer) *Metrics {
 	reg.MustRegister(archiving)
 	return &Metrics{
 		clockRefused: counter("clock_refused_total",
-			"Log entries that were refused with clock_jump, because the clock had jumped ahead by more than an hour."),
-		clockAccepted: counter("clock_accepted_total", "Times that an operator accepted a clock that had jumped ahead."),
+			"Log entries rejected with clock_jump because the clock jumped ahead by more than an hour."),
+		clockAccepted: counter("clock_accepted_total", "Forward clock jumps accepted by an operator."),
 		archiving:     archiving,
 		archiveFailures: counter("seal_failures_total",
-			"Failures to move old records of a journal to the history; they are tried again."),
+			"Failed attempts to archive journal records. Archiving is retried."),
 		backupFailures: counter("backup_failures_total",
-			"Failures to bring the backup of --backup-to up to date; they are tried again."),
+			"Failed attempts to update the continuous backup. Updates are retried."),
 		differing: newDiffering(reg),
 	}
 }

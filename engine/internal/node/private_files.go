@@ -28,9 +28,9 @@ func (e *Node) KeepPrivate() {
 			err = os.Chmod(path, durable.PrivateMode)
 		}
 		if err != nil {
-			e.Log.Warn("others may be able to read a file that is for its owner alone", "file", path, "error", err)
+			e.Log.Warn("a private file may be readable by other users", "file", path, "error", err)
 			continue
 		}
-		e.Log.Warn("others could read a file that is for its owner alone; now they cannot", "file", path, "mode", info.Mode().String())
+		e.Log.Warn("a private file was readable by other users; permissions corrected", "file", path, "mode", info.Mode().String())
 	}
 }

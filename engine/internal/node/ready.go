@@ -23,7 +23,7 @@ func (e *Node) awaitLog(opened raftstore.GroupStatus, log replayed) error {
 	}
 	err := awaitReplay(e.Running, log, readyWait)
 	if err == nil && opened.LastIndex > 1 { // a new log has nothing but who its members are
-		e.Log.Info("what was written since the newest snapshot is applied again", "group", opened.Name,
+		e.Log.Info("replaying log since last snapshot", "group", opened.Name,
 			"entries", log.Applied()-first, "seconds", time.Since(began).Seconds())
 	}
 	return err
@@ -83,7 +83,7 @@ func (e *Node) Ready() (bool, []string) {
 func whyNot(g *raftstore.GroupStatus) string {
 	switch {
 	case g.Leader == "":
-		return "no leader is known here"
+		return "no known leader"
 	case g.State == "Leader":
 		return "no entry of the new leader's term was applied yet"
 	case !g.AgeKnown:

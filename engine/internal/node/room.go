@@ -15,13 +15,13 @@ import (
 func (e *Node) Refuses() (key, why string) {
 	if err := e.MayChange(new(core.Call)); err != nil {
 		if key = core.AsWire(new(core.Call), err).Key; key == wire.KeyDiskFull && e.Nodes != nil {
-			return key, "too few nodes have room on their disks: free some on " + e.fullNodes()
+			return key, "too few nodes have disk space: free space on " + e.fullNodes()
 		}
 		return key, err.Error()
 	}
 	for _, g := range e.Shards {
 		if g.State.IsFull() {
-			return wire.KeyCapacity, "the memory budget is used up: give the server a larger --memory-budget, and restart it"
+			return wire.KeyCapacity, "the memory budget is full: restart the server with a larger --memory-budget"
 		}
 	}
 	return "", ""
@@ -60,7 +60,7 @@ func (e *Node) fullNodes() string {
 // WhyJobsWait says when jobs go on that wait for room.
 func (e *Node) WhyJobsWait() string {
 	if full := e.fullNodes(); full != "" && e.Nodes != nil {
-		return "Jobs go on when there is room on the disk of " + full + ", and leave the rest to redemptions"
+		return "Jobs resume when there is disk space on " + full + "; the remaining space is reserved for redemptions"
 	}
-	return fmt.Sprintf("Jobs go on when %d MiB are free, and leave the rest to redemptions", e.Disk.Room.JobsLeave()>>20)
+	return fmt.Sprintf("Jobs resume when %d MiB are free; the remaining space is reserved for redemptions", e.Disk.Room.JobsLeave()>>20)
 }

@@ -117,16 +117,16 @@ func (s *stamper) noteLocked(refusing bool, ahead int64) {
 		case s.noticed <- struct{}{}:
 		default:
 		}
-		s.log.Error("the clock of this node is not that of the others: it stamps nothing, and another node leads, until it is corrected (docs/operations/runbooks.md)",
+		s.log.Error("this node's clock differs from the others: it cannot timestamp writes or be the leader until it is corrected (docs/operations/runbooks.md)",
 			"ahead_seconds", float64(ahead)/1000)
 		return
 	}
 	if refusing {
-		s.log.Error("the clock jumped ahead: changes are refused with clock_jump until it is corrected or accepted (docs/operations/runbooks.md)",
+		s.log.Error("the clock jumped ahead: writes are rejected with clock_jump until it is corrected or accepted (docs/operations/runbooks.md)",
 			"ahead_seconds", ahead/1000)
 		return
 	}
-	s.log.Info("the clock is right again: changes go on")
+	s.log.Info("clock corrected; accepting writes")
 }
 
 // Look is how far the clock is ahead of the other nodes', or where there are none at the worst group,
@@ -166,6 +166,6 @@ func (s *stamper) accept(near func(ms int64) bool) (ms int64, accepted bool) {
 	}
 	s.refusing = false
 	s.metrics.clockAccepted.Inc()
-	s.log.Warn("an operator accepted the clock: replicated time leaps ahead", "to", coupon.FormatInstant(ms), "ahead_seconds", ahead/1000)
+	s.log.Warn("an operator accepted the clock jump; advancing replicated time", "to", coupon.FormatInstant(ms), "ahead_seconds", ahead/1000)
 	return ms, true
 }

@@ -44,7 +44,7 @@ func (m *ShardMachine) Snapshot() (raftstore.Snapshot, error) {
 
 // errStartAgain ends a process that serves when it gets a snapshot: the old state cannot go while
 // somebody reads it, and there is no room for two. The snapshot is on disk.
-var errStartAgain = errors.New("this node was behind the log while it served, and got a snapshot of the leader: " + raftstore.StartAgain)
+var errStartAgain = errors.New("this node fell behind while serving and received a snapshot from the leader: " + raftstore.StartAgain)
 
 // Restore satisfies raftstore.Machine.
 func (m *ShardMachine) Restore(r io.Reader) error {

@@ -108,7 +108,7 @@ export const office: Record<string, string> = {
   'There is a member with the e-mail address {} already': 'Es gibt schon ein Mitglied mit der E-Mail-Adresse {1}',
   'The member with this address has signed in by another account of the identity provider. If you are the same, let an owner remove her from the team, and come again': 'Das Mitglied mit dieser Adresse hat sich mit einem anderen Konto des Anmeldedienstes angemeldet. Wenn Sie das sind, lassen Sie sich von einem Inhaber aus dem Team entfernen, und kommen Sie wieder',
   'You are in so many groups that the identity provider names none: let it send only those that are assigned to Scrip': 'Sie sind in so vielen Gruppen, dass der Anmeldedienst keine nennt: Er darf nur die schicken, die Scrip zugewiesen sind',
-  'The key is ended, and not on the list of erasures yet; ask again': 'Der Schlüssel ist beendet, steht aber noch nicht in der Liste der Löschungen; versuchen Sie es noch einmal',
+  'The key is revoked but not on the erasure list yet; retry the request': 'Der Schlüssel ist beendet, steht aber noch nicht in der Liste der Löschungen; versuchen Sie es noch einmal',
   'The key does not allow this: it needs the scope {}': 'Der Schlüssel erlaubt das nicht: Er braucht das Recht {1}',
   'The key does not open from {}': 'Der Schlüssel öffnet nicht von {1} aus',
   'The key\'s role {} does not allow this': 'Die Rolle {1} des Schlüssels erlaubt das nicht',
@@ -137,7 +137,7 @@ export const office: Record<string, string> = {
   '{} is no type of command; there are {}': '{1} ist kein Befehl; es gibt {2}',
 
   // The server.
-  'The list of nodes is just being put in order': 'Die Liste der Server wird gerade geordnet',
+  'The node list is being updated': 'Die Liste der Server wird gerade geordnet',
   'The request waited for {} s until the server could read it, and was not begun': 'Die Anfrage hat {1} s auf den Server gewartet und wurde nicht begonnen',
   'This node does not know how old its data is: it has not caught up with the cluster since its start': 'Dieser Server weiß nicht, wie alt seine Daten sind: Er hat den Cluster seit seinem Start nicht eingeholt',
   'Too many {} are open': 'Zu viele sind offen: {1}',

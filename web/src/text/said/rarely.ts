@@ -1,9 +1,9 @@
 // What the server refuses rarely: somebody else was quicker, something is full, or a form was filled in oddly.
 export const rarely: Record<string, string> = {
   // Somebody else, or another server.
-  'Another node has begun to lead; ask again': 'Ein anderer Server führt jetzt; versuchen Sie es noch einmal',
+  'The leader has changed; retry the request': 'Ein anderer Server führt jetzt; versuchen Sie es noch einmal',
   'A change is on its way, and a shard has not confirmed it yet': 'Eine Änderung ist unterwegs und noch nicht bestätigt',
-  'No node leads {} at the moment': 'Im Augenblick führt kein Server {1}',
+  'There is currently no leader for {}': 'Im Augenblick führt kein Server {1}',
   'Somebody has changed it meanwhile': 'Jemand hat es inzwischen geändert',
   'Somebody else has shared it': 'Jemand anderes hat ihn geteilt',
   'There are {} saved filters; delete some': 'Es gibt {1} gespeicherte Filter; löschen Sie welche',
@@ -94,7 +94,7 @@ export const rarely: Record<string, string> = {
   'must have {{}}: without it the mail is of no use': 'braucht {{1}}: Sonst nützt die Mail nichts',
   'must not have {{}}: phones show subjects while they are locked': 'darf {{1}} nicht enthalten: Telefone zeigen den Betreff auch, wenn sie gesperrt sind',
   'has {{}}, which this mail has not: there are {{}}': 'enthält {{1}}, das es in dieser Mail nicht gibt: Es gibt {{2}}',
-  'must be at least {} a second': 'muss mindestens {1} in der Sekunde sein',
+  'must be at least {} per second': 'muss mindestens {1} in der Sekunde sein',
   'The project does not name this origin for its public keys': 'Das Projekt nennt diese Adresse nicht für seine öffentlichen Schlüssel',
   'Cannot find project with id {}': 'Ein Projekt mit der Nummer {1} gibt es nicht',
   'Cannot find stacking rules with id {}': 'Eine Reihenfolge mit der Nummer {1} gibt es nicht',
