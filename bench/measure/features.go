@@ -42,7 +42,7 @@ const (
 var features = []feature{
 	{"redeem a code", "/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"PLAIN"}],"order":{"amount":10000}}`, bench.Redeem, "PLAIN"},
 	{"validate it", "/v1/validations", `{"redeemables":[{"object":"voucher","id":"PLAIN"}],"order":{"amount":10000}}`, bench.Validate, ""},
-	{"ask what a cart qualifies for, of 5 promotions", "/v1/qualifications", `{"order":{"amount":10000}}`, bench.Qualify, ""},
+	{"qualify a cart against 5 promotions", "/v1/qualifications", `{"order":{"amount":10000}}`, bench.Qualify, ""},
 	{"redeem a code with a rule of 5 conditions", "/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"RULED"}],` + ruledOrder + `}`, bench.Redeem, "RULED"},
 	{"redeem 3 codes together", "/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"FIRST"},{"object":"voucher","id":"SECOND"},{"object":"voucher","id":"THIRD"}],"order":{"amount":10000}}`,
 		bench.Redeem, "SECOND"},
@@ -201,8 +201,8 @@ func (r *peersReport) featuresMarkdown() string {
 	var b strings.Builder
 	line := func(format string, args ...any) { _, _ = fmt.Fprintf(&b, format+"\n", args...) } // into memory: cannot fail
 	writeHead(line, r.Began.Format("2006-01-02 15:04 MST"), &r.Machine, r.Commit, r.Command)
-	line("- %d rounds, in which all take their turn: %v measured after %v of warm-up%s", r.Settings.Rounds, r.Settings.Duration, r.Settings.WarmUp, quickText(r.Settings.Quick))
-	line("\n| 64 connections | a second | µs of the server's processor time for each | to the first | min–max |\n| --- | ---: | ---: | ---: | ---: |")
+	line("- %d interleaved rounds: %v measured after %v of warm-up%s", r.Settings.Rounds, r.Settings.Duration, r.Settings.WarmUp, quickText(r.Settings.Quick))
+	line("\n| 64 connections | requests/s | server CPU µs/request | relative CPU | min–max |\n| --- | ---: | ---: | ---: | ---: |")
 	first := r.byRound(serverOf, r.Cells[0])
 	for _, c := range r.Cells {
 		g := newGoal("S9", c.System+": processor time, to a redemption without any rule", goalFeature, true, "", ratios(r.byRound(serverOf, c), first))

@@ -59,7 +59,7 @@ func (r *peersReport) conclude() {
 	add := func(g goal) { r.Goals = append(r.Goals, g) }
 	for _, c := range r.wide() {
 		want := forConnections(c, goalHomemade, goalHomemade64)
-		add(newGoal("N0", fmt.Sprintf("%s, %d connections: to the home-made service", loadHot, c), want, false, "",
+		add(newGoal("N0", fmt.Sprintf("%s, %d connections: to the Go service on Redis", loadHot, c), want, false, "",
 			ratios(r.byRound(rateOf, r.find(systemScrip, loadHot, c)...), r.byRound(rateOf, r.find(systemHomemade, loadHot, c)...))))
 	}
 	for _, c := range r.wide() {

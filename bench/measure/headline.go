@@ -50,7 +50,11 @@ func headlineCommand(ctx context.Context, args []string) error {
 			return err
 		}
 	}
-	return c.publish(r, partHeadline, r.headlineMarkdown(), r.Goals, r.Failures)
+	err = c.publish(r, partHeadline, r.headlineMarkdown(), r.Goals, r.Failures)
+	if c.page != "" {
+		err = errors.Join(err, writeChart(c.page))
+	}
+	return err
 }
 
 // contestant is a system that stays up while the others have their turn.
@@ -241,16 +245,16 @@ func noPids() []int { return nil }
 // headlineSystems are the rows of the table, with the words for somebody who reads nothing else.
 var headlineSystems = [][2]string{
 	{systemScrip, "**Scrip**"},
-	{systemHomemade, "a service of one's own: fasthttp in front of a script in Redis"},
-	{systemRedis, "Redis alone, with that script"},
-	{systemPostgres, "PostgreSQL, with a function, at 32 connections"},
-	{systemBare, "fasthttp alone, which decides and stores nothing"},
+	{systemHomemade, "Go service on Redis"},
+	{systemRedis, "Redis script alone, without HTTP"},
+	{systemPostgres, "PostgreSQL function, 32 connections"},
+	{systemBare, "HTTP alone, without logic or storage"},
 }
 
 // headline is the one table that everybody reads: everybody uses the same code.
 func (r *peersReport) headline() string {
 	var b strings.Builder
-	b.WriteString("| redemptions a second |")
+	b.WriteString("| redemptions/s |")
 	line := "\n| --- |"
 	for _, c := range r.Settings.Connections {
 		fmt.Fprintf(&b, " %d clients |", c)
@@ -263,6 +267,13 @@ func (r *peersReport) headline() string {
 			fmt.Fprintf(&b, " %s |", r.middle(answeredOf, thousands, r.find(row[0], loadHot, c)...))
 		}
 		b.WriteString("\n")
+	}
+	b.WriteString("\n")
+	for _, c := range r.Settings.Connections {
+		for _, cell := range r.find(systemScrip, loadHot, c) {
+			p50, p99 := cell.over(func(s *sample) float64 { return s.P50 }), cell.over(func(s *sample) float64 { return s.P99 })
+			fmt.Fprintf(&b, "Scrip's latency with %d clients: p50 %s ms, p99 %s ms.\n", c, latency(p50), latency(p99))
+		}
 	}
 	return b.String()
 }
@@ -282,11 +293,11 @@ func (r *peersReport) headlineMarkdown() string {
 	var b strings.Builder
 	line := func(format string, args ...any) { _, _ = fmt.Fprintf(&b, format+"\n", args...) } // into memory: cannot fail
 	writeHead(line, r.Began.Format("2006-01-02 15:04 MST"), &r.Machine, r.Commit, r.Command)
-	line("- %d rounds, in which all take their turn within a minute: %v measured after %v of warm-up%s", r.Settings.Rounds, r.Settings.Duration, r.Settings.WarmUp, quickText(r.Settings.Quick))
+	line("- %d interleaved rounds: %v measured after %v of warm-up%s", r.Settings.Rounds, r.Settings.Duration, r.Settings.WarmUp, quickText(r.Settings.Quick))
 	for _, setup := range r.Homemade {
-		line("- home-made service, %s", setup)
+		line("- Go service on Redis, %s", setup)
 	}
-	line("\n| connections | system | a second | min–max | p50 ms | p99 ms | µs of the server's processor time for each |\n| ---: | --- | ---: | ---: | ---: | ---: | ---: |")
+	line("\n| connections | system | requests/s | min–max | p50 ms | p99 ms | server CPU µs/request |\n| ---: | --- | ---: | ---: | ---: | ---: | ---: |")
 	for _, c := range r.Settings.Connections {
 		for _, row := range headlineSystems {
 			for _, cell := range r.find(row[0], loadHot, c) {
@@ -312,7 +323,7 @@ func (r *peersReport) concludeHeadline() {
 		compare := func(name, what string, goal float64, most bool, figure func(*sample) float64, other string) {
 			r.Goals = append(r.Goals, newGoal(name, fmt.Sprintf("%d connections: %s", c, what), goal, most, "", ratios(of(figure, systemScrip), of(figure, other))))
 		}
-		compare("S1", "redemptions, to the home-made service", forConnections(c, goalHomemade, goalHomemade64), false, answeredOf, systemHomemade)
+		compare("S1", "redemptions, to the Go service on Redis", forConnections(c, goalHomemade, goalHomemade64), false, answeredOf, systemHomemade)
 		compare("S2", "processor time of the server, to the bare handler", forConnections(c, goalServer, goalServer64), true, serverOf, systemBare)
 		compare("S3", "redemptions, to the answers of the bare handler", forConnections(c, goalBare, goalBare64), false, answeredOf, systemBare)
 		compare("S10", "redemptions, to PostgreSQL", goalPostgres, false, answeredOf, systemPostgres)

@@ -19,7 +19,7 @@ import (
 
 // pageDefault is the page that measurements write into, and readme the one for the headline.
 const (
-	pageDefault = "docs/BENCHMARKS.md"
+	pageDefault = "docs/concepts/benchmarks.md"
 	readme      = "README.md"
 )
 
@@ -50,7 +50,10 @@ func command(ctx context.Context, args []string) error {
 	if len(args) > 0 && args[0] == "scale" {
 		return scaleCommand(ctx, args[1:])
 	}
-	return errors.New("usage: measure headline|features|peers|scale [flags]; -h after one lists its flags")
+	if len(args) == 2 && args[0] == "chart" {
+		return writeChart(args[1])
+	}
+	return errors.New("usage: measure chart PAGE, or measure headline|features|peers|scale [flags]; -h after one lists its flags")
 }
 
 // common are the flags of all.

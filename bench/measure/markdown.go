@@ -55,14 +55,14 @@ func (r *peersReport) markdown() string {
 		}
 	}
 	line("- fdatasync of 4 KiB appended, p50 / p99 in ms, before each round and after the last: %s", deviceText(r.Device))
-	line("- %d rounds; %v measured after %v of warm-up a run (batches: %v); closed loop, one request under way a connection%s",
+	line("- %d rounds; %v measured after %v of warm-up per run (batches: %v); closed loop, one request in flight per connection%s",
 		r.Settings.Rounds, r.Settings.Duration, r.Settings.WarmUp, r.Settings.BatchTime, quickText(r.Settings.Quick))
 	for _, setup := range r.Homemade {
-		line("- home-made service, %s", setup)
+		line("- Go service on Redis, %s", setup)
 	}
-	line("\nRedemptions a second, for refusals and the bare handler answers a second, in the middle of the rounds. Min–max and latencies are those of Scrip. " +
-		"Where Scrip has more than one connection, PostgreSQL has 32 or 64, whichever is quicker.\n")
-	line("| load | connections | Scrip | min–max | p50 ms | p99 ms | home-made service | Redis | PostgreSQL | bare handler |\n" +
+	line("\nMedian redemptions per second (responses, for declines and the bare handler). Ranges and latencies are Scrip's. " +
+		"In concurrent runs, PostgreSQL uses the faster of 32 and 64 connections.\n")
+	line("| load | connections | Scrip | min–max | p50 ms | p99 ms | Go service on Redis | Redis | PostgreSQL | bare handler |\n" +
 		"| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |")
 	for _, c := range r.Cells {
 		if c.System != systemScrip && c.System != systemEngine || c.Load == loadHot && c.Connections > 1 { // these are the headline's
@@ -124,7 +124,7 @@ func quickText(quick bool) string {
 
 // writeFigures is for the page: what was measured, without what it should be.
 func writeFigures(line func(string, ...any), goals []goal) {
-	line("| what | figure | min–max |\n| --- | ---: | ---: |")
+	line("| measurement | result | min–max |\n| --- | ---: | ---: |")
 	for i := range goals {
 		if g := &goals[i]; !g.Missing {
 			between := short(g.Low) + "–" + short(g.High)

@@ -15,7 +15,7 @@ const (
 	systemScrip    = "Scrip"
 	systemEngine   = "Scrip, in process"
 	systemBare     = "bare handler"
-	systemHomemade = "home-made service"
+	systemHomemade = "Go service on Redis"
 	systemRedis    = "Redis"
 	systemRedisOwn = "Redis (redis-benchmark)"
 	systemPostgres = "PostgreSQL"
@@ -24,12 +24,12 @@ const (
 // The loads.
 const (
 	loadHot       = "one hot code"
-	loadCustomer  = "one hot code, limit by customer"
-	loadFull      = "one hot code, full answer"
+	loadCustomer  = "one hot code, per-customer limit"
+	loadFull      = "one hot code, full response"
 	loadUnique    = "unique codes"
 	loadBatch     = "batches of 100 unique codes"
-	loadUnknown   = "refusals: unknown code"
-	loadExhausted = "refusals: exhausted code"
+	loadUnknown   = "declines: unknown code"
+	loadExhausted = "declines: exhausted code"
 	loadAny       = "any request"
 )
 
@@ -71,7 +71,7 @@ type peersRun struct {
 	round  int
 	seed   uint64
 	say    func(format string, args ...any)
-	// best is how the home-made service is quickest, by connections.
+	// best is how the Go service on Redis is quickest, by connections.
 	best map[int]homemadeSetup
 }
 

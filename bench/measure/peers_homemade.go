@@ -33,7 +33,7 @@ type homemadeSetup struct {
 func (s homemadeSetup) String() string {
 	pipelining := "a pipeline where requests meet"
 	if s.Pipelining {
-		pipelining = "always a pipeline"
+		pipelining = "pipelined"
 	}
 	return fmt.Sprintf("GOMAXPROCS %d, %d connections to Redis, %s", s.Processors, 1<<s.Connections, pipelining)
 }
@@ -93,7 +93,7 @@ func (p *peersRun) tryHomemade(ctx context.Context, r *redis, dir string, connec
 		}
 	}
 	if quickest == 0 {
-		return errors.New("the home-made service redeemed nothing")
+		return errors.New("the Go service on Redis redeemed nothing")
 	}
 	p.say("  %d connections: quickest with %v", connections, p.best[connections])
 	p.report.Homemade = append(p.report.Homemade, fmt.Sprintf("%d connections: %v", connections, p.best[connections]))

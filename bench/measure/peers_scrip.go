@@ -129,7 +129,7 @@ func (p *peersRun) refusals(ctx context.Context, s *scrip) error {
 	return nil
 }
 
-// onlyRefused is the audit of refusals: every request ended as one.
+// onlyRefused is the audit of declines: every request ended as one.
 func onlyRefused(r *bench.Result, told *bench.Told) error {
 	if told.Acknowledged > 0 || told.Unknown > 0 || len(r.Failures) > 0 {
 		return fmt.Errorf("%d succeeded, %d are unknown, failures %v", told.Acknowledged, told.Unknown, r.Failures)

@@ -23,7 +23,7 @@ type peersReport struct {
 	// Flood is p99 of valid redemptions under a flood of refusals, to alone, by
 	// round.
 	Flood []float64 `json:"flood,omitempty"`
-	// Homemade is how the home-made service was quickest, by connections.
+	// Homemade is how the Go service on Redis was quickest, by connections.
 	Homemade    []string `json:"home_made,omitempty"`
 	NotMeasured []string `json:"not_measured,omitempty"`
 	Failures    []string `json:"failures,omitempty"`

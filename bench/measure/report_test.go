@@ -29,7 +29,7 @@ func fixedReport() *peersReport {
 		c := r.cell(system, load, connections)
 		for i, rate := range rates {
 			s := sample{Round: i + 1, Rate: rate, Answers: rate, P50: 64e3 / rate, P99: 100e3 / rate, P999: 200e3 / rate}
-			if load == loadAny || strings.HasPrefix(load, "refusals") {
+			if load == loadAny || strings.HasPrefix(load, "declines") {
 				s.Rate = 0
 			}
 			c.Runs = append(c.Runs, s)

@@ -62,7 +62,7 @@ func (r *scaleRun) growth(ctx context.Context, dir string) (err error) {
 	if err := errors.Join(r.memory(ctx, s, "after the import"), r.lists(ctx, s, many)); err != nil {
 		return err
 	}
-	if s, err = r.restart(ctx, s, hot, "after an orderly stop", syscall.SIGTERM); err != nil {
+	if s, err = r.restart(ctx, s, hot, "after a graceful shutdown", syscall.SIGTERM); err != nil {
 		return err
 	}
 	if err := errors.Join(r.memory(ctx, s, "after a restart"), r.tail(ctx, s, hot)); err != nil {
@@ -210,7 +210,7 @@ func (r *scaleRun) cost(how string, few, more []float64) {
 			times = append(times, few[i]/more[i])
 		}
 	}
-	r.goal("N10", fmt.Sprintf("time of a redemption with %s codes, %s, as a multiple of that with %s", thousands(float64(r.More)), how, thousands(float64(r.Few))),
+	r.goal("N10", fmt.Sprintf("redemption time with %s codes, %s, relative to %s", thousands(float64(r.More)), how, thousands(float64(r.Few))),
 		goalCost, "", times...)
 }
 
@@ -261,8 +261,8 @@ func (r *scaleRun) memory(ctx context.Context, s *scrip, when string) error {
 		return errors.New("the server says that it has no codes")
 	}
 	what := fmt.Sprintf("of %s single-use codes, %s", thousands(float64(codes)), when)
-	r.goal("N7", "bytes in tables for each "+what, goalTables, " B", float64(tables)/float64(codes))
-	r.goal("N7", "bytes of the whole process for each "+what, goalProcess, " B", float64(resident)/float64(codes))
+	r.goal("N7", "table memory for each "+what, goalTables, " B", float64(tables)/float64(codes))
+	r.goal("N7", "process memory for each "+what, goalProcess, " B", float64(resident)/float64(codes))
 	return nil
 }
 

@@ -60,9 +60,9 @@ func (r *scaleRun) pauses(ctx context.Context, _ string) error {
 		}
 	}
 	codes := thousands(float64(r.Codes))
-	r.goal("N5", fmt.Sprintf("longest pause by an entry of %d new codes, while tables grow to %s", coupon.ImportChunkCodesMax, codes),
+	r.goal("N5", fmt.Sprintf("longest pause to apply %d new codes, while tables grow to %s", coupon.ImportChunkCodesMax, codes),
 		goalPause, " ms", millis(grown.used))
-	r.goal("N5", fmt.Sprintf("longest pause by the moment of a snapshot of %s codes", codes), goalPause, " ms", millis(moment.used))
+	r.goal("N5", fmt.Sprintf("longest pause to start a snapshot of %s codes", codes), goalPause, " ms", millis(moment.used))
 	r.note("the same by the clock on the wall: %.1f ms and %.1f ms; for an entry beside a snapshot that is written %.1f ms",
 		millis(grown.wall), millis(moment.wall), millis(beside.wall))
 	return nil

@@ -117,7 +117,7 @@ func (r *scaleRun) tail(ctx context.Context, s *scrip, p *population) error {
 	if !written {
 		during = "no snapshot was written meanwhile"
 	}
-	r.goal("N5", fmt.Sprintf("p99.9 at %s arrivals a second, half of the highest load, with %s codes; %s", thousands(half), thousands(float64(r.Codes)), during),
+	r.goal("N5", fmt.Sprintf("p99.9 at %s requests/s (half of peak), with %s codes; %s", thousands(half), thousands(float64(r.Codes)), during),
 		goalTail, " ms", tails...)
 	return nil
 }

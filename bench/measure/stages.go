@@ -35,7 +35,7 @@ func stages() []stage {
 		{"propose: write the command", "engine", "BenchmarkStagePropose", 0.3},
 		{"log share, park and wake-up, 128 callers", "raftstore", "BenchmarkPropose/callers=128", 3.0},
 		{"apply", "shard", "BenchmarkApplyRedeem", 1.0},
-		{"render the answer", "engine", "BenchmarkStageRender", 1.0},
+		{"render the response", "engine", "BenchmarkStageRender", 1.0},
 	}
 }
 
@@ -110,6 +110,6 @@ func stagesMarkdown(results []stageResult) string {
 		sum += s.Median
 		line("| %s | %.2f | %.2f–%.2f |", r.Name, s.Median, s.Min, s.Max)
 	}
-	line("| all | %.2f | |", sum)
+	line("| total | %.2f | |", sum)
 	return b.String()
 }

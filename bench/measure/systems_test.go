@@ -16,7 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// The tests start this program as the home-made service.
+// The tests start this program as the Go service on Redis.
 func TestMain(m *testing.M) {
 	if len(os.Args) > 1 && os.Args[1] == homemadeName {
 		main()
