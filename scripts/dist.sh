@@ -15,13 +15,6 @@ debian=${version#v}
 [[ $debian =~ ^[0-9]+\. ]] || debian="0~$(git log -1 --format=%cd --date=format:%Y%m%d.%H%M%S).$version"
 debian=${debian//-/+}
 
-# documents copies what people read, and what Prometheus and Grafana read, so that links between them lead somewhere.
-documents() {
-	mkdir -p "$1/monitoring"
-	cp -r README.md CHANGELOG.md docs "$1/"
-	cp monitoring/alerts.yaml monitoring/dashboard.json "$1/monitoring/"
-}
-
 rm -rf dist
 mkdir -p dist/image/data
 cp packaging/Dockerfile dist/image/
@@ -31,8 +24,8 @@ for arch in "$@"; do
 	root=dist/$name
 	mkdir -p "$root"
 	eval "CGO_ENABLED=0 GOOS=linux GOARCH=$arch go build $flags -o $root/scrip ./cmd/scrip"
-	cp LICENSE packaging/scrip.service packaging/scrip.yaml "$root/"
-	documents "$root"
+	cp packaging/scrip.service packaging/scrip.yaml "$root/"
+	scripts/dist-docs.sh "$version" "$root"
 	tar "${packed[@]}" -C dist -cz -f "dist/$name.tar.gz" "$name"
 
 	deb=dist/deb-$arch
@@ -40,7 +33,7 @@ for arch in "$@"; do
 	install -D -m 0644 packaging/scrip.service "$deb/lib/systemd/system/scrip.service"
 	install -D -m 0644 packaging/scrip.yaml "$deb/etc/scrip/scrip.yaml"
 	install -D -m 0644 LICENSE "$deb/usr/share/doc/scrip/copyright"
-	documents "$deb/usr/share/doc/scrip"
+	scripts/dist-docs.sh "$version" "$deb/usr/share/doc/scrip"
 	mkdir -p "$deb/DEBIAN"
 	install -m 0755 packaging/debian/{postinst,prerm,postrm} "$deb/DEBIAN/"
 	echo /etc/scrip/scrip.yaml >"$deb/DEBIAN/conffiles"
