@@ -5,6 +5,7 @@ package sinks
 import (
 	"fmt"
 	"strconv"
+	"strings"
 	"testing"
 
 	amqp "github.com/rabbitmq/amqp091-go"
@@ -25,14 +26,12 @@ func TestSystemRabbitMQReportsGaps(t *testing.T) {
 	_, err = ch.QueueDeclare(to.Subject, true, false, false, false,
 		amqp.Table{"x-queue-type": "stream", "x-max-length-bytes": 1000, "x-stream-max-segment-size-bytes": 500})
 	must(t, err)
-	offset := 0
 	publish := func() {
-		confirmed, err := ch.PublishWithDeferredConfirm("", to.Subject, false, false, amqp.Publishing{Body: fmt.Append(nil, offset)})
+		confirmed, err := ch.PublishWithDeferredConfirm("", to.Subject, false, false, amqp.Publishing{Body: []byte("command")})
 		must(t, err)
 		if !confirmed.Wait() {
 			t.Fatal("the message was not confirmed")
 		}
-		offset++
 	}
 	publish()
 	place := readWithGaps(t, reads(t, to, ""), 1)
@@ -40,8 +39,8 @@ func TestSystemRabbitMQReportsGaps(t *testing.T) {
 		publish()
 		in := reads(t, to, place)
 		defer in.Close()
-		bodies, _ := next(t, in, 1)
-		first, err := strconv.Atoi(bodies[0])
+		_, messages := next(t, in, 1)
+		first, err := strconv.Atoi(strings.Split(messages[0].Place, "/")[1])
 		must(t, err)
 		if first == 1 {
 			readWithGaps(t, in, 0)
