@@ -30,7 +30,7 @@ func ways() []way {
 		{"nats", object{"host": "queue.internal:4222", "protocol": "nats", "description": "NATS JetStream"}, object{
 			"address":     "{subject}.{type}",
 			"title":       "NATS JetStream",
-			"description": "The header Nats-Msg-Id has the id of the event.",
+			"description": "The Nats-Msg-Id header is the event ID, followed by @SUBJECT if another sink has published the event to the same stream.",
 			"parameters":  object{"subject": subject, "type": kind},
 		}},
 		{"rabbitmq", object{"host": "queue.internal:5672", "protocol": "amqp", "protocolVersion": "0.9.1", "description": "RabbitMQ"}, object{
