@@ -89,7 +89,7 @@ func (r *RedeemedOn) takes(s *storedOrder) (off, ofCards int64, err error) {
 			ofCards += max(one, 0)
 		}
 	}
-	if r.read = true; ended == len(s.children) && ended > 0 {
+	if r.read = true; ended == len(s.children) && ended > 0 || r.Replaced {
 		r.Over = over
 	}
 	return off, ofCards, nil

@@ -1,6 +1,7 @@
 package offers
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -116,6 +117,12 @@ func readSold(g *core.ShardGroup, one *storedOrder) (*soldOnOrder, error) {
 			over, left = MomentOf(&back), 0
 		}
 		s.over, s.left = append(s.over, over), append(s.left, left)
+	}
+	if s.isReplaced() { // spent points outlive a change, but the request no longer describes the order
+		replaced := slices.MaxFunc(s.over, Moment.Compare)
+		for k := range s.over {
+			s.over[k] = cmp.Or(s.over[k], replaced)
+		}
 	}
 	back := new(shard.Record)
 	found, err := NewestReversal(g, shard.KindReturn, one.parent, back)

@@ -34,7 +34,7 @@ type ShopOrder struct {
 type RedeemedOn struct {
 	G   *core.ShardGroup
 	Rec shard.Record
-	// Over is when the last of it was rolled back, as redeemedOnOrder found; zero while something stands.
+	// Over is when the last of it was rolled back or replaced, as redeemedOnOrder found; zero while something stands.
 	Over Moment
 	// Reversed: something of it was given back, as redeemedOnOrder found.
 	Reversed bool
@@ -377,7 +377,7 @@ func (e *Offers) redeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, left 
 			out.RollbackStacked = append(out.RollbackStacked, e.core.Secret.FormatID(coupon.PrefixRollback, back.ID))
 		}
 	}
-	if ended == len(codes) {
+	if ended == len(codes) || r.Replaced {
 		r.Over = over
 	}
 	return out, left, nil
