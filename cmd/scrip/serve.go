@@ -66,6 +66,7 @@ func (c *serveCmd) Run(a *app) (err error) {
 	if s.said, err = saidBy(a.parsed); err != nil {
 		return usage(err)
 	}
+	recordCrashes(c.Data, s.log)
 	s.memory = tuneRuntime(c.MemoryBudget, s.log)
 	defer func() { err = errors.Join(err, s.close()) }()
 	if err := s.open(ctx); err != nil && ctx.Err() != nil && errors.Is(err, context.Canceled) {
@@ -74,6 +75,7 @@ func (c *serveCmd) Run(a *app) (err error) {
 	} else if err != nil {
 		return err
 	}
+	recordCrashes(c.Data, s.log) // the directory may be new
 	var demo *demoCode
 	if c.Demo {
 		if c.ClusterAddr != "" {
