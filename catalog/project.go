@@ -26,6 +26,7 @@ type CreateProject struct {
 	GiftCards         string `json:"gift_cards,omitempty" since:"3"` // see StackingRules
 	Defaults          string `json:"defaults,omitempty" since:"3"`   // see Project
 	SessionsTakeOver  bool   `json:"sessions_take_over,omitempty" since:"3"`
+	QuestionsStop     bool   `json:"questions_stop_imports,omitempty" since:"4"`
 }
 
 // UpdateProject changes settings of a project, or switches it. Every update
@@ -143,7 +144,8 @@ func (b *CreateProject) apply(x *txn) Reply {
 		Currency: b.Currency, CaseSensitive: b.CaseSensitive, CodeVersion: b.CodeVersion,
 		IdempotencySource: b.IdempotencySource, RollbackWindow: b.RollbackWindow, Active: true, WholeDays: b.WholeDays,
 		Stacking: StackingRules{NoEffect: b.NoEffect, GiftCards: b.GiftCards}, Evaluation: b.Evaluation, Defaults: b.Defaults, SessionsTakeOver: b.SessionsTakeOver,
-		Created: x.next.now, Updated: x.next.now, Version: x.next.index,
+		QuestionsStop: b.QuestionsStop,
+		Created:       x.next.now, Updated: x.next.now, Version: x.next.index,
 	}
 	x.next.putProject(nil, p)
 	x.record("project.created", p.Ordinal, p.ID, summary{Name: p.Name})

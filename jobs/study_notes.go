@@ -41,6 +41,9 @@ func (t *tally) note() {
 	if t.ended > 0 {
 		r.Notes = append(r.Notes, fmt.Sprintf("codes that have ended already: %d. Nobody can use them", t.ended))
 	}
+	if t.fixedPrices > 0 {
+		r.Notes = append(r.Notes, fmt.Sprintf("codes that set a fixed price: %d. With the first, the order or item costs %s", t.fixedPrices, t.fixedExample))
+	}
 	if t.limitedCards > 0 {
 		r.Notes = append(r.Notes, fmt.Sprintf("cards with a limit of uses: %d. What is left after the last use cannot be spent", t.limitedCards))
 	}

@@ -18,6 +18,8 @@ type tally struct {
 	once   int64 // codes that can be used once since no cell says more
 	ended  int64 // codes that nobody can use any more
 
+	fixedPrices  int64    // codes that set the price
+	fixedExample string   // the price that the first of them sets
 	limitedCards int64    // see cardDoubt
 	drops        []string // the columns that the request drops. Answers add others to the reading
 
@@ -62,7 +64,7 @@ func (t *tally) begin() {
 	t.money, t.rejects, t.once, t.ended = make(map[moneyKind]*sum), make(rejectKinds), 0, 0
 	t.commandBytes, t.customers = 0, 0
 	t.firstOnce, t.corrected, t.firstCode = nil, nil, ""
-	t.there, t.unlisted, t.limitedCards = nil, 0, 0
+	t.there, t.unlisted, t.limitedCards, t.fixedPrices = nil, 0, 0, 0
 	if t.q.Check != nil {
 		t.check = t.q.Check()
 	}
@@ -194,6 +196,10 @@ func (t *tally) sumUp(v *wire.VoucherImport) {
 		t.addMoney("discounts", cmp.Or(v.Discount.Currency, how.Currency), v.Discount.AmountOff.Value)
 	case v.Discount != nil && v.Discount.FixedAmount.Set:
 		t.addMoney("discounts", cmp.Or(v.Discount.Currency, how.Currency), v.Discount.FixedAmount.Value)
+		if t.fixedPrices == 0 {
+			t.fixedExample = wire.Money(v.Discount.FixedAmount.Value, cmp.Or(v.Discount.Currency, how.Currency))
+		}
+		t.fixedPrices++
 	}
 	limit := v.Redemption.Quantity
 	if !limit.Set {

@@ -26,6 +26,7 @@ type verdict struct {
 	gap      gap
 	zero     bool // its limit is 0
 	supposed bool // it is money off for its minus alone, or read from a phrase
+	targeted bool // the discount is restricted to products or collections, or gives an item
 	strange  strange
 	rests    string   // as in csvRow
 	spent    csvAside // words beside a card's balance that say what was used

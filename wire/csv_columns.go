@@ -340,7 +340,7 @@ func csvQuantity(row *csvRow, cell string) *FieldError {
 	}
 	_, plain := plainDigits([]byte(cell))
 	if row.how != nil && isNoLimit(cell) {
-		row.out.Redemption.Quantity = Cleared[int64]()
+		row.setUnlimited(cell)
 		return nil
 	}
 	if !plain && (row.usedOf(cell) || row.how != nil && row.usesInWords(cell)) {

@@ -15,13 +15,14 @@ import (
 type gap uint8
 
 const (
-	noGap        gap = iota
-	gapOfLimit       // how often a discount can be used
-	gapOfMoney       // what a card has left
-	gapOfKind        // the same, of a row that may be a discount, too
-	gapOfValue       // whether its money is on a card or off an order
-	gapOfUnit        // the same, of a number that may be per cent, too
-	gapOfLimited     // the same as gapOfValue, of money that has a limit of uses beside it
+	noGap             gap = iota
+	gapOfLimit            // how often a discount can be used
+	gapOfMoney            // what a card has left
+	gapOfKind             // the same, of a row that may be a discount, too
+	gapOfValue            // whether its money is on a card or off an order
+	gapOfUnit             // the same, of a number that may be per cent, too
+	gapOfLimited          // the same as gapOfValue, of money that has a limit of uses beside it
+	gapOfUnknownLimit     // the same as gapOfLimit, but unlimited without an answer
 )
 
 const (
@@ -35,7 +36,7 @@ const (
 type gapSeen struct {
 	rows    int64
 	first   []ImportValue
-	unsure  bool // one may be a discount, or per cent
+	unsure  bool // one may be a discount, a percentage, or unlimited
 	lengths bool // their codes have several
 }
 
@@ -46,7 +47,7 @@ func (v *VoucherCSV) noteGap(g gap) {
 	}
 	s := &v.how.noBalance
 	switch g {
-	case gapOfLimit:
+	case gapOfLimit, gapOfUnknownLimit:
 		s = &v.how.noLimit
 	case gapOfValue, gapOfUnit:
 		s = &v.how.noKind
@@ -54,7 +55,7 @@ func (v *VoucherCSV) noteGap(g gap) {
 		s = &v.how.limited
 	}
 	s.add(v)
-	s.unsure = s.unsure || g == gapOfKind || g == gapOfUnit
+	s.unsure = s.unsure || g == gapOfKind || g == gapOfUnit || g == gapOfUnknownLimit
 }
 
 // add notes the row that was read last.
@@ -95,8 +96,8 @@ func (v *VoucherCSV) gapDoubts() (all []Doubt) {
 	}
 	s, column := &v.how.noLimit, v.Header("redemption_quantity")
 	ofProgram := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.header == "discount_type" || c.header == "discount" })
-	if s.rows > 0 && !v.paths && (column != "" || !ofProgram && (v.has(" redeemed_quantity ") || s.rows < drawnMin || s.lengths)) {
-		all = append(all, Doubt{Kind: QuestionLimit, Column: column, Rows: s.rows, Values: s.first,
+	if s.rows > 0 && !v.paths && (column != "" || s.unsure || !ofProgram && (v.has(" redeemed_quantity ") || s.rows < drawnMin || s.lengths)) {
+		all = append(all, Doubt{Kind: QuestionLimit, Column: column, Costly: s.unsure, Rows: s.rows, Values: s.first,
 			Ways: []ImportChoice{{Means: MeansOnce}, {Means: MeansUnlimited}, {Means: MeansOnceEach}}})
 	}
 	return all
@@ -272,6 +273,14 @@ func (row *csvRow) fillLimit() gap {
 		return noGap
 	}
 	kind := cmp.Or(row.out.Type, row.how.Type)
+	if row.limitUnknown && r.Quantity.Null && (kind == "" || kind == VoucherDiscount) && (row.discountType != "" || row.discount != nil) {
+		if row.how.NoLimit == "" {
+			return gapOfUnknownLimit
+		}
+		if row.how.NoLimit != MeansUnlimited {
+			r.Quantity = Opt[int64]{}
+		}
+	}
 	if r.Quantity.Set || row.how.Quantity.Set || row.most.Set || row.usesLeft.Set || row.single.Set || row.out.Campaign != "" ||
 		kind != "" && kind != VoucherDiscount || row.discountType == "" && row.discount == nil {
 		return noGap

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/scrip-engine/scrip/internal/spelling"
 	"github.com/scrip-engine/scrip/internal/vocabulary"
 )
 
@@ -39,14 +40,11 @@ func plainHeader(header string) (name, unit string) {
 
 // unitOf returns a text that is % or a currency: its code, its sign or its short form, as EUR, €, Ft and kr.
 func unitOf(text string) string {
-	if text == "%" || currenciesOf(text) != "" && (text == strings.ToUpper(text) || !hasWord(wordsNoCodes, strings.ToLower(text))) {
+	if text == "%" || currenciesOf(text) != "" && (text == strings.ToUpper(text) || !hasWord(spelling.WordsLikeCurrencies, strings.ToLower(text))) {
 		return text
 	}
 	return ""
 }
-
-// wordsNoCodes are words of people that are codes of currencies in capitals alone: Balance all.
-const wordsNoCodes = " all bam bob cup gel lak mad mop pen sos top try "
 
 // unitOfMoney reports a name beside which a currency, or %, is one.
 func unitOfMoney(name, folded string) bool {

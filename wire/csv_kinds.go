@@ -69,6 +69,9 @@ func csvType(row *csvRow, cell string) *FieldError {
 func csvDiscountType(row *csvRow, cell string) *FieldError {
 	values := []string{DiscountAmount, DiscountPercent, DiscountFixed, DiscountUnit}
 	if slices.Contains(values, cell) { // as programs write it, in each row
+		if cell == DiscountFixed { // in a shop's own table this usually means an amount off
+			row.misses(row.column, cell)
+		}
 		row.discountType = cell
 		return nil
 	}

@@ -108,6 +108,9 @@ func (v *VoucherCSV) noteStrange(s strange) {
 		at, v.strange = len(v.strange), append(v.strange, strangeSeen{strange: strange{s.column, strings.Clone(s.cell)}})
 	}
 	if at >= 0 {
+		if s.cell == DiscountFixed { // the only spelling that is imported without an answer
+			v.strange[at].cell = DiscountFixed
+		}
 		v.strange[at].add(v)
 	}
 }
@@ -135,18 +138,32 @@ func (v *VoucherCSV) kindDoubts() (all []Doubt) {
 	for _, s := range v.strange {
 		ways := []string{MeansCard, MeansDiscount, MeansPercent, MeansAmount, MeansShipping, MeansNote, MeansSkip}
 		switch short := len(s.cell) <= shortMax && strings.ToLower(s.cell) != s.cell && strings.ToUpper(s.cell) == s.cell; {
+		case s.cell == DiscountFixed && s.column.name != "unit":
+			if v.usesAPITypes() {
+				continue
+			}
+			ways = append(ways, MeansFixedPrice)
 		case s.column.name == "value":
 			ways = []string{MeansShipping, MeansSkip}
 		case s.column.name == "unit" && !s.column.callsKinds && !short && !saysShipping(s.cell) && !saysProducts(s.cell):
 			continue
 		}
-		d := Doubt{Kind: QuestionKind, Column: s.column.header, Cell: s.cell, Rows: s.rows, Values: s.first}
+		d := Doubt{Kind: QuestionKind, Column: s.column.header, Cell: s.cell, Rows: s.rows, Values: s.first, Costly: slices.Contains(ways, MeansFixedPrice)}
 		for _, means := range ways {
 			d.Ways = append(d.Ways, ImportChoice{Means: means, Value: s.cell})
 		}
 		all = append(all, d)
 	}
 	return all
+}
+
+// usesAPITypes reports whether the file has the layout of Scrip or Voucherify, where FIXED sets the
+// price of the order.
+func (v *VoucherCSV) usesAPITypes() bool {
+	hasHeader := func(name string) bool {
+		return slices.ContainsFunc(v.columns, func(c csvColumn) bool { return foldName(c.header) == name })
+	}
+	return v.export || v.paths || hasHeader("vouchertype") && hasHeader("discounttype")
 }
 
 func saysShipping(cell string) bool {

@@ -24,7 +24,7 @@ func (v *VoucherCSV) Unread(code *VoucherImport, cells []string) string {
 	if spent := v.says.spent; spent.column != nil {
 		return fmt.Sprintf("%s says %q, and the card keeps its balance", spent.column.header, shown(spent.cell))
 	}
-	if lost := v.namesProducts(code.Discount, cells); lost != "" {
+	if lost := v.namesProducts(code, cells); lost != "" {
 		return lost
 	}
 	if code.Discount == nil || code.HasHolder() {
@@ -34,8 +34,8 @@ func (v *VoucherCSV) Unread(code *VoucherImport, cells []string) string {
 }
 
 // namesProducts finds a kind that is for some products beside a discount that is for all.
-func (v *VoucherCSV) namesProducts(d *Discount, cells []string) string {
-	if d == nil || v.Corrected() || v.has(" applicable_to collections ") {
+func (v *VoucherCSV) namesProducts(code *VoucherImport, cells []string) string {
+	if code.Discount == nil || v.says.targeted {
 		return ""
 	}
 	for i, cell := range cells[:min(len(cells), len(v.columns))] {
@@ -44,6 +44,12 @@ func (v *VoucherCSV) namesProducts(d *Discount, cells []string) string {
 		}
 	}
 	return ""
+}
+
+// isTargeted reports whether the row or a correction specifies the items that the discount covers.
+func (row *csvRow) isTargeted() bool {
+	c := cmp.Or(row.out.Conditions, &Conditions{})
+	return row.given != nil || row.discountSaid || len(row.applicableTo)+len(row.collections)+len(c.ExceptProducts)+len(c.ExceptCollections) > 0
 }
 
 // forgetsUsers says of a limit for each customer that it begins anew.

@@ -134,6 +134,8 @@ type Doubt struct {
 	Rows   int64
 	Values []ImportValue
 	Lines  map[string][]int
+	// Costly reports that, without an answer, the codes may be worth more than the file intends.
+	Costly bool
 }
 
 // Doubts are those for which Understood has refused the file, one of each kind, its words for kinds of codes, and the gaps of its rows.

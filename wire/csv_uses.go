@@ -28,7 +28,7 @@ func usesSetterOf(name string) func(*csvRow, string) *FieldError {
 				cell = "0"
 			}
 			if isUnlimited(cell) && strings.Trim(cell, "-–— ") != "" { // of what is left, a dash may be nothing
-				row.out.Redemption.Quantity = Cleared[int64]()
+				row.setUnlimited(cell)
 				return nil
 			}
 			left, bad := row.count(cell)
@@ -316,6 +316,13 @@ func (row *csvRow) settleUsable() *FieldError {
 // isZeroAsDash reports 0 as a spreadsheet shows it to accountants: a dash with room for the decimals behind it.
 func isZeroAsDash(cell string) bool {
 	return strings.TrimSpace(cell) == "-" && strings.HasSuffix(cell, " ")
+}
+
+// setUnlimited reads a cell that gives no limit. A placeholder such as n/a may also mean that the
+// limit is unknown, so it gets the question and the answer of an empty cell.
+func (row *csvRow) setUnlimited(cell string) {
+	row.out.Redemption.Quantity = Cleared[int64]()
+	row.limitUnknown = isPlaceholder(cell) && hasWord(" na nvt ka so nat undefined ", foldName(cell))
 }
 
 // isNoLimit is isUnlimited for a limit, where databases write -1. Of what is left that may be one use too many.

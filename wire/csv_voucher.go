@@ -125,6 +125,7 @@ type csvRow struct {
 	made                  *Discount // room for that of the columns
 	card                  LoyaltyCard
 	metadata              []csvMember
+	limitUnknown          bool // see setUnlimited
 	usesLeft              Opt[int64]
 	usable                csvAside   // a number that may be of all uses, or a 1 that may be yes
 	most                  Opt[int64] // the limit that stands beside the uses: 3/100
@@ -303,6 +304,7 @@ func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdic
 	}
 	says.bare, says.no = filled == 1 && !v.Corrected(), cmp.Or(card, v.noBalance(row, cells), v.overfull(row))
 	says.rests, says.spent, says.named = row.rests, row.spentInWords(), row.named
+	says.targeted = row.isTargeted()
 	v.remember(row, says)
 	if out != &v.studied {
 		v.keep(row)

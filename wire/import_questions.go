@@ -27,29 +27,30 @@ const (
 
 // Values of ColumnMeaning.Means and ImportChoice.Means, beside the names that columns have in the docs.
 const (
-	MeansNote      = "note"          // it is metadata
-	MeansNothing   = "nothing"       // it is left out
-	MeansPIN       = "pin"           // whoever types the code types it, too
-	MeansValues    = "values"        // codes work under some of its values, and are switched off under others
-	MeansFilled    = "filled"        // codes work where something stands in it
-	MeansEmpty     = "empty"         // and where nothing does
-	MeansSkip      = "skip"          // rows in which something stands there are left out
-	MeansOwed      = "owed"          // of a balance below zero: the shop owes it
-	MeansAddressed = "addressed"     // a discount with an e-mail address there is for this address alone; other cells are left out
-	MeansPercent   = "percent_off"   // it is the discount, in per cent
-	MeansAmount    = "amount_off"    // or in money
-	MeansUnlimited = "unlimited"     // of the limit of uses: an empty cell is none
-	MeansOnce      = "once"          // or one use
-	MeansOnceEach  = "once_each"     // or one for each customer
-	MeansUsedUp    = "used_up"       // or, of a 0, that no use is left
-	MeansFull      = "full"          // of a balance: an empty cell is what the card had at first, less what was spent
-	MeansSpent     = "spent"         // or nothing
-	MeansCard      = "card"          // of a value: it is on a gift card
-	MeansDiscount  = "discount"      // or money off an order
-	MeansShipping  = "free_shipping" // of a word for a kind of code
-	MeansFirst     = "first"         // of the rows of one code
-	MeansLast      = "last"
-	MeansAsk       = "ask" // of the common question: the column gets a question of its own
+	MeansNote       = "note"          // it is metadata
+	MeansNothing    = "nothing"       // it is left out
+	MeansPIN        = "pin"           // whoever types the code types it, too
+	MeansValues     = "values"        // codes work under some of its values, and are switched off under others
+	MeansFilled     = "filled"        // codes work where something stands in it
+	MeansEmpty      = "empty"         // and where nothing does
+	MeansSkip       = "skip"          // rows in which something stands there are left out
+	MeansOwed       = "owed"          // of a balance below zero: the shop owes it
+	MeansAddressed  = "addressed"     // a discount with an e-mail address there is for this address alone; other cells are left out
+	MeansPercent    = "percent_off"   // it is the discount, in per cent
+	MeansAmount     = "amount_off"    // or in money
+	MeansUnlimited  = "unlimited"     // of the limit of uses: an empty cell is none
+	MeansOnce       = "once"          // or one use
+	MeansOnceEach   = "once_each"     // or one for each customer
+	MeansUsedUp     = "used_up"       // or, of a 0, that no use is left
+	MeansFull       = "full"          // of a balance: an empty cell is what the card had at first, less what was spent
+	MeansSpent      = "spent"         // or nothing
+	MeansCard       = "card"          // of a value: it is on a gift card
+	MeansDiscount   = "discount"      // or money off an order
+	MeansShipping   = "free_shipping" // of a word for a kind of code
+	MeansFixedPrice = "fixed_price"   // of the type FIXED: the value is the price of the whole order
+	MeansFirst      = "first"         // of the rows of one code
+	MeansLast       = "last"
+	MeansAsk        = "ask" // of the common question: the column gets a question of its own
 )
 
 // ImportQuestion asks what a list does not tell, and what could change what its codes are worth.

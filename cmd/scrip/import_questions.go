@@ -290,9 +290,9 @@ func (a *app) sayQuestions(open []wire.ImportQuestion, given string, commands ..
 		if more != nil {
 			a.say("      or another column of the docs: %s", oneLine(strings.Join(more, ", ")))
 		}
-		answers = append(slices.DeleteFunc(answers, func(part string) bool { return strings.HasPrefix(part, q.ID) }), q.ID+likely(q))
+		answers = append(slices.DeleteFunc(answers, func(part string) bool { return strings.HasPrefix(part, q.ID) }), q.ID+"?")
 	}
-	a.say("\nTo answer, put the letters that you choose behind the numbers. Those below are only an example:")
+	a.say("\nReplace each ? with the letter of your answer:")
 	for i, command := range commands {
 		if command += a.connectionFlags(); i == len(commands)-1 {
 			command += " --answers " + quoted(strings.Join(answers, "-"))
@@ -302,21 +302,6 @@ func (a *app) sayQuestions(open []wire.ImportQuestion, given string, commands ..
 	if slices.ContainsFunc(open, func(q wire.ImportQuestion) bool { return q.Kind == wire.QuestionRemarks }) {
 		a.say("With the answers, --dry-run shows what becomes of each row with a remark, and how --fix corrects it.")
 	}
-}
-
-// likely is the letter of an example. That a column is only a note is the answer that costs money if it is wrong.
-func likely(q *wire.ImportQuestion) string {
-	unmarked := slices.IndexFunc(q.Answers, func(one wire.ImportChoice) bool {
-		return one.Means == wire.MeansValues && one.Value == "" && one.Rows > 0
-	})
-	switch first := q.Answers[0]; {
-	case len(q.Answers) == 1 || q.Kind == wire.QuestionCommon:
-	case unmarked >= 0 && len(q.Answers) == 3:
-		return q.Answers[unmarked].ID
-	case first.Means == wire.MeansNote, first.Means == "code" && len(first.Samples) > 0 && len(first.Samples[0]) < 4: // 1, 2, 3
-		return q.Answers[1].ID
-	}
-	return q.Answers[0].ID
 }
 
 // connectionFlags are those of the command line that say which server is meant. A token is among them as a file alone.

@@ -72,6 +72,11 @@ func TestThePrintedCommandCarriesTheAnswers(t *testing.T) {
 	if r.code != 0 || len(commands) != 2 || strings.Join(commands[0][:4], " ") != "import undo aa_1 --server="+server.url {
 		t.Fatal(r)
 	}
+	answers := &commands[1][len(commands[1])-1]
+	if *answers != "'0042?'" {
+		t.Fatalf("the example has %s, want a placeholder", *answers)
+	}
+	*answers = "0042b"
 	if pasted := call(t, commands[1]...); pasted.code != 0 || server.requests[len(server.requests)-2].line != "POST /v1/vouchers/importCSV?answers=0042b" {
 		t.Error(pasted)
 	}

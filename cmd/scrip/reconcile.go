@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/csv"
 	"errors"
@@ -25,6 +26,8 @@ type reconciled struct {
 	Kind   string `json:"kind"`  // redemption, refund, credits
 	State  string `json:"state"` // missing, redeemed, refunded, credited, failed, there
 	Reason string `json:"reason,omitempty"`
+	// Warning explains why a missing row may be a duplicate.
+	Warning string `json:"warning,omitempty"`
 
 	use     engine.KnownRedemption // of a redemption and a refund
 	credits engine.KnownCredits
@@ -159,7 +162,7 @@ func (r *reconciliation) look(ctx context.Context, e *engine.Engine) error {
 		gains[row.Code] = gains[row.Code] || !there && row.Kind != kindRedemption
 	}
 	r.list()
-	return nil
+	return r.warnOfDuplicates(ctx, e)
 }
 
 func (r *reconciled) refuse(err error) {
@@ -360,6 +363,6 @@ func (r *reconciliation) text(t *table) {
 	t.blank()
 	t.row("LINE", "CODE", "ORDER", "KIND", "STATE", "REASON")
 	for _, row := range r.Rows {
-		t.row(row.Line, row.Code, row.Order, row.Kind, row.State, row.Reason)
+		t.row(row.Line, row.Code, row.Order, row.Kind, row.State, cmp.Or(row.Reason, row.Warning))
 	}
 }

@@ -56,7 +56,7 @@ func (r *row) addLine(o *Order) {
 
 // addItem keeps a line. Of an order with too many none is kept: a part of them would have the whole discount.
 func (o *Order) addItem(id, name string, quantity, amount int64) {
-	if o.tooLong = o.tooLong || len(o.Items) == coupon.OrderItemsMax; o.tooLong {
+	if o.TooLong = o.TooLong || len(o.Items) == coupon.OrderItemsMax; o.TooLong {
 		o.Items = nil
 		return
 	}

@@ -29,11 +29,12 @@ type Order struct {
 	Unclear bool             `json:"unclear,omitempty"`
 	Items   []wire.OrderItem `json:"items,omitempty"`
 	Codes   []Code           `json:"vouchers,omitempty"`
+	// TooLong reports that the order exceeds coupon.OrderItemsMax lines, so Items is empty.
+	TooLong bool `json:"too_long,omitempty"`
 	// Bad says why the order cannot be read.
 	Bad string `json:"bad,omitempty"`
 
-	tooLong bool      // it has more lines than are kept
-	said    [5]string // cells of its first row, for agrees
+	said [5]string // cells of its first row, for agrees
 }
 
 // Code is what was redeemed on an order.

@@ -10,13 +10,14 @@ import (
 
 // kindMeans say what the codes are that a list calls by a word of its own.
 var kindMeans = map[string]string{
-	wire.MeansCard:     "gift cards: what an order leaves stays on them",
-	wire.MeansDiscount: "discounts, in per cent or in money, as their cells say",
-	wire.MeansPercent:  "per cent off an order",
-	wire.MeansAmount:   "money off an order: what an order leaves is gone",
-	wire.MeansShipping: "free shipping",
-	wire.MeansNote:     "the word tells nothing: the other cells decide",
-	wire.MeansSkip:     "leave these codes out",
+	wire.MeansCard:       "gift cards: what an order leaves stays on them",
+	wire.MeansDiscount:   "discounts, in per cent or in money, as their cells say",
+	wire.MeansPercent:    "per cent off an order",
+	wire.MeansAmount:     "money off an order: what an order leaves is gone",
+	wire.MeansFixedPrice: "a fixed price: the whole order costs this amount",
+	wire.MeansShipping:   "free shipping",
+	wire.MeansNote:       "the word tells nothing: the other cells decide",
+	wire.MeansSkip:       "leave these codes out",
 }
 
 // putKind asks what the codes are that have one word. The answer holds for each list with that column and that word (Q3).
@@ -45,6 +46,9 @@ func (t *Talk) putKind(d *wire.Doubt, how *wire.ImportReading) (again bool) {
 	m := wire.ColumnMeaning{Column: d.Column, Means: q.chosen[0].Means, Works: []string{word}}
 	if heard {
 		t.learn(key, q.kind, m)
+	}
+	if m.Means == wire.MeansFixedPrice { // the reader's default
+		return false
 	}
 	how.Kinds = append(slices.Clip(how.Kinds), m)
 	return true

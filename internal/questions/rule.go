@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/spelling"
 	"github.com/scrip-engine/scrip/internal/vocabulary"
 	"github.com/scrip-engine/scrip/wire"
@@ -37,6 +38,7 @@ type Codes struct {
 	sense    *wire.HeaderSense
 	campaign bool // one says what the codes give
 	now      wire.Time
+	currency string // of the project
 	// passed could have said what codes are worth, and another column was chosen. They have money in some rows, and none in others.
 	passed []*column
 }
@@ -56,7 +58,7 @@ func OfCodes(header []string, how wire.ImportReading, now wire.Time) (*Codes, er
 	if err != nil {
 		return nil, err
 	}
-	l := &Codes{sense: sense, now: now, campaign: how.Type != "" || slices.Contains(sense.Fields, "campaign")}
+	l := &Codes{sense: sense, now: now, currency: how.Currency, campaign: how.Type != "" || slices.Contains(sense.Fields, "campaign")}
 	l.Survey = Survey{code: slices.Index(sense.Fields, "code"), codes: map[uint64]struct{}{}, seed: maphash.MakeSeed()}
 	if headless := !slices.ContainsFunc(sense.Fields, func(f string) bool { return f != "" }) && strings.ContainsAny(header[0], spelling.Digits); headless || sense.Export {
 		return l, nil
@@ -94,6 +96,10 @@ func (l *Codes) Ask(t *Talk) {
 			t.remarks = append(t.remarks, c)
 		}
 	}
+	if at := slices.IndexFunc(rest, l.hasForeignCurrencies); at >= 0 && !l.has(" currency ") {
+		t.mean(wire.ColumnMeaning{Column: rest[at].header, Means: "currency"})
+		rest = slices.Delete(rest, at, at+1)
+	}
 	rest, open := l.askCode(t, rest)
 	rest = slices.DeleteFunc(rest, func(c *column) bool {
 		return c.field == "code" || c.field == "reported" || l.sense.Reads(c.at) && !l.refuses(c)
@@ -115,6 +121,19 @@ func (l *Codes) Ask(t *Talk) {
 		all = append(all, q)
 	}
 	t.putColumns(all)
+}
+
+// hasForeignCurrencies reports whether an unknown column consists of ISO 4217 codes, and not only
+// the project's. Codes that are also words, such as ALL, do not count as foreign on their own.
+func (l *Codes) hasForeignCurrencies(c *column) bool {
+	isCurrency := func(v *value) bool {
+		_, err := coupon.ParseCurrency(strings.ToUpper(v.key))
+		return err == nil
+	}
+	named := slices.Contains(vocabulary.Words(c.header), "currency")
+	return c.field == "" && c.all(isCurrency) && c.any(func(v *value) bool {
+		return !strings.EqualFold(v.key, l.currency) && (named || !vocabulary.Has(spelling.WordsLikeCurrencies, v.key))
+	})
 }
 
 // gives is what the codes of a list are.

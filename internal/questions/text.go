@@ -63,7 +63,7 @@ func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 		case q.doubt != nil:
 			out.Column, out.Rows = q.doubt.Column, q.doubt.Rows
 			// One use, and a discount, give nothing away.
-			out.Stops = !slices.Contains([]string{wire.QuestionLimit, wire.QuestionGives, wire.QuestionLimited, wire.QuestionKind, wire.QuestionZero, wire.QuestionMinus}, q.kind)
+			out.Stops = q.doubt.Costly || !slices.Contains([]string{wire.QuestionLimit, wire.QuestionGives, wire.QuestionLimited, wire.QuestionKind, wire.QuestionZero, wire.QuestionMinus}, q.kind)
 		}
 		for _, one := range q.choices {
 			switch {

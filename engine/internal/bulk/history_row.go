@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/internal/pastorders"
@@ -33,10 +34,13 @@ func (e *Bulk) historyRow(c *core.Call, row []byte) (r readRow, err error) {
 	}
 	r.do = func(ctx context.Context, c core.Call) error {
 		over, err := e.writePastOrder(ctx, c, o)
-		if over || err != nil {
-			return err
+		if !over && err == nil {
+			err = e.writePastCodes(ctx, c, o)
 		}
-		return e.writePastCodes(ctx, c, o)
+		if err == nil && o.TooLong {
+			return core.Fail(&c, wire.KeyInvalidOrder, fmt.Sprintf("The order was imported without its lines, because it has more than %d", coupon.OrderItemsMax))
+		}
+		return err
 	}
 	return r, nil
 }

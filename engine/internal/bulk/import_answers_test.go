@@ -53,6 +53,12 @@ func (w *world) importAnswering(kind, file string, texts ...string) *wire.Accept
 	return w.importJob(w.Call, &ImportRequest{Kind: kind, Format: FormatCSV, ImportHints: wire.ImportHints{Answers: w.answersTo(kind, file, texts...)}}, file)
 }
 
+func (w *world) stopAtOpenQuestions(stop bool) {
+	w.Helper()
+	_, err := w.Core.ChangeCatalog(w.Context(), &w.Call, core.OpUpdate, "stop", &catalog.UpdateProject{Project: w.Call.Caller.Project, QuestionsStop: catalog.Set(stop)})
+	w.OK(err)
+}
+
 func (w *world) forgetAnswers() {
 	w.Helper()
 	all, err := w.ImportAnswers(w.Context(), w.Call, offers.Page{Limit: 100})
@@ -180,13 +186,13 @@ func TestOpenQuestionsStopAnImportWhereTheProjectSaysSo(t *testing.T) {
 		w.OK(err)
 		return job
 	}
+	w.stopAtOpenQuestions(false)
 	w.hasAll(night("Code,Discount,Done,Email\nN-1,10%,x,ann@shop.example\nN-2,10%,,\n"), `"DONE"`, `"done_count":2`, `"column":"Done"`, `"column":"Email"`, `!ann@`)
 	w.hasAll(w.Voucher("N-1"), `"active":true`, `"Done":"x"`)
-	_, err := w.Core.ChangeCatalog(w.Context(), &w.Call, core.OpUpdate, "stop", &catalog.UpdateProject{Project: w.Call.Caller.Project, QuestionsStop: catalog.Set(true)})
-	w.OK(err)
+	w.stopAtOpenQuestions(true)
 	w.hasAll(night("Code,Discount,Done\nN-3,10%,x\nN-4,10%,\n"), `"FAILED"`, `"done_count":0`, "open questions stop an import", `"column":"Done"`)
 	w.hasAll(night("Code,Discount,Occasion\nN-5,10%,Wedding\n"), `"DONE"`, `"kind":"common"`)
-	_, err = w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader("source_id,Hinta\ntea,4.50\n"))
+	_, err := w.ImportRows(w.Context(), w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader("source_id,Hinta\ntea,4.50\n"))
 	w.Wants(err, wire.KeyInvalidPayload)
 }
 

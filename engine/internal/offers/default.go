@@ -42,6 +42,7 @@ func (e *Offers) NewProject(ctx context.Context, p *catalog.CreateProject) error
 	switch err := e.core.VersionFor(ctx, catalog.Format4); {
 	case err == nil:
 		p.Evaluation = wire.Evaluation3
+		p.QuestionsStop = true
 	case !errors.Is(err, core.ErrOlderNodes):
 		return core.Replication(&core.Call{}, err)
 	}
