@@ -76,7 +76,7 @@ func (s *Shard) findReplaced(h *Header, o *redemption) coupon.Outcome {
 	if s.now >= x.BackUntil {
 		return coupon.InvalidRollback
 	}
-	if !s.paidStands(h.Seen, o.Project, o.Details) {
+	if !s.paidStands(h.Seen, o.Project, o.Details) || h.Flags&FlagOrderGuard != 0 && s.updatedOrReturned(h.Seen, o) {
 		return coupon.LookAgain
 	}
 	if x.Sale != nil {
@@ -86,6 +86,23 @@ func (s *Shard) findReplaced(h *Header, o *redemption) coupon.Outcome {
 		}
 	}
 	return coupon.OK
+}
+
+// updatedOrReturned reports whether the order was updated, cancelled or partly returned after the
+// record seen. A return of items without a discount leaves no rollback that would reveal it.
+func (s *Shard) updatedOrReturned(seen uint64, o *redemption) bool {
+	for i := range s.refunds {
+		red := &s.refunds[i].red
+		parent := red.ID
+		if red.Flags&RecordChild != 0 {
+			parent = red.Ref
+		}
+		if f := s.newestReversal(KindReturn, parent); f != nil && f.seq() > seen {
+			return true
+		}
+	}
+	order := Record{Details: o.Details}
+	return !s.orderStands(seen, o.Project, order.OrderName())
 }
 
 // noteFreed notes what the order gives back of each limit.

@@ -95,7 +95,7 @@ func (s *Shard) refundAll(h *Header, q *Reversal, order *Record, r *Reply) {
 		known, missed := s.redemption(c, h.Seen, &b.red)
 		r.Part = uint8(i)
 		switch {
-		case missed || known && isWhole(h) && s.reversedSince(c.Redemption, h.Seen):
+		case missed || known && (isWhole(h) || h.Flags&FlagOrderGuard != 0) && s.reversedSince(c.Redemption, h.Seen):
 			r.Outcome = coupon.LookAgain
 			return
 		case !known || !isWhole(h) && !slices.Contains(children, c.Redemption):

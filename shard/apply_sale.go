@@ -1,6 +1,10 @@
 package shard
 
-import "github.com/scrip-engine/scrip/coupon"
+import (
+	"bytes"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
 
 // An order of the shop is its newest record (KindSale), which says all of it. Nothing else of
 // it is in memory, so it moves to the archive as redemptions do, and a shop may have any
@@ -18,13 +22,41 @@ func (s *Shard) applySale(h *Header, body []byte, r *Reply) error {
 		return err
 	}
 	rec.sell(q)
-	if !s.saleStands(h.Seen, rec) {
+	if !s.saleStands(h.Seen, rec) || h.Flags&FlagOrderGuard != 0 && s.redeemedSince(h.Seen, rec) {
 		r.Outcome = coupon.Reevaluate
 		return nil
 	}
 	// ---- nothing refuses below this line ----
 	s.endNote(h, rec, r)
 	return nil
+}
+
+// redeemedSince reports whether the order of sale may have been redeemed on or changed after the
+// record seen.
+func (s *Shard) redeemedSince(seen uint64, sale *Record) bool {
+	if HasField(sale.Details, TagOrderSource) {
+		return !s.paidStands(seen, sale.Project, sale.Details)
+	}
+	// An order without a source ID is not indexed, but only a change can redeem on it again.
+	return sale.Ref != (coupon.ID{}) && s.changedSince(seen, sale.Project, sale.OrderName())
+}
+
+// changedSince scans the records after seen for a change of the named order. It reports true if
+// there are too many to scan.
+func (s *Shard) changedSince(seen uint64, project uint32, name []byte) bool {
+	const scanMax = 1 << 14
+	last := s.LastSeq()
+	if seen < s.journal.archived || last > seen+scanMax {
+		return true
+	}
+	var rec Record
+	for seq := seen + 1; seq <= last; seq++ {
+		f := s.journal.read(seq)
+		if f.kind() == KindOrder && DecodeRecord(f, &rec) == nil && rec.Project == project && bytes.Equal(DetailOf(rec.Details, TagOrderName), name) {
+			return true
+		}
+	}
+	return false
 }
 
 // sell fills in what a record says of an order.

@@ -85,6 +85,9 @@ const (
 	// back its part. That rests on what the order was up to the record Seen: if there may be more by now,
 	// or something was given back since, the answer is LookAgain. The parent is one of the redemptions.
 	FlagWhole uint16 = 1 << 4
+	// FlagOrderGuard makes a change, update, return or rollback of an order conditional: it is not
+	// applied if a conflicting operation on the order follows the record Seen.
+	FlagOrderGuard uint16 = 1 << 7
 	// FlagIssued: the record of an import chunk says what its gift cards were issued
 	// with. Commands from before there was such a field leave the record that they
 	// always left (S1).

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/client"
+	"github.com/scrip-engine/scrip/internal/dev/orderrace"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -162,6 +163,7 @@ type load struct {
 	over      sync.WaitGroup
 	imported  int
 	edited    int
+	raced     uint64
 }
 
 // The load is light: the machine of a test has few processors, and several nodes.
@@ -189,6 +191,7 @@ func (c *cluster) begin(seed uint64) *load {
 		l.over.Go(func() { l.orders.shop(t, i, l.stop) })
 	}
 	l.witnesses = witness(ctx, once, l.c, seed)
+	l.over.Go(func() { l.orderRaces(ctx, seed) })
 	l.over.Go(func() { l.edits(ctx) })
 	l.over.Go(func() { l.imports(ctx) })
 	return l
@@ -214,6 +217,17 @@ func (l *load) edits(ctx context.Context) {
 			return
 		}
 		l.edited++
+	}
+}
+
+// orderRaces runs concurrent changes, returns, rollbacks and cancellations on one order at a time.
+func (l *load) orderRaces(ctx context.Context, seed uint64) {
+	err := orderrace.Setup(ctx, l.c)
+	for ; err == nil && l.pause(100*time.Millisecond); l.raced++ {
+		err = orderrace.Run(ctx, l.c, seed+l.raced)
+	}
+	if err != nil {
+		l.run.problem("order race: %w", err)
 	}
 }
 
@@ -285,8 +299,8 @@ func (s *strikes) finish() {
 			t.Error(err)
 		}
 	}
-	t.Logf("%d operations, %d attempts without an answer, %d edits, %d imports; witnesses: %v on %d codes",
-		len(history), l.run.unknown.Load(), l.edited, l.imported, l.witnesses.sorts, l.witnesses.subject.Load()+1)
+	t.Logf("%d operations, %d attempts without an answer, %d edits, %d imports, %d order races; witnesses: %v on %d codes",
+		len(history), l.run.unknown.Load(), l.edited, l.imported, l.raced, l.witnesses.sorts, l.witnesses.subject.Load()+1)
 	began := time.Now()
 	auditBooks(t, l.c, l.stock.all(), history)
 	l.orders.audit(t, l.c)

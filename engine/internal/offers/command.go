@@ -61,6 +61,7 @@ func (r *Redemption) Command() ([]byte, error) {
 	case r.replaces == nil:
 		r.buffers.command = shard.AppendUse(r.buffers.command[:0], &h, q)
 	default:
+		h.Flags |= r.replaces.guard
 		all, err := r.replaces.command(r.C, q)
 		if err != nil {
 			return nil, err

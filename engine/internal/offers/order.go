@@ -42,8 +42,9 @@ type OrderChange struct {
 	creates  bool // where there is none
 	customer CustomerRef
 	ID       core.Identity
-	sells    int64 // what the gift cards are worth that it sells anew, as ComposeSale has found
-	anew     bool  // the order redeems anew with it
+	sells    int64  // what the gift cards are worth that it sells anew, as ComposeSale has found
+	guard    uint16 // see orderGuard
+	anew     bool   // the order redeems anew with it
 }
 
 func (e *Offers) writeOrder(ctx context.Context, c *core.Call, ch *OrderChange) (*wire.OrderCalculated, error) {
@@ -52,6 +53,9 @@ func (e *Offers) writeOrder(ctx context.Context, c *core.Call, ch *OrderChange) 
 	}
 	var err error
 	if ch.customer, err = e.IdentifyCustomer(c, ProjectOf(c, e.core.Catalog.View()), ch.Req.Customer); err != nil {
+		return nil, err
+	}
+	if ch.guard, err = e.orderGuard(ctx, c); err != nil {
 		return nil, err
 	}
 	plain := *ch.Req // of which copy the request was made is no part of what it asks for
@@ -114,6 +118,7 @@ func (e *Offers) changedOrder(ctx context.Context, c *core.Call, ch *OrderChange
 		}
 	}
 	h := e.core.Header(c, shard.KindSale, slot, ch.ID, e.core.Catalog.View().Index())
+	h.Flags |= ch.guard
 	h.Seen = seen
 	if sale.Currency != new(cart).projectCurrency(p).Numeric() {
 		h.Flags |= shard.FlagForeign

@@ -179,12 +179,11 @@ func (e *Offers) rollBackFor(ctx context.Context, c *core.Call, r *RedeemedOn) e
 	q := shard.Rollback{Redemption: r.Rec.ID, Project: r.Rec.Project, Amount: shard.RollbackAll,
 		Details: shard.AppendDetail(nil, shard.TagReason, []byte("order cancelled"))}
 	id := core.Identity{Key: core.Mint(), Flags: shard.FlagMinted}
-	var reply shard.Reply
-	if r.Rec.Kind == shard.KindOrder {
-		reply, err = e.proposeOrderRollback(ctx, c, r.G, id, &r.Rec, &q)
-	} else {
-		reply, err = e.proposeRollback(ctx, c, r.G, id, &q)
-	}
+	resolve := func() (coupon.ID, error) { return r.Rec.ID, nil } // a cancelled order cannot change
+	reply, err := onCurrentRedemption(ctx, c, r.G, resolve, func(_ coupon.ID, seen uint64) (*shard.Reply, error) {
+		reply, err := e.proposeRollback(ctx, c, r.G, id, &r.Rec, &q, seen)
+		return &reply, err
+	})
 	switch {
 	case err != nil:
 		return err

@@ -35,6 +35,7 @@ type replacement struct {
 	g      *core.ShardGroup
 	seen   uint64 // how far the journal had come before the order was read
 	id     core.Identity
+	guard  uint16 // see orderGuard
 	was    []usedCode
 	now    *wire.Order // as it is to be
 	sold   []*soldOnOrder
@@ -178,6 +179,9 @@ func (x *replacement) attempt(ctx context.Context, e *Offers, c *core.Call, out 
 		if err := e.countSold(ctx, c, x.p, x.writes, x.order); err != nil {
 			return true, err
 		}
+	}
+	if x.guard, err = e.orderGuard(ctx, c); err != nil {
+		return true, err
 	}
 	x.proposed = true
 	reply, err := r.Propose(ctx)

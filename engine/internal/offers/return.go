@@ -47,46 +47,55 @@ func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.R
 	if err != nil {
 		return nil, err
 	}
-	if red, err = saleNow(g, named); err != nil {
-		return nil, HistoryError(&c, err)
-	}
-	s, err := SaleOf(g, red, c.Caller.Project)
-	switch {
-	case err != nil:
-		return nil, HistoryError(&c, err)
-	case s == nil:
-		return nil, core.Missing(&c, "redemption", id)
-	}
-	r := &GoodsReturn{E: e, C: &c, G: g, Sold: s, named: s, Req: req, id: e.core.Identify(&c, core.OpReturn, e.fingerprintOfReturn(req))}
-	if req.Dry {
+	rid := e.core.Identify(&c, core.OpReturn, e.fingerprintOfReturn(req))
+	resolve := func() (coupon.ID, error) { return saleNow(g, named) }
+	return onCurrentRedemption(ctx, &c, g, resolve, func(current coupon.ID, seen uint64) (*wire.Return, error) {
+		s, err := SaleOf(g, current, c.Caller.Project)
+		switch {
+		case err != nil:
+			return nil, HistoryError(&c, err)
+		case s == nil:
+			return nil, core.Missing(&c, "redemption", id)
+		}
+		r := &GoodsReturn{E: e, C: &c, G: g, Sold: s, named: s, Req: req, id: rid}
+		out, err := r.attempt(ctx, id, named, seen)
+		if err == nil {
+			out.Notices = review.notices
+		}
+		return out, err
+	})
+}
+
+// attempt makes the return once. named is the redemption in the request, and id its public form.
+func (r *GoodsReturn) attempt(ctx context.Context, id string, named coupon.ID, seen uint64) (*wire.Return, error) {
+	e, c, g := r.E, r.C, r.G
+	if r.Req.Dry {
 		out, err := r.dryRun(ctx, id)
 		if err != nil {
 			return nil, err
 		}
-		out.Notices = review.notices
 		return out, r.tellSpent(ctx, out)
 	}
-	reply, err := r.run(ctx, named)
+	reply, err := r.propose(ctx, named, seen)
 	if err != nil {
 		return nil, err
 	}
 	if reply.Outcome != coupon.OK {
-		return nil, rollbackRefused(&c, reply.Outcome, id, true)
+		return nil, rollbackRefused(c, reply.Outcome, id, true)
 	}
 	var rec shard.Record
 	if ok, err := Record(g, reply.Seq, &rec); !ok {
-		return nil, HistoryError(&c, err)
+		return nil, HistoryError(c, err)
 	}
-	out, err := e.returnOf(&c, g, &rec)
+	out, err := e.returnOf(c, g, &rec)
 	if err != nil {
 		return nil, err
 	}
-	out.Notices = review.notices
 	out.Replayed = reply.Replayed
 	out.Debts = e.debtsAfter(ctx, g, rec.Seq)
 	e.Metrics.returns.Inc()
 	if err := r.tellSpent(ctx, out); err != nil {
-		return nil, cardsUnknown(&c, err)
+		return nil, cardsUnknown(c, err)
 	}
 	return out, nil
 }
@@ -126,41 +135,26 @@ type GoodsReturn struct {
 	id    core.Identity
 }
 
-// run repeats looking, computing and proposing until no other return, nor an Archive, came in
-// between.
-func (r *GoodsReturn) run(ctx context.Context, named coupon.ID) (shard.Reply, error) {
+// propose computes the refund and proposes it, unless the idempotency key already has a result.
+func (r *GoodsReturn) propose(ctx context.Context, named coupon.ID, seen uint64) (shard.Reply, error) {
 	switch told, err := r.answeredBefore(ctx, named); {
 	case err != nil:
 		return shard.Reply{}, err
 	case told != nil:
 		return shard.Reply{Outcome: coupon.OK, Seq: told.Seq, Replayed: true}, SameRequest(r.C, told, r.id.Fingerprint)
 	}
-	for range AttemptsMax {
-		seen := r.G.State.LastSeq()
-		if err := r.wholeSale(ctx); err != nil {
-			return shard.Reply{}, err
-		}
-		until, err := r.E.rollbackUntil(r.C, r.G, r.Sold.parent.ID)
-		if err != nil {
-			return shard.Reply{}, HistoryError(r.C, err)
-		}
-		q, err := r.Command()
-		if err != nil {
-			return r.insteadOf(err)
-		}
-		reply, err := r.E.ProposeChange(ctx, r.C, r.G, nil, func(index uint64) []byte {
-			h := r.E.core.Header(r.C, shard.KindReturn, q.Parent.Slot, r.id, index)
-			h.ValidUntil, h.Seen = until, seen
-			if r.Sold.isWhole {
-				h.Flags |= shard.FlagWhole
-			}
-			return shard.AppendReversal(core.StartCommand(&h), q)
-		})
-		if err != nil || reply.Outcome != coupon.LookAgain {
-			return reply, err
-		}
+	if err := r.wholeSale(ctx); err != nil {
+		return shard.Reply{}, err
 	}
-	return shard.Reply{}, core.Fail(r.C, wire.KeyUnavailable, "Goods of the order kept coming back under the request; try again")
+	q, err := r.Command()
+	if err != nil {
+		return r.insteadOf(err)
+	}
+	cmd := reversal{kind: shard.KindReturn, id: r.id, redemption: q.Parent, seen: seen, body: shard.AppendReversal(nil, q)}
+	if r.Sold.isWhole {
+		cmd.flags = shard.FlagWhole
+	}
+	return r.E.proposeReversal(ctx, r.C, r.G, cmd)
 }
 
 // InsteadOf answers a retry, for which the goods are back already: a refusal stands only

@@ -3,6 +3,7 @@ package offers
 import (
 	"context"
 	"encoding/binary"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -75,88 +76,88 @@ func (e *Offers) rollbackEach(ctx context.Context, c *core.Call, again []shard.R
 	return all, nil
 }
 
-// rollback is Rollbacks of the redemption red, which the caller calls id.
-func (e *Offers) rollback(ctx context.Context, call *core.Call, id string, red coupon.ID, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
-	c := *call
-	q := shard.Rollback{Redemption: red, Project: c.Caller.Project, Amount: shard.RollbackAll}
-	if err := fillRollback(&c, &q, req); err != nil {
+// rollback rolls back the redemption red, or its replacement. id names it in errors.
+func (e *Offers) rollback(ctx context.Context, c *core.Call, id string, red coupon.ID, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+	requested := shard.Rollback{Project: c.Caller.Project, Amount: shard.RollbackAll}
+	if err := fillRollback(c, &requested, req); err != nil {
 		return nil, err
 	}
-	said := e.core.FingerprintOf(core.OpRollback, binary.LittleEndian.AppendUint64(nil, uint64(q.Amount)), []byte(req.Reason), req.Metadata)
-	rid := e.core.Identify(&c, core.OpRollback, said)
+	fingerprint := e.core.FingerprintOf(core.OpRollback, binary.LittleEndian.AppendUint64(nil, uint64(requested.Amount)), []byte(req.Reason), req.Metadata)
+	rid := e.core.Identify(c, core.OpRollback, fingerprint)
 	g := e.core.ShardOf(red.Slot)
-	switch told, err := answeredBefore(g, red, rid.Key, false); {
-	case err != nil:
-		return nil, HistoryError(&c, err)
-	case told != nil && told.Project == c.Caller.Project:
-		if err := SameRequest(&c, told, said); err != nil {
+	var points []wire.Rollback
+	resolve := func() (coupon.ID, error) { return nowOf(g, red) }
+	out, err := onCurrentRedemption(ctx, c, g, resolve, func(current coupon.ID, seen uint64) (*wire.RollbacksResponse, error) {
+		switch receipt, err := answeredBefore(g, red, rid.Key, false); {
+		case err != nil:
+			return nil, HistoryError(c, err)
+		case receipt != nil && receipt.Project == c.Caller.Project:
+			if err := SameRequest(c, receipt, fingerprint); err != nil {
+				return nil, err
+			}
+			return e.renderRollbacks(ctx, c, g, &shard.Reply{Seq: receipt.Seq, Replayed: true})
+		}
+		q := requested
+		q.Redemption = current
+		rec, err := e.prepareRollback(ctx, c, g, &q, req)
+		if err != nil {
 			return nil, err
 		}
-		return e.renderRollbacks(ctx, &c, g, &shard.Reply{Seq: told.Seq, Replayed: true})
+		if len(points) == 0 {
+			if points, err = e.rollbackPoints(ctx, c, g, rec, req); err != nil {
+				return nil, err
+			}
+		}
+		reply, err := e.proposeRollback(ctx, c, g, rid, rec, &q, seen)
+		if err != nil {
+			return nil, err
+		}
+		if reply.Outcome != coupon.OK {
+			return nil, rollbackRefused(c, reply.Outcome, id, false)
+		}
+		e.Metrics.rollbacks.Inc()
+		return e.renderRollbacks(ctx, c, g, &reply)
+	})
+	if core.IsKey(err, wire.KeyAlreadyRolledBack) && len(points) > 0 {
+		return &wire.RollbacksResponse{Rollbacks: points}, nil
 	}
-	var rec shard.Record
-	var err error
-	if q.Redemption, err = readNow(ctx, &c, g, red, &rec); err != nil {
+	if err != nil {
 		return nil, err
 	}
+	out.Rollbacks = append(out.Rollbacks, points...)
+	return out, nil
+}
+
+// prepareRollback reads the redemption, validates the request against it and completes the details
+// of q. The record of an unknown redemption is empty.
+func (e *Offers) prepareRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, q *shard.Rollback, req *wire.RollbackRequest) (*shard.Record, error) {
+	rec := new(shard.Record)
+	found, err := Event(g, q.Redemption, rec)
+	if err == nil && !found { // a follower may not have applied it yet
+		if _, err := g.Log.ReadIndex(ctx); err != nil {
+			return nil, core.Replication(c, err)
+		}
+		_, err = Event(g, q.Redemption, rec)
+	}
+	if err != nil {
+		return nil, HistoryError(c, err)
+	}
 	if rec.Flags&shard.RecordIsGift != 0 && rec.Project == c.Caller.Project {
-		if err := inCurrency(&c, wire.KeyInvalidRollbackParams, "currency", req.Currency, rec.Currency); err != nil {
+		if err := inCurrency(c, wire.KeyInvalidRollbackParams, "currency", req.Currency, rec.Currency); err != nil {
 			return nil, err
 		}
 	}
 	if rec.PaysWithPoints() && rec.Project == c.Caller.Project && req.Amount.Or(rec.Gift) < rec.Gift {
-		return nil, errPaidWithPoints(&c)
+		return nil, errPaidWithPoints(c)
 	}
+	q.Details = slices.Clone(q.Details) // the next attempt starts from the original
 	if HasText(req.Metadata) {
 		q.Details = e.EncryptTexts(shard.KindRollback, q.Project, rec.Customer, q.Details, coupon.TailBytesMax)
 	}
 	if ids, n := rec.Former(); n > 0 {
 		q.Details = shard.AppendFormer(q.Details, ids[0])
 	}
-	points, err := e.rollbackPoints(ctx, &c, g, &rec, req)
-	if err != nil {
-		return nil, err
-	}
-	var reply shard.Reply
-	if rec.Kind == shard.KindOrder {
-		reply, err = e.proposeOrderRollback(ctx, &c, g, rid, &rec, &q)
-	} else {
-		reply, err = e.proposeRollback(ctx, &c, g, rid, &q)
-	}
-	if err != nil {
-		return nil, err
-	}
-	if reply.Outcome == coupon.AlreadyRolledBack && len(points) > 0 {
-		return &wire.RollbacksResponse{Rollbacks: points}, nil
-	}
-	if reply.Outcome != coupon.OK {
-		return nil, rollbackRefused(&c, reply.Outcome, id, false)
-	}
-	out, err := e.renderRollbacks(ctx, &c, g, &reply)
-	if err == nil {
-		out.Rollbacks = append(out.Rollbacks, points...)
-		e.Metrics.rollbacks.Inc()
-	}
-	return out, err
-}
-
-// readNow reads the redemption that has the place of one by now. Of an unknown one rec stays empty.
-func readNow(ctx context.Context, c *core.Call, g *core.ShardGroup, red coupon.ID, rec *shard.Record) (coupon.ID, error) {
-	red, err := nowOf(g, red)
-	if err != nil {
-		return red, HistoryError(c, err)
-	}
-	found, err := Event(g, red, rec)
-	if err == nil && !found { // this node may not have heard of it yet
-		if _, err := g.Log.ReadIndex(ctx); err != nil {
-			return red, core.Replication(c, err)
-		}
-		_, err = Event(g, red, rec)
-	}
-	if err != nil {
-		return red, HistoryError(c, err)
-	}
-	return red, nil
+	return rec, nil
 }
 
 // fillRollback reads what the request says of a rollback.
@@ -176,28 +177,15 @@ func fillRollback(c *core.Call, q *shard.Rollback, req *wire.RollbackRequest) er
 	return nil
 }
 
-// proposeRollback looks for what the shard needs of an archived redemption, and proposes;
-// again, when something was archived in between.
-func (e *Offers) proposeRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, q *shard.Rollback) (shard.Reply, error) {
-	until, err := e.rollbackUntil(c, g, q.Redemption)
-	if err != nil {
+// proposeRollback proposes the rollback q of rec, which is one redemption or the parent of several.
+func (e *Offers) proposeRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, rec *shard.Record, q *shard.Rollback, seen uint64) (shard.Reply, error) {
+	if rec.Kind == shard.KindOrder {
+		return e.proposeOrderRollback(ctx, c, g, id, rec, q, seen)
+	}
+	if _, err := lookBack(g, q); err != nil {
 		return shard.Reply{}, HistoryError(c, err)
 	}
-	for range AttemptsMax {
-		seen, err := lookBack(g, q)
-		if err != nil {
-			return shard.Reply{}, HistoryError(c, err)
-		}
-		reply, err := e.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
-			h := e.core.Header(c, shard.KindRollback, q.Redemption.Slot, id, index)
-			h.ValidUntil, h.Seen = until, seen
-			return shard.AppendRollback(core.StartCommand(&h), q)
-		})
-		if err != nil || reply.Outcome != coupon.LookAgain {
-			return reply, err
-		}
-	}
-	return shard.Reply{}, core.Fail(c, wire.KeyUnavailable, "The journal kept being archived under the request; try again")
+	return e.proposeReversal(ctx, c, g, reversal{kind: shard.KindRollback, id: id, redemption: q.Redemption, seen: seen, body: shard.AppendRollback(nil, q)})
 }
 
 // lookBack brings along what the history has of a redemption, and its newest rollback

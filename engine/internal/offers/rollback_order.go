@@ -11,40 +11,25 @@ import (
 
 // proposeOrderRollback gives back every redemption of an order in one step. What was given back
 // before stays so.
-func (e *Offers) proposeOrderRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, order *shard.Record, asked *shard.Rollback) (shard.Reply, error) {
+func (e *Offers) proposeOrderRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, order *shard.Record, asked *shard.Rollback, seen uint64) (shard.Reply, error) {
 	if asked.Amount != shard.RollbackAll {
 		return shard.Reply{}, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "is for the redemption of one voucher: name that instead of all")
 	}
 	if len(shard.Children(nil, order)) == 0 { // a change took all codes off the order
 		return shard.Reply{Outcome: coupon.AlreadyRolledBack}, nil
 	}
-	until, err := e.rollbackUntil(c, g, order.ID)
-	if err != nil {
-		return shard.Reply{}, HistoryError(c, err)
+	q := shard.Reversal{Parent: order.ID, Project: c.Caller.Project, Details: asked.Details}
+	if g.State.IsArchived(order.ID) {
+		q.Archived = shard.AppendArchived(nil, order)
 	}
-	for range AttemptsMax {
-		seen := g.State.LastSeq()
-		q := shard.Reversal{Parent: order.ID, Project: c.Caller.Project, Details: asked.Details}
-		if g.State.IsArchived(order.ID) {
-			q.Archived = shard.AppendArchived(nil, order)
+	for _, child := range shard.Children(nil, order) {
+		one := shard.Rollback{Redemption: child, Project: c.Caller.Project, Amount: shard.RollbackAll}
+		if _, err := lookBack(g, &one); err != nil {
+			return shard.Reply{}, HistoryError(c, err)
 		}
-		for _, child := range shard.Children(nil, order) {
-			one := shard.Rollback{Redemption: child, Project: c.Caller.Project, Amount: shard.RollbackAll}
-			if _, err := lookBack(g, &one); err != nil {
-				return shard.Reply{}, HistoryError(c, err)
-			}
-			q.Children = append(q.Children, one)
-		}
-		reply, err := e.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
-			h := e.core.Header(c, shard.KindOrderRollback, order.ID.Slot, id, index)
-			h.ValidUntil, h.Seen = until, seen
-			return shard.AppendReversal(core.StartCommand(&h), &q)
-		})
-		if err != nil || reply.Outcome != coupon.LookAgain {
-			return reply, err
-		}
+		q.Children = append(q.Children, one)
 	}
-	return shard.Reply{}, core.Fail(c, wire.KeyUnavailable, "The journal kept being archived under the request; try again")
+	return e.proposeReversal(ctx, c, g, reversal{kind: shard.KindOrderRollback, id: id, redemption: order.ID, seen: seen, body: shard.AppendReversal(nil, &q)})
 }
 
 // renderRollbacks answers from the record of one rollback, or of the return of an order

@@ -20,6 +20,8 @@
 //	   never; nothing else may.
 //	L7 An order uses all of its codes or none, at one instant (order.go). What a
 //	    session holds counts for everybody else, and is told apart from what is gone.
+//	L8 Changes, returns, rollbacks and cancellations of one order charge and refund its
+//	   gift card as if they ran one at a time (lifecycle.go).
 //
 // The search can take time that is exponential in what overlaps. So a code has at
 // most OpsMax operations and UnknownsMax open ones, and a search that runs out of

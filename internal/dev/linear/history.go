@@ -30,7 +30,7 @@ type History struct {
 type Op struct {
 	h          *History
 	client     int
-	in         any // Input or OrderInput
+	in         any // Input, OrderInput or LifecycleInput
 	out        any
 	call, done int64
 	dropped    bool
@@ -130,8 +130,11 @@ func check(ops []*Op, timeout time.Duration) error {
 	open, how := 0, model()
 	for _, op := range ops {
 		in, single := op.in.(Input)
-		if !single {
+		switch op.in.(type) {
+		case OrderInput:
 			how = orderModel()
+		case LifecycleInput:
+			how = lifecycleModel()
 		}
 		if _, ok := op.out.(unknown); ok {
 			switch {
