@@ -27,8 +27,8 @@ func TestChartScalesAMeasuredReport(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// Scrip's 55,000 is the longest bar, and the Go service's 26,000 is drawn in proportion.
-	for _, want := range []string{`width="460" height="18" fill="#2563eb"`, `width="217"`, ">26,000<"} {
+	// Scrip's 50,000 is the longest bar, and the Go service's 26,000 is drawn in proportion.
+	for _, want := range []string{`width="460" height="18" fill="#2563eb"`, `width="239"`, ">26,000<"} {
 		if !strings.Contains(svg, want) {
 			t.Errorf("missing %s in\n%s", want, svg)
 		}
