@@ -21,6 +21,7 @@ type announcement struct {
 	URL         string `json:"url"`
 	TLSURL      string `json:"tls_url,omitempty"`
 	OpsURL      string `json:"ops_url"`
+	Docs        string `json:"docs"`
 	Credentials string `json:"credentials,omitempty"`
 	AppID       string `json:"app_id,omitempty"`
 	AppToken    string `json:"app_token,omitempty"`
@@ -41,6 +42,7 @@ func (s *server) announce(a *app, demo *demoCode) error {
 	}
 	say := announcement{URL: reachable(s.apiLn.Addr()), OpsURL: reachable(s.opsLn.Addr()), AppID: key.AppID}
 	say.Console = say.URL + "/console/"
+	say.Docs = say.URL + "/docs"
 	if token, err := s.engine.FirstStaffLink(a.ctx); err != nil {
 		s.log.Warn("cannot create the first sign-in link; the next start will retry", "error", err)
 	} else if say.Welcome, err = s.welcome(a, say.URL, token); err != nil {
@@ -70,6 +72,7 @@ func (s *server) announce(a *app, demo *demoCode) error {
 		t.field("Scrip", version)
 		t.field("API", say.URL)
 		t.field("TLS", say.TLSURL)
+		t.field("Docs", say.Docs)
 		t.field("Console", say.Console)
 		t.field("First sign-in", say.Welcome)
 		t.field("Customer portal", say.Customer)

@@ -11,7 +11,7 @@ import (
 )
 
 type backupCmds struct {
-	Make   backupCmd       `cmd:"" default:"withargs" help:"Back up a running server to a directory on its machine, or to S3."`
+	Make   backupCmd       `cmd:"" aliases:"create" default:"withargs" help:"Back up a running server to a directory on its machine, or to S3."`
 	Verify backupVerifyCmd `cmd:"" help:"Verify a backup and show its restore points."`
 }
 

@@ -5,8 +5,8 @@ import (
 )
 
 type guessersCmd struct {
-	Ls     guessersListCmd   `cmd:"" help:"List networks, customers and public keys with recent failed code attempts."`
-	Forget guessersForgetCmd `cmd:"" help:"Unblock a network, customer or public key."`
+	Ls     guessersListCmd   `cmd:"" aliases:"list" help:"List networks, customers and public keys with recent failed code attempts."`
+	Forget guessersForgetCmd `cmd:"" aliases:"unblock" help:"Unblock a network, customer or public key."`
 }
 
 type guessersListCmd struct{ connection }

@@ -7,9 +7,43 @@ import (
 	"github.com/alecthomas/kong"
 )
 
+// commandGroups are the headings in --help. tools/compat finds them by their last word.
+var commandGroups = kong.Groups{
+	"server":   "Server commands:",
+	"codes":    "Code and campaign commands:",
+	"checkout": "Checkout commands:",
+	"data":     "Import and export commands:",
+	"reports":  "Event and report commands:",
+	"access":   "Access and security commands:",
+	"cluster":  "Cluster commands:",
+	"backup":   "Backup commands:",
+	"other":    "Other commands:",
+}
+
+// moveAliasesToHelp documents aliases in each command's description and removes them from the tree.
+// Kong would otherwise print usage lines such as "requests (approvals) release (approve)".
+func moveAliasesToHelp(root *kong.Node) {
+	var walk func(parent *kong.Node, prefix string)
+	walk = func(parent *kong.Node, prefix string) {
+		for _, node := range parent.Children {
+			alias := prefix + node.Name
+			if len(node.Aliases) > 0 {
+				alias = prefix + node.Aliases[0]
+				node.Aliases = nil
+			}
+			if alias != node.Path() {
+				node.Help += " Alias: " + alias + "."
+			}
+			walk(node, alias+" ")
+		}
+	}
+	walk(root, "")
+}
+
 // printHelp is kong's help. Of a verb that has a command of its own beside others, such as
 // import, it shows the flags, too: people who ask for `scrip import --help` want to import.
 func printHelp(options kong.HelpOptions, ctx *kong.Context) error {
+	moveAliasesToHelp(ctx.Model.Node)
 	verb := ctx.Selected()
 	if verb == nil || verb.DefaultCmd == nil {
 		return kong.DefaultHelpPrinter(options, ctx)

@@ -8,7 +8,7 @@ import (
 )
 
 type jobsCmd struct {
-	Ls     jobsListCmd   `cmd:"" help:"List recent import, generation and bulk update jobs."`
+	Ls     jobsListCmd   `cmd:"" aliases:"list" help:"List recent import, generation and bulk update jobs."`
 	Cancel jobsCancelCmd `cmd:"" help:"Cancel a job. Completed work is not undone."`
 }
 

@@ -12,11 +12,11 @@ import (
 type keysCmd struct {
 	Create keysCreateCmd `cmd:"" help:"Create an API key, or a public key with the CLIENT role. The token is shown only once."`
 	Shop   keysShopCmd   `cmd:"" help:"Create an API key for a shop, and print it with the server URL as environment variables."`
-	Ls     keysListCmd   `cmd:"" help:"List API keys."`
+	Ls     keysListCmd   `cmd:"" aliases:"list" help:"List API keys."`
 	Rotate keysRotateCmd `cmd:"" help:"Add a second token to a key, to rotate it without downtime."`
 	Revoke keysRevokeCmd `cmd:"" help:"Revoke a key immediately."`
 
-	EndTokens keysEndTokensCmd `cmd:"" help:"Revoke all bearer tokens by replacing the signing key. Use this if a data directory or backup has leaked."`
+	EndTokens keysEndTokensCmd `cmd:"" aliases:"revoke-tokens" help:"Revoke all bearer tokens by replacing the signing key. Use this if a data directory or backup has leaked."`
 }
 
 type keysCreateCmd struct {

@@ -41,44 +41,51 @@ type grammar struct {
 
 	AsksVersion versionFlag `name:"version" hidden:"" help:"Print the version."`
 
-	Serve     serveCmd     `cmd:"" help:"Run the server."`
-	Init      initCmd      `cmd:"" help:"Create a data directory and its first API key without starting the server."`
-	Import    importCmds   `cmd:"" help:"Import codes from a file, or undo an import."`
-	Generate  generateCmd  `cmd:"" help:"Generate codes for a campaign."`
-	Publish   publishCmd   `cmd:"" help:"Assign a campaign code to each customer in a segment or file."`
-	Export    exportCmd    `cmd:"" help:"Export vouchers, redemptions, customers or ledgers."`
-	Customers customersCmd `cmd:"" help:"Import and export customers."`
-	Products  productsCmd  `cmd:"" help:"Import products and SKUs."`
-	History   historyCmd   `cmd:"" help:"Import the orders and redemptions of another system."`
-	Redeem    redeemCmd    `cmd:"" help:"Redeem a code."`
-	Campaign  campaignCmds `cmd:"" help:"Show or update a campaign."`
-	Voucher   voucherCmds  `cmd:"" help:"Create, show or update a voucher."`
-	Order     orderCmd     `cmd:"" help:"Show an order's items and redemptions."`
-	Explain   explainCmd   `cmd:"" help:"Explain why a code would be accepted or declined, without redeeming it."`
-	Offers    offersCmd    `cmd:"" help:"List a customer's eligible offers for a cart, best first."`
-	Keys      keysCmd      `cmd:"" help:"Manage API keys."`
-	Projects  projectsCmd  `cmd:"" help:"Create and list projects."`
-	Audit     auditCmd     `cmd:"" help:"Export and verify the audit log."`
-	Staff     staffCmd     `cmd:"" help:"Manage console access."`
-	Jobs      jobsCmd      `cmd:"" help:"List jobs, or cancel one."`
-	Requests  requestsCmd  `cmd:"" help:"List, approve and decline approval requests."`
-	Guessers  guessersCmd  `cmd:"" help:"List and unblock clients tracked by brute-force protection."`
-	Events    eventsCmds   `cmd:"" help:"Print events, or send a test event."`
-	Webhook   webhookCmds  `cmd:"" help:"Test a webhook receiver locally."`
-	Refusals  refusalsCmd  `cmd:"" help:"List or count recently declined redemptions."`
-	Liability liabilityCmd `cmd:"" help:"Report outstanding gift card liability and its changes."`
-	Status    statusCmd    `cmd:"" help:"Show the state of a running server."`
-	Cluster   clusterCmds  `cmd:"" help:"Manage cluster nodes."`
-	Backup    backupCmds   `cmd:"" help:"Back up a running server, or verify a backup."`
-	Restore   restoreCmd   `cmd:"" help:"Restore a data directory from a backup."`
-	Bench     benchCmd     `cmd:"" help:"Benchmark a server and audit its responses."`
-	Capacity  capacityCmd  `cmd:"" help:"Estimate the memory and disk needed for a workload."`
-	Language  languageCmds `cmd:"" help:"Create and check translation files."`
-	Settings  configCmd    `cmd:"" name:"config" help:"Show the server configuration."`
+	Serve    serveCmd  `cmd:"" group:"server" help:"Run the server."`
+	Init     initCmd   `cmd:"" group:"server" help:"Create a data directory and its first API key without starting the server."`
+	Status   statusCmd `cmd:"" group:"server" help:"Show the state of a running server."`
+	Settings configCmd `cmd:"" group:"server" name:"config" help:"Show the server configuration."`
 
-	BenchBare  benchBareCmd  `cmd:"" name:"bench-bare" hidden:""`
-	Version    versionCmd    `cmd:"" help:"Print the version."`
-	Completion completionCmd `cmd:"" help:"Print a shell completion script."`
+	Voucher  voucherCmds  `cmd:"" group:"codes" help:"Create, show or update a voucher."`
+	Campaign campaignCmds `cmd:"" group:"codes" help:"Show or update a campaign."`
+	Generate generateCmd  `cmd:"" group:"codes" help:"Generate codes for a campaign."`
+	Publish  publishCmd   `cmd:"" aliases:"assign" group:"codes" help:"Assign a campaign code to each customer in a segment or file."`
+
+	Redeem  redeemCmd  `cmd:"" group:"checkout" help:"Redeem a code."`
+	Explain explainCmd `cmd:"" group:"checkout" help:"Explain why a code would be accepted or declined, without redeeming it."`
+	Offers  offersCmd  `cmd:"" group:"checkout" help:"List a customer's eligible offers for a cart, best first."`
+	Order   orderCmd   `cmd:"" group:"checkout" help:"Show an order's items and redemptions."`
+
+	Import    importCmds   `cmd:"" group:"data" help:"Import codes from a file, or undo an import."`
+	Export    exportCmd    `cmd:"" group:"data" help:"Export vouchers, redemptions, customers or ledgers."`
+	Customers customersCmd `cmd:"" group:"data" help:"Import and export customers."`
+	Products  productsCmd  `cmd:"" group:"data" help:"Import products and SKUs."`
+	History   historyCmd   `cmd:"" group:"data" help:"Import the orders and redemptions of another system."`
+	Jobs      jobsCmd      `cmd:"" group:"data" help:"List jobs, or cancel one."`
+
+	Events    eventsCmds   `cmd:"" group:"reports" help:"Print events, or send a test event."`
+	Webhook   webhookCmds  `cmd:"" group:"reports" help:"Test a webhook receiver locally."`
+	Refusals  refusalsCmd  `cmd:"" aliases:"declines" group:"reports" help:"List or count recently declined redemptions."`
+	Liability liabilityCmd `cmd:"" group:"reports" help:"Report outstanding gift card liability and its changes."`
+
+	Keys     keysCmd     `cmd:"" group:"access" help:"Manage API keys."`
+	Projects projectsCmd `cmd:"" group:"access" help:"Create and list projects."`
+	Staff    staffCmd    `cmd:"" aliases:"users" group:"access" help:"Manage console access."`
+	Requests requestsCmd `cmd:"" aliases:"approvals" group:"access" help:"List, approve and decline approval requests."`
+	Audit    auditCmd    `cmd:"" group:"access" help:"Export and verify the audit log."`
+	Guessers guessersCmd `cmd:"" group:"access" help:"List and unblock clients tracked by brute-force protection."`
+
+	Cluster clusterCmds `cmd:"" group:"cluster" help:"Manage cluster nodes."`
+
+	Backup  backupCmds `cmd:"" group:"backup" help:"Back up a running server, or verify a backup."`
+	Restore restoreCmd `cmd:"" group:"backup" help:"Restore a data directory from a backup."`
+
+	Bench      benchCmd      `cmd:"" group:"other" help:"Benchmark a server and audit its responses."`
+	BenchBare  benchBareCmd  `cmd:"" group:"other" name:"bench-bare" hidden:""`
+	Capacity   capacityCmd   `cmd:"" group:"other" help:"Estimate the memory and disk needed for a workload."`
+	Language   languageCmds  `cmd:"" group:"other" help:"Create and check translation files."`
+	Version    versionCmd    `cmd:"" group:"other" help:"Print the version."`
+	Completion completionCmd `cmd:"" group:"other" help:"Print a shell completion script."`
 }
 
 // exited carries kong's request to end, for --help, out of its parser.
@@ -101,6 +108,7 @@ func newCommandLine(a *app) (*commandLine, error) {
 		kong.Exit(func(code int) { panic(exited{code}) }),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true, WrapUpperBound: helpColumns}),
 		kong.Help(printHelp),
+		commandGroups,
 		kong.ValueFormatter(helpOfValue),
 		kong.Resolvers(&l.files),
 		kong.Bind(&l.files, a),

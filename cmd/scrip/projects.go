@@ -4,7 +4,7 @@ import "github.com/scrip-engine/scrip/wire"
 
 type projectsCmd struct {
 	Create projectsCreateCmd `cmd:"" help:"Create a project and its first ADMIN key. The key is shown only once."`
-	Ls     projectsListCmd   `cmd:"" help:"List the projects."`
+	Ls     projectsListCmd   `cmd:"" aliases:"list" help:"List the projects."`
 }
 
 type projectsCreateCmd struct {

@@ -13,9 +13,9 @@ import (
 )
 
 type requestsCmd struct {
-	Ls       requestsListCmd     `cmd:"" default:"withargs" help:"List pending approval requests."`
+	Ls       requestsListCmd     `cmd:"" aliases:"list" default:"withargs" help:"List pending approval requests."`
 	Show     requestsShowCmd     `cmd:"" help:"Show the changes in an approval request."`
-	Release  requestsReleaseCmd  `cmd:"" help:"Approve a request as the user who created the API key. Requires the ADMIN role."`
+	Release  requestsReleaseCmd  `cmd:"" aliases:"approve" help:"Approve a request as the user who created the API key. Requires the ADMIN role."`
 	Decline  requestsDeclineCmd  `cmd:"" help:"Decline a request."`
 	Withdraw requestsWithdrawCmd `cmd:"" help:"Withdraw a request made with this API key."`
 }

@@ -15,8 +15,9 @@ import (
 )
 
 type voucherCmds struct {
-	Show voucherCmd    `cmd:"" default:"withargs" help:"Show a voucher's state and timeline."`
-	Set  voucherSetCmd `cmd:"" help:"Update a code's limits, discount, dates or metadata, or enable or disable it."`
+	Create voucherCreateCmd `cmd:"" help:"Create a standalone discount code or gift card."`
+	Show   voucherCmd       `cmd:"" default:"withargs" help:"Show a voucher's state and timeline."`
+	Set    voucherSetCmd    `cmd:"" help:"Update a code's limits, discount, dates or metadata, or enable or disable it."`
 }
 
 // terms are what a code or a campaign gives, how often and when.
@@ -68,6 +69,11 @@ func (c *voucherSetCmd) Run(a *app) error {
 	if err != nil {
 		return c.ofCard(a.ctx, cl, req, err)
 	}
+	return showSavedVoucher(a, cl, out)
+}
+
+// showSavedVoucher prints a created or updated voucher with the server's notices.
+func showSavedVoucher(a *app, cl *client.Client, out *wire.Voucher) error {
 	currency, err := currencyOf(a.ctx, cl, out)
 	if err != nil {
 		return err

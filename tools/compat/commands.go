@@ -13,7 +13,7 @@ func commands(p *program) (facts, error) {
 	}
 	out := facts{}
 	exitCodes(text, out)
-	for _, name := range listed(text, "Commands:") {
+	for _, name := range listed(text) {
 		text, err := p.help(strings.Fields(name)...)
 		if err != nil {
 			return nil, err
@@ -23,15 +23,16 @@ func commands(p *program) (facts, error) {
 	return out, p.settings(out)
 }
 
-// listed returns the first column of a list in a help text.
-func listed(text, title string) (names []string) {
-	_, text, _ = strings.Cut(text, "\n"+title+"\n")
+// listed returns the commands under every heading such as "Commands:" or "Server commands:".
+func listed(text string) (names []string) {
+	inList := false
 	for line := range strings.Lines(text) {
 		if !strings.HasPrefix(line, "  ") {
-			break
+			inList = strings.HasSuffix(strings.ToLower(line), "commands:\n")
+			continue
 		}
-		if strings.HasPrefix(line, "   ") {
-			continue // the description goes on
+		if !inList || strings.HasPrefix(line, "   ") {
+			continue // another section, or a wrapped description
 		}
 		name, _, _ := strings.Cut(strings.TrimSpace(line), "  ")
 		names = append(names, name)

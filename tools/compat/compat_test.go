@@ -345,3 +345,10 @@ func TestFactsAreKept(t *testing.T) {
 		t.Errorf("%v, %v", got, err)
 	}
 }
+
+func TestGroupedCommands(t *testing.T) {
+	const help = "Flags:\n  -h  Help.\n\nServer commands:\n  serve  Run the\n         server.\n\nOther commands:\n  keys ls  List keys.\n"
+	if got := strings.Join(listed(help), ", "); got != "serve, keys ls" {
+		t.Errorf("listed %q", got)
+	}
+}
