@@ -95,7 +95,7 @@ func (k *Keeper) look(ctx context.Context) error {
 		return err
 	}
 	if w == nil {
-		return fmt.Errorf("%w: %s no longer contains %s: it was emptied, or its disk is not mounted", ErrLost, k.cfg.Store, writerName)
+		return fmt.Errorf("%w: %s does not contain %s any more: it was emptied, or its disk is not mounted", ErrLost, k.cfg.Store, writerName)
 	}
 	if w.Writer != k.writer {
 		return fmt.Errorf("%w: %s", ErrTaken, k.cfg.Store)

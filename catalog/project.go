@@ -70,7 +70,7 @@ func (b *Init) check() error {
 	c.word("id", b.ID)
 	c.that(b.Secret != Secret{}, "secret", "missing")
 	c.that(b.Slots > 0, "slots", "missing")
-	c.that(b.Shards > 0 && b.Shards <= b.Slots, "shards", "not between 1 and the slots")
+	c.that(b.Shards > 0 && b.Shards <= b.Slots, "shards", "not between 1 and the number of slots")
 	c.word("currency", b.Currency)
 	return c.err
 }

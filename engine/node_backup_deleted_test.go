@@ -60,7 +60,7 @@ func TestDeletedPiecesAreNoticedWithinAMinute(t *testing.T) {
 		w.deleted(part)
 		left := bases()
 		w.advance(1000)
-		if err := w.try1(); !errors.Is(err, backups.ErrLost) || !strings.Contains(err.Error(), "no longer contains") {
+		if err := w.try1(); !errors.Is(err, backups.ErrLost) || !strings.Contains(err.Error(), "does not contain") {
 			t.Fatalf("without %s: %v", part, err)
 		}
 		w.warns("lost_pieces")

@@ -39,7 +39,7 @@ func TestClusterPage(t *testing.T) {
 		"status": "",
 		"peak": fmt.Sprintf(`p1=$!
 until curl -fs http://%s/readyz; do sleep 0.2; done
-scrip cluster status --ops $ops | grep '^p1  *without a vote '
+scrip cluster status --ops $ops | grep '^p1  *non-voting '
 kill $p1; wait $p1
 until ! scrip cluster status --ops $ops | grep -q '^p1 '; do sleep 0.2; done`, ports["127.0.0.1:8105"]),
 		"stop":    "",

@@ -15,7 +15,7 @@ func TestDemoOfACluster(t *testing.T) {
 	if status, body := paste(t, strings.TrimSpace(p.until(t, "  curl "))); status != 200 {
 		t.Errorf("the line to copy: %d %s", status, body)
 	}
-	leader := strings.Fields(p.until(t, "Now "))[1]
+	leader := strings.TrimSuffix(strings.Fields(p.until(t, "The leader is "))[3], ".")
 	pid, err := strconv.Atoi(strings.TrimPrefix(p.until(t, "  kill -9 "), "  kill -9 "))
 	if err != nil {
 		t.Fatal(err)

@@ -46,7 +46,7 @@ func (a *app) interview(try trial, answers string, codes *importCmd) (string, er
 			return "", err
 		}
 		if sound >= 0 && len(r.Refused) > 0 && len(r.Questions) == 0 && len(codes.Fix) > sound {
-			a.say("\n%s. What you have corrected just now is not taken. Earlier corrections stay.", oneLine(strings.Join(r.Refused, ". ")))
+			a.say("\n%s. The last correction was discarded. Earlier corrections still apply.", oneLine(strings.Join(r.Refused, ". ")))
 			codes.Fix = codes.Fix[:sound]
 			continue
 		}
@@ -154,12 +154,12 @@ func summaryOf(r *wire.ImportReport) []string {
 	if at := slices.IndexFunc(r.Columns, func(c wire.ImportColumn) bool { return c.Field == "expiration_date" && c.Form != "" }); at >= 0 {
 		lines = append(lines, r.Columns[at].Name+": "+r.Columns[at].Form)
 		if strings.HasSuffix(r.Columns[at].Form, " in UTC") {
-			lines = append(lines, "If your shop's clocks show another time, say no, and set the time zone first: in the settings of the console, or by PUT /v1/project")
+			lines = append(lines, "If your shop uses another time zone, answer no and set it first in the console settings or with PUT /v1/project")
 		}
 	}
 	for _, no := range r.Rejects {
 		if no.Reason == wire.KeyDuplicateFound {
-			lines = append(lines, fmt.Sprintf("%d there already, as %s", no.Count, no.Code))
+			lines = append(lines, fmt.Sprintf("%d already present, such as %s", no.Count, no.Code))
 		} else {
 			lines = append(lines, fmt.Sprintf("%d %s, as %s", no.Count, fateOf(no.Reason), exampleOf(&no)))
 		}
@@ -175,7 +175,7 @@ func (a *app) sayResuming(why error, command, answers string) {
 	if command += a.connectionFlags(); answers != "" {
 		command += " --answers " + quoted(answers)
 	}
-	a.say("\nThis command has your answers and corrections. It asks only what is still open; with --dry-run it imports nothing:\n  %s", command)
+	a.say("\nThis command includes your answers and corrections, and prompts only for the rest. Add --dry-run to preview:\n  %s", command)
 }
 
 func partsOf(answers string) []string {
@@ -226,7 +226,7 @@ func (a *app) ask(q *wire.ImportQuestion) (string, error) {
 		if len(letters) == len(typed) && (len(letters) == 1 || len(letters) > 1 && !alone) {
 			return letters, nil
 		}
-		a.say("That is none of these answers.")
+		a.say("Choose one of the listed answers.")
 	}
 }
 
@@ -259,7 +259,7 @@ func (a *app) sayQuestion(q *wire.ImportQuestion) {
 		case q.Supposes != "":
 			text += ". If the first card has " + q.Supposes + ", cards can pay " + sums
 		default:
-			text += ". By the answers so far, cards can pay " + sums
+			text += ". With the answers so far, cards can pay " + sums
 		}
 		a.say("    %s %s  %s", mark, one.ID, oneLine(text))
 	}
@@ -288,7 +288,7 @@ func (a *app) sayQuestions(open []wire.ImportQuestion, given string, commands ..
 			more = append(more, one.ID+" "+one.Means)
 		}
 		if more != nil {
-			a.say("      or another column of the docs: %s", oneLine(strings.Join(more, ", ")))
+			a.say("      or another documented column: %s", oneLine(strings.Join(more, ", ")))
 		}
 		answers = append(slices.DeleteFunc(answers, func(part string) bool { return strings.HasPrefix(part, q.ID) }), q.ID+"?")
 	}
@@ -300,7 +300,7 @@ func (a *app) sayQuestions(open []wire.ImportQuestion, given string, commands ..
 		a.say("  %s", command)
 	}
 	if slices.ContainsFunc(open, func(q wire.ImportQuestion) bool { return q.Kind == wire.QuestionRemarks }) {
-		a.say("With the answers, --dry-run shows what becomes of each row with a remark, and how --fix corrects it.")
+		a.say("With the answers, --dry-run previews each row that has a note and shows how to correct it with --fix.")
 	}
 }
 

@@ -137,7 +137,7 @@ func TestWhatWasTypedIsNotLost(t *testing.T) {
 	if got != 1 || !strings.Contains(said.String(), "b  per cent off") || command == "" {
 		t.Fatalf("exit %d\n%s", got, &said)
 	}
-	if pasted := call(t, strings.Fields(command)...); pasted.code != 0 || !strings.Contains(pasted.err, "1 left out") {
+	if pasted := call(t, strings.Fields(command)...); pasted.code != 0 || !strings.Contains(pasted.err, "1 skipped") {
 		t.Error(pasted)
 	}
 }

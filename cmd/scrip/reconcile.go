@@ -69,7 +69,7 @@ const (
 	stateThere   = "there"
 )
 
-const noRedemption = "its redemption could not be brought back"
+const noRedemption = "its redemption could not be restored"
 
 // doneStates are what a row is when it was brought back.
 var doneStates = map[string]string{kindRedemption: "redeemed", kindRefund: "refunded", kindCredits: "credited"}
@@ -101,8 +101,8 @@ func (c *restoreCmd) reconcile(a *app) (err error) {
 		if s := e.Status(); s.DiskFreeBytes < s.DiskLowBytes {
 			return c.diskIsLow(s.DiskFreeBytes, 0)
 		}
-		if !c.Yes && !a.agrees(fmt.Sprintf("Bring back the %d that are missing?", missing)) {
-			a.say("Nothing was changed. With --yes the %d that are missing come back.", missing)
+		if !c.Yes && !a.agrees(fmt.Sprintf("Restore the %d missing entries?", missing)) {
+			a.say("Nothing was changed. Use --yes to restore the %d missing entries.", missing)
 			return errPartly
 		}
 		if c.Yes && !a.json {
@@ -213,7 +213,7 @@ func (g givenBack) add(row *reconciled) {
 // check finds a refund that is more than its redemption, which is only in the list.
 func (g givenBack) check(row *reconciled) error {
 	if took, sum := row.of.use.Credits, g[g.name(row)]+row.back; took > 0 && sum > took {
-		return fmt.Errorf("%d were given back of a redemption that took %d", sum, took)
+		return fmt.Errorf("%d was refunded from a redemption of %d", sum, took)
 	}
 	return nil
 }
@@ -260,7 +260,7 @@ func (r *reconciliation) bringBack(ctx context.Context, e *engine.Engine) error 
 			given.add(row)
 			row.State, row.Reason, row.tries, again = doneStates[row.Kind], "", false, true
 			if there {
-				row.State, row.Reason = stateThere, "another row has brought it back"
+				row.State, row.Reason = stateThere, "already restored by another row"
 			}
 		}
 		again = again && slices.ContainsFunc(r.all, func(row *reconciled) bool { return row.tries })
@@ -292,7 +292,7 @@ func (r *reconciliation) keepRest(list string) error {
 	}
 	for _, row := range r.all {
 		if row.State != stateFailed && row.Kind != kindCredits && (failed[row.reference()] || failed[reference{code: row.Code, order: row.Order}]) {
-			add(row, "done, and has to stay in the list: what an order has of a code is compared as a whole")
+			add(row, "done; keep this row in the file, because all rows for an order and code are compared together")
 		}
 	}
 	if err := w.WriteAll(rows); err != nil {
@@ -342,9 +342,9 @@ func (r *reconciliation) text(t *table) {
 		t.field("Not read", not)
 	}
 	t.field("Order", r.Order)
-	t.field("There already", r.There)
+	t.field("Existing", r.There)
 	for _, left := range r.LeftOut {
-		t.field("Left out", fmt.Sprintf("%d that %s", left.Count, left.Reason))
+		t.field("Skipped", fmt.Sprintf("%d that %s", left.Count, left.Reason))
 	}
 	for _, state := range []string{stateMissing, doneStates[kindRedemption], doneStates[kindRefund], doneStates[kindCredits], stateFailed} {
 		if n := r.count(state); n > 0 {
@@ -352,9 +352,9 @@ func (r *reconciliation) text(t *table) {
 		}
 	}
 	if r.Rest != "" {
-		t.field("Not restored", r.Rest+" has the rows that failed, and why")
+		t.field("Not restored", r.Rest+" lists the failed rows and the reasons")
 		if slices.ContainsFunc(r.Rows, func(row *reconciled) bool { return row.State == stateFailed && row.noCode }) {
-			t.field("Missing codes", "issue them again when the recovery is ended, stop the server, and reconcile "+r.Rest+" before customers come: docs/operations/backup.md, Missing codes")
+			t.field("Missing codes", "reissue them after leaving recovery mode, stop the server, and reconcile "+r.Rest+" before accepting traffic; see docs/operations/backup.md, Missing codes")
 		}
 	}
 	if len(r.Rows) == 0 {

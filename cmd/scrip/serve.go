@@ -191,12 +191,12 @@ func openEngine(ctx context.Context, s *serverSettings, added languages.Set, sen
 		}
 	}
 	if _, opens := e.Authenticate([]byte(key.AppID), []byte(key.AppToken)); key.AppID != "" && !opens {
-		log.Warn("the key in the credentials file opens this directory no longer: stop the server and make another with "+
-			"scrip keys create --offline --role ADMIN", "app_id", key.AppID, "file", filepath.Join(s.Data, credentialsFile))
+		log.Warn("the key in the credentials file is no longer valid: stop the server "+
+			"and create another with scrip keys create --offline --role ADMIN", "app_id", key.AppID, "file", filepath.Join(s.Data, credentialsFile))
 		key.ended = true
 	}
 	if key.isShort() {
-		log.Warn("the token of the first key can be guessed: make another key, then revoke this one",
+		log.Warn("the token of the first key can be guessed: create another key, then revoke this one",
 			"app_id", key.AppID, "least_chars", engine.TokenCharsMin)
 	}
 	return e, key, nil
@@ -214,7 +214,7 @@ func (s *server) recordAddresses() error {
 	}
 	err := saveCredentials(s.settings.Data, s.key, os.Rename)
 	if diskspace.IsFull(err) { // the file is as it was: other verbs need --server until there is room
-		s.log.Warn("the disk is full: the addresses are not noted for other commands", "error", err)
+		s.log.Warn("the disk is full: cannot save the server addresses for other commands", "error", err)
 		return nil
 	}
 	return err
