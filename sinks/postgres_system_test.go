@@ -36,6 +36,8 @@ func TestSystemPostgresBadValues(t *testing.T) {
 		{"surrogate", "warehouse", "", Code{Metadata: json.RawMessage(`{"x":"\ud800"}`)}, "metadata", both},
 		{"emoji", "latin", "", Code{Metadata: json.RawMessage(`{"x":"🎁"}`)}, "metadata", both},
 		{"own_check", "warehouse", "ALTER TABLE codes ADD CONSTRAINT house_rule CHECK (id <> 'a')", Code{}, "house_rule", second},
+		{"deferred", "warehouse", "CREATE TABLE known AS SELECT 'b' AS id; ALTER TABLE known ADD PRIMARY KEY (id); " +
+			"ALTER TABLE codes ADD CONSTRAINT house_rule FOREIGN KEY (id) REFERENCES known INITIALLY DEFERRED", Code{}, "house_rule", second},
 		{"own_trigger", "warehouse", trigger, Code{}, "house_rule", second},
 	} {
 		t.Run(tc.schema, func(t *testing.T) {
