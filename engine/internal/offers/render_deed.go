@@ -89,6 +89,8 @@ func (e *Offers) deedData(rec *shard.Record, d *shard.Deed, out *wire.EventData)
 	case d.Event == wire.EventSoldBeyondLimit:
 		beyondEventData(rec, d, out)
 		return nil
+	case d.Event == wire.EventRewardOwed:
+		return nil
 	case !strings.HasPrefix(d.Event, wire.EventOfAutomation):
 		return e.cardData(d, out)
 	case d.Event == wire.EventBudget:
