@@ -137,6 +137,7 @@ func TestAnAnswerSaysWhatItConcerns(t *testing.T) {
 // Without this next month's list is asked again, or its cards pay under a value that nobody has seen.
 func TestAnswersAreRememberedWithTheProject(t *testing.T) {
 	w := newWorld(t, 1)
+	w.stopAtOpenQuestions(false)
 	month := func(n int, sold ...string) (file string) {
 		for i, cell := range sold {
 			file += fmt.Sprintf("M%d-%d,50.00,%s,Ulm\n", n, i, cell)
@@ -199,6 +200,7 @@ func TestOpenQuestionsStopAnImportWhereTheProjectSaysSo(t *testing.T) {
 // Without this whoever sees a card, a report or a job reads the PIN.
 func TestAPINIsNoMetadata(t *testing.T) {
 	w := newWorld(t, 1)
+	w.stopAtOpenQuestions(false)
 	for i, name := range []string{"PIN", "Security code", "Validation code", "One Time PIN", "Senha", "CVV"} {
 		file := fmt.Sprintf("Card No,%s,Balance\n8800%d,7788,30.50\n", name, i)
 		w.hasAll(w.dry("", file, ""), `"kind":"secret"`, "!7788")
@@ -263,6 +265,7 @@ func TestListsOfCustomersAndProductsAreAsked(t *testing.T) {
 // Without this nobody sees that a card was refunded, a job keeps its code, or a question hides the value that matters.
 func TestQuestionsShowWhatMatters(t *testing.T) {
 	w := newWorld(t, 1)
+	w.stopAtOpenQuestions(false)
 	const file = "Card number,Balance,Remarks\nREM-1,30.50,refunded in cash\nREM-2,20.50,\n"
 	q := w.dry("", file, "").Questions[0]
 	w.hasAll(q, `"values":[{"value":"refunded in cash","rows":1,"line":2,"code":"REM-1"}]`)

@@ -43,6 +43,7 @@ func (w *world) importedAs(campaign, format, file string, how wire.ImportHints) 
 // ends and states for metadata.
 func TestImportsMisreadNothing(t *testing.T) {
 	w := newWorld(t, 1)
+	w.stopAtOpenQuestions(false)
 	w.TenPercent("offers", "", "")
 	w.Campaign(`{"name":"cards","campaign_type":"GIFT_VOUCHERS","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
 	says := func(campaign, file string, want ...string) {

@@ -61,6 +61,7 @@ func TestADryRunShowsEachCode(t *testing.T) {
 // Without this nobody sees that a card of 50 has 0.50, or that a code without a limit can be used once.
 func TestAnImportSaysWhatItMakes(t *testing.T) {
 	w := newWorld(t, 1)
+	w.stopAtOpenQuestions(false)
 	w.TenPercent("offers", "", "")
 	says := func(campaign, format, file string, want ...string) {
 		t.Helper()

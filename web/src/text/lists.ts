@@ -72,6 +72,7 @@ export const en = {
   line: (line: number) => `Line ${line}`,
   kind: (column: string, word: string) => `What type of code is “${word}” in “${column}”?`,
   kinds: {
+    fixed_price: 'Fixed price for the whole order',
     card: 'Gift cards', discount: 'Percentage or fixed amount discounts, based on each value', percent_off: 'Percentage off order', amount_off: 'Amount off order', free_shipping: 'Free shipping',
     note: 'Ignore this value and use the other columns', skip: 'Skip these codes',
   } as Record<string, string>,
@@ -212,6 +213,7 @@ export const de: typeof en = {
   line: (line) => `Zeile ${line}`,
   kind: (column, word) => `In „${column}“ steht „${word}“: Was sind das für Codes?`,
   kinds: {
+    fixed_price: 'Festpreis für die ganze Bestellung',
     card: 'Geschenkkarten', discount: 'Prozent- oder Festbetragsrabatte, je nach Wert', percent_off: 'Rabatt in Prozent', amount_off: 'Rabattbetrag', free_shipping: 'Kostenloser Versand',
     note: 'Wert ignorieren und die anderen Spalten verwenden', skip: 'Diese Codes überspringen',
   },
