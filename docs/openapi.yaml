@@ -4,16 +4,32 @@ info:
   version: 1.0.0
   summary: Redemption engine for coupons, vouchers and gift cards.
   description: |
-    Paths, field names, status values and error keys are those of Voucherify's API v1, so its SDKs work after the address is
-    changed. Additions say so.
+    Scrip is compatible with Voucherify API v1: paths, field names, status values and error keys match, so its SDKs only
+    need a new base URL. Additions are marked *Scrip extension*.
 
-    Money is in minor units of the currency (JPY 500 is 500 yen). Times are RFC 3339 in UTC with milliseconds. Unknown fields of
-    a request are ignored; null means absent, except where a field lists null as a type. A field of Voucherify's that would
-    restrict, lock or discount and that this version does not carry out is refused with not_supported. Every failure says in
-    outcome whether nothing was done or the outcome is unknown. docs/errors has a page for every key.
+    ## Authentication
 
-    An answer with the header X-Defaults: voucherify may lack the members that its operation names in x-voucherify-omits, while
-    they are empty. Only keys of a project with the defaults of Voucherify get such answers.
+    Send an API key in the `X-App-Id` and `X-App-Token` headers, or exchange it for a bearer token at `POST
+    /v1/oauth/token`. The key determines the project.
+
+    ## Requests
+
+    Amounts are integers in the minor unit of the currency: 500 is 5.00 USD, or 500 JPY. Timestamps are RFC 3339 in UTC,
+    with milliseconds. Send an `Idempotency-Key` header to retry a `POST` safely.
+
+    Unknown fields are ignored, except for likely misspellings and those that could affect a limit or an amount; see
+    `docs/reference/api.md`. `null` means absent unless the field is nullable. Unsupported Voucherify fields that would
+    restrict, reserve or discount are rejected with `not_supported`.
+
+    ## Errors
+
+    Every error has a stable `key`, documented in `docs/errors`, and an `outcome`: `not_done` if the request had no
+    effect, or `unknown` if it may have succeeded.
+
+    ## Voucherify defaults
+
+    A response with the header `X-Defaults: voucherify` may omit the fields in its operation's `x-voucherify-omits` list
+    when they are empty. Only API keys of projects with Voucherify defaults receive such responses.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - {url: 'http://127.0.0.1:8080'}
@@ -21,33 +37,60 @@ security:
   - {appId: [], appToken: []}
   - {bearer: []}
 tags:
-  - {name: vouchers}
-  - {name: campaigns}
-  - {name: promotions}
-  - {name: validation rules}
-  - {name: validations}
-  - {name: redemptions}
-  - {name: customers}
-  - {name: orders}
-  - {name: branches}
-  - {name: products}
-  - {name: metadata schemas}
-  - {name: management}
-  - {name: publications}
-  - {name: requests}
-  - {name: loyalty}
-  - {name: referrals}
-  - {name: jobs}
-  - {name: events}
-  - {name: access}
-  - {name: public keys}
-  - {name: people}
-  - {name: portal}
+  - {name: Vouchers, description: 'Discount codes, gift cards and loyalty cards, each identified by a code.'}
+  - {name: Gift cards, description: 'Balances, transactions, sales and replacement.'}
+  - {name: Campaigns, description: 'Sets of codes with shared terms, limits and budgets.'}
+  - {name: Promotions, description: 'Discounts that apply without a code.'}
+  - {name: Validation rules, description: 'Conditions on orders and customers.'}
+  - {name: Publications, description: 'Assignment of codes to customers.'}
+  - {name: Categories, description: 'Groups of offers, used by stacking rules.'}
+  - {name: Validations, description: 'Check and reserve codes, and find eligible offers.'}
+  - {name: Redemptions, description: 'Redeem codes and review over-limit sales.'}
+  - {name: Refunds, description: 'Roll back redemptions and return items.'}
+  - {name: Orders, description: 'Orders, changes after redemption and order history.'}
+  - {name: Stores and registers, description: 'Stores (`branches`), registers (`tills`) and daily totals.'}
+  - {name: Customers, description: 'Profiles, consents and activity.'}
+  - {name: Segments, description: 'Static and filter-based groups of customers.'}
+  - {name: Automations, description: 'Scheduled codes and reminders.'}
+  - {name: Products, description: 'Products, SKUs and collections.'}
+  - {name: Loyalty programs, description: 'Programs and their tiers.'}
+  - {name: Loyalty members, description: 'Loyalty cards and their points.'}
+  - {name: Earning rules, description: 'Points for orders and custom events.'}
+  - {name: Rewards, description: 'Rewards and their prices in points.'}
+  - {name: Referrals, description: 'Referrers and referees.'}
+  - {name: Code imports, description: 'Import codes from files and other systems.'}
+  - {name: Exports, description: 'Export data to files.'}
+  - {name: Jobs, description: 'Background imports, code generation and bulk changes.'}
+  - {name: Reports, description: 'Campaign statistics, liability and declines.'}
+  - {name: Search, description: 'Look up any resource from one string.'}
+  - {name: Events, description: 'List, stream and track events.'}
+  - {name: Webhooks, description: 'Event delivery over HTTP.'}
+  - {name: Queues, description: 'Sinks publish events, and sources consume commands.'}
+  - {name: Browser API, description: 'Requests with public keys, customer tokens and brute-force protection.'}
+  - {name: Customer portal, description: 'Self-service for signed-in customers.'}
+  - {name: API keys, description: 'API keys and OAuth access tokens.'}
+  - {name: Projects, description: 'Projects, settings and stacking rules.'}
+  - {name: Metadata schemas, description: 'Validation of custom fields.'}
+  - {name: Users, description: 'Console users and their roles.'}
+  - {name: Managed users, description: 'Users in the format of the Voucherify Management API.'}
+  - {name: Account, description: 'Console sign-in, sessions and preferences.'}
+  - {name: Approvals, description: 'Changes that a second user must approve.'}
+  - {name: Audit log, description: 'The history of administrative changes.'}
+  - {name: Emails, description: 'Templates and the outgoing queue.'}
+  - {name: Health, description: 'Readiness and cluster status.'}
+x-tagGroups:
+  - {name: Offers, tags: [Vouchers, Gift cards, Campaigns, Promotions, Validation rules, Publications, Categories]}
+  - {name: Checkout, tags: [Validations, Redemptions, Refunds, Orders, Stores and registers]}
+  - {name: Customers and products, tags: [Customers, Segments, Automations, Products]}
+  - {name: Loyalty, tags: [Loyalty programs, Loyalty members, Earning rules, Rewards, Referrals]}
+  - {name: Data and integrations, tags: [Code imports, Exports, Jobs, Reports, Search, Events, Webhooks, Queues]}
+  - {name: Customer-facing APIs, tags: [Browser API, Customer portal]}
+  - {name: Administration, tags: [API keys, Projects, Metadata schemas, Users, Managed users, Account, Approvals, Audit log, Emails, Health]}
 paths:
   /v1/vouchers:
     get:
       operationId: listVouchers
-      tags: [vouchers]
+      tags: [Vouchers]
       summary: List vouchers
       parameters:
         - $ref: '#/components/parameters/Consistency'
@@ -67,20 +110,20 @@ paths:
         - $ref: '#/components/parameters/CustomerFilter'
         - $ref: '#/components/parameters/HolderFilter'
         - $ref: '#/components/parameters/CodeFilter'
-        - {name: read_out, in: query, schema: {type: string}, description: 'An addition to the Voucherify API. A whole code as somebody reads it out: with or without blanks and dashes, in capitals or not. At most eight codes answer, on one page.'}
+        - {name: read_out, in: query, schema: {type: string}, description: 'Looks up a complete code, ignoring spaces, dashes and case. Returns up to eight codes on a single page. *Scrip extension.*'}
         - $ref: '#/components/parameters/CategoryFilter'
         - $ref: '#/components/parameters/CreatedAfter'
         - $ref: '#/components/parameters/CreatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/VoucherList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createRandomVoucher
-      tags: [vouchers]
+      tags: [Vouchers]
       summary: Create a voucher with a random code
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -91,7 +134,7 @@ paths:
             schema: {$ref: '#/components/schemas/VoucherCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
@@ -99,7 +142,7 @@ paths:
   /v1/vouchers/import:
     post:
       operationId: importVouchers
-      tags: [vouchers]
+      tags: [Code imports]
       summary: Import vouchers from JSON
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -118,12 +161,12 @@ paths:
             schema: {type: array, items: {$ref: '#/components/schemas/VoucherCreate'}}
       responses:
         '200':
-          description: With dry=true. Nothing was created.
+          description: 'The result of a dry run (`dry=true`). Nothing was created.'
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportReport'}
         '202':
-          description: A job was made.
+          description: The job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -131,9 +174,9 @@ paths:
   /v1/vouchers/importCSV:
     post:
       operationId: importVouchersCSV
-      tags: [vouchers]
+      tags: [Code imports]
       summary: Import vouchers from a CSV file
-      description: 'Rows that name a campaign go to it. One that is missing is made with the job, of what the file says.'
+      description: Adds each row to the campaign it names. Missing campaigns are created with the job, using the terms in the file.
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
@@ -151,12 +194,12 @@ paths:
             schema: {$ref: '#/components/schemas/CSVUpload'}
       responses:
         '200':
-          description: With dry=true. Nothing was created.
+          description: 'The result of a dry run (`dry=true`). Nothing was created.'
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportReport'}
         '202':
-          description: A job was made; the file is on disk.
+          description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -164,22 +207,22 @@ paths:
   /v1/vouchers/{code}:
     get:
       operationId: getVoucher
-      tags: [vouchers]
-      summary: Read a voucher
+      tags: [Vouchers]
+      summary: Retrieve a voucher
       parameters:
         - $ref: '#/components/parameters/Consistency'
         - $ref: '#/components/parameters/Code'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createVoucher
-      tags: [vouchers]
-      summary: Create a voucher with this code
+      tags: [Vouchers]
+      summary: Create a voucher
       parameters:
         - $ref: '#/components/parameters/Code'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -190,15 +233,16 @@ paths:
             schema: {$ref: '#/components/schemas/VoucherCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateVoucher
-      tags: [vouchers]
-      summary: Change a voucher; null clears a field
+      tags: [Vouchers]
+      summary: Update a voucher
+      description: 'Set a field to `null` to clear it.'
       parameters:
         - $ref: '#/components/parameters/Code'
       requestBody:
@@ -208,27 +252,28 @@ paths:
             schema: {$ref: '#/components/schemas/VoucherUpdate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteVoucher
-      tags: [vouchers]
-      summary: Delete a voucher; its redemptions stay
+      tags: [Vouchers]
+      summary: Delete a voucher
+      description: 'The voucher''s redemptions are retained.'
       parameters:
         - $ref: '#/components/parameters/Code'
         - $ref: '#/components/parameters/Force'
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/{code}/activation:
     post:
       operationId: activateCard
-      tags: [vouchers]
-      summary: Sell a blank gift card
-      description: 'An addition to the Voucherify API. Writes a paid order with one line, and answers when the amount is on the card.'
+      tags: [Gift cards]
+      summary: Activate a blank gift card
+      description: 'Records the sale as a paid order with one line item, and returns once the card is funded. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Code'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -239,7 +284,7 @@ paths:
             schema: {$ref: '#/components/schemas/CardActivation'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SoldCard'}
@@ -247,9 +292,9 @@ paths:
   /v1/vouchers/{code}/replacement:
     post:
       operationId: replaceCard
-      tags: [vouchers]
+      tags: [Gift cards]
       summary: Replace a lost gift card
-      description: 'An addition to the Voucherify API. Switches the card off, and moves its money to a new one with the same terms, which the answer is. Asked again it finishes what was begun, and answers with the same card.'
+      description: 'Disables the card, transfers its balance to a new card with the same terms, and returns the new card. A retry completes an interrupted replacement and returns the same card. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Code'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -260,7 +305,7 @@ paths:
             schema: {$ref: '#/components/schemas/CardReplacement'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
@@ -268,9 +313,9 @@ paths:
   /v1/vouchers/{code}/enable:
     post:
       operationId: enableVoucher
-      tags: [vouchers]
+      tags: [Vouchers]
       summary: Enable a voucher
-      description: 'Once acknowledged it holds for every later answer.'
+      description: Takes effect before the response is sent.
       parameters:
         - $ref: '#/components/parameters/Code'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -281,7 +326,7 @@ paths:
             schema: {type: object}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
@@ -289,9 +334,9 @@ paths:
   /v1/vouchers/{code}/disable:
     post:
       operationId: disableVoucher
-      tags: [vouchers]
+      tags: [Vouchers]
       summary: Disable a voucher
-      description: 'Once acknowledged it holds for every later answer.'
+      description: Takes effect before the response is sent.
       parameters:
         - $ref: '#/components/parameters/Code'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -302,7 +347,7 @@ paths:
             schema: {type: object}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
@@ -310,14 +355,14 @@ paths:
   /v1/vouchers/{code}/pin-wait:
     delete:
       operationId: endPINWait
-      tags: [vouchers]
-      summary: Let a card take its PIN again
-      description: 'An addition to the Voucherify API. Ends the wait after wrong PINs, and forgets them. A card that does not wait stays as it is.'
+      tags: [Gift cards]
+      summary: Clear a PIN lockout
+      description: 'Ends the lockout and resets the count of failed PIN attempts. Has no effect on a card that is not locked out. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Code'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
@@ -325,8 +370,9 @@ paths:
   /v1/vouchers/{code}/balance:
     post:
       operationId: changeBalance
-      tags: [vouchers]
-      summary: Add to or take from a gift card or a loyalty card
+      tags: [Gift cards]
+      summary: Adjust a card balance
+      description: 'Credits or debits a gift card or loyalty card.'
       parameters:
         - $ref: '#/components/parameters/Code'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -337,7 +383,7 @@ paths:
             schema: {$ref: '#/components/schemas/BalanceChange'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BalanceResponse'}
@@ -345,31 +391,32 @@ paths:
   /v1/vouchers/{code}/sessions/{sessionKey}:
     delete:
       operationId: releaseSession
-      tags: [validations]
-      summary: Let go what a session has reserved of a voucher
-      description: 'Succeeds also when the session had reserved nothing of it, or its time was over.'
+      tags: [Validations]
+      summary: Release a voucher reservation
+      description: Succeeds even if the session has expired or never reserved the voucher.
       parameters:
         - $ref: '#/components/parameters/Code'
         - {name: sessionKey, in: path, required: true, schema: {type: string}}
       responses:
-        '204': {description: The session holds nothing of the voucher.}
+        '204': {description: 'The reservation was released.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/sessions/{sessionKey}:
     delete:
       operationId: endSession
-      tags: [validations]
-      summary: Let go all that a session has reserved
-      description: 'Codes, cards and promotion tiers. Succeeds also when the session had reserved nothing, or its time was over.'
+      tags: [Validations]
+      summary: Release a session's reservations
+      description: Releases all codes, cards and promotion tiers. Succeeds even if the session has expired or has no reservations.
       parameters:
         - {name: sessionKey, in: path, required: true, schema: {type: string}}
       responses:
-        '204': {description: The session holds nothing.}
+        '204': {description: 'The reservations were released.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/vouchers/{code}/transactions:
     get:
       operationId: listVoucherTransactions
-      tags: [vouchers]
-      summary: The ledger of a gift card or a loyalty card
+      tags: [Gift cards]
+      summary: List card transactions
+      description: 'Returns the ledger of a gift card or loyalty card.'
       parameters:
         - $ref: '#/components/parameters/Code'
         - $ref: '#/components/parameters/Limit'
@@ -383,7 +430,7 @@ paths:
         - $ref: '#/components/parameters/StartingAfterId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TransactionList'}
@@ -391,11 +438,12 @@ paths:
   /v1/vouchers/publish:
     post:
       operationId: publishVoucher
-      tags: [publications]
-      summary: The older path of POST /v1/publications
+      tags: [Publications]
+      summary: Assign codes (legacy)
+      description: 'Alias of `POST /v1/publications`.'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
-        - {name: join_once, in: query, schema: {type: boolean}, description: 'A customer who has a code of the campaign gets that code again.'}
+        - {name: join_once, in: query, schema: {type: boolean}, description: 'If the customer already has a code from the campaign, returns that code.'}
       requestBody:
         required: true
         content:
@@ -403,7 +451,7 @@ paths:
             schema: {$ref: '#/components/schemas/PublicationCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Publication'}
@@ -411,8 +459,8 @@ paths:
   /v1/vouchers/{code}/publications:
     get:
       operationId: listVoucherPublications
-      tags: [publications]
-      summary: The publications of a code
+      tags: [Publications]
+      summary: List a voucher's publications
       parameters:
         - $ref: '#/components/parameters/Code'
         - $ref: '#/components/parameters/Limit'
@@ -425,7 +473,7 @@ paths:
         - $ref: '#/components/parameters/UpdatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PublicationList'}
@@ -433,8 +481,8 @@ paths:
   /v1/vouchers/{code}/transactions/export:
     post:
       operationId: exportTransactions
-      tags: [exports]
-      summary: Export the ledger of a card
+      tags: [Exports]
+      summary: Export card transactions
       parameters:
         - $ref: '#/components/parameters/Code'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -445,7 +493,7 @@ paths:
             schema: {$ref: '#/components/schemas/ExportCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
@@ -453,8 +501,8 @@ paths:
   /v1/campaigns/{campaignId}/transactions/export:
     post:
       operationId: exportCampaignTransactions
-      tags: [exports]
-      summary: Export the ledgers of the cards of a campaign
+      tags: [Exports]
+      summary: Export campaign transactions
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -465,7 +513,7 @@ paths:
             schema: {$ref: '#/components/schemas/ExportCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
@@ -473,8 +521,8 @@ paths:
   /v1/exports:
     post:
       operationId: createExport
-      tags: [exports]
-      summary: Write objects to a file
+      tags: [Exports]
+      summary: Create an export
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -484,14 +532,14 @@ paths:
             schema: {$ref: '#/components/schemas/ExportCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
         default: {$ref: '#/components/responses/Error'}
     get:
       operationId: listExports
-      tags: [exports]
+      tags: [Exports]
       summary: List exports
       parameters:
         - $ref: '#/components/parameters/Limit'
@@ -504,7 +552,7 @@ paths:
         - $ref: '#/components/parameters/UpdatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ExportList'}
@@ -512,9 +560,9 @@ paths:
   /v1/exports/{exportId}:
     get:
       operationId: getExport
-      tags: [exports]
-      summary: Read an export, or its file
-      description: 'With the token of result.url the answer is the file, and no key is needed. Range gives a part of it, with status 206.'
+      tags: [Exports]
+      summary: Retrieve or download an export
+      description: 'With the token from `result.url`, returns the file and requires no API key. A `Range` request returns partial content with status 206.'
       parameters:
         - $ref: '#/components/parameters/ExportId'
         - $ref: '#/components/parameters/ExportToken'
@@ -522,7 +570,7 @@ paths:
         - $ref: '#/components/parameters/Range'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
@@ -531,7 +579,7 @@ paths:
             application/x-ndjson:
               schema: {type: string}
         '206':
-          description: A part of the file.
+          description: The requested byte range.
           content:
             text/csv:
               schema: {type: string}
@@ -540,31 +588,31 @@ paths:
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteExport
-      tags: [exports]
-      summary: Delete an export with its file
+      tags: [Exports]
+      summary: Delete an export and its file
       parameters:
         - $ref: '#/components/parameters/ExportId'
       responses:
-        '204': {description: Done.}
+        '204': {description: 'Success.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/requests:
     get:
       operationId: listRequests
-      tags: [requests]
-      summary: List requests
-      description: 'An addition to the Voucherify API. A change that is refused with release_required becomes one if it is sent with the header X-Scrip-Ask, whose value is the reason, percent-encoded: the answer is then release_requested, with its id as resource_id.'
+      tags: [Approvals]
+      summary: List approval requests
+      description: 'To request approval for a change that was rejected with `release_required`, resend it with a percent-encoded reason in the `X-Scrip-Ask` header. The response is a `release_requested` error whose `resource_id` is the ID of the approval request. *Scrip extension.*'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Requests'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: askForFile
-      tags: [requests]
-      summary: Ask for a file of the free codes of a campaign
-      description: 'An addition to the Voucherify API.'
+      tags: [Approvals]
+      summary: Request an export of unassigned codes
+      description: '*Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -574,7 +622,7 @@ paths:
             schema: {$ref: '#/components/schemas/FileRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Request'}
@@ -582,40 +630,40 @@ paths:
   /v1/requests/{requestId}:
     get:
       operationId: getRequest
-      tags: [requests]
-      summary: Read a request
-      description: 'An addition to the Voucherify API.'
+      tags: [Approvals]
+      summary: Retrieve an approval request
+      description: '*Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/AskedId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Request'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: withdrawRequest
-      tags: [requests]
-      summary: Take a request back
-      description: 'An addition to the Voucherify API.'
+      tags: [Approvals]
+      summary: Withdraw an approval request
+      description: '*Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/AskedId'
       responses:
-        '204': {description: Done.}
+        '204': {description: 'Success.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/requests/{requestId}/release:
     post:
       operationId: releaseRequest
-      tags: [requests]
-      summary: Release a request, and carry it out
-      description: 'An addition to the Voucherify API. For an owner or admin who has not asked for it, or a key that she has made.'
+      tags: [Approvals]
+      summary: Approve a request
+      description: 'Approves and executes the request. The approver must be an owner or admin other than the requester, or an API key created by such a user. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/AskedId'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Request'}
@@ -623,9 +671,9 @@ paths:
   /v1/requests/{requestId}/decline:
     post:
       operationId: declineRequest
-      tags: [requests]
-      summary: Decline a request
-      description: 'An addition to the Voucherify API.'
+      tags: [Approvals]
+      summary: Decline an approval request
+      description: '*Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/AskedId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -636,7 +684,7 @@ paths:
             schema: {$ref: '#/components/schemas/RequestDecline'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Request'}
@@ -644,15 +692,15 @@ paths:
   /v1/requests/{requestId}/file:
     get:
       operationId: getRequestedFile
-      tags: [requests]
-      summary: Load the file that was given
-      description: 'An addition to the Voucherify API. For who has asked, and nobody else.'
+      tags: [Approvals]
+      summary: Download an approved export
+      description: 'Only the requester can download the file. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/AskedId'
         - $ref: '#/components/parameters/ForSpreadsheet'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             text/csv:
               schema: {type: string}
@@ -660,14 +708,14 @@ paths:
   /v1/campaigns/{campaignId}/kept-codes:
     get:
       operationId: getKeptCodes
-      tags: [exports]
-      summary: Count the free codes of a campaign, and those that files keep
-      description: 'An addition to the Voucherify API.'
+      tags: [Exports]
+      summary: Count available and export-reserved codes
+      description: '*Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/KeptCodes'}
@@ -675,28 +723,28 @@ paths:
   /v1/campaigns/{campaignId}/kept-codes/{fileId}:
     delete:
       operationId: freeKeptCodes
-      tags: [exports]
-      summary: Let the codes of a file be handed out again
-      description: 'An addition to the Voucherify API.'
+      tags: [Exports]
+      summary: Release codes reserved by an export
+      description: '*Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - {name: fileId, in: path, required: true, schema: {type: string}}
       responses:
-        '204': {description: Done.}
+        '204': {description: 'Success.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/liability:
     get:
       operationId: getLiability
-      tags: [vouchers]
-      summary: What is owed on gift cards
-      description: 'An addition to the Voucherify API. What the cards held at two instants and what moved between them, by currency. An instant that is past gets the same answer for ever.'
+      tags: [Reports]
+      summary: Retrieve gift card liability
+      description: 'Returns opening and closing balances and the movements between them, per currency. Results for past times never change. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CampaignFilter'
-        - {name: from, in: query, schema: {type: string, format: date-time}, description: 'The instant of opening; without it, before the first card.'}
-        - {name: to, in: query, schema: {type: string, format: date-time}, description: 'The instant of closing, of which nothing is in it yet; without it, now.'}
+        - {name: from, in: query, schema: {type: string, format: date-time}, description: 'Start of the period. Defaults to before the first card was issued.'}
+        - {name: to, in: query, schema: {type: string, format: date-time}, description: 'End of the period, exclusive. Defaults to now.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Liability'}
@@ -704,9 +752,9 @@ paths:
   /v1/branches:
     post:
       operationId: putBranch
-      tags: [branches]
-      summary: Create a branch, or change the one with that source id
-      description: 'An addition to the Voucherify API.'
+      tags: [Stores and registers]
+      summary: Create or update a store
+      description: 'Updates the store with the same `source_id`, if there is one. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -716,16 +764,16 @@ paths:
             schema: {$ref: '#/components/schemas/BranchPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Branch'}
         default: {$ref: '#/components/responses/Error'}
     get:
       operationId: listBranches
-      tags: [branches]
-      summary: List branches
-      description: 'An addition to the Voucherify API. Also those that are closed.'
+      tags: [Stores and registers]
+      summary: List stores
+      description: 'Includes those that are closed. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Page'
@@ -739,7 +787,7 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BranchList'}
@@ -747,25 +795,25 @@ paths:
   /v1/branches/{branchId}:
     get:
       operationId: getBranch
-      tags: [branches]
-      summary: Read a branch
-      description: 'An addition to the Voucherify API.'
+      tags: [Stores and registers]
+      summary: Retrieve a store
+      description: '*Scrip extension.*'
       parameters:
-        - {name: branchId, in: path, required: true, schema: {type: string}, description: 'Its id or source id.'}
+        - {name: branchId, in: path, required: true, schema: {type: string}, description: 'The ID or source ID.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Branch'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateBranch
-      tags: [branches]
-      summary: Change or close a branch
-      description: 'An addition to the Voucherify API. What is absent stays. No sum of the past changes.'
+      tags: [Stores and registers]
+      summary: Update or close a store
+      description: 'Omitted fields are unchanged. Historical totals are not affected. *Scrip extension.*'
       parameters:
-        - {name: branchId, in: path, required: true, schema: {type: string}, description: 'Its id or source id.'}
+        - {name: branchId, in: path, required: true, schema: {type: string}, description: 'The ID or source ID.'}
       requestBody:
         required: true
         content:
@@ -773,7 +821,7 @@ paths:
             schema: {$ref: '#/components/schemas/BranchPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Branch'}
@@ -781,9 +829,9 @@ paths:
   /v1/tills:
     post:
       operationId: putTill
-      tags: [branches]
-      summary: Create a till, or change the one with that source id
-      description: 'An addition to the Voucherify API.'
+      tags: [Stores and registers]
+      summary: Create or update a register
+      description: 'Updates the register with the same `source_id`, if there is one. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -793,16 +841,16 @@ paths:
             schema: {$ref: '#/components/schemas/TillPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Till'}
         default: {$ref: '#/components/responses/Error'}
     get:
       operationId: listTills
-      tags: [branches]
-      summary: List tills
-      description: 'An addition to the Voucherify API. Also those that are closed.'
+      tags: [Stores and registers]
+      summary: List registers
+      description: 'Includes those that are closed. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Page'
@@ -816,7 +864,7 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TillList'}
@@ -824,25 +872,25 @@ paths:
   /v1/tills/{tillId}:
     get:
       operationId: getTill
-      tags: [branches]
-      summary: Read a till
-      description: 'An addition to the Voucherify API.'
+      tags: [Stores and registers]
+      summary: Retrieve a register
+      description: '*Scrip extension.*'
       parameters:
-        - {name: tillId, in: path, required: true, schema: {type: string}, description: 'Its id or source id.'}
+        - {name: tillId, in: path, required: true, schema: {type: string}, description: 'The ID or source ID.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Till'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateTill
-      tags: [branches]
-      summary: Change or close a till
-      description: 'An addition to the Voucherify API. What is absent stays. No sum of the past changes.'
+      tags: [Stores and registers]
+      summary: Update or close a register
+      description: 'Omitted fields are unchanged. Historical totals are not affected. *Scrip extension.*'
       parameters:
-        - {name: tillId, in: path, required: true, schema: {type: string}, description: 'Its id or source id.'}
+        - {name: tillId, in: path, required: true, schema: {type: string}, description: 'The ID or source ID.'}
       requestBody:
         required: true
         content:
@@ -850,7 +898,7 @@ paths:
             schema: {$ref: '#/components/schemas/TillPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Till'}
@@ -858,14 +906,14 @@ paths:
   /v1/campaigns/{campaignId}/branches:
     get:
       operationId: listBranchBudgets
-      tags: [branches]
-      summary: The branches of a campaign, with what each has taken of its limits
-      description: 'An addition to the Voucherify API.'
+      tags: [Stores and registers]
+      summary: List a campaign's limit usage by store
+      description: '*Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BranchBudgetList'}
@@ -873,14 +921,14 @@ paths:
   /v1/day-sums:
     get:
       operationId: getDaySums
-      tags: [branches]
-      summary: What was redeemed, sold and undone on a day, by branch and by till
-      description: 'An addition to the Voucherify API.'
+      tags: [Stores and registers]
+      summary: Retrieve daily totals
+      description: 'Returns one day''s redemptions, sales and reversals by store and register. *Scrip extension.*'
       parameters:
-        - {name: date, in: query, schema: {type: string, format: date}, description: 'A day of the project''s time zone; without it, today.'}
+        - {name: date, in: query, schema: {type: string, format: date}, description: 'A date in the project''s time zone. Defaults to today.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DaySums'}
@@ -888,15 +936,15 @@ paths:
   /v1/day-sums.csv:
     get:
       operationId: exportDaySums
-      tags: [branches]
-      summary: The sums of a day as a file
-      description: 'An addition to the Voucherify API. The first column says of what a row is the sum. Amounts have decimals.'
+      tags: [Stores and registers]
+      summary: Download daily totals
+      description: 'The first column identifies what each row totals. Amounts are in major units. *Scrip extension.*'
       parameters:
-        - {name: date, in: query, schema: {type: string, format: date}, description: 'A day of the project''s time zone; without it, today.'}
+        - {name: date, in: query, schema: {type: string, format: date}, description: 'A date in the project''s time zone. Defaults to today.'}
         - $ref: '#/components/parameters/ForSpreadsheet'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             text/csv:
               schema: {type: string}
@@ -904,12 +952,12 @@ paths:
   /v1/till/day:
     get:
       operationId: getTillDay
-      tags: [branches]
-      summary: The sums of today at the till of the caller
-      description: 'An addition to the Voucherify API. A member of the team who is at no till gets what she has done herself at none; such a key gets no rows.'
+      tags: [Stores and registers]
+      summary: Retrieve today's totals for your register
+      description: 'A user without a register gets their own activity outside any register. An API key without a register gets no rows. *Scrip extension.*'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DaySums'}
@@ -917,15 +965,15 @@ paths:
   /v1/discount-costs:
     get:
       operationId: getDiscountCosts
-      tags: [campaigns]
-      summary: What discounts have cost on some days, by campaign
-      description: 'An addition to the Voucherify API. Days are those of the project''s time zone, and at most 400.'
+      tags: [Reports]
+      summary: List discount costs by campaign
+      description: 'Covers up to 400 days, in the project''s time zone. *Scrip extension.*'
       parameters:
-        - {name: from, in: query, schema: {type: string, format: date}, description: 'The first day; without it, 29 before the last.'}
-        - {name: to, in: query, schema: {type: string, format: date}, description: 'The last day; without it, today.'}
+        - {name: from, in: query, schema: {type: string, format: date}, description: 'The first day. Defaults to 29 days before the last.'}
+        - {name: to, in: query, schema: {type: string, format: date}, description: 'The last day. Defaults to today.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DiscountCosts'}
@@ -933,17 +981,17 @@ paths:
   /v1/liability/cards:
     get:
       operationId: listOwedCards
-      tags: [vouchers]
-      summary: The gift cards that had money at an instant
-      description: 'An addition to the Voucherify API. The newest first, also those that were spent or deleted since. All pages sum up to the closing of GET /v1/liability. A page may have fewer cards than were asked for though there are more.'
+      tags: [Reports]
+      summary: List outstanding gift card balances
+      description: 'Returns the cards that had a balance at the given time, newest first, including those since spent or deleted. The balances on all pages add up to `closing` in `GET /v1/liability`. A page can be shorter than `limit` even when more follow. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CampaignFilter'
-        - {name: to, in: query, schema: {type: string, format: date-time}, description: 'The instant of closing, of which nothing is in it yet; without it, now.'}
+        - {name: to, in: query, schema: {type: string, format: date-time}, description: 'End of the period, exclusive. Defaults to now.'}
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Cursor'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OwedCards'}
@@ -951,16 +999,16 @@ paths:
   /v1/liability/cards.csv:
     get:
       operationId: exportOwedCards
-      tags: [vouchers]
-      summary: All gift cards that had money at an instant, as a stream
-      description: 'An addition to the Voucherify API. The column Owed has decimals, and sums up to the closing of GET /v1/liability in each currency. Who may not list codes whole gets their last four characters.'
+      tags: [Reports]
+      summary: Download outstanding gift card balances
+      description: 'Streams the cards that had a balance at the given time. The `Owed` column is in major units and adds up to `closing` in `GET /v1/liability` for each currency. Without permission to list full codes, only the last four characters are shown. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CampaignFilter'
-        - {name: to, in: query, schema: {type: string, format: date-time}, description: 'The instant of closing, of which nothing is in it yet; without it, now.'}
+        - {name: to, in: query, schema: {type: string, format: date-time}, description: 'End of the period, exclusive. Defaults to now.'}
         - $ref: '#/components/parameters/ForSpreadsheet'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             text/csv:
               schema: {type: string}
@@ -968,9 +1016,9 @@ paths:
   /v1/vouchers/{code}/timeline:
     get:
       operationId: listVoucherTimeline
-      tags: [vouchers]
-      summary: Everything that happened to a voucher
-      description: 'An addition to the Voucherify API.'
+      tags: [Vouchers]
+      summary: Retrieve a voucher's timeline
+      description: '*Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Code'
         - $ref: '#/components/parameters/Limit'
@@ -983,7 +1031,7 @@ paths:
         - $ref: '#/components/parameters/UpdatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EventList'}
@@ -991,9 +1039,9 @@ paths:
   /v1/vouchers/{code}/validate:
     post:
       operationId: validateVoucher
-      tags: [validations]
-      summary: Validate one voucher (older form)
-      description: 'An unknown code answers 200 with valid: false.'
+      tags: [Validations]
+      summary: Validate a voucher (legacy)
+      description: 'An unknown code returns 200 with `valid: false`.'
       parameters:
         - $ref: '#/components/parameters/Code'
         - $ref: '#/components/parameters/TrackingId'
@@ -1006,7 +1054,7 @@ paths:
             schema: {$ref: '#/components/schemas/OlderRedeemRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/VoucherValidation'}
@@ -1014,8 +1062,8 @@ paths:
   /v1/vouchers/{code}/redemption:
     get:
       operationId: listVoucherRedemptions
-      tags: [redemptions]
-      summary: Redemptions and rollbacks of a voucher
+      tags: [Redemptions]
+      summary: List a voucher's redemptions and rollbacks
       parameters:
         - $ref: '#/components/parameters/Code'
         - $ref: '#/components/parameters/Limit'
@@ -1028,15 +1076,15 @@ paths:
         - $ref: '#/components/parameters/UpdatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/VoucherRedemptionList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: redeemVoucher
-      tags: [redemptions]
-      summary: Redeem one voucher (older form)
+      tags: [Redemptions]
+      summary: Redeem a voucher (legacy)
       parameters:
         - $ref: '#/components/parameters/Code'
         - $ref: '#/components/parameters/TrackingId'
@@ -1051,7 +1099,7 @@ paths:
             schema: {$ref: '#/components/schemas/OlderRedeemRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {anyOf: [{$ref: '#/components/schemas/Redemption'}, {$ref: '#/components/schemas/RedemptionMinimal'}]}
@@ -1059,7 +1107,7 @@ paths:
   /v1/campaigns:
     get:
       operationId: listCampaigns
-      tags: [campaigns]
+      tags: [Campaigns]
       summary: List campaigns
       parameters:
         - $ref: '#/components/parameters/Consistency'
@@ -1076,7 +1124,7 @@ paths:
         - $ref: '#/components/parameters/CampaignTypeFilter'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CampaignList'}
@@ -1084,9 +1132,9 @@ paths:
     post:
       operationId: createCampaign
       x-voucherify-omits: [metadata, vouchers_count]
-      tags: [campaigns]
+      tags: [Campaigns]
       summary: Create a campaign
-      description: 'With more than one voucher the answer says vouchers_generation_status: IN_PROGRESS and the codes come from a job.'
+      description: 'If you request more than one voucher, a job generates the codes and `vouchers_generation_status` is `IN_PROGRESS`.'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -1096,7 +1144,7 @@ paths:
             schema: {$ref: '#/components/schemas/CampaignCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Campaign'}
@@ -1104,22 +1152,23 @@ paths:
   /v1/campaigns/{campaignId}:
     get:
       operationId: getCampaign
-      tags: [campaigns]
-      summary: Read a campaign by id or name
+      tags: [Campaigns]
+      summary: Retrieve a campaign
       parameters:
         - $ref: '#/components/parameters/Consistency'
         - $ref: '#/components/parameters/CampaignId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Campaign'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateCampaign
-      tags: [campaigns]
-      summary: Change a campaign; null clears a field
+      tags: [Campaigns]
+      summary: Update a campaign
+      description: 'Set a field to `null` to clear it.'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
       requestBody:
@@ -1129,21 +1178,21 @@ paths:
             schema: {$ref: '#/components/schemas/CampaignUpdate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Campaign'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteCampaign
-      tags: [campaigns]
+      tags: [Campaigns]
       summary: Delete a campaign and its vouchers
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/Force'
       responses:
         '202':
-          description: A job was made; nothing of the campaign can be redeemed any more.
+          description: The deletion job was created. The campaign can no longer be redeemed.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -1151,9 +1200,9 @@ paths:
   /v1/campaigns/{campaignId}/enable:
     post:
       operationId: enableCampaign
-      tags: [campaigns]
+      tags: [Campaigns]
       summary: Enable a campaign
-      description: 'Once acknowledged it holds for every later answer.'
+      description: Takes effect before the response is sent.
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -1164,7 +1213,7 @@ paths:
             schema: {type: object}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Campaign'}
@@ -1172,9 +1221,9 @@ paths:
   /v1/campaigns/{campaignId}/disable:
     post:
       operationId: disableCampaign
-      tags: [campaigns]
+      tags: [Campaigns]
       summary: Disable a campaign
-      description: 'Once acknowledged it holds for every later answer.'
+      description: Takes effect before the response is sent.
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -1185,7 +1234,7 @@ paths:
             schema: {type: object}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Campaign'}
@@ -1193,14 +1242,14 @@ paths:
   /v1/campaigns/{campaignId}/summary:
     get:
       operationId: getCampaignSummary
-      tags: [campaigns]
-      summary: Counts of a campaign
+      tags: [Reports]
+      summary: Retrieve a campaign summary
       parameters:
         - $ref: '#/components/parameters/CampaignId'
-        - {name: defaults, in: query, schema: {type: string, enum: [scrip, voucherify]}, description: 'Ours. In whose form the answer is; without it the defaults of the project say so.'}
+        - {name: defaults, in: query, schema: {type: string, enum: [scrip, voucherify]}, description: 'The response format. Defaults to the project''s `defaults` setting. *Scrip extension.*'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {oneOf: [{$ref: '#/components/schemas/CampaignSummary'}, {$ref: '#/components/schemas/CampaignTotals'}]}
@@ -1208,14 +1257,14 @@ paths:
   /v1/campaigns/{campaignId}/live:
     get:
       operationId: getCampaignLive
-      tags: [campaigns]
-      summary: A campaign as it goes
-      description: 'An addition to the Voucherify API. For a screen that shows a sale: who asks twice a second is late by a second at most, and has the last two minutes after a pause, too.'
+      tags: [Reports]
+      summary: Retrieve live campaign statistics
+      description: 'Intended for dashboards. Polling twice a second keeps the data at most one second old. Every response covers the last two minutes. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CampaignLive'}
@@ -1223,18 +1272,18 @@ paths:
   /v1/overview/campaigns:
     get:
       operationId: getCampaignOverview
-      tags: [campaigns]
-      summary: How campaigns are going
-      description: 'An addition to the Voucherify API. Running campaigns come first, and among them those that need somebody; then scheduled and paused ones, drafts, and those that have ended.'
+      tags: [Reports]
+      summary: List campaign progress
+      description: 'Lists running campaigns first, starting with those that need attention, then scheduled, paused, draft and expired campaigns. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Page'
-        - {name: state, in: query, schema: {type: string, enum: [running, scheduled, paused, draft, ended, open]}, description: 'open is all but ended.'}
+        - {name: state, in: query, schema: {type: string, enum: [running, scheduled, paused, draft, ended, open]}, description: '`open` matches every state except `ended`.'}
         - {name: campaign_type, in: query, schema: {type: string, enum: [DISCOUNT_COUPONS, GIFT_VOUCHERS, LOYALTY_PROGRAM, PROMOTION, REFERRAL_PROGRAM]}}
-        - {name: search, in: query, schema: {type: string}, description: 'The id, or a part of the name, the description or the category. For who may list codes, a whole code of the campaign, too.'}
+        - {name: search, in: query, schema: {type: string}, description: 'Matches the ID, or part of the name, description or category. With permission to list codes, also matches a complete code.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CampaignOverview'}
@@ -1242,12 +1291,12 @@ paths:
   /v1/overview/week:
     get:
       operationId: getWeekOverview
-      tags: [campaigns]
-      summary: This week beside the last one
-      description: 'An addition to the Voucherify API. Both begin on Monday and end at the same minute of the same day, by the clocks of the project.'
+      tags: [Reports]
+      summary: Compare this week with last week
+      description: 'Both periods start on Monday and end on the same weekday and minute, in the project''s time zone. *Scrip extension.*'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WeekOverview'}
@@ -1255,16 +1304,16 @@ paths:
   /v1/campaigns/{campaignId}/report:
     get:
       operationId: getCampaignReport
-      tags: [campaigns]
-      summary: What happened in a campaign, by day
-      description: 'An addition to the Voucherify API. Days are those of the clocks of the project. The sums are those of an export of the same days.'
+      tags: [Reports]
+      summary: Retrieve a daily campaign report
+      description: 'Days are in the project''s time zone. Totals match an export of the same days. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
-        - {name: from, in: query, schema: {type: string, format: date}, description: 'The first day; without it, thirty days are shown.'}
-        - {name: to, in: query, schema: {type: string, format: date}, description: 'The last day, whole; without it, today. At most 400 days.'}
+        - {name: from, in: query, schema: {type: string, format: date}, description: 'The first day. By default, the report covers 30 days.'}
+        - {name: to, in: query, schema: {type: string, format: date}, description: 'The last day, inclusive. Defaults to today. The maximum range is 400 days.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CampaignReport'}
@@ -1272,9 +1321,9 @@ paths:
   /v1/campaigns/{campaignId}/preflight:
     post:
       operationId: preflightCampaign
-      tags: [campaigns]
-      summary: What would come of a campaign, or of a change of one
-      description: 'An addition to the Voucherify API. The most that it can cost, how easily its codes are guessed, and what else applies to the same carts when it starts. Changes nothing.'
+      tags: [Campaigns]
+      summary: Preview a campaign or an update
+      description: 'Returns the maximum cost, how guessable the codes are, and the other offers that will apply to the same carts at launch. Has no side effects. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
       requestBody:
@@ -1284,7 +1333,7 @@ paths:
             schema: {$ref: '#/components/schemas/PreflightRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Preflight'}
@@ -1292,14 +1341,14 @@ paths:
   /v1/codes.csv:
     get:
       operationId: exportCodes
-      tags: [vouchers]
-      summary: All codes of the project as a stream
-      description: 'An addition to the Voucherify API. The columns are those that the import reads, with the terms of each code and of its campaign.'
+      tags: [Exports]
+      summary: Download all codes
+      description: 'Streams the project''s codes in the import format, including the terms of each code and its campaign. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/ForSpreadsheet'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             text/csv:
               schema: {type: string}
@@ -1307,15 +1356,15 @@ paths:
   /v1/campaigns/{campaignId}/codes.csv:
     get:
       operationId: exportCampaignCodes
-      tags: [campaigns]
-      summary: All codes of a campaign as a stream
-      description: 'An addition to the Voucherify API. The columns are those that the import reads, with the terms of each code.'
+      tags: [Exports]
+      summary: Download a campaign's codes
+      description: 'Streams the codes in the import format, including the terms of each code. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/ForSpreadsheet'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             text/csv:
               schema: {type: string}
@@ -1323,9 +1372,9 @@ paths:
   /v1/campaigns/{campaignId}/vouchers:
     post:
       operationId: generateVouchers
-      tags: [campaigns]
-      summary: Add generated vouchers
-      description: 'One voucher answers 200 with it, several answer 202 with a job.'
+      tags: [Campaigns]
+      summary: Generate vouchers
+      description: Returns 200 with the voucher if you request one, or 202 with a job if you request several.
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/VouchersCount'
@@ -1337,12 +1386,12 @@ paths:
             schema: {$ref: '#/components/schemas/GenerateRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
         '202':
-          description: A job was made.
+          description: The job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -1350,8 +1399,8 @@ paths:
   /v1/campaigns/{campaignId}/vouchers/{code}:
     post:
       operationId: addVoucher
-      tags: [campaigns]
-      summary: Add a voucher with this code
+      tags: [Campaigns]
+      summary: Add a voucher to a campaign
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/Code'
@@ -1363,7 +1412,7 @@ paths:
             schema: {$ref: '#/components/schemas/GenerateRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
@@ -1371,7 +1420,7 @@ paths:
   /v1/campaigns/{campaignId}/import:
     post:
       operationId: importCampaignVouchers
-      tags: [campaigns]
+      tags: [Code imports]
       summary: Import codes into a campaign from JSON
       parameters:
         - $ref: '#/components/parameters/CampaignId'
@@ -1391,12 +1440,12 @@ paths:
             schema: {type: array, items: {$ref: '#/components/schemas/VoucherCreate'}}
       responses:
         '200':
-          description: With dry=true. Nothing was created.
+          description: 'The result of a dry run (`dry=true`). Nothing was created.'
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportReport'}
         '202':
-          description: A job was made.
+          description: The job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -1404,7 +1453,7 @@ paths:
   /v1/campaigns/{campaignId}/importCSV:
     post:
       operationId: importCampaignVouchersCSV
-      tags: [campaigns]
+      tags: [Code imports]
       summary: Import codes into a campaign from a CSV file
       parameters:
         - $ref: '#/components/parameters/CampaignId'
@@ -1424,12 +1473,12 @@ paths:
             schema: {$ref: '#/components/schemas/CSVUpload'}
       responses:
         '200':
-          description: With dry=true. Nothing was created.
+          description: 'The result of a dry run (`dry=true`). Nothing was created.'
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportReport'}
         '202':
-          description: A job was made; the file is on disk.
+          description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -1437,9 +1486,9 @@ paths:
   /v1/validations:
     post:
       operationId: validate
-      tags: [validations]
-      summary: Would this redeem?
-      description: 'HTTP 200 also when the answer is no. Nothing is changed.'
+      tags: [Validations]
+      summary: Validate codes
+      description: Checks whether a redemption would succeed, without redeeming. Returns 200 even if a code is declined.
       parameters:
         - $ref: '#/components/parameters/Prefer'
         - $ref: '#/components/parameters/Dry'
@@ -1451,7 +1500,7 @@ paths:
             schema: {$ref: '#/components/schemas/RedeemRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {anyOf: [{$ref: '#/components/schemas/ValidationResponse'}, {$ref: '#/components/schemas/ValidationResponseMinimal'}]}
@@ -1459,9 +1508,9 @@ paths:
   /v1/explain:
     post:
       operationId: explain
-      tags: [validations]
-      summary: Why, or why not
-      description: 'An addition to the Voucherify API. Runs the same checks as a redemption and lists each in the order of precedence, actual against wanted; now asks for another instant. Nothing is changed.'
+      tags: [Validations]
+      summary: Explain a validation
+      description: 'Runs the checks of a redemption and lists them in order of precedence, with actual and required values. Set `now` to simulate another time. Has no side effects. *Scrip extension.*'
       requestBody:
         required: true
         content:
@@ -1469,7 +1518,7 @@ paths:
             schema: {$ref: '#/components/schemas/RedeemRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ExplainResponse'}
@@ -1477,15 +1526,15 @@ paths:
   /v1/prospects/{offerId}:
     get:
       operationId: getProspect
-      tags: [validations]
-      summary: What would refuse a code, whatever is bought
-      description: 'An addition to the Voucherify API. checks has only those that fail now with any order and in any branch; terms has what the code asks of a sale. Needs the scope try, too, and with a customer the scope customers.'
+      tags: [Validations]
+      summary: Check a code without an order
+      description: '`checks` lists only the checks that currently fail for every order and store. `terms` lists the purchase requirements. Also requires the `try` scope, and the `customers` scope if you specify a customer. *Scrip extension.*'
       parameters:
-        - {name: offerId, in: path, required: true, schema: {type: string}, description: 'The id of a code, or a campaign for a code that it could give.'}
-        - {name: customer, in: query, schema: {type: string}, description: 'The id or source_id. Without it, what is asked of a customer is left out.'}
+        - {name: offerId, in: path, required: true, schema: {type: string}, description: 'A voucher ID, or a campaign to check a code that it would issue.'}
+        - {name: customer, in: query, schema: {type: string}, description: 'The customer''s ID or source ID. If omitted, customer conditions are skipped.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ExplainedRedeemable'}
@@ -1493,9 +1542,9 @@ paths:
   /v1/find:
     post:
       operationId: find
-      tags: [events]
-      summary: What a text leads to
-      description: 'An addition to the Voucherify API. Finds codes, customers, orders, redemptions, campaigns and refused requests, the most certain first, at most 8 of a kind. People find what their role may read.'
+      tags: [Search]
+      summary: Search across resources
+      description: 'Searches codes, customers, orders, redemptions, campaigns and declined requests. Returns up to 8 of each type, best match first. Users see only what their role can read. *Scrip extension.*'
       requestBody:
         required: true
         content:
@@ -1503,7 +1552,7 @@ paths:
             schema: {$ref: '#/components/schemas/FindRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/FoundList'}
@@ -1511,7 +1560,7 @@ paths:
   /v1/redemptions:
     get:
       operationId: listRedemptions
-      tags: [redemptions]
+      tags: [Redemptions]
       summary: List redemptions
       parameters:
         - $ref: '#/components/parameters/Consistency'
@@ -1531,21 +1580,21 @@ paths:
         - $ref: '#/components/parameters/CustomerFilter'
         - $ref: '#/components/parameters/VoucherFilter'
         - $ref: '#/components/parameters/OrderFilter'
-        - {name: with_rollbacks, in: query, schema: {type: boolean}, description: 'An addition to the Voucherify API. Lists the rollbacks, too, each at its own date. Not together with status.'}
+        - {name: with_rollbacks, in: query, schema: {type: boolean}, description: 'Includes rollbacks, each at its own date. Cannot be combined with `status`. *Scrip extension.*'}
         - $ref: '#/components/parameters/CreatedAfter'
         - $ref: '#/components/parameters/CreatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RedemptionList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: redeem
-      tags: [redemptions]
-      summary: Redeem
-      description: 'A success is on disk before it is sent. A refusal is 4xx with its key. 504 outcome_unknown: ask again with the same Idempotency-Key.'
+      tags: [Redemptions]
+      summary: Redeem codes
+      description: 'A successful redemption is durable before the response is sent. A declined one returns a 4xx status with an error key. After 504 `outcome_unknown`, retry with the same `Idempotency-Key`.'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/Prefer'
@@ -1558,7 +1607,7 @@ paths:
             schema: {$ref: '#/components/schemas/RedeemRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {anyOf: [{$ref: '#/components/schemas/RedeemResponse'}, {$ref: '#/components/schemas/RedeemResponseMinimal'}]}
@@ -1566,9 +1615,9 @@ paths:
   /v1/redemptions/batch:
     post:
       operationId: redeemBatch
-      tags: [redemptions]
-      summary: Redeem many, each for itself
-      description: 'An addition to the Voucherify API. One result for each item, in order, with the status that it would have alone: a 200 may hold nothing but refusals. A key that occurs twice is decided once. At most 8 MiB; a large batch may wait for others before it is begun, or is refused as a whole with 429 and nothing done.'
+      tags: [Redemptions]
+      summary: Redeem a batch
+      description: 'Processes independent redemptions and returns one result per item, in order, each with its own status. The batch returns 200 even if every item is declined. Items with the same idempotency key are processed once. The body is limited to 8 MiB. A large batch may be queued behind others, or rejected with 429 before any item is processed. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/NotDry'
         - $ref: '#/components/parameters/Prefer'
@@ -1579,7 +1628,7 @@ paths:
             schema: {$ref: '#/components/schemas/BatchRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {anyOf: [{$ref: '#/components/schemas/BatchResponse'}, {$ref: '#/components/schemas/BatchResponseMinimal'}]}
@@ -1587,14 +1636,14 @@ paths:
   /v1/redemptions/{redemptionId}:
     get:
       operationId: getRedemption
-      tags: [redemptions]
-      summary: Read a redemption, rollback or return
+      tags: [Redemptions]
+      summary: Retrieve a redemption, rollback or return
       parameters:
         - $ref: '#/components/parameters/Consistency'
         - $ref: '#/components/parameters/RedemptionId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {oneOf: [{$ref: '#/components/schemas/Redemption'}, {$ref: '#/components/schemas/Rollback'}, {$ref: '#/components/schemas/Return'}]}
@@ -1602,8 +1651,9 @@ paths:
   /v1/redemptions/{redemptionId}/rollback:
     post:
       operationId: rollback
-      tags: [redemptions]
-      summary: Give back a redemption, whole or in part
+      tags: [Refunds]
+      summary: Roll back a redemption
+      description: 'Reverses a redemption in full or in part.'
       parameters:
         - $ref: '#/components/parameters/NotDry'
         - $ref: '#/components/parameters/RedemptionId'
@@ -1618,7 +1668,7 @@ paths:
             schema: {$ref: '#/components/schemas/RollbackRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Rollback'}
@@ -1626,8 +1676,8 @@ paths:
   /v1/redemptions/{redemptionId}/rollbacks:
     post:
       operationId: rollbackStack
-      tags: [redemptions]
-      summary: Give back a redemption (stack form)
+      tags: [Refunds]
+      summary: Roll back a stacked redemption
       parameters:
         - $ref: '#/components/parameters/NotDry'
         - $ref: '#/components/parameters/RedemptionId'
@@ -1642,7 +1692,7 @@ paths:
             schema: {$ref: '#/components/schemas/RollbackRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RollbacksResponse'}
@@ -1650,9 +1700,9 @@ paths:
   /v1/redemptions/{redemptionId}/returns:
     post:
       operationId: returnGoods
-      tags: [redemptions]
-      summary: Take goods of an order back
-      description: 'An addition to the Voucherify API. Says what the customer gets for goods that came back, and gives gift cards and budgets theirs. The codes stay used.'
+      tags: [Refunds]
+      summary: Return items
+      description: 'Calculates the refund for returned items, and restores the corresponding gift card balances and budgets. The codes remain used. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Dry'
         - $ref: '#/components/parameters/RedemptionId'
@@ -1664,7 +1714,7 @@ paths:
             schema: {$ref: '#/components/schemas/ReturnRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Return'}
@@ -1672,7 +1722,7 @@ paths:
   /v1/customers:
     get:
       operationId: listCustomers
-      tags: [customers]
+      tags: [Customers]
       summary: List customers
       parameters:
         - $ref: '#/components/parameters/Consistency'
@@ -1687,13 +1737,13 @@ paths:
         - $ref: '#/components/parameters/EmailFilter'
         - $ref: '#/components/parameters/NameFilter'
         - $ref: '#/components/parameters/CityFilter'
-        - {name: segment_id, in: query, schema: {type: string}, description: 'The id or the name of a segment. A page may then be shorter than limit, and total is an estimate.'}
+        - {name: segment_id, in: query, schema: {type: string}, description: 'A segment ID or name. With this filter, pages can be shorter than `limit` and `total` is an estimate.'}
         - $ref: '#/components/parameters/StartingAfter'
         - $ref: '#/components/parameters/CreatedAfter'
         - $ref: '#/components/parameters/CreatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CustomerList'}
@@ -1701,8 +1751,9 @@ paths:
     post:
       operationId: createCustomer
       x-voucherify-omits: [assets, metadata]
-      tags: [customers]
-      summary: Create a customer, or update the one with the id, source_id, e-mail address or phone
+      tags: [Customers]
+      summary: Create or update a customer
+      description: 'Updates the customer with the same ID, source ID, email address or phone number, if there is one.'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -1712,7 +1763,7 @@ paths:
             schema: {$ref: '#/components/schemas/CustomerRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Customer'}
@@ -1720,22 +1771,23 @@ paths:
   /v1/customers/{customerId}:
     get:
       operationId: getCustomer
-      tags: [customers]
-      summary: Read a customer by id or source_id
+      tags: [Customers]
+      summary: Retrieve a customer
       parameters:
         - $ref: '#/components/parameters/Consistency'
         - $ref: '#/components/parameters/CustomerId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Customer'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateCustomer
-      tags: [customers]
-      summary: Change a customer; null clears a field
+      tags: [Customers]
+      summary: Update a customer
+      description: 'Set a field to `null` to clear it.'
       parameters:
         - $ref: '#/components/parameters/CustomerId'
       requestBody:
@@ -1745,29 +1797,29 @@ paths:
             schema: {$ref: '#/components/schemas/CustomerUpdate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Customer'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteCustomer
-      tags: [customers]
+      tags: [Customers]
       summary: Delete a customer
       parameters:
         - $ref: '#/components/parameters/CustomerId'
       responses:
-        '204': {description: Deleted; its profile cannot be read any more.}
+        '204': {description: 'The customer was deleted and their profile is no longer readable.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/consents:
     get:
       operationId: listConsents
-      tags: [customers]
-      summary: List what customers can agree to
-      description: 'Consents are the booleans in the metadata schema of customers.'
+      tags: [Customers]
+      summary: List consents
+      description: Consents are the boolean properties of the customer metadata schema.
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Consents'}
@@ -1775,9 +1827,9 @@ paths:
   /v1/customers/{customerId}/consents:
     put:
       operationId: updateConsents
-      tags: [customers]
-      summary: Keep what a customer agrees to
-      description: 'They become metadata of the customer.'
+      tags: [Customers]
+      summary: Update a customer's consents
+      description: 'Consents are stored in the customer''s metadata.'
       parameters:
         - $ref: '#/components/parameters/CustomerId'
       requestBody:
@@ -1786,21 +1838,21 @@ paths:
           application/json:
             schema: {type: object, additionalProperties: {type: boolean}}
       responses:
-        '204': {description: Kept.}
+        '204': {description: 'The consents were saved.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/customers/{customerId}/permanent-deletion:
     post:
       operationId: deleteCustomerPermanently
       x-voucherify-omits: [customer_events, order_events]
-      tags: [customers]
-      summary: Delete a customer, with an answer
-      description: 'The same as DELETE of the customer.'
+      tags: [Customers]
+      summary: Delete a customer permanently
+      description: 'Same as `DELETE /v1/customers/{customerId}`, but returns a confirmation.'
       parameters:
         - $ref: '#/components/parameters/CustomerId'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200':
-          description: Deleted; its profile cannot be read any more.
+          description: The customer was deleted and their profile is no longer readable.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PermanentDeletion'}
@@ -1808,8 +1860,8 @@ paths:
   /v1/customers/{customerId}/redeemables:
     get:
       operationId: listCustomerRedeemables
-      tags: [customers]
-      summary: The codes in the wallet of a customer
+      tags: [Customers]
+      summary: List a customer's codes
       parameters:
         - $ref: '#/components/parameters/CustomerId'
         - $ref: '#/components/parameters/Limit'
@@ -1826,7 +1878,7 @@ paths:
         - $ref: '#/components/parameters/CreatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RedeemableList'}
@@ -1834,8 +1886,8 @@ paths:
   /v1/customers/{customerId}/activity:
     get:
       operationId: listCustomerActivity
-      tags: [customers]
-      summary: What happened to a customer
+      tags: [Customers]
+      summary: List customer activity
       parameters:
         - $ref: '#/components/parameters/CustomerId'
         - $ref: '#/components/parameters/Limit'
@@ -1847,15 +1899,15 @@ paths:
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
         - $ref: '#/components/parameters/StartingAfterId'
-        - {name: type, in: query, schema: {type: string}, description: 'The type of an event, as voucher.published.'}
-        - {name: campaign_type, in: query, schema: {type: string}, description: 'Only what is about a campaign of this type, as LOYALTY_PROGRAM.'}
-        - {name: category, in: query, schema: {type: string}, description: 'ACTION is what the customer did, EFFECT all the rest.'}
+        - {name: type, in: query, schema: {type: string}, description: 'An event type, such as `voucher.published`.'}
+        - {name: campaign_type, in: query, schema: {type: string}, description: 'Only return activity for campaigns of this type, such as `LOYALTY_PROGRAM`.'}
+        - {name: category, in: query, schema: {type: string}, description: '`ACTION` matches the customer''s own actions, and `EFFECT` everything else.'}
         - {name: campaign_id, in: query, schema: {type: string}}
         - {name: start_date, in: query, schema: {type: string, format: date-time}}
-        - {name: end_date, in: query, schema: {type: string, format: date-time}, description: Exclusive.}
+        - {name: end_date, in: query, schema: {type: string, format: date-time}, description: 'The upper bound, exclusive.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EventList'}
@@ -1863,8 +1915,8 @@ paths:
   /v1/customers/{customerId}/activities:
     get:
       operationId: listCustomerActivities
-      tags: [customers]
-      summary: The same under its older path
+      tags: [Customers]
+      summary: List activity (legacy)
       parameters:
         - $ref: '#/components/parameters/CustomerId'
         - $ref: '#/components/parameters/Limit'
@@ -1876,15 +1928,15 @@ paths:
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
         - $ref: '#/components/parameters/StartingAfterId'
-        - {name: type, in: query, schema: {type: string}, description: 'The type of an event, as voucher.published.'}
-        - {name: campaign_type, in: query, schema: {type: string}, description: 'Only what is about a campaign of this type, as LOYALTY_PROGRAM.'}
-        - {name: category, in: query, schema: {type: string}, description: 'ACTION is what the customer did, EFFECT all the rest.'}
+        - {name: type, in: query, schema: {type: string}, description: 'An event type, such as `voucher.published`.'}
+        - {name: campaign_type, in: query, schema: {type: string}, description: 'Only return activity for campaigns of this type, such as `LOYALTY_PROGRAM`.'}
+        - {name: category, in: query, schema: {type: string}, description: '`ACTION` matches the customer''s own actions, and `EFFECT` everything else.'}
         - {name: campaign_id, in: query, schema: {type: string}}
         - {name: start_date, in: query, schema: {type: string, format: date-time}}
-        - {name: end_date, in: query, schema: {type: string, format: date-time}, description: Exclusive.}
+        - {name: end_date, in: query, schema: {type: string, format: date-time}, description: 'The upper bound, exclusive.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EventList'}
@@ -1892,9 +1944,9 @@ paths:
   /v1/customers/{customerId}/merge:
     post:
       operationId: mergeCustomers
-      tags: [customers]
-      summary: Make two customers one
-      description: 'An addition to the Voucherify API. The customer of the path stays; ids and names of the other lead there from then on, and limits count both as one. It cannot be undone.'
+      tags: [Customers]
+      summary: Merge customers
+      description: 'Merges another customer into the one in the path. The other customer''s IDs and identifiers then resolve to this one, and limits count both together. This cannot be undone. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CustomerId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -1905,7 +1957,7 @@ paths:
             schema: {$ref: '#/components/schemas/CustomerMerge'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Customer'}
@@ -1913,7 +1965,7 @@ paths:
   /v1/publications:
     get:
       operationId: listPublications
-      tags: [publications]
+      tags: [Publications]
       summary: List publications
       parameters:
         - $ref: '#/components/parameters/Limit'
@@ -1928,13 +1980,13 @@ paths:
         - $ref: '#/components/parameters/CustomerFilter'
         - $ref: '#/components/parameters/VoucherFilter'
         - $ref: '#/components/parameters/ResultFilter'
-        - {name: source_id, in: query, schema: {type: string}, description: 'What the caller called the publication.'}
+        - {name: source_id, in: query, schema: {type: string}, description: 'Your identifier for the publication.'}
         - $ref: '#/components/parameters/CreatedAfter'
         - $ref: '#/components/parameters/CreatedBefore'
         - {name: voucher_type, in: query, schema: {type: string, enum: [discount, gift, loyalty, lucky_draw]}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PublicationList'}
@@ -1942,12 +1994,12 @@ paths:
     post:
       operationId: createPublication
       x-voucherify-omits: [metadata]
-      tags: [publications]
-      summary: Give a customer a code, or several of a campaign
-      description: 'A code of a campaign becomes the customer''s, and is nobody else''s. The same source_id is answered with the same publication.'
+      tags: [Publications]
+      summary: Assign codes to a customer
+      description: 'Assigns a specific code, or one or more codes from a campaign. A campaign code is assigned to only one customer. Repeating a `source_id` returns the original publication.'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
-        - {name: join_once, in: query, schema: {type: boolean}, description: 'A customer who has a code of the campaign gets that code again.'}
+        - {name: join_once, in: query, schema: {type: boolean}, description: 'If the customer already has a code from the campaign, returns that code.'}
       requestBody:
         required: true
         content:
@@ -1955,7 +2007,7 @@ paths:
             schema: {$ref: '#/components/schemas/PublicationCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Publication'}
@@ -1963,20 +2015,20 @@ paths:
   /v1/publications/create:
     get:
       operationId: createPublicationByGet
-      tags: [publications]
-      summary: The same by GET
-      description: 'It changes something, so a program that follows links must not reach it. Values of metadata are texts.'
+      tags: [Publications]
+      summary: Assign codes using GET
+      description: This request has side effects, so keep its URL away from crawlers and link previews. Metadata values are strings.
       parameters:
         - {name: customer, in: query, style: deepObject, explode: true, schema: {$ref: '#/components/schemas/CustomerRequest'}}
         - {name: campaign, in: query, style: deepObject, explode: true, schema: {type: object, properties: {name: {type: string}, count: {type: integer}}}}
-        - {name: voucher, in: query, schema: {type: string}, description: A code.}
+        - {name: voucher, in: query, schema: {type: string}, description: 'A voucher code.'}
         - {name: channel, in: query, schema: {type: string}}
         - {name: metadata, in: query, style: deepObject, explode: true, schema: {type: object}}
-        - {name: source_id, in: query, schema: {type: string}, description: 'What the caller called the publication.'}
-        - {name: join_once, in: query, schema: {type: boolean}, description: 'A customer who has a code of the campaign gets that code again.'}
+        - {name: source_id, in: query, schema: {type: string}, description: 'Your identifier for the publication.'}
+        - {name: join_once, in: query, schema: {type: boolean}, description: 'If the customer already has a code from the campaign, returns that code.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Publication'}
@@ -1984,9 +2036,9 @@ paths:
   /v1/customers/{customerId}/earlier-orders:
     put:
       operationId: setEarlierOrders
-      tags: [orders]
-      summary: Say what a customer ordered before the shop moved here
-      description: 'An addition to the Voucherify API. It counts in summary.orders and for rules about earlier orders, and is in no list of orders. Said again, it replaces what was said before.'
+      tags: [Orders]
+      summary: Set a customer's pre-migration order totals
+      description: 'The totals count toward `summary.orders` and order history rules, but do not appear in order lists. Each request replaces the previous totals. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CustomerId'
       requestBody:
@@ -1996,7 +2048,7 @@ paths:
             schema: {$ref: '#/components/schemas/EarlierOrders'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Customer'}
@@ -2004,7 +2056,7 @@ paths:
   /v1/loyalties:
     get:
       operationId: listLoyaltyPrograms
-      tags: [loyalty]
+      tags: [Loyalty programs]
       summary: List loyalty programs
       parameters:
         - $ref: '#/components/parameters/Limit'
@@ -2017,16 +2069,16 @@ paths:
         - $ref: '#/components/parameters/UpdatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CampaignList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createLoyaltyProgram
-      tags: [loyalty]
+      tags: [Loyalty programs]
       summary: Create a loyalty program
-      description: 'A campaign of the type LOYALTY_PROGRAM. /v1/campaigns has it, too.'
+      description: 'Creates a campaign of type `LOYALTY_PROGRAM`, which is also available under `/v1/campaigns`.'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -2036,7 +2088,7 @@ paths:
             schema: {$ref: '#/components/schemas/CampaignCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Campaign'}
@@ -2044,21 +2096,22 @@ paths:
   /v1/loyalties/{campaignId}:
     get:
       operationId: getLoyaltyProgram
-      tags: [loyalty]
-      summary: Read a loyalty program by id or name
+      tags: [Loyalty programs]
+      summary: Retrieve a loyalty program
       parameters:
         - $ref: '#/components/parameters/CampaignId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Campaign'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateLoyaltyProgram
-      tags: [loyalty]
-      summary: Change a loyalty program; null clears a field
+      tags: [Loyalty programs]
+      summary: Update a loyalty program
+      description: 'Set a field to `null` to clear it.'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
       requestBody:
@@ -2068,21 +2121,21 @@ paths:
             schema: {$ref: '#/components/schemas/CampaignUpdate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Campaign'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteLoyaltyProgram
-      tags: [loyalty]
+      tags: [Loyalty programs]
       summary: Delete a loyalty program and its cards
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/Force'
       responses:
         '202':
-          description: A job was made; nothing of the program can be redeemed any more.
+          description: 'The deletion job was created. The program''s cards can no longer be redeemed.'
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -2090,9 +2143,9 @@ paths:
   /v1/campaigns/{campaignId}/transactions:
     get:
       operationId: listCampaignTransactions
-      tags: [campaigns]
-      summary: The ledgers of all cards of a campaign as one
-      description: 'What cards began with that were imported together stands in the ledger of each. Vouchers that are no cards have none.'
+      tags: [Campaigns]
+      summary: List campaign transactions
+      description: 'Combines the ledgers of the campaign''s cards. Opening balances of cards imported in bulk appear only in each card''s own ledger. Discount codes have no transactions.'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/Limit'
@@ -2106,7 +2159,7 @@ paths:
         - $ref: '#/components/parameters/StartingAfterId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TransactionList'}
@@ -2114,9 +2167,9 @@ paths:
   /v1/loyalties/{campaignId}/transactions:
     get:
       operationId: listProgramTransactions
-      tags: [loyalty]
-      summary: The ledgers of all cards of a program as one
-      description: 'What cards began with that were imported together stands in the ledger of each.'
+      tags: [Loyalty programs]
+      summary: List program transactions
+      description: 'Combines the ledgers of the program''s cards. Opening balances of cards imported in bulk appear only in each card''s own ledger.'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/Limit'
@@ -2130,7 +2183,7 @@ paths:
         - $ref: '#/components/parameters/StartingAfterId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TransactionList'}
@@ -2138,8 +2191,8 @@ paths:
   /v1/loyalties/{campaignId}/transactions/export:
     post:
       operationId: exportProgramTransactions
-      tags: [loyalty]
-      summary: Export the ledgers of the cards of a program
+      tags: [Loyalty programs]
+      summary: Export program transactions
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -2150,7 +2203,7 @@ paths:
             schema: {$ref: '#/components/schemas/ExportCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
@@ -2158,8 +2211,8 @@ paths:
   /v1/loyalties/{campaignId}/members:
     get:
       operationId: listMembers
-      tags: [loyalty]
-      summary: List the cards of a program
+      tags: [Loyalty members]
+      summary: List members
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/Limit'
@@ -2176,16 +2229,16 @@ paths:
         - {name: code, in: query, schema: {type: string}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/VoucherList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: addMember
-      tags: [loyalty]
-      summary: Give a customer a card of a program
-      description: 'The card that voucher names, or one that nobody has. The same source_id is answered with the same card.'
+      tags: [Loyalty members]
+      summary: Add a member
+      description: 'Assigns the card in `voucher`, or any unassigned card, to the customer. Repeating a `source_id` returns the same card.'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -2196,7 +2249,7 @@ paths:
             schema: {$ref: '#/components/schemas/PublicationCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
@@ -2204,9 +2257,9 @@ paths:
   /v1/loyalties/{campaignId}/qualifications:
     post:
       operationId: estimatePoints
-      tags: [loyalty]
-      summary: Ask how many points an order would earn
-      description: 'If it were paid now, and its customer had a card. Nothing is written.'
+      tags: [Loyalty programs]
+      summary: Estimate points for an order
+      description: Assumes that the order is paid now and that the customer has a card. Has no side effects.
       parameters:
         - $ref: '#/components/parameters/CampaignId'
       requestBody:
@@ -2216,7 +2269,7 @@ paths:
             schema: {$ref: '#/components/schemas/PointsEstimateRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PointsEstimate'}
@@ -2224,8 +2277,8 @@ paths:
   /v1/loyalties/{campaignId}/tiers:
     get:
       operationId: listLoyaltyTiers
-      tags: [loyalty]
-      summary: List the tiers of a program
+      tags: [Loyalty programs]
+      summary: List loyalty tiers
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/Limit'
@@ -2240,16 +2293,16 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LoyaltyTierList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createLoyaltyTiers
-      tags: [loyalty]
-      summary: Add tiers to a program
-      description: 'Members are in them at once. The points of two tiers do not overlap.'
+      tags: [Loyalty programs]
+      summary: Create loyalty tiers
+      description: Tiers apply to members immediately. Their point ranges cannot overlap.
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -2260,7 +2313,7 @@ paths:
             schema: {type: array, items: {$ref: '#/components/schemas/LoyaltyTierCreate'}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/LoyaltyTier'}}
@@ -2268,35 +2321,35 @@ paths:
   /v1/loyalties/{campaignId}/tiers/{loyaltyTierId}:
     get:
       operationId: getLoyaltyTier
-      tags: [loyalty]
-      summary: Read a tier of a program
+      tags: [Loyalty programs]
+      summary: Retrieve a loyalty tier
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - {name: loyaltyTierId, in: path, required: true, schema: {type: string}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LoyaltyTier'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteLoyaltyTier
-      tags: [loyalty]
-      summary: Take a tier out of its program
-      description: 'An addition to the Voucherify API. What its members have earned stays.'
+      tags: [Loyalty programs]
+      summary: Delete a loyalty tier
+      description: 'Members keep the points they have earned. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - {name: loyaltyTierId, in: path, required: true, schema: {type: string}}
       responses:
         '204':
-          description: Done.
+          description: Success.
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/tiers/{loyaltyTierId}/earning-rules:
     get:
       operationId: listTierEarningRules
-      tags: [loyalty]
-      summary: List the earning rules as they are in a tier
+      tags: [Earning rules]
+      summary: List a tier's earning rules
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - {name: loyaltyTierId, in: path, required: true, schema: {type: string}}
@@ -2312,7 +2365,7 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EarningRuleList'}
@@ -2320,8 +2373,8 @@ paths:
   /v1/loyalties/{campaignId}/tiers/{loyaltyTierId}/rewards:
     get:
       operationId: listTierRewards
-      tags: [loyalty]
-      summary: List the rewards with their prices in a tier
+      tags: [Rewards]
+      summary: List a tier's rewards and prices
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - {name: loyaltyTierId, in: path, required: true, schema: {type: string}}
@@ -2337,7 +2390,7 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MemberRewardList'}
@@ -2345,13 +2398,13 @@ paths:
   /v1/loyalties/members/{memberId}/tiers:
     get:
       operationId: listMemberTiers
-      tags: [loyalty]
-      summary: The tier that a member is in
+      tags: [Loyalty members]
+      summary: Retrieve a member's tier
       parameters:
         - $ref: '#/components/parameters/MemberId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LoyaltyTierList'}
@@ -2359,8 +2412,8 @@ paths:
   /v1/loyalties/{campaignId}/earning-rules:
     get:
       operationId: listEarningRules
-      tags: [loyalty]
-      summary: List the earning rules of a program
+      tags: [Earning rules]
+      summary: List earning rules
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/Limit'
@@ -2375,16 +2428,16 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EarningRuleList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createEarningRules
-      tags: [loyalty]
-      summary: Let orders of the members of a program earn points
-      description: 'Orders that are paid from then on earn by them.'
+      tags: [Earning rules]
+      summary: Create earning rules
+      description: The rules apply to orders paid after their creation.
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -2395,7 +2448,7 @@ paths:
             schema: {type: array, items: {$ref: '#/components/schemas/EarningRuleCreate'}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/EarningRule'}}
@@ -2403,23 +2456,23 @@ paths:
   /v1/loyalties/{campaignId}/earning-rules/{earningRuleId}:
     get:
       operationId: getEarningRule
-      tags: [loyalty]
-      summary: Read an earning rule
+      tags: [Earning rules]
+      summary: Retrieve an earning rule
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/EarningRuleId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EarningRule'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateEarningRule
-      tags: [loyalty]
-      summary: Change an earning rule; null clears a field
-      description: 'What orders have earned stays.'
+      tags: [Earning rules]
+      summary: Update an earning rule
+      description: 'Set a field to `null` to clear it. Points already earned are unchanged.'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/EarningRuleId'
@@ -2430,34 +2483,34 @@ paths:
             schema: {$ref: '#/components/schemas/EarningRuleUpdate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EarningRule'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteEarningRule
-      tags: [loyalty]
+      tags: [Earning rules]
       summary: Delete an earning rule
-      description: 'What orders have earned by it stays, and goes back with them.'
+      description: Points already earned are retained, and are still reversed if their order is.
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/EarningRuleId'
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/earning-rules/{earningRuleId}/enable:
     post:
       operationId: enableEarningRule
-      tags: [loyalty]
-      summary: Switch an earning rule on
+      tags: [Earning rules]
+      summary: Enable an earning rule
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/EarningRuleId'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EarningRule'}
@@ -2465,15 +2518,15 @@ paths:
   /v1/loyalties/{campaignId}/earning-rules/{earningRuleId}/disable:
     post:
       operationId: disableEarningRule
-      tags: [loyalty]
-      summary: Switch an earning rule off
+      tags: [Earning rules]
+      summary: Disable an earning rule
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/EarningRuleId'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EarningRule'}
@@ -2481,7 +2534,7 @@ paths:
   /v1/rewards:
     get:
       operationId: listRewards
-      tags: [loyalty]
+      tags: [Rewards]
       summary: List rewards
       parameters:
         - $ref: '#/components/parameters/Limit'
@@ -2496,14 +2549,14 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RewardList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createReward
-      tags: [loyalty]
+      tags: [Rewards]
       summary: Create a reward
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -2514,7 +2567,7 @@ paths:
             schema: {$ref: '#/components/schemas/RewardPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Reward'}
@@ -2522,21 +2575,22 @@ paths:
   /v1/rewards/{rewardId}:
     get:
       operationId: getReward
-      tags: [loyalty]
-      summary: Read a reward
+      tags: [Rewards]
+      summary: Retrieve a reward
       parameters:
         - $ref: '#/components/parameters/RewardId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Reward'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateReward
-      tags: [loyalty]
-      summary: Change the fields of a reward that the request has
+      tags: [Rewards]
+      summary: Update a reward
+      description: 'Omitted fields are unchanged.'
       parameters:
         - $ref: '#/components/parameters/RewardId'
       requestBody:
@@ -2546,26 +2600,26 @@ paths:
             schema: {$ref: '#/components/schemas/RewardPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Reward'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteReward
-      tags: [loyalty]
+      tags: [Rewards]
       summary: Delete a reward
-      description: 'What members got stays theirs.'
+      description: Members keep the rewards they have received.
       parameters:
         - $ref: '#/components/parameters/RewardId'
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/rewards/{rewardId}/assignments:
     get:
       operationId: listRewardAssignments
-      tags: [loyalty]
-      summary: List what a reward costs in each program
+      tags: [Rewards]
+      summary: List reward assignments
       parameters:
         - $ref: '#/components/parameters/RewardId'
         - $ref: '#/components/parameters/Limit'
@@ -2580,15 +2634,15 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RewardAssignmentList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: assignReward
-      tags: [loyalty]
-      summary: Say what a reward costs in a program
+      tags: [Rewards]
+      summary: Assign a reward to a program
       parameters:
         - $ref: '#/components/parameters/RewardId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -2599,7 +2653,7 @@ paths:
             schema: {$ref: '#/components/schemas/RewardAssign'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RewardAssignment'}
@@ -2607,22 +2661,22 @@ paths:
   /v1/rewards/{rewardId}/assignments/{assignmentId}:
     get:
       operationId: getRewardAssignment
-      tags: [loyalty]
-      summary: Read what a reward costs in a program
+      tags: [Rewards]
+      summary: Retrieve a reward assignment
       parameters:
         - $ref: '#/components/parameters/RewardId'
         - $ref: '#/components/parameters/AssignmentId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RewardAssignment'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateRewardAssignment
-      tags: [loyalty]
-      summary: Change what a reward costs in a program
+      tags: [Rewards]
+      summary: Update a reward assignment
       parameters:
         - $ref: '#/components/parameters/RewardId'
         - $ref: '#/components/parameters/AssignmentId'
@@ -2633,26 +2687,26 @@ paths:
             schema: {$ref: '#/components/schemas/RewardAssign'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RewardAssignment'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteRewardAssignment
-      tags: [loyalty]
-      summary: Take a reward out of a program
+      tags: [Rewards]
+      summary: Delete a reward assignment
       parameters:
         - $ref: '#/components/parameters/RewardId'
         - $ref: '#/components/parameters/AssignmentId'
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/rewards:
     get:
       operationId: listProgramRewards
-      tags: [loyalty]
-      summary: List what the rewards of a program cost
+      tags: [Rewards]
+      summary: List a program's reward assignments
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/Limit'
@@ -2667,15 +2721,15 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RewardAssignmentList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: assignProgramRewards
-      tags: [loyalty]
-      summary: Say what rewards cost in a program
+      tags: [Rewards]
+      summary: Add rewards to a program
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -2686,7 +2740,7 @@ paths:
             schema: {type: array, items: {$ref: '#/components/schemas/RewardAssign'}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/RewardAssignment'}}
@@ -2694,22 +2748,22 @@ paths:
   /v1/loyalties/{campaignId}/rewards/{assignmentId}:
     get:
       operationId: getRewardAssignmentOfProgram
-      tags: [loyalty]
-      summary: Read what a reward costs in a program, under the program
+      tags: [Rewards]
+      summary: Retrieve a reward assignment (by program)
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/AssignmentId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RewardAssignment'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateRewardAssignmentOfProgram
-      tags: [loyalty]
-      summary: Change what a reward costs in a program, under the program
+      tags: [Rewards]
+      summary: Update a reward assignment (by program)
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/AssignmentId'
@@ -2720,26 +2774,26 @@ paths:
             schema: {$ref: '#/components/schemas/RewardAssign'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RewardAssignment'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteRewardAssignmentOfProgram
-      tags: [loyalty]
-      summary: Take a reward out of a program, under the program
+      tags: [Rewards]
+      summary: Delete a reward assignment (by program)
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/AssignmentId'
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/loyalties/{campaignId}/reward-assignments:
     get:
       operationId: listProgramAssignments
-      tags: [loyalty]
-      summary: The same as the rewards of a program
+      tags: [Rewards]
+      summary: List a program's reward assignments (alias)
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/Limit'
@@ -2754,7 +2808,7 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RewardAssignmentList'}
@@ -2762,14 +2816,14 @@ paths:
   /v1/loyalties/{campaignId}/reward-assignments/{assignmentId}:
     get:
       operationId: getProgramAssignment
-      tags: [loyalty]
-      summary: Read what a reward costs in a program, under its other path
+      tags: [Rewards]
+      summary: Retrieve a reward assignment (alias)
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/AssignmentId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RewardAssignment'}
@@ -2777,14 +2831,14 @@ paths:
   /v1/loyalties/{campaignId}/reward-assignments/{assignmentId}/reward:
     get:
       operationId: getAssignedReward
-      tags: [loyalty]
-      summary: Read the reward of an assignment
+      tags: [Rewards]
+      summary: Retrieve the reward of an assignment
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/AssignmentId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Reward'}
@@ -2792,8 +2846,8 @@ paths:
   /v1/loyalties/members/{memberId}/rewards:
     get:
       operationId: listMemberRewards
-      tags: [loyalty]
-      summary: List what a member can have for points
+      tags: [Rewards]
+      summary: List a member's rewards
       parameters:
         - $ref: '#/components/parameters/MemberId'
         - $ref: '#/components/parameters/Limit'
@@ -2804,10 +2858,10 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
-        - {name: affordable_only, in: query, schema: {type: boolean}, description: 'Leaves out what costs more than the card has.'}
+        - {name: affordable_only, in: query, schema: {type: boolean}, description: 'Excludes rewards that cost more than the card''s balance.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MemberRewardList'}
@@ -2815,14 +2869,14 @@ paths:
   /v1/loyalties/members/{memberId}/redemption:
     post:
       operationId: redeemReward
-      tags: [loyalty]
-      summary: Spend points of a member for a reward
-      description: 'What the reward costs, the program says. The code that it gives is in the answer.'
+      tags: [Rewards]
+      summary: Redeem a reward
+      description: 'Deducts the program''s price for the reward from the member''s points. The response includes any code that the reward issues.'
       parameters:
         - $ref: '#/components/parameters/MemberId'
         - $ref: '#/components/parameters/IdempotencyKey'
-        - {name: dry, in: query, schema: {type: boolean}, description: 'An addition to the Voucherify API. Nothing happens.'}
-        - {name: now, in: query, schema: {type: string, format: date-time}, description: 'An addition to the Voucherify API. With dry, the instant to try.'}
+        - {name: dry, in: query, schema: {type: boolean}, description: 'Returns the result without applying it. *Scrip extension.*'}
+        - {name: now, in: query, schema: {type: string, format: date-time}, description: 'The time to simulate in a dry run. *Scrip extension.*'}
       requestBody:
         required: true
         content:
@@ -2830,7 +2884,7 @@ paths:
             schema: {type: object, properties: {reward: {$ref: '#/components/schemas/RewardUse'}, order: {$ref: '#/components/schemas/Order'}, metadata: {type: object}, tracking_id: {type: string}, customer: {$ref: '#/components/schemas/CustomerRequest'}}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Redemption'}
@@ -2838,14 +2892,14 @@ paths:
   /v1/loyalties/{campaignId}/members/{memberId}/redemption:
     post:
       operationId: redeemRewardOfProgram
-      tags: [loyalty]
-      summary: Spend points of a member for a reward, under its program
+      tags: [Rewards]
+      summary: Redeem a reward (by program)
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/MemberId'
         - $ref: '#/components/parameters/IdempotencyKey'
-        - {name: dry, in: query, schema: {type: boolean}, description: 'An addition to the Voucherify API. Nothing happens.'}
-        - {name: now, in: query, schema: {type: string, format: date-time}, description: 'An addition to the Voucherify API. With dry, the instant to try.'}
+        - {name: dry, in: query, schema: {type: boolean}, description: 'Returns the result without applying it. *Scrip extension.*'}
+        - {name: now, in: query, schema: {type: string, format: date-time}, description: 'The time to simulate in a dry run. *Scrip extension.*'}
       requestBody:
         required: true
         content:
@@ -2853,7 +2907,7 @@ paths:
             schema: {type: object, properties: {reward: {$ref: '#/components/schemas/RewardUse'}, order: {$ref: '#/components/schemas/Order'}, metadata: {type: object}, tracking_id: {type: string}, customer: {$ref: '#/components/schemas/CustomerRequest'}}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Redemption'}
@@ -2861,13 +2915,13 @@ paths:
   /v1/loyalties/members/{memberId}:
     get:
       operationId: getMember
-      tags: [loyalty]
-      summary: Read a loyalty card by its code or id
+      tags: [Loyalty members]
+      summary: Retrieve a member
       parameters:
         - $ref: '#/components/parameters/MemberId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
@@ -2875,8 +2929,8 @@ paths:
   /v1/loyalties/members/{memberId}/balance:
     post:
       operationId: changePoints
-      tags: [loyalty]
-      summary: Add points to a loyalty card or take some off
+      tags: [Loyalty members]
+      summary: Adjust a member's points
       parameters:
         - $ref: '#/components/parameters/MemberId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -2887,7 +2941,7 @@ paths:
             schema: {$ref: '#/components/schemas/PointsChange'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PointsChanged'}
@@ -2895,8 +2949,8 @@ paths:
   /v1/loyalties/members/{memberId}/transactions:
     get:
       operationId: listMemberTransactions
-      tags: [loyalty]
-      summary: The ledger of a loyalty card
+      tags: [Loyalty members]
+      summary: List member transactions
       parameters:
         - $ref: '#/components/parameters/MemberId'
         - $ref: '#/components/parameters/Limit'
@@ -2910,7 +2964,7 @@ paths:
         - $ref: '#/components/parameters/StartingAfterId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TransactionList'}
@@ -2918,8 +2972,8 @@ paths:
   /v1/loyalties/members/{memberId}/transactions/export:
     post:
       operationId: exportMemberTransactions
-      tags: [loyalty]
-      summary: Export the ledger of a loyalty card
+      tags: [Loyalty members]
+      summary: Export member transactions
       parameters:
         - $ref: '#/components/parameters/MemberId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -2930,7 +2984,7 @@ paths:
             schema: {$ref: '#/components/schemas/ExportCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
@@ -2938,8 +2992,8 @@ paths:
   /v1/loyalties/members/{memberId}/activity:
     get:
       operationId: listMemberActivity
-      tags: [loyalty]
-      summary: What happened to a loyalty card
+      tags: [Loyalty members]
+      summary: List member activity
       parameters:
         - $ref: '#/components/parameters/MemberId'
         - $ref: '#/components/parameters/Limit'
@@ -2953,7 +3007,7 @@ paths:
         - $ref: '#/components/parameters/StartingAfterId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EventList'}
@@ -2961,8 +3015,8 @@ paths:
   /v1/loyalties/members/{memberId}/activities:
     get:
       operationId: listMemberActivities
-      tags: [loyalty]
-      summary: The same under its older path
+      tags: [Loyalty members]
+      summary: List activity (legacy)
       parameters:
         - $ref: '#/components/parameters/MemberId'
         - $ref: '#/components/parameters/Limit'
@@ -2976,7 +3030,7 @@ paths:
         - $ref: '#/components/parameters/StartingAfterId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EventList'}
@@ -2984,14 +3038,14 @@ paths:
   /v1/loyalties/{campaignId}/members/{memberId}:
     get:
       operationId: getMemberOfProgram
-      tags: [loyalty]
-      summary: Read a loyalty card by its code or id, under its program
+      tags: [Loyalty members]
+      summary: Retrieve a member (by program)
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/MemberId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Voucher'}
@@ -2999,8 +3053,8 @@ paths:
   /v1/loyalties/{campaignId}/members/{memberId}/balance:
     post:
       operationId: changePointsOfProgram
-      tags: [loyalty]
-      summary: Add points to a loyalty card or take some off, under its program
+      tags: [Loyalty members]
+      summary: Adjust a member's points (by program)
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/MemberId'
@@ -3012,7 +3066,7 @@ paths:
             schema: {$ref: '#/components/schemas/PointsChange'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PointsChanged'}
@@ -3020,8 +3074,8 @@ paths:
   /v1/loyalties/{campaignId}/members/{memberId}/transactions:
     get:
       operationId: listMemberTransactionsOfProgram
-      tags: [loyalty]
-      summary: The ledger of a loyalty card, under its program
+      tags: [Loyalty members]
+      summary: List member transactions (by program)
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/MemberId'
@@ -3036,7 +3090,7 @@ paths:
         - $ref: '#/components/parameters/StartingAfterId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TransactionList'}
@@ -3044,9 +3098,9 @@ paths:
   /v1/loyalties/{campaignId}/members/{memberId}/points-expiration:
     get:
       operationId: listPointsExpiration
-      tags: [loyalty]
-      summary: When the points of a loyalty card end
-      description: 'What ends first comes first. What has ended is not in the list.'
+      tags: [Loyalty members]
+      summary: List a member's expiring points
+      description: Sorted by expiration date, earliest first. Excludes expired points.
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/MemberId'
@@ -3060,7 +3114,7 @@ paths:
         - $ref: '#/components/parameters/UpdatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PointsBucketList'}
@@ -3068,9 +3122,9 @@ paths:
   /v1/loyalties/{campaignId}/pending-points:
     get:
       operationId: listPendingPointsOfProgram
-      tags: [loyalty]
-      summary: Points that are to come to the members of a program
-      description: 'What comes first comes first. What has come is not in the list.'
+      tags: [Loyalty programs]
+      summary: List a program's pending points
+      description: Sorted by activation date, earliest first. Excludes activated points.
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/Limit'
@@ -3084,7 +3138,7 @@ paths:
         - $ref: '#/components/parameters/StartingAfterId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PendingPointsList'}
@@ -3092,9 +3146,9 @@ paths:
   /v1/loyalties/{campaignId}/members/{memberId}/pending-points:
     get:
       operationId: listPendingPointsOfMemberOfProgram
-      tags: [loyalty]
-      summary: Points that are to come to a loyalty card, under its program
-      description: 'What comes first comes first. What has come is not in the list.'
+      tags: [Loyalty members]
+      summary: List a member's pending points (by program)
+      description: Sorted by activation date, earliest first. Excludes activated points.
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/MemberId'
@@ -3109,7 +3163,7 @@ paths:
         - $ref: '#/components/parameters/StartingAfterId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PendingPointsList'}
@@ -3117,9 +3171,9 @@ paths:
   /v1/loyalties/members/{memberId}/pending-points:
     get:
       operationId: listPendingPoints
-      tags: [loyalty]
-      summary: Points that are to come to a loyalty card
-      description: 'What comes first comes first. What has come is not in the list.'
+      tags: [Loyalty members]
+      summary: List a member's pending points
+      description: Sorted by activation date, earliest first. Excludes activated points.
       parameters:
         - $ref: '#/components/parameters/MemberId'
         - $ref: '#/components/parameters/Limit'
@@ -3133,7 +3187,7 @@ paths:
         - $ref: '#/components/parameters/StartingAfterId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PendingPointsList'}
@@ -3141,15 +3195,15 @@ paths:
   /v1/loyalties/members/{memberId}/pending-points/{pendingPointsId}/activate:
     post:
       operationId: activatePendingPoints
-      tags: [loyalty]
-      summary: Have pending points come now
+      tags: [Loyalty members]
+      summary: Activate pending points
       parameters:
         - $ref: '#/components/parameters/MemberId'
         - $ref: '#/components/parameters/PendingPointsId'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PointsChanged'}
@@ -3157,7 +3211,7 @@ paths:
   /v1/loyalties/members/{memberId}/pending-points/{pendingPointsId}/cancel:
     post:
       operationId: cancelPendingPoints
-      tags: [loyalty]
+      tags: [Loyalty members]
       summary: Cancel pending points
       parameters:
         - $ref: '#/components/parameters/MemberId'
@@ -3165,7 +3219,7 @@ paths:
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PointsChanged'}
@@ -3173,8 +3227,8 @@ paths:
   /v1/loyalties/members/{memberId}/pending-points/{pendingPointsId}/balance:
     post:
       operationId: changePendingPoints
-      tags: [loyalty]
-      summary: Add to pending points, or take some
+      tags: [Loyalty members]
+      summary: Adjust pending points
       parameters:
         - $ref: '#/components/parameters/MemberId'
         - $ref: '#/components/parameters/PendingPointsId'
@@ -3186,7 +3240,7 @@ paths:
             schema: {$ref: '#/components/schemas/PendingChange'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PointsChanged'}
@@ -3194,8 +3248,8 @@ paths:
   /v1/loyalties/{campaignId}/points-expiration/export:
     post:
       operationId: exportPointsExpiration
-      tags: [loyalty]
-      summary: Export when the points of a program end, or have ended
+      tags: [Loyalty programs]
+      summary: Export expiring and expired points
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -3206,7 +3260,7 @@ paths:
             schema: {$ref: '#/components/schemas/ExportCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
@@ -3214,8 +3268,8 @@ paths:
   /v1/loyalties/{campaignId}/members/{memberId}/transactions/export:
     post:
       operationId: exportMemberTransactionsOfProgram
-      tags: [loyalty]
-      summary: Export the ledger of a loyalty card, under its program
+      tags: [Loyalty members]
+      summary: Export member transactions (by program)
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/MemberId'
@@ -3227,7 +3281,7 @@ paths:
             schema: {$ref: '#/components/schemas/ExportCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
@@ -3235,8 +3289,8 @@ paths:
   /v1/loyalties/{campaignId}/members/{memberId}/activity:
     get:
       operationId: listMemberActivityOfProgram
-      tags: [loyalty]
-      summary: What happened to a loyalty card, under its program
+      tags: [Loyalty members]
+      summary: List member activity (by program)
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/MemberId'
@@ -3251,7 +3305,7 @@ paths:
         - $ref: '#/components/parameters/StartingAfterId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EventList'}
@@ -3259,8 +3313,8 @@ paths:
   /v1/loyalties/{campaignId}/members/{memberId}/activities:
     get:
       operationId: listMemberActivitiesOfProgram
-      tags: [loyalty]
-      summary: The same under its older path, under its program
+      tags: [Loyalty members]
+      summary: List activity (by program, legacy)
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/MemberId'
@@ -3275,7 +3329,7 @@ paths:
         - $ref: '#/components/parameters/StartingAfterId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EventList'}
@@ -3283,7 +3337,7 @@ paths:
   /v1/orders:
     get:
       operationId: listOrders
-      tags: [orders]
+      tags: [Orders]
       summary: List orders
       parameters:
         - $ref: '#/components/parameters/Limit'
@@ -3300,7 +3354,7 @@ paths:
         - $ref: '#/components/parameters/CreatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OrderList'}
@@ -3308,8 +3362,9 @@ paths:
     post:
       operationId: createOrder
       x-voucherify-omits: [metadata, total_discount_amount, total_applied_discount_amount]
-      tags: [orders]
-      summary: Create an order, or update the one with the id or source_id
+      tags: [Orders]
+      summary: Create or update an order
+      description: 'Updates the order with the same ID or source ID, if there is one.'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -3319,7 +3374,7 @@ paths:
             schema: {$ref: '#/components/schemas/OrderPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OrderCalculated'}
@@ -3327,23 +3382,23 @@ paths:
   /v1/orders/{orderId}/changes:
     get:
       operationId: listOrderChanges
-      tags: [orders]
-      summary: When a redeemed order was changed or goods of it came back, and what was due for that
-      description: 'An addition to the Voucherify API. From the first change to the newest.'
+      tags: [Orders]
+      summary: List order changes and returns
+      description: 'Returns each change or return of a redeemed order with the amount due, oldest first. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/OrderId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OrderChangedList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: changeOrder
-      tags: [orders]
-      summary: Change an order that codes were redeemed on
-      description: 'An addition to the Voucherify API. Other items, another amount or other codes, at one moment: nobody else can take what the order has in between. Says what the customer has to pay or gets back.'
+      tags: [Orders]
+      summary: Change a redeemed order
+      description: 'Atomically replaces the items, amount or codes, so no other request can take the order''s uses or balances in between. Returns the amount to charge or refund. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Dry'
         - $ref: '#/components/parameters/OrderId'
@@ -3355,7 +3410,7 @@ paths:
             schema: {$ref: '#/components/schemas/OrderChange'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RedeemResponse'}
@@ -3363,14 +3418,14 @@ paths:
   /v1/orders/{orderId}/gift-cards:
     get:
       operationId: listSoldCards
-      tags: [orders]
-      summary: List the gift cards that an order has sold
-      description: 'An addition to the Voucherify API.'
+      tags: [Gift cards]
+      summary: List gift cards sold in an order
+      description: '*Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/OrderId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SoldCardList'}
@@ -3378,16 +3433,16 @@ paths:
   /v1/orders/{orderId}/gift-cards/{cardNumber}/send:
     post:
       operationId: sendCard
-      tags: [orders]
-      summary: Deliver a gift card of an order now, or once more
-      description: 'An addition to the Voucherify API. It goes to the address that its line has by now. The answer has neither the code nor the page.'
+      tags: [Gift cards]
+      summary: Send or resend a gift card
+      description: 'Sends the card immediately to the current address on its line item. The response omits the code and the page URL. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/OrderId'
         - {name: cardNumber, in: path, required: true, schema: {type: integer, minimum: 1}}
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SoldCard'}
@@ -3396,13 +3451,13 @@ paths:
     get:
       operationId: getOrder
       x-voucherify-omits: [metadata, total_discount_amount, total_applied_discount_amount]
-      tags: [orders]
-      summary: Read an order by id or source_id
+      tags: [Orders]
+      summary: Retrieve an order
       parameters:
         - $ref: '#/components/parameters/OrderId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OrderCalculated'}
@@ -3410,8 +3465,9 @@ paths:
     put:
       operationId: updateOrder
       x-voucherify-omits: [metadata, total_discount_amount, total_applied_discount_amount]
-      tags: [orders]
-      summary: Change the fields of an order that the request has, and of metadata the keys
+      tags: [Orders]
+      summary: Update an order
+      description: 'Omitted fields and metadata keys are unchanged.'
       parameters:
         - $ref: '#/components/parameters/OrderId'
       requestBody:
@@ -3421,7 +3477,7 @@ paths:
             schema: {$ref: '#/components/schemas/OrderPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OrderCalculated'}
@@ -3429,11 +3485,12 @@ paths:
   /v1/sold-beyond-limit:
     get:
       operationId: listBeyondLimit
-      tags: [redemptions]
-      summary: List what shops have given and what could not be redeemed
+      tags: [Redemptions]
+      summary: List over-limit sales
+      description: 'Returns discounts and payments that a shop granted and that could not be redeemed afterward.'
       parameters:
         - {name: status, in: query, schema: {type: string, enum: [OPEN, DONE]}}
-        - {name: order_id, in: query, schema: {type: string}, description: 'The source id of an order.'}
+        - {name: order_id, in: query, schema: {type: string}, description: 'The source ID of an order.'}
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Page'
         - $ref: '#/components/parameters/Cursor'
@@ -3444,7 +3501,7 @@ paths:
         - $ref: '#/components/parameters/UpdatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BeyondLimitList'}
@@ -3452,8 +3509,8 @@ paths:
   /v1/sold-beyond-limit/{entryId}:
     put:
       operationId: updateBeyondLimit
-      tags: [redemptions]
-      summary: Say whether somebody has dealt with it
+      tags: [Redemptions]
+      summary: Resolve or reopen an over-limit sale
       parameters:
         - {name: entryId, in: path, required: true, schema: {type: string}}
       requestBody:
@@ -3463,7 +3520,7 @@ paths:
             schema: {$ref: '#/components/schemas/BeyondLimitUpdate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BeyondLimit'}
@@ -3471,8 +3528,8 @@ paths:
   /v1/import-answers:
     get:
       operationId: listImportAnswers
-      tags: [vouchers]
-      summary: List the answers about lists that the project remembers
+      tags: [Code imports]
+      summary: List saved import answers
       parameters:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Page'
@@ -3486,7 +3543,7 @@ paths:
         - $ref: '#/components/parameters/EndDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportAnswerList'}
@@ -3494,18 +3551,18 @@ paths:
   /v1/import-answers/{answerId}:
     delete:
       operationId: deleteImportAnswer
-      tags: [vouchers]
-      summary: Forget an answer
-      description: 'The next list with that column is asked again. Codes that were imported stay as they are.'
+      tags: [Code imports]
+      summary: Delete a saved import answer
+      description: The question is asked again for the next file with that column. Imported codes are unchanged.
       parameters:
         - {name: answerId, in: path, required: true, schema: {type: string}}
       responses:
-        '204': {description: Forgotten.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/async-actions:
     get:
       operationId: listAsyncActions
-      tags: [jobs]
+      tags: [Jobs]
       summary: List jobs
       parameters:
         - $ref: '#/components/parameters/Limit'
@@ -3519,7 +3576,7 @@ paths:
         - $ref: '#/components/parameters/EndDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AsyncActionList'}
@@ -3527,13 +3584,13 @@ paths:
   /v1/async-actions/{asyncActionId}:
     get:
       operationId: getAsyncAction
-      tags: [jobs]
-      summary: Read a job
+      tags: [Jobs]
+      summary: Retrieve a job
       parameters:
         - $ref: '#/components/parameters/AsyncActionId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AsyncAction'}
@@ -3541,15 +3598,15 @@ paths:
   /v1/async-actions/{asyncActionId}/undo:
     post:
       operationId: undoAsyncAction
-      tags: [jobs]
-      summary: Delete the codes that a job made
-      description: 'An addition to the Voucherify API. For imports and generations of codes that are over. Codes that somebody redeemed, holds or has reserved, or whose money was changed, stay: the new job lists them as failed. The others are refused from the answer on, with voucher_disabled until they are deleted. The idempotency key of the import is given up.'
+      tags: [Jobs]
+      summary: Undo a job
+      description: 'Starts a job that deletes the codes created by a finished import or generation job. Codes that were redeemed, assigned or reserved, or whose balance changed, are retained and reported as failed. The rest are declined immediately, with `voucher_disabled` until they are deleted. The import''s idempotency key is released. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/AsyncActionId'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '202':
-          description: A job was made.
+          description: The job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -3557,15 +3614,15 @@ paths:
   /v1/async-actions/{asyncActionId}/cancel:
     post:
       operationId: cancelAsyncAction
-      tags: [jobs]
-      summary: End a job before it has done all
-      description: 'An addition to the Voucherify API. What the job has done stays done. What it has not is in its list of rejects, with the reason job_cancelled. The job is FAILED a moment later. One that is over stays as it is.'
+      tags: [Jobs]
+      summary: Cancel a job
+      description: 'Completed work is retained. Remaining rows are reported as rejected with the reason `job_cancelled`, and the status becomes `FAILED` shortly afterward. Has no effect on a finished job. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/AsyncActionId'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200':
-          description: The job as it is now.
+          description: The current state of the job.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AsyncAction'}
@@ -3573,15 +3630,15 @@ paths:
   /v1/async-actions/{asyncActionId}/rejects.csv:
     get:
       operationId: exportRejects
-      tags: [jobs]
-      summary: All rows that a job did not carry out, as a stream
-      description: 'An addition to the Voucherify API. The columns are row, code, reason (an error key) and details. Row 0 says why the whole job failed.'
+      tags: [Jobs]
+      summary: Download a job's rejected rows
+      description: 'The columns are `row`, `code`, `reason` (an error key) and `details`. Row 0 describes a failure of the whole job. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/AsyncActionId'
         - $ref: '#/components/parameters/ForSpreadsheet'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             text/csv:
               schema: {type: string}
@@ -3589,15 +3646,15 @@ paths:
   /v1/async-actions/{asyncActionId}/pins.csv:
     get:
       operationId: exportPINs
-      tags: [jobs]
-      summary: The PINs that a job has drawn, as a stream
-      description: 'An addition to the Voucherify API. The columns are Code and PIN. It is there for a day after the end of a job that has generated codes with draw_pin.'
+      tags: [Jobs]
+      summary: Download generated PINs
+      description: 'The columns are `Code` and `PIN`. Available for one day after a job with `draw_pin` finishes. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/AsyncActionId'
         - $ref: '#/components/parameters/ForSpreadsheet'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             text/csv:
               schema: {type: string}
@@ -3605,8 +3662,8 @@ paths:
   /v1/referrals/members/{memberId}/holders:
     get:
       operationId: listReferralHolders
-      tags: [referrals]
-      summary: Who has a referral code, and whom it has brought
+      tags: [Referrals]
+      summary: List a code's referrer and referees
       parameters:
         - $ref: '#/components/parameters/ReferralCode'
         - $ref: '#/components/parameters/Limit'
@@ -3620,16 +3677,16 @@ paths:
         - $ref: '#/components/parameters/StartingAfterId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ReferralHolderList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: addReferees
-      tags: [referrals]
-      summary: Say that a referral code has brought customers
-      description: 'Who is not known yet becomes a customer. Nobody gets a reward for it.'
+      tags: [Referrals]
+      summary: Add referees
+      description: Creates customers that do not exist yet. No rewards are issued.
       parameters:
         - $ref: '#/components/parameters/ReferralCode'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -3640,7 +3697,7 @@ paths:
             schema: {$ref: '#/components/schemas/ReferralHoldersAdd'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ReferralHoldersAdded'}
@@ -3648,20 +3705,20 @@ paths:
   /v1/referrals/members/{memberId}/holders/{holderId}:
     delete:
       operationId: removeReferee
-      tags: [referrals]
-      summary: Take back that a referral code has brought a customer
-      description: 'Of those who were added. Who has redeemed the code stays.'
+      tags: [Referrals]
+      summary: Remove a referee
+      description: Only manually added referees can be removed, not those who redeemed the code.
       parameters:
         - $ref: '#/components/parameters/ReferralCode'
         - $ref: '#/components/parameters/HolderId'
       responses:
-        '204': {description: Done.}
+        '204': {description: 'Success.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/referrals/{campaignId}/members/{memberId}/holders:
     get:
       operationId: listReferralHoldersOfProgram
-      tags: [referrals]
-      summary: Who has a referral code, and whom it has brought, under its program
+      tags: [Referrals]
+      summary: List a code's referrer and referees (by program)
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/ReferralCode'
@@ -3676,16 +3733,16 @@ paths:
         - $ref: '#/components/parameters/StartingAfterId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ReferralHolderList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: addRefereesOfProgram
-      tags: [referrals]
-      summary: Say that a referral code has brought customers, under its program
-      description: 'Who is not known yet becomes a customer. Nobody gets a reward for it.'
+      tags: [Referrals]
+      summary: Add referees (by program)
+      description: Creates customers that do not exist yet. No rewards are issued.
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/ReferralCode'
@@ -3697,7 +3754,7 @@ paths:
             schema: {$ref: '#/components/schemas/ReferralHoldersAdd'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ReferralHoldersAdded'}
@@ -3705,21 +3762,21 @@ paths:
   /v1/referrals/{campaignId}/members/{memberId}/holders/{holderId}:
     delete:
       operationId: removeRefereeOfProgram
-      tags: [referrals]
-      summary: Take back that a referral code has brought a customer, under its program
-      description: 'Of those who were added. Who has redeemed the code stays.'
+      tags: [Referrals]
+      summary: Remove a referee (by program)
+      description: Only manually added referees can be removed, not those who redeemed the code.
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/ReferralCode'
         - $ref: '#/components/parameters/HolderId'
       responses:
-        '204': {description: Done.}
+        '204': {description: 'Success.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/events:
     post:
       operationId: trackEvent
-      tags: [events]
-      summary: Keep something that a customer did, a custom event
+      tags: [Events]
+      summary: Track a custom event
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -3729,23 +3786,23 @@ paths:
             schema: {$ref: '#/components/schemas/CustomEvent'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CustomEventAnswer'}
         default: {$ref: '#/components/responses/Error'}
     get:
       operationId: listEvents
-      tags: [events]
-      summary: List events by cursor
-      description: 'An addition to the Voucherify API. Oldest first.'
+      tags: [Events]
+      summary: List events
+      description: 'Returns events oldest first, with cursor pagination. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Cursor'
         - $ref: '#/components/parameters/CreatedAfter'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EventList'}
@@ -3753,9 +3810,9 @@ paths:
   /v1/events/test:
     post:
       operationId: sendTestEvent
-      tags: [events]
-      summary: Try whether events arrive
-      description: 'An addition to the Voucherify API. Sends an example with `test` at once, to all webhooks and queues that want its type, or to one. Nothing else changes.'
+      tags: [Events]
+      summary: Send a test event
+      description: 'Immediately sends a sample event with `test: true` to one webhook or queue, or to all that subscribe to its type. Has no other effect. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -3765,7 +3822,7 @@ paths:
             schema: {$ref: '#/components/schemas/TestEventSend'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TestEventSent'}
@@ -3773,17 +3830,17 @@ paths:
   /v1/events/stream:
     get:
       operationId: streamEvents
-      tags: [events]
-      summary: Events as they happen
-      description: 'An addition to the Voucherify API. Server-sent events: id is the cursor, event the type, data an Event. Resumes after Last-Event-ID, else after cursor, else begins as from says. A stream that begins now first sends an id without data, so that a client cut off before the first event misses none. At least once; order is promised per code.'
+      tags: [Events]
+      summary: Stream events
+      description: 'Streams server-sent events, where `id` is the cursor, `event` the type and `data` the event. The starting point is `Last-Event-ID`, `cursor` or `from`, in that order of precedence. A stream that starts at the present first sends an `id` without data, so a client that disconnects before the first event can resume without a gap. Delivery is at least once, and ordered per code. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Cursor'
-        - {name: from, in: query, schema: {type: string, enum: [now, beginning], default: now}, description: 'Where a stream without a cursor begins.'}
-        - {name: test, in: query, schema: {type: boolean}, description: 'Send test events, too, if this node is asked for them.'}
+        - {name: from, in: query, schema: {type: string, enum: [now, beginning], default: now}, description: 'Where to start if there is no cursor.'}
+        - {name: test, in: query, schema: {type: boolean}, description: 'Includes test events that are sent through this node.'}
         - $ref: '#/components/parameters/LastEventId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             text/event-stream:
               schema: {type: string}
@@ -3791,9 +3848,9 @@ paths:
   /v1/refusals:
     get:
       operationId: listRefusals
-      tags: [events]
-      summary: Redemptions that were refused lately
-      description: 'An addition to the Voucherify API. Newest first, from the memory of the nodes that refused them: kept since their last start, and only so many.'
+      tags: [Reports]
+      summary: List recent declines
+      description: 'Returns declined redemptions, newest first. Each node keeps a limited number in memory until it restarts. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Cursor'
@@ -3807,7 +3864,7 @@ paths:
         - $ref: '#/components/parameters/CreatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RefusalList'}
@@ -3815,20 +3872,20 @@ paths:
   /v1/refusals/counts:
     get:
       operationId: countRefusals
-      tags: [events]
-      summary: Refusals by time, campaign and key
-      description: 'An addition to the Voucherify API. The counters of all nodes, kept for 35 days; ordered by time.'
+      tags: [Reports]
+      summary: Count declines
+      description: 'Returns counts from all nodes by time, campaign and error key, in chronological order. Counts are retained for 35 days. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CampaignFilter'
         - $ref: '#/components/parameters/ErrorKeyFilter'
         - {name: operation, in: query, schema: {type: string, enum: [redemption, validation]}}
-        - {name: by, in: query, schema: {type: string, enum: [cause]}, description: 'Gives each cause of a key its row.'}
-        - {name: step, in: query, schema: {type: string, enum: [minute, hour, day]}, description: 'How much time a row sums up; without it, the whole range.'}
+        - {name: by, in: query, schema: {type: string, enum: [cause]}, description: 'Breaks down each error key by cause.'}
+        - {name: step, in: query, schema: {type: string, enum: [minute, hour, day]}, description: 'The interval that each row covers. Defaults to the whole range.'}
         - $ref: '#/components/parameters/CreatedAfter'
         - $ref: '#/components/parameters/CreatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RefusalCounts'}
@@ -3836,9 +3893,9 @@ paths:
   /v1/oauth/token:
     post:
       operationId: createToken
-      tags: [access]
-      summary: A bearer token for a server key
-      description: 'The server key goes in X-App-Id and X-App-Token, by Basic, or as client_id and client_secret in the body. The token lasts 900 s, and may do what the key may, whatever scope says.'
+      tags: [API keys]
+      summary: Create an access token
+      description: 'Send the API key in `X-App-Id` and `X-App-Token`, with HTTP Basic authentication, or as `client_id` and `client_secret` in the body. The token expires after 900 seconds and has all of the key''s permissions, regardless of `scope`.'
       security: [{basic: []}, {}]
       requestBody:
         required: false
@@ -3847,7 +3904,7 @@ paths:
             schema: {type: object, properties: {grant_type: {type: string, const: client_credentials}, client_id: {type: string}, client_secret: {type: string}, scope: {type: string}}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OAuthToken'}
@@ -3855,17 +3912,17 @@ paths:
   /v1/oauth/introspect:
     post:
       operationId: introspectToken
-      tags: [access]
-      summary: Ask whether a bearer token still opens
-      description: 'A token of another key is not active.'
+      tags: [API keys]
+      summary: Introspect an access token
+      description: Tokens issued for other API keys are reported as inactive.
       requestBody:
         required: true
         content:
           application/x-www-form-urlencoded:
-            schema: {type: object, properties: {access_token: {type: string}, token: {type: string, description: 'The same.'}}}
+            schema: {type: object, properties: {access_token: {type: string}, token: {type: string, description: 'Alias of `access_token`.'}}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OAuthTokenState'}
@@ -3873,22 +3930,23 @@ paths:
   /v1/oauth/token/revoke:
     post:
       operationId: revokeToken
-      tags: [access]
-      summary: End a bearer token of this key
+      tags: [API keys]
+      summary: Revoke an access token
+      description: 'The token must belong to the calling API key.'
       requestBody:
         required: true
         content:
           application/x-www-form-urlencoded:
-            schema: {type: object, properties: {access_token: {type: string}, token: {type: string, description: 'The same.'}}}
+            schema: {type: object, properties: {access_token: {type: string}, token: {type: string, description: 'Alias of `access_token`.'}}}
       responses:
         '204':
-          description: Done.
+          description: Success.
         default: {$ref: '#/components/responses/Error'}
   /v1/promotions/tiers/{promotionTierId}/validation:
     post:
       operationId: validateTier
-      tags: [promotions]
-      summary: Ask whether one tier applies to an order
+      tags: [Promotions]
+      summary: Validate a promotion tier
       parameters:
         - $ref: '#/components/parameters/PromotionTierId'
       requestBody:
@@ -3898,7 +3956,7 @@ paths:
             schema: {$ref: '#/components/schemas/PromotionValidationRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TierValidation'}
@@ -3906,9 +3964,9 @@ paths:
   /v1/promotions/validation:
     post:
       operationId: validatePromotions
-      tags: [promotions]
-      summary: Ask which promotions apply to an order
-      description: 'The tiers that apply now without a code, the best first, each to the order as it came. Limits, budgets, dates and rules are those of a redemption.'
+      tags: [Promotions]
+      summary: Find applicable promotions
+      description: Returns the tiers that currently apply without a code, best first. Each is evaluated independently against the original order, with the same limits, budgets, dates and rules as a redemption.
       requestBody:
         required: true
         content:
@@ -3916,7 +3974,7 @@ paths:
             schema: {$ref: '#/components/schemas/PromotionValidationRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionValidation'}
@@ -3924,8 +3982,8 @@ paths:
   /v1/promotions/tiers:
     get:
       operationId: listPromotionTiers
-      tags: [promotions]
-      summary: List the tiers of all promotions
+      tags: [Promotions]
+      summary: List promotion tiers
       parameters:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Page'
@@ -3938,7 +3996,7 @@ paths:
         - $ref: '#/components/parameters/IsAvailable'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionTierList'}
@@ -3946,22 +4004,22 @@ paths:
   /v1/promotions/tiers/{promotionTierId}:
     get:
       operationId: getPromotionTier
-      tags: [promotions]
-      summary: Read a promotion tier
+      tags: [Promotions]
+      summary: Retrieve a promotion tier
       parameters:
         - $ref: '#/components/parameters/PromotionTierId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionTier'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updatePromotionTier
-      tags: [promotions]
-      summary: Change a promotion tier
-      description: 'Every redemption that begins after the answer follows the change.'
+      tags: [Promotions]
+      summary: Update a promotion tier
+      description: Applies to every redemption that starts after the response.
       parameters:
         - $ref: '#/components/parameters/PromotionTierId'
       requestBody:
@@ -3971,32 +4029,32 @@ paths:
             schema: {$ref: '#/components/schemas/PromotionTierUpdate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionTier'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deletePromotionTier
-      tags: [promotions]
+      tags: [Promotions]
       summary: Delete a promotion tier
-      description: 'Its redemptions stay, and can be rolled back.'
+      description: 'The tier''s redemptions are retained and can still be rolled back.'
       parameters:
         - $ref: '#/components/parameters/PromotionTierId'
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/promotions/tiers/{promotionTierId}/enable:
     post:
       operationId: enablePromotionTier
-      tags: [promotions]
-      summary: Switch a promotion tier on
+      tags: [Promotions]
+      summary: Enable a promotion tier
       parameters:
         - $ref: '#/components/parameters/PromotionTierId'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionTier'}
@@ -4004,15 +4062,15 @@ paths:
   /v1/promotions/tiers/{promotionTierId}/disable:
     post:
       operationId: disablePromotionTier
-      tags: [promotions]
-      summary: Switch a promotion tier off
-      description: 'No redemption of it that begins after the answer passes.'
+      tags: [Promotions]
+      summary: Disable a promotion tier
+      description: Redemptions of the tier that start after the response are declined.
       parameters:
         - $ref: '#/components/parameters/PromotionTierId'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionTier'}
@@ -4020,8 +4078,8 @@ paths:
   /v1/promotions/tiers/{promotionTierId}/redemption:
     post:
       operationId: redeemPromotionTier
-      tags: [redemptions]
-      summary: Redeem one promotion tier (older form)
+      tags: [Redemptions]
+      summary: Redeem a promotion tier (legacy)
       parameters:
         - $ref: '#/components/parameters/PromotionTierId'
         - $ref: '#/components/parameters/TrackingId'
@@ -4036,7 +4094,7 @@ paths:
             schema: {$ref: '#/components/schemas/OlderRedeemRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {anyOf: [{$ref: '#/components/schemas/Redemption'}, {$ref: '#/components/schemas/RedemptionMinimal'}]}
@@ -4044,23 +4102,23 @@ paths:
   /v1/promotions/{campaignId}/tiers:
     get:
       operationId: listCampaignTiers
-      tags: [promotions]
-      summary: List the tiers of a campaign
-      description: 'All of them, in their hierarchy.'
+      tags: [Promotions]
+      summary: List a campaign's tiers
+      description: 'Returns all tiers, sorted by `hierarchy`.'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionTierList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createPromotionTier
-      tags: [promotions]
-      summary: Add a tier to a campaign
-      description: 'The campaign has the type PROMOTION.'
+      tags: [Promotions]
+      summary: Create a promotion tier
+      description: 'The campaign must be of type `PROMOTION`.'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -4071,7 +4129,7 @@ paths:
             schema: {$ref: '#/components/schemas/PromotionTierCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionTier'}
@@ -4079,8 +4137,8 @@ paths:
   /v1/promotions/stacks:
     get:
       operationId: listPromotionStacks
-      tags: [promotions]
-      summary: List the stacks of all promotions
+      tags: [Promotions]
+      summary: List promotion stacks
       parameters:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Page'
@@ -4092,7 +4150,7 @@ paths:
         - $ref: '#/components/parameters/UpdatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionStackList'}
@@ -4100,22 +4158,22 @@ paths:
   /v1/promotions/{campaignId}/stacks:
     get:
       operationId: listCampaignStacks
-      tags: [promotions]
-      summary: List the stacks of a campaign
+      tags: [Promotions]
+      summary: List a campaign's stacks
       parameters:
         - $ref: '#/components/parameters/CampaignId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionStackList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createPromotionStack
-      tags: [promotions]
-      summary: Put tiers of a campaign together
-      description: 'They are redeemed by one id, in the order in which the stack has them.'
+      tags: [Promotions]
+      summary: Create a promotion stack
+      description: A stack redeems several tiers of a campaign in order, under one ID.
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -4126,7 +4184,7 @@ paths:
             schema: {$ref: '#/components/schemas/PromotionStackCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionStack'}
@@ -4134,23 +4192,23 @@ paths:
   /v1/promotions/{campaignId}/stacks/{stackId}:
     get:
       operationId: getPromotionStack
-      tags: [promotions]
-      summary: Read a promotion stack
+      tags: [Promotions]
+      summary: Retrieve a promotion stack
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/StackId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionStack'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updatePromotionStack
-      tags: [promotions]
-      summary: Change a promotion stack
-      description: 'Every redemption that begins after the answer follows the change.'
+      tags: [Promotions]
+      summary: Update a promotion stack
+      description: Applies to every redemption that starts after the response.
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/StackId'
@@ -4161,28 +4219,28 @@ paths:
             schema: {$ref: '#/components/schemas/PromotionStackUpdate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionStack'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deletePromotionStack
-      tags: [promotions]
+      tags: [Promotions]
       summary: Delete a promotion stack
-      description: 'Its tiers stay.'
+      description: 'The stack''s tiers are retained.'
       parameters:
         - $ref: '#/components/parameters/CampaignId'
         - $ref: '#/components/parameters/StackId'
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/qualifications:
     post:
       operationId: qualify
-      tags: [validations]
-      summary: Ask what a customer may use on an order
-      description: 'The best deal first, each offer alone on the order as it came. Limits, budgets, dates and rules are those of a redemption.'
+      tags: [Validations]
+      summary: Find eligible offers
+      description: Returns the offers that a customer can use, best deal first. Each is evaluated independently against the original order, with the same limits, budgets, dates and rules as a redemption.
       requestBody:
         required: true
         content:
@@ -4190,7 +4248,7 @@ paths:
             schema: {$ref: '#/components/schemas/QualificationRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Qualification'}
@@ -4198,8 +4256,8 @@ paths:
   /v1/vouchers/qualification:
     post:
       operationId: qualifyVouchers
-      tags: [validations]
-      summary: Ask which of their vouchers a customer may use (older form)
+      tags: [Validations]
+      summary: Find a customer's eligible vouchers (legacy)
       requestBody:
         required: true
         content:
@@ -4207,7 +4265,7 @@ paths:
             schema: {$ref: '#/components/schemas/QualificationRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/QualifiedList'}
@@ -4215,8 +4273,8 @@ paths:
   /v1/campaigns/qualification:
     post:
       operationId: qualifyCampaigns
-      tags: [validations]
-      summary: Ask of which campaigns a code would do (older form)
+      tags: [Validations]
+      summary: Find eligible campaigns (legacy)
       requestBody:
         required: true
         content:
@@ -4224,7 +4282,7 @@ paths:
             schema: {$ref: '#/components/schemas/QualificationRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/QualifiedList'}
@@ -4232,21 +4290,21 @@ paths:
   /v1/project:
     get:
       operationId: getProject
-      tags: [access]
-      summary: Read the project that the key belongs to
-      description: 'An addition to the Voucherify API.'
+      tags: [Projects]
+      summary: Retrieve the current project
+      description: '*Scrip extension.*'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Project'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateProject
-      tags: [access]
-      summary: Change settings of the project
-      description: 'An addition to the Voucherify API. Absent fields stay as they are.'
+      tags: [Projects]
+      summary: Update project settings
+      description: 'Omitted fields are unchanged. *Scrip extension.*'
       requestBody:
         required: false
         content:
@@ -4254,7 +4312,7 @@ paths:
             schema: {$ref: '#/components/schemas/ProjectUpdate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Project'}
@@ -4262,7 +4320,7 @@ paths:
   /v1/validation-rules:
     get:
       operationId: listValidationRules
-      tags: [validation rules]
+      tags: [Validation rules]
       summary: List validation rules
       parameters:
         - $ref: '#/components/parameters/Limit'
@@ -4273,11 +4331,11 @@ paths:
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
-        - {name: start_date, in: query, schema: {type: string}, description: 'Only rules that were created then or later: an instant or a date.'}
-        - {name: end_date, in: query, schema: {type: string}, description: 'Only rules that were created before: an instant or a date.'}
+        - {name: start_date, in: query, schema: {type: string}, description: 'Only return rules created at or after this timestamp or date.'}
+        - {name: end_date, in: query, schema: {type: string}, description: 'Only return rules created before this timestamp or date.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ValidationRuleList'}
@@ -4285,9 +4343,9 @@ paths:
     post:
       operationId: createValidationRule
       x-voucherify-omits: [applicable_to, assignments_count, excluded]
-      tags: [validation rules]
+      tags: [Validation rules]
       summary: Create a validation rule
-      description: 'Campaigns follow it once they name it at their creation, or once it is assigned to them.'
+      description: To apply the rule, reference it when you create a campaign, or assign it later.
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -4297,7 +4355,7 @@ paths:
             schema: {$ref: '#/components/schemas/ValidationRuleCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ValidationRule'}
@@ -4305,22 +4363,22 @@ paths:
   /v1/validation-rules/{ruleId}:
     get:
       operationId: getValidationRule
-      tags: [validation rules]
-      summary: Read a validation rule
+      tags: [Validation rules]
+      summary: Retrieve a validation rule
       parameters:
         - $ref: '#/components/parameters/RuleId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ValidationRule'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateValidationRule
-      tags: [validation rules]
-      summary: Change a validation rule
-      description: 'Every redemption that begins after the answer follows the new rule.'
+      tags: [Validation rules]
+      summary: Update a validation rule
+      description: Applies to every redemption that starts after the response.
       parameters:
         - $ref: '#/components/parameters/RuleId'
       requestBody:
@@ -4330,33 +4388,34 @@ paths:
             schema: {$ref: '#/components/schemas/ValidationRuleUpdate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ValidationRule'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteValidationRule
-      tags: [validation rules]
-      summary: Delete a validation rule that is not assigned
+      tags: [Validation rules]
+      summary: Delete a validation rule
+      description: 'The rule must have no assignments.'
       parameters:
         - $ref: '#/components/parameters/RuleId'
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/validation-rules-assignments:
     get:
       operationId: listRuleAssignments
-      tags: [validation rules]
-      summary: List what follows validation rules
+      tags: [Validation rules]
+      summary: List all rule assignments
       parameters:
         - name: related_object_id
           in: query
-          description: The id of a campaign, a voucher or a promotion tier.
+          description: The ID of a campaign, a voucher or a promotion tier.
           schema: {type: string}
         - name: rule
           in: query
-          description: The id of a validation rule.
+          description: The ID of a validation rule.
           schema: {type: string}
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Page'
@@ -4368,7 +4427,7 @@ paths:
         - $ref: '#/components/parameters/Search'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleAssignmentList'}
@@ -4376,9 +4435,9 @@ paths:
   /v1/validation-rules/{ruleId}/test:
     post:
       operationId: testValidationRule
-      tags: [validation rules]
-      summary: Try a validation rule, or a draft of it, on orders
-      description: 'An addition to the Voucherify API. It changes nothing. What a rule counts is taken for unused.'
+      tags: [Validation rules]
+      summary: Test a validation rule
+      description: 'Evaluates the rule or a draft against orders, treating usage counters as zero. Has no side effects. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/RuleId'
       requestBody:
@@ -4388,7 +4447,7 @@ paths:
             schema: {$ref: '#/components/schemas/ValidationRuleTest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ValidationRuleTested'}
@@ -4396,9 +4455,9 @@ paths:
   /v1/validation-rules/{ruleId}/validation:
     post:
       operationId: validateWithRule
-      tags: [validation rules]
-      summary: Try a validation rule on one order (older form)
-      description: 'It changes nothing. What a rule counts is taken for unused.'
+      tags: [Validation rules]
+      summary: Test a validation rule on one order (legacy)
+      description: Treats usage counters as zero. Has no side effects.
       parameters:
         - $ref: '#/components/parameters/RuleId'
       requestBody:
@@ -4408,7 +4467,7 @@ paths:
             schema: {$ref: '#/components/schemas/RuleSample'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleValidation'}
@@ -4416,8 +4475,8 @@ paths:
   /v1/validation-rules/{ruleId}/assignments:
     get:
       operationId: listValidationRuleAssignments
-      tags: [validation rules]
-      summary: List what follows a validation rule
+      tags: [Validation rules]
+      summary: List a rule's assignments
       parameters:
         - $ref: '#/components/parameters/RuleId'
         - $ref: '#/components/parameters/Limit'
@@ -4430,16 +4489,16 @@ paths:
         - $ref: '#/components/parameters/UpdatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleAssignmentList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: assignValidationRule
-      tags: [validation rules]
-      summary: Make a campaign, a voucher or a promotion tier follow a validation rule
-      description: 'A campaign follows up to 5 of them, each once. A voucher and a tier have one of their own beside them.'
+      tags: [Validation rules]
+      summary: Assign a validation rule
+      description: A campaign can have up to 5 distinct rules. A voucher or promotion tier can have one more of its own.
       parameters:
         - $ref: '#/components/parameters/RuleId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -4450,7 +4509,7 @@ paths:
             schema: {$ref: '#/components/schemas/ValidationRuleAssign'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleAssignment'}
@@ -4458,18 +4517,18 @@ paths:
   /v1/validation-rules/{ruleId}/assignments/{assignmentId}:
     delete:
       operationId: unassignValidationRule
-      tags: [validation rules]
-      summary: End an assignment
+      tags: [Validation rules]
+      summary: Delete a rule assignment
       parameters:
         - $ref: '#/components/parameters/RuleId'
         - $ref: '#/components/parameters/AssignmentId'
       responses:
-        '204': {description: What followed the rule redeems without it.}
+        '204': {description: 'The rule no longer applies to the object.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/products:
     get:
       operationId: listProducts
-      tags: [products]
+      tags: [Products]
       summary: List products
       parameters:
         - $ref: '#/components/parameters/Limit'
@@ -4484,16 +4543,16 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ProductList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: putProduct
-      tags: [products]
-      summary: Create or change a product
-      description: 'A product with the id or the source_id of the request is changed, otherwise one is created.'
+      tags: [Products]
+      summary: Create or update a product
+      description: Updates the product with the same ID or source ID, or creates one.
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -4503,7 +4562,7 @@ paths:
             schema: {$ref: '#/components/schemas/ProductPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Product'}
@@ -4511,21 +4570,21 @@ paths:
   /v1/products/{productId}:
     get:
       operationId: getProduct
-      tags: [products]
-      summary: Read a product
+      tags: [Products]
+      summary: Retrieve a product
       parameters:
         - $ref: '#/components/parameters/ProductId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Product'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateProduct
-      tags: [products]
-      summary: Change a product
+      tags: [Products]
+      summary: Update a product
       parameters:
         - $ref: '#/components/parameters/ProductId'
       requestBody:
@@ -4535,25 +4594,25 @@ paths:
             schema: {$ref: '#/components/schemas/ProductPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Product'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteProduct
-      tags: [products]
-      summary: Delete a product with its SKUs
+      tags: [Products]
+      summary: Delete a product and its SKUs
       parameters:
         - $ref: '#/components/parameters/ProductId'
-        - {name: force, in: query, description: 'It changes nothing: what is deleted is gone.', schema: {type: boolean}}
+        - {name: force, in: query, description: 'Accepted for SDK compatibility. Deletion is always permanent.', schema: {type: boolean}}
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/products/{productId}/skus:
     get:
       operationId: listSKUs
-      tags: [products]
+      tags: [Products]
       summary: List the SKUs of a product
       parameters:
         - $ref: '#/components/parameters/ProductId'
@@ -4569,16 +4628,16 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SKUList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: putSKU
-      tags: [products]
-      summary: Create or change a SKU of a product
-      description: 'A SKU with the id or the source_id of the request is changed, otherwise one is created. A source_id belongs to one SKU of the project.'
+      tags: [Products]
+      summary: Create or update a SKU
+      description: Updates the SKU with the same ID or source ID, or creates one. SKU source IDs are unique within a project.
       parameters:
         - $ref: '#/components/parameters/ProductId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -4589,7 +4648,7 @@ paths:
             schema: {$ref: '#/components/schemas/SKUPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SKU'}
@@ -4597,8 +4656,8 @@ paths:
   /v1/products/{productId}/skus/{skuId}:
     put:
       operationId: updateSKU
-      tags: [products]
-      summary: Change a SKU
+      tags: [Products]
+      summary: Update a SKU
       parameters:
         - $ref: '#/components/parameters/ProductId'
         - $ref: '#/components/parameters/SkuId'
@@ -4609,32 +4668,32 @@ paths:
             schema: {$ref: '#/components/schemas/SKUPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SKU'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteSKU
-      tags: [products]
+      tags: [Products]
       summary: Delete a SKU
       parameters:
         - $ref: '#/components/parameters/ProductId'
         - $ref: '#/components/parameters/SkuId'
-        - {name: force, in: query, description: 'It changes nothing: what is deleted is gone.', schema: {type: boolean}}
+        - {name: force, in: query, description: 'Accepted for SDK compatibility. Deletion is always permanent.', schema: {type: boolean}}
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/skus/{skuId}:
     get:
       operationId: getSKU
-      tags: [products]
-      summary: Read a SKU
+      tags: [Products]
+      summary: Retrieve a SKU
       parameters:
         - $ref: '#/components/parameters/SkuId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SKU'}
@@ -4642,7 +4701,7 @@ paths:
   /v1/product-collections:
     get:
       operationId: listProductCollections
-      tags: [products]
+      tags: [Products]
       summary: List product collections
       parameters:
         - $ref: '#/components/parameters/Limit'
@@ -4657,14 +4716,14 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ProductCollectionList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createProductCollection
-      tags: [products]
+      tags: [Products]
       summary: Create a product collection
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -4675,7 +4734,7 @@ paths:
             schema: {$ref: '#/components/schemas/ProductCollectionCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ProductCollection'}
@@ -4683,8 +4742,8 @@ paths:
   /v1/product-collections/{productCollectionId}:
     put:
       operationId: updateProductCollection
-      tags: [products]
-      summary: Change the name or the filter of a collection
+      tags: [Products]
+      summary: Update a collection's name or filter
       parameters:
         - $ref: '#/components/parameters/ProductCollectionId'
       requestBody:
@@ -4694,38 +4753,38 @@ paths:
             schema: {$ref: '#/components/schemas/ProductCollectionUpdate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ProductCollection'}
         default: {$ref: '#/components/responses/Error'}
     get:
       operationId: getProductCollection
-      tags: [products]
-      summary: Read a product collection
+      tags: [Products]
+      summary: Retrieve a product collection
       parameters:
         - $ref: '#/components/parameters/ProductCollectionId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ProductCollection'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteProductCollection
-      tags: [products]
+      tags: [Products]
       summary: Delete a product collection
-      description: 'Its products stay. A discount on the collection applies to nothing from then on.'
+      description: The products are retained. Discounts that target the collection no longer match any item.
       parameters:
         - $ref: '#/components/parameters/ProductCollectionId'
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/product-collections/{productCollectionId}/products:
     get:
       operationId: listCollectionProducts
-      tags: [products]
+      tags: [Products]
       summary: List the products and SKUs of a collection
       parameters:
         - $ref: '#/components/parameters/ProductCollectionId'
@@ -4741,7 +4800,7 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CollectionProductList'}
@@ -4749,9 +4808,9 @@ paths:
   /v1/segments:
     get:
       operationId: listSegments
-      tags: [customers]
-      summary: List segments of customers
-      description: 'An addition to the Voucherify API.'
+      tags: [Segments]
+      summary: List segments
+      description: '*Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Page'
@@ -4765,15 +4824,15 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SegmentList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createSegment
-      tags: [customers]
-      summary: Create a segment of customers
+      tags: [Segments]
+      summary: Create a segment
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -4783,7 +4842,7 @@ paths:
             schema: {$ref: '#/components/schemas/SegmentCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Segment'}
@@ -4791,36 +4850,36 @@ paths:
   /v1/segments/{segmentId}:
     get:
       operationId: getSegment
-      tags: [customers]
-      summary: Read a segment
+      tags: [Segments]
+      summary: Retrieve a segment
       parameters:
         - $ref: '#/components/parameters/SegmentId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Segment'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteSegment
-      tags: [customers]
+      tags: [Segments]
       summary: Delete a segment
       parameters:
         - $ref: '#/components/parameters/SegmentId'
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/customers/{customerId}/segments:
     get:
       operationId: listCustomerSegments
-      tags: [customers]
-      summary: List the segments that a customer is in
+      tags: [Segments]
+      summary: List a customer's segments
       parameters:
         - $ref: '#/components/parameters/CustomerId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CustomerSegmentList'}
@@ -4828,7 +4887,7 @@ paths:
   /v1/categories:
     get:
       operationId: listCategories
-      tags: [campaigns]
+      tags: [Categories]
       summary: List categories
       parameters:
         - $ref: '#/components/parameters/Limit'
@@ -4843,16 +4902,16 @@ paths:
         - $ref: '#/components/parameters/StartDate'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CategoryList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: putCategory
-      tags: [campaigns]
-      summary: Create or change a category
-      description: 'A category of that name is changed, otherwise one is created.'
+      tags: [Categories]
+      summary: Create or update a category
+      description: Updates the category with the same name, or creates one.
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -4862,7 +4921,7 @@ paths:
             schema: {$ref: '#/components/schemas/CategoryPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Category'}
@@ -4870,21 +4929,21 @@ paths:
   /v1/categories/{categoryId}:
     get:
       operationId: getCategory
-      tags: [campaigns]
-      summary: Read a category
+      tags: [Categories]
+      summary: Retrieve a category
       parameters:
         - $ref: '#/components/parameters/CategoryId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Category'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateCategory
-      tags: [campaigns]
-      summary: Change a category
+      tags: [Categories]
+      summary: Update a category
       parameters:
         - $ref: '#/components/parameters/CategoryId'
       requestBody:
@@ -4894,33 +4953,33 @@ paths:
             schema: {$ref: '#/components/schemas/CategoryPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Category'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteCategory
-      tags: [campaigns]
+      tags: [Categories]
       summary: Delete a category
-      description: 'Codes and campaigns keep its name.'
+      description: Codes and campaigns retain the category name.
       parameters:
         - $ref: '#/components/parameters/CategoryId'
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/metadata-schemas:
     get:
       operationId: listMetadataSchemas
-      tags: [metadata schemas]
-      summary: List schemas of metadata
+      tags: [Metadata schemas]
+      summary: List metadata schemas
       parameters:
         - $ref: '#/components/parameters/Filters'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MetadataSchemaList'}
@@ -4928,13 +4987,13 @@ paths:
   /v1/metadata-schemas/{resource}:
     get:
       operationId: getMetadataSchema
-      tags: [metadata schemas]
-      summary: Read the schema of some objects
+      tags: [Metadata schemas]
+      summary: Retrieve a resource's metadata schema
       parameters:
-        - {name: resource, in: path, required: true, description: 'What it is about, such as voucher; or its id.', schema: {type: string}}
+        - {name: resource, in: path, required: true, description: 'The schema ID, or a resource type such as `voucher`.', schema: {type: string}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MetadataSchema'}
@@ -4942,9 +5001,9 @@ paths:
   /management/v1/projects:
     get:
       operationId: listProjects
-      tags: [management]
+      tags: [Projects]
       summary: List projects
-      description: 'Those in which the caller may work: a management key, people who have signed in and ADMIN keys of the project default work in all of them.'
+      description: 'Returns the projects that you can access. Management keys, signed-in users and `ADMIN` keys of the `default` project can access all projects.'
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -4952,16 +5011,16 @@ paths:
         - {session: []}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedProjectList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createProject
-      tags: [management]
+      tags: [Projects]
       summary: Create a project
-      description: 'server_side_key, the first ADMIN key of the project, is in this answer and never again.'
+      description: 'Returns the project''s first `ADMIN` key in `server_side_key`. It cannot be retrieved again.'
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -4976,7 +5035,7 @@ paths:
             schema: {$ref: '#/components/schemas/ManagedProjectPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedProject'}
@@ -4984,8 +5043,8 @@ paths:
   /management/v1/projects/{projectId}:
     get:
       operationId: getManagedProject
-      tags: [management]
-      summary: Read a project
+      tags: [Projects]
+      summary: Retrieve a project
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -4995,15 +5054,15 @@ paths:
         - $ref: '#/components/parameters/ProjectId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedProject'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateManagedProject
-      tags: [management]
-      summary: Change a project
+      tags: [Projects]
+      summary: Update a project
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5018,7 +5077,7 @@ paths:
             schema: {$ref: '#/components/schemas/ManagedProjectPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedProject'}
@@ -5026,9 +5085,9 @@ paths:
   /management/v1/projects/users/invite:
     post:
       operationId: inviteUser
-      tags: [management]
-      summary: Invite somebody to the team
-      description: 'She gets a link by mail, and works in all projects with one role.'
+      tags: [Managed users]
+      summary: Invite a user
+      description: The user receives a link by email and has the same role in all projects.
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5042,13 +5101,13 @@ paths:
           application/json:
             schema: {$ref: '#/components/schemas/ManagedUserInvite'}
       responses:
-        '204': {description: Done.}
+        '204': {description: 'Success.'}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}/sinks:
     get:
       operationId: listSinks
-      tags: [management]
-      summary: List the queues that events go to
+      tags: [Queues]
+      summary: List sinks
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5058,16 +5117,16 @@ paths:
         - $ref: '#/components/parameters/ProjectId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SinkList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createSink
-      tags: [management]
-      summary: Send events to a queue
-      description: 'It begins with what happens from now on.'
+      tags: [Queues]
+      summary: Create a sink
+      description: The sink receives events that occur after its creation.
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5083,7 +5142,7 @@ paths:
             schema: {$ref: '#/components/schemas/SinkPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Sink'}
@@ -5091,8 +5150,8 @@ paths:
   /management/v1/projects/{projectId}/sinks/{sinkId}:
     get:
       operationId: getSink
-      tags: [management]
-      summary: Read a sink
+      tags: [Queues]
+      summary: Retrieve a sink
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5100,19 +5159,19 @@ paths:
         - {session: []}
       parameters:
         - $ref: '#/components/parameters/ProjectId'
-        - {name: sinkId, in: path, required: true, schema: {type: string}, description: 'The id of a sink.'}
+        - {name: sinkId, in: path, required: true, schema: {type: string}, description: 'The ID of a sink.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Sink'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateSink
-      tags: [management]
-      summary: Change a sink
-      description: 'Only the fields of the request change. One that is switched on again goes on where it was.'
+      tags: [Queues]
+      summary: Update a sink
+      description: 'Omitted fields are unchanged. When re-enabled, processing resumes where it stopped.'
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5120,7 +5179,7 @@ paths:
         - {session: []}
       parameters:
         - $ref: '#/components/parameters/ProjectId'
-        - {name: sinkId, in: path, required: true, schema: {type: string}, description: 'The id of a sink.'}
+        - {name: sinkId, in: path, required: true, schema: {type: string}, description: 'The ID of a sink.'}
       requestBody:
         required: true
         content:
@@ -5128,14 +5187,14 @@ paths:
             schema: {$ref: '#/components/schemas/SinkPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Sink'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteSink
-      tags: [management]
+      tags: [Queues]
       summary: Delete a sink
       security:
         - {managementId: [], managementToken: []}
@@ -5144,16 +5203,16 @@ paths:
         - {session: []}
       parameters:
         - $ref: '#/components/parameters/ProjectId'
-        - {name: sinkId, in: path, required: true, schema: {type: string}, description: 'The id of a sink.'}
+        - {name: sinkId, in: path, required: true, schema: {type: string}, description: 'The ID of a sink.'}
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}/sinks/{sinkId}/replay:
     post:
       operationId: replaySink
-      tags: [management]
-      summary: Send events once more
-      description: 'Those of a time, oldest first. Then the sink goes on.'
+      tags: [Queues]
+      summary: Replay events
+      description: Resends the events of a time range, oldest first, then resumes normal delivery.
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5162,7 +5221,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ProjectId'
-        - {name: sinkId, in: path, required: true, schema: {type: string}, description: 'The id of a sink.'}
+        - {name: sinkId, in: path, required: true, schema: {type: string}, description: 'The ID of a sink.'}
       requestBody:
         required: true
         content:
@@ -5170,7 +5229,7 @@ paths:
             schema: {$ref: '#/components/schemas/SinkReplay'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Sink'}
@@ -5178,8 +5237,8 @@ paths:
   /management/v1/projects/{projectId}/sources:
     get:
       operationId: listSources
-      tags: [management]
-      summary: List the queues that commands come from
+      tags: [Queues]
+      summary: List sources
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5189,16 +5248,16 @@ paths:
         - $ref: '#/components/parameters/ProjectId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SourceList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createSource
-      tags: [management]
-      summary: Take commands from a queue
-      description: 'It begins with the first message that is there.'
+      tags: [Queues]
+      summary: Create a source
+      description: Consumes commands from a queue, starting with the oldest available message.
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5214,7 +5273,7 @@ paths:
             schema: {$ref: '#/components/schemas/SourcePut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Source'}
@@ -5222,8 +5281,8 @@ paths:
   /management/v1/projects/{projectId}/sources/{sourceId}:
     get:
       operationId: getSource
-      tags: [management]
-      summary: Read a source
+      tags: [Queues]
+      summary: Retrieve a source
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5231,19 +5290,19 @@ paths:
         - {session: []}
       parameters:
         - $ref: '#/components/parameters/ProjectId'
-        - {name: sourceId, in: path, required: true, schema: {type: string}, description: 'The id of a source.'}
+        - {name: sourceId, in: path, required: true, schema: {type: string}, description: 'The ID of a source.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Source'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateSource
-      tags: [management]
-      summary: Change a source
-      description: 'Only the fields of the request change. One that is switched on again goes on where it was.'
+      tags: [Queues]
+      summary: Update a source
+      description: 'Omitted fields are unchanged. When re-enabled, processing resumes where it stopped.'
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5251,7 +5310,7 @@ paths:
         - {session: []}
       parameters:
         - $ref: '#/components/parameters/ProjectId'
-        - {name: sourceId, in: path, required: true, schema: {type: string}, description: 'The id of a source.'}
+        - {name: sourceId, in: path, required: true, schema: {type: string}, description: 'The ID of a source.'}
       requestBody:
         required: true
         content:
@@ -5259,16 +5318,16 @@ paths:
             schema: {$ref: '#/components/schemas/SourcePut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Source'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteSource
-      tags: [management]
+      tags: [Queues]
       summary: Delete a source
-      description: 'Its dead letters go with it. What it has taken stays known.'
+      description: Also deletes its dead letters. Processed messages are still recognized as duplicates.
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5276,15 +5335,15 @@ paths:
         - {session: []}
       parameters:
         - $ref: '#/components/parameters/ProjectId'
-        - {name: sourceId, in: path, required: true, schema: {type: string}, description: 'The id of a source.'}
+        - {name: sourceId, in: path, required: true, schema: {type: string}, description: 'The ID of a source.'}
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}/sources/{sourceId}/dead-letters:
     get:
       operationId: listDeadLetters
-      tags: [management]
-      summary: List messages that are no commands
+      tags: [Queues]
+      summary: List dead letters
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5292,10 +5351,10 @@ paths:
         - {session: []}
       parameters:
         - $ref: '#/components/parameters/ProjectId'
-        - {name: sourceId, in: path, required: true, schema: {type: string}, description: 'The id of a source.'}
+        - {name: sourceId, in: path, required: true, schema: {type: string}, description: 'The ID of a source.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DeadLetterList'}
@@ -5303,8 +5362,8 @@ paths:
   /management/v1/projects/{projectId}/sources/{sourceId}/dead-letters/{deadLetterId}:
     delete:
       operationId: dropDeadLetter
-      tags: [management]
-      summary: Drop a dead letter
+      tags: [Queues]
+      summary: Delete a dead letter
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5312,17 +5371,17 @@ paths:
         - {session: []}
       parameters:
         - $ref: '#/components/parameters/ProjectId'
-        - {name: sourceId, in: path, required: true, schema: {type: string}, description: 'The id of a source.'}
-        - {name: deadLetterId, in: path, required: true, schema: {type: string}, description: 'The id of a dead letter.'}
+        - {name: sourceId, in: path, required: true, schema: {type: string}, description: 'The ID of a source.'}
+        - {name: deadLetterId, in: path, required: true, schema: {type: string}, description: 'The ID of a dead letter.'}
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}/sources/{sourceId}/dead-letters/{deadLetterId}/retry:
     post:
       operationId: retryDeadLetter
-      tags: [management]
-      summary: Try a dead letter again
-      description: 'The dead letter is over when its command has an answer. If that is a refusal, it is the error.'
+      tags: [Queues]
+      summary: Retry a dead letter
+      description: The dead letter is removed once its command has a result. If the command is rejected, that error is returned.
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5331,15 +5390,15 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ProjectId'
-        - {name: sourceId, in: path, required: true, schema: {type: string}, description: 'The id of a source.'}
-        - {name: deadLetterId, in: path, required: true, schema: {type: string}, description: 'The id of a dead letter.'}
+        - {name: sourceId, in: path, required: true, schema: {type: string}, description: 'The ID of a source.'}
+        - {name: deadLetterId, in: path, required: true, schema: {type: string}, description: 'The ID of a dead letter.'}
       responses:
-        '204': {description: Done.}
+        '204': {description: 'Success.'}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}/webhooks:
     get:
       operationId: listWebhooks
-      tags: [management]
+      tags: [Webhooks]
       summary: List webhooks
       security:
         - {managementId: [], managementToken: []}
@@ -5350,16 +5409,16 @@ paths:
         - $ref: '#/components/parameters/ProjectId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WebhookList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createWebhook
-      tags: [management]
+      tags: [Webhooks]
       summary: Create a webhook
-      description: 'It begins with what happens from now on. The answer has the secret, which no other one has.'
+      description: The webhook receives events that occur after its creation. The signing secret is returned only in this response.
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5375,7 +5434,7 @@ paths:
             schema: {$ref: '#/components/schemas/WebhookPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Webhook'}
@@ -5383,8 +5442,8 @@ paths:
   /management/v1/projects/{projectId}/webhooks/{webhookId}:
     get:
       operationId: getWebhook
-      tags: [management]
-      summary: Read a webhook
+      tags: [Webhooks]
+      summary: Retrieve a webhook
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5392,19 +5451,19 @@ paths:
         - {session: []}
       parameters:
         - $ref: '#/components/parameters/ProjectId'
-        - {name: webhookId, in: path, required: true, schema: {type: string}, description: 'The id of a webhook.'}
+        - {name: webhookId, in: path, required: true, schema: {type: string}, description: 'The ID of a webhook.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Webhook'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateWebhook
-      tags: [management]
-      summary: Change a webhook
-      description: 'Only the fields of the request change.'
+      tags: [Webhooks]
+      summary: Update a webhook
+      description: Omitted fields are unchanged.
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5412,7 +5471,7 @@ paths:
         - {session: []}
       parameters:
         - $ref: '#/components/parameters/ProjectId'
-        - {name: webhookId, in: path, required: true, schema: {type: string}, description: 'The id of a webhook.'}
+        - {name: webhookId, in: path, required: true, schema: {type: string}, description: 'The ID of a webhook.'}
       requestBody:
         required: true
         content:
@@ -5420,14 +5479,14 @@ paths:
             schema: {$ref: '#/components/schemas/WebhookPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Webhook'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteWebhook
-      tags: [management]
+      tags: [Webhooks]
       summary: Delete a webhook
       security:
         - {managementId: [], managementToken: []}
@@ -5436,16 +5495,16 @@ paths:
         - {session: []}
       parameters:
         - $ref: '#/components/parameters/ProjectId'
-        - {name: webhookId, in: path, required: true, schema: {type: string}, description: 'The id of a webhook.'}
+        - {name: webhookId, in: path, required: true, schema: {type: string}, description: 'The ID of a webhook.'}
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}/webhooks/{webhookId}/deliveries:
     get:
       operationId: listWebhookDeliveries
-      tags: [management]
-      summary: List what was sent
-      description: 'An addition to the Voucherify API. The last events, the newest first.'
+      tags: [Webhooks]
+      summary: List webhook deliveries
+      description: 'Returns recent deliveries, newest first. *Scrip extension.*'
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5453,10 +5512,10 @@ paths:
         - {session: []}
       parameters:
         - $ref: '#/components/parameters/ProjectId'
-        - {name: webhookId, in: path, required: true, schema: {type: string}, description: 'The id of a webhook.'}
+        - {name: webhookId, in: path, required: true, schema: {type: string}, description: 'The ID of a webhook.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WebhookDeliveryList'}
@@ -5464,9 +5523,9 @@ paths:
   /management/v1/projects/{projectId}/webhooks/{webhookId}/deliveries/{eventId}:
     post:
       operationId: sendWebhookAgain
-      tags: [management]
-      summary: Send an event again
-      description: 'An addition to the Voucherify API. For one of the last events. The answer says what came of it.'
+      tags: [Webhooks]
+      summary: Redeliver an event
+      description: 'Resends a recent event and returns the result. *Scrip extension.*'
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5475,11 +5534,11 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ProjectId'
-        - {name: webhookId, in: path, required: true, schema: {type: string}, description: 'The id of a webhook.'}
-        - {name: eventId, in: path, required: true, schema: {type: string}, description: 'The id of an event.'}
+        - {name: webhookId, in: path, required: true, schema: {type: string}, description: 'The ID of a webhook.'}
+        - {name: eventId, in: path, required: true, schema: {type: string}, description: 'The ID of an event.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WebhookDelivery'}
@@ -5487,8 +5546,8 @@ paths:
   /management/v1/projects/{projectId}/users:
     get:
       operationId: listUsers
-      tags: [management]
-      summary: List the team
+      tags: [Managed users]
+      summary: List users
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5498,7 +5557,7 @@ paths:
         - $ref: '#/components/parameters/ProjectId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedUserList'}
@@ -5506,8 +5565,8 @@ paths:
   /management/v1/projects/{projectId}/users/{userId}:
     get:
       operationId: getUser
-      tags: [management]
-      summary: Read a member of the team
+      tags: [Managed users]
+      summary: Retrieve a user
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5518,16 +5577,16 @@ paths:
         - $ref: '#/components/parameters/UserId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedUser'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateUser
-      tags: [management]
-      summary: Give a member another role
-      description: 'The role holds in all projects.'
+      tags: [Managed users]
+      summary: Update a user's role
+      description: The role applies to all projects.
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5543,7 +5602,7 @@ paths:
             schema: {$ref: '#/components/schemas/ManagedUserPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedUser'}
@@ -5551,9 +5610,9 @@ paths:
   /management/v1/projects/{projectId}/stacking-rules:
     get:
       operationId: listStackingRules
-      tags: [management]
+      tags: [Projects]
       summary: List the stacking rules
-      description: 'A project has one set of them.'
+      description: Each project has exactly one set of stacking rules.
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5563,16 +5622,16 @@ paths:
         - $ref: '#/components/parameters/ProjectId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedStackingList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createStackingRules
-      tags: [management]
-      summary: Change the stacking rules
-      description: 'A project always has stacking rules: this changes what it names.'
+      tags: [Projects]
+      summary: Update the stacking rules
+      description: 'Updates the specified fields of the project''s existing stacking rules.'
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5588,7 +5647,7 @@ paths:
             schema: {$ref: '#/components/schemas/StackingRulesUpdate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedStacking'}
@@ -5596,8 +5655,8 @@ paths:
   /management/v1/projects/{projectId}/stacking-rules/{stackingRulesId}:
     get:
       operationId: getStackingRules
-      tags: [management]
-      summary: Read the stacking rules
+      tags: [Projects]
+      summary: Retrieve the stacking rules
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5608,15 +5667,15 @@ paths:
         - $ref: '#/components/parameters/StackingRulesId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedStacking'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateStackingRules
-      tags: [management]
-      summary: Change the stacking rules
+      tags: [Projects]
+      summary: Update the stacking rules
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5632,15 +5691,15 @@ paths:
             schema: {$ref: '#/components/schemas/StackingRulesUpdate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedStacking'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteStackingRules
-      tags: [management]
-      summary: Go back to the default stacking rules
+      tags: [Projects]
+      summary: Reset the stacking rules
       security:
         - {managementId: [], managementToken: []}
         - {appId: [], appToken: []}
@@ -5650,13 +5709,13 @@ paths:
         - $ref: '#/components/parameters/ProjectId'
         - $ref: '#/components/parameters/StackingRulesId'
       responses:
-        '204': {description: Done.}
+        '204': {description: 'Success.'}
         default: {$ref: '#/components/responses/Error'}
   /management/v1/projects/{projectId}/metadata-schemas:
     get:
       operationId: manageMetadataSchemas
-      tags: [metadata schemas]
-      summary: List schemas of metadata
+      tags: [Metadata schemas]
+      summary: List metadata schemas
       parameters:
         - $ref: '#/components/parameters/ProjectId'
         - $ref: '#/components/parameters/Filters'
@@ -5664,16 +5723,16 @@ paths:
         - $ref: '#/components/parameters/UpdatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ManagedSchemaList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: putMetadataSchema
-      tags: [metadata schemas]
-      summary: Create or change a schema of metadata
-      description: 'Metadata that are written from then on must meet it. A schema about the same objects is changed.'
+      tags: [Metadata schemas]
+      summary: Create or update a metadata schema
+      description: Updates the schema for the same resource type, or creates one. It is enforced on subsequent metadata writes.
       parameters:
         - $ref: '#/components/parameters/ProjectId'
         - $ref: '#/components/parameters/IdempotencyKey'
@@ -5684,7 +5743,7 @@ paths:
             schema: {$ref: '#/components/schemas/MetadataSchemaPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MetadataSchema'}
@@ -5692,22 +5751,22 @@ paths:
   /management/v1/projects/{projectId}/metadata-schemas/{metadataSchemaId}:
     get:
       operationId: manageMetadataSchema
-      tags: [metadata schemas]
-      summary: Read a schema of metadata
+      tags: [Metadata schemas]
+      summary: Retrieve a metadata schema
       parameters:
         - $ref: '#/components/parameters/ProjectId'
         - $ref: '#/components/parameters/MetadataSchemaId'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MetadataSchema'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateMetadataSchema
-      tags: [metadata schemas]
-      summary: Change a schema of metadata
+      tags: [Metadata schemas]
+      summary: Update a metadata schema
       parameters:
         - $ref: '#/components/parameters/ProjectId'
         - $ref: '#/components/parameters/MetadataSchemaId'
@@ -5718,28 +5777,28 @@ paths:
             schema: {$ref: '#/components/schemas/MetadataSchemaPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MetadataSchema'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteMetadataSchema
-      tags: [metadata schemas]
-      summary: Delete a schema of metadata
-      description: 'Such objects may have any metadata from then on.'
+      tags: [Metadata schemas]
+      summary: Delete a metadata schema
+      description: Metadata for the resource type is no longer validated.
       parameters:
         - $ref: '#/components/parameters/ProjectId'
         - $ref: '#/components/parameters/MetadataSchemaId'
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/customers/importCSV:
     post:
       operationId: importCustomersCSV
-      tags: [customers]
+      tags: [Customers]
       summary: Import customers from a CSV file
-      description: 'customers.md has the columns. Other columns are metadata, but those of passwords, which are left out and named in notes.'
+      description: 'See `docs/reference/import-formats.md` for the columns. Other columns become metadata, except password columns, which are dropped and reported in `notes`.'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
@@ -5751,12 +5810,12 @@ paths:
             schema: {$ref: '#/components/schemas/CSVUpload'}
       responses:
         '200':
-          description: With dry=true. Nothing was changed.
+          description: 'The result of a dry run (`dry=true`). Nothing was changed.'
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportReport'}
         '202':
-          description: A job was made; the file is on disk.
+          description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -5764,9 +5823,9 @@ paths:
   /v1/products/importCSV:
     post:
       operationId: importProductsCSV
-      tags: [products]
+      tags: [Products]
       summary: Import products from a CSV file
-      description: 'Prices are in major units. products.md has the columns. Other columns are metadata.'
+      description: 'Prices are in major units. See `docs/reference/import-formats.md` for the columns. Other columns become metadata.'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
@@ -5778,12 +5837,12 @@ paths:
             schema: {$ref: '#/components/schemas/CSVUpload'}
       responses:
         '200':
-          description: With dry=true. Nothing was changed.
+          description: 'The result of a dry run (`dry=true`). Nothing was changed.'
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportReport'}
         '202':
-          description: A job was made; the file is on disk.
+          description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -5791,9 +5850,9 @@ paths:
   /v1/skus/importCSV:
     post:
       operationId: importSKUsCSV
-      tags: [products]
+      tags: [Products]
       summary: Import SKUs from a CSV file
-      description: 'Prices are in major units. products.md has the columns. Other columns are metadata.'
+      description: 'Prices are in major units. See `docs/reference/import-formats.md` for the columns. Other columns become metadata.'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
@@ -5805,12 +5864,12 @@ paths:
             schema: {$ref: '#/components/schemas/CSVUpload'}
       responses:
         '200':
-          description: With dry=true. Nothing was changed.
+          description: 'The result of a dry run (`dry=true`). Nothing was changed.'
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportReport'}
         '202':
-          description: A job was made; the file is on disk.
+          description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -5818,8 +5877,8 @@ paths:
   /v1/customers/bulk/async:
     post:
       operationId: updateCustomers
-      tags: [customers]
-      summary: Create or change many customers
+      tags: [Customers]
+      summary: Create or update customers in bulk
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -5829,7 +5888,7 @@ paths:
             schema: {type: array, items: {$ref: '#/components/schemas/CustomerRequest'}}
       responses:
         '202':
-          description: A job was made; the file is on disk.
+          description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -5837,8 +5896,8 @@ paths:
   /v1/products/bulk/async:
     post:
       operationId: updateProducts
-      tags: [products]
-      summary: Create or change many products
+      tags: [Products]
+      summary: Create or update products in bulk
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -5848,7 +5907,7 @@ paths:
             schema: {type: array, items: {$ref: '#/components/schemas/ProductPut'}}
       responses:
         '202':
-          description: A job was made; the file is on disk.
+          description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -5856,9 +5915,9 @@ paths:
   /v1/orders/export:
     post:
       operationId: exportOrders
-      tags: [exports]
+      tags: [Exports]
       summary: Export orders
-      description: 'As POST /v1/exports with exported_object order.'
+      description: 'Same as `POST /v1/exports` with `exported_object` set to `order`.'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -5868,7 +5927,7 @@ paths:
             schema: {$ref: '#/components/schemas/ExportCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Export'}
@@ -5876,8 +5935,8 @@ paths:
   /v1/orders/import:
     post:
       operationId: importOrders
-      tags: [orders]
-      summary: Create or change many orders
+      tags: [Orders]
+      summary: Create or update orders in bulk
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
@@ -5889,12 +5948,12 @@ paths:
             schema: {type: array, items: {$ref: '#/components/schemas/OrderPut'}}
       responses:
         '200':
-          description: With dry=true. Nothing was changed.
+          description: 'The result of a dry run (`dry=true`). Nothing was changed.'
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportReport'}
         '202':
-          description: A job was made; the file is on disk.
+          description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -5902,13 +5961,13 @@ paths:
   /v1/history/importCSV:
     post:
       operationId: importHistoryCSV
-      tags: [orders]
-      summary: Import the orders or redemptions of another system
-      description: 'An addition to the Voucherify API. They are written down as past; moving-in.md has the files. The job is an ORDERS.IMPORT, and each order is one of its rows. It needs the scopes redemptions and balances.'
+      tags: [Orders]
+      summary: Import order history
+      description: 'Imports orders or redemptions from another system and marks them as `past`. See `docs/reference/import-formats.md` for the formats. Creates an `ORDERS.IMPORT` job with one row per order. Requires the `redemptions` and `balances` scopes. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/ImportDry'
-        - {name: dates, in: query, schema: {type: string, enum: [dmy, mdy]}, description: 'Which number of a date is the month, if the file does not tell.'}
+        - {name: dates, in: query, schema: {type: string, enum: [dmy, mdy]}, description: 'The order of day and month, if the file is ambiguous.'}
         - $ref: '#/components/parameters/ImportAnswers'
       requestBody:
         required: true
@@ -5917,12 +5976,12 @@ paths:
             schema: {$ref: '#/components/schemas/CSVUpload'}
       responses:
         '200':
-          description: With dry=true. Nothing was changed.
+          description: 'The result of a dry run (`dry=true`). Nothing was changed.'
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportReport'}
         '202':
-          description: A job was made; the file is on disk.
+          description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -5930,9 +5989,9 @@ paths:
   /v1/vouchers/bulk/async:
     post:
       operationId: updateVouchers
-      tags: [vouchers]
-      summary: Change many vouchers
-      description: 'Each names its code.'
+      tags: [Vouchers]
+      summary: Update vouchers in bulk
+      description: 'Each item identifies its voucher by `code`.'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -5942,7 +6001,7 @@ paths:
             schema: {type: array, items: {$ref: '#/components/schemas/VoucherUpdate'}}
       responses:
         '202':
-          description: A job was made; the file is on disk.
+          description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -5950,9 +6009,9 @@ paths:
   /v1/vouchers/bulk/preview:
     post:
       operationId: previewMatching
-      tags: [vouchers]
-      summary: Say how many vouchers a change of all that match would touch
-      description: 'An addition to the Voucherify API. Changes nothing.'
+      tags: [Vouchers]
+      summary: Preview a bulk change
+      description: 'Counts the vouchers that the change would affect. Has no side effects. *Scrip extension.*'
       requestBody:
         required: true
         content:
@@ -5960,7 +6019,7 @@ paths:
             schema: {$ref: '#/components/schemas/MatchingChange'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MatchingPreview'}
@@ -5968,9 +6027,9 @@ paths:
   /v1/vouchers/bulk/matching:
     post:
       operationId: changeMatching
-      tags: [vouchers]
-      summary: Change or delete all vouchers that match
-      description: 'An addition to the Voucherify API. The job touches the vouchers that match now, and leaves those alone that somebody changes meanwhile.'
+      tags: [Vouchers]
+      summary: Update or delete matching vouchers
+      description: 'The job applies to the vouchers that match at the time of the request, and skips any that are modified in the meantime. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -5980,7 +6039,7 @@ paths:
             schema: {$ref: '#/components/schemas/MatchingChange'}
       responses:
         '202':
-          description: A job was made.
+          description: The job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -5988,8 +6047,8 @@ paths:
   /v1/customers/metadata/async:
     post:
       operationId: changeCustomersMetadata
-      tags: [customers]
-      summary: Give metadata to many customers
+      tags: [Customers]
+      summary: Update customer metadata in bulk
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -5999,7 +6058,7 @@ paths:
             schema: {$ref: '#/components/schemas/MetadataChange'}
       responses:
         '202':
-          description: A job was made; the file is on disk.
+          description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -6007,8 +6066,8 @@ paths:
   /v1/products/metadata/async:
     post:
       operationId: changeProductsMetadata
-      tags: [products]
-      summary: Give metadata to many products
+      tags: [Products]
+      summary: Update product metadata in bulk
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -6018,7 +6077,7 @@ paths:
             schema: {$ref: '#/components/schemas/MetadataChange'}
       responses:
         '202':
-          description: A job was made; the file is on disk.
+          description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -6026,8 +6085,8 @@ paths:
   /v1/vouchers/metadata/async:
     post:
       operationId: changeVouchersMetadata
-      tags: [vouchers]
-      summary: Give metadata to many vouchers
+      tags: [Vouchers]
+      summary: Update voucher metadata in bulk
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
@@ -6037,7 +6096,7 @@ paths:
             schema: {$ref: '#/components/schemas/MetadataChange'}
       responses:
         '202':
-          description: A job was made; the file is on disk.
+          description: The upload was saved and the job was created.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Accepted'}
@@ -6045,25 +6104,25 @@ paths:
   /v1/keys:
     get:
       operationId: listKeys
-      tags: [access]
-      summary: List server keys
-      description: 'An addition to the Voucherify API. Secrets are never shown again.'
+      tags: [API keys]
+      summary: List API keys
+      description: 'Secrets are not included. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Filters'
         - $ref: '#/components/parameters/UpdatedAfter'
         - $ref: '#/components/parameters/UpdatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/APIKeyList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: createKey
-      tags: [access]
-      summary: Create a server key
-      description: 'An addition to the Voucherify API. app_token is in this answer and never again.'
+      tags: [API keys]
+      summary: Create an API key
+      description: '`app_token` is returned only in this response. *Scrip extension.*'
       requestBody:
         required: false
         content:
@@ -6071,7 +6130,7 @@ paths:
             schema: {$ref: '#/components/schemas/APIKeyCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/APIKey'}
@@ -6079,20 +6138,20 @@ paths:
   /v1/keys/{keyId}:
     delete:
       operationId: revokeKey
-      tags: [access]
-      summary: Revoke a server key
-      description: 'An addition to the Voucherify API. Event streams and downloads that the key opened end with it. The last ADMIN key that does not expire stays (last_admin_key).'
+      tags: [API keys]
+      summary: Revoke an API key
+      description: 'Also closes the key''s event streams and downloads. Revoking the last non-expiring `ADMIN` key fails with `last_admin_key`. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/KeyId'
       responses:
-        '204': {description: Revoked; it opens nothing from now on.}
+        '204': {description: 'The key was revoked, effective immediately.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/keys/{keyId}/rotate:
     post:
       operationId: rotateKey
-      tags: [access]
-      summary: A second secret beside the first
-      description: 'An addition to the Voucherify API. At most two secrets are valid at a time; what an older one opened ends with it.'
+      tags: [API keys]
+      summary: Rotate an API key
+      description: 'Issues a new secret alongside the current one. At most two secrets are valid at a time. Access obtained with an older secret ends when that secret is retired. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/KeyId'
       requestBody:
@@ -6102,7 +6161,7 @@ paths:
             schema: {type: object}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/APIKey'}
@@ -6110,9 +6169,9 @@ paths:
   /v1/customers/{customerId}/token:
     post:
       operationId: createCustomerToken
-      tags: [public keys]
-      summary: Prove to public keys who a customer is
-      description: 'An addition to the Voucherify API. The shop''s server asks for the token once it knows who has logged in, and the page sends it as X-Customer-Token.'
+      tags: [Browser API]
+      summary: Create a customer token
+      description: 'Identifies a customer in requests with a public key. Create the token on your server after the customer signs in, and send it from the browser as `X-Customer-Token`. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CustomerId'
       requestBody:
@@ -6122,7 +6181,7 @@ paths:
             schema: {$ref: '#/components/schemas/CustomerTokenCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CustomerToken'}
@@ -6130,16 +6189,16 @@ paths:
   /staff/v1/nodes:
     get:
       operationId: listNodes
-      tags: [people]
-      summary: List the servers, and which of them may be stopped
-      description: 'An addition to the Voucherify API. Each server is asked how it is; one that does not answer is not reached.'
+      tags: [Health]
+      summary: List cluster nodes
+      description: 'Queries the status of each node and reports whether it is safe to stop. A node that does not respond has `reached: false`. *Scrip extension.*'
       security:
         - {appId: [], appToken: []}
         - {bearer: []}
         - {session: []}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/NodeList'}
@@ -6147,25 +6206,25 @@ paths:
   /staff/v1/audit:
     get:
       operationId: listAudit
-      tags: [people]
-      summary: List who has changed what
-      description: 'An addition to the Voucherify API. The newest change comes first. Some roles see their own changes.'
+      tags: [Audit log]
+      summary: List audit log entries
+      description: 'Returns changes newest first. Some roles see only their own changes. *Scrip extension.*'
       security:
         - {appId: [], appToken: []}
         - {bearer: []}
         - {session: []}
       parameters:
-        - {name: by, in: query, schema: {type: string}, description: 'A part of the e-mail address of a member, or of the name of a key.'}
-        - {name: event, in: query, schema: {type: string}, description: 'What happened, as campaign.updated, or its first word.'}
-        - {name: resource, in: query, schema: {type: string}, description: 'The id of what was changed.'}
-        - {name: view, in: query, schema: {type: string, enum: [readable]}, description: 'Omit bookkeeping entries, which leaves gaps in the ids, and format changes for people. Without it, projects with compatibility v1.1.0 list changes with their stored names and types.'}
+        - {name: by, in: query, schema: {type: string}, description: 'Part of a user''s email address or an API key''s name.'}
+        - {name: event, in: query, schema: {type: string}, description: 'An event name such as `campaign.updated`, or its first segment.'}
+        - {name: resource, in: query, schema: {type: string}, description: 'The ID of the changed resource.'}
+        - {name: view, in: query, schema: {type: string, enum: [readable]}, description: 'Omits internal entries, which leaves gaps in the IDs, and formats changes for display. Otherwise, projects with `compatibility` v1.1.0 list changes with their stored names and types.'}
         - {$ref: '#/components/parameters/CreatedAfter'}
         - {$ref: '#/components/parameters/CreatedBefore'}
         - {$ref: '#/components/parameters/Cursor'}
         - {$ref: '#/components/parameters/Limit'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AuditEntryList'}
@@ -6173,16 +6232,16 @@ paths:
   /staff/v1/mails:
     get:
       operationId: listMails
-      tags: [people]
-      summary: List mails that wait
-      description: 'An addition to the Voucherify API. Mails that wait to be sent, and those that were given up within a week. A demo shows here what it would send.'
+      tags: [Emails]
+      summary: List queued emails
+      description: 'Returns pending emails and those abandoned within the last week. In demo mode, returns the emails that would have been sent. *Scrip extension.*'
       security:
         - {appId: [], appToken: []}
         - {bearer: []}
         - {session: []}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MailList'}
@@ -6190,31 +6249,31 @@ paths:
   /staff/v1/mails/{mailId}:
     delete:
       operationId: deleteMail
-      tags: [people]
-      summary: Delete a mail
-      description: 'An addition to the Voucherify API. A mail that waits is not sent.'
+      tags: [Emails]
+      summary: Delete a queued email
+      description: 'Cancels delivery if the email is still pending. *Scrip extension.*'
       security:
         - {appId: [], appToken: []}
         - {bearer: []}
         - {session: []}
       parameters:
-        - {name: mailId, in: path, required: true, schema: {type: string}, description: 'The id of a mail.'}
+        - {name: mailId, in: path, required: true, schema: {type: string}, description: 'The ID of an email.'}
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /staff/v1/mail-texts:
     get:
       operationId: listMailTexts
-      tags: [people]
-      summary: List what mails say
-      description: 'An addition to the Voucherify API.'
+      tags: [Emails]
+      summary: List email templates
+      description: '*Scrip extension.*'
       security:
         - {appId: [], appToken: []}
         - {bearer: []}
         - {session: []}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MailTextList'}
@@ -6222,15 +6281,15 @@ paths:
   /staff/v1/mail-texts/{textId}:
     put:
       operationId: putMailText
-      tags: [people]
-      summary: Change what a mail says
-      description: 'An addition to the Voucherify API. In a language that has no text yet it makes one.'
+      tags: [Emails]
+      summary: Update an email template
+      description: 'Creates the template if it does not exist in that language. *Scrip extension.*'
       security:
         - {appId: [], appToken: []}
         - {bearer: []}
         - {session: []}
       parameters:
-        - {name: textId, in: path, required: true, schema: {type: string}, description: 'The template, a point and the language, as in invitation.de.'}
+        - {name: textId, in: path, required: true, schema: {type: string}, description: 'The template name and language, separated by a period, such as `invitation.de`.'}
       requestBody:
         required: true
         content:
@@ -6238,31 +6297,31 @@ paths:
             schema: {$ref: '#/components/schemas/MailTextPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MailText'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteMailText
-      tags: [people]
-      summary: Go back to the text that comes with Scrip
-      description: 'An addition to the Voucherify API. A text in another language than English and German is gone.'
+      tags: [Emails]
+      summary: Reset an email template
+      description: 'Restores the built-in text. Templates in languages other than English and German are deleted. *Scrip extension.*'
       security:
         - {appId: [], appToken: []}
         - {bearer: []}
         - {session: []}
       parameters:
-        - {name: textId, in: path, required: true, schema: {type: string}, description: 'The template, a point and the language, as in invitation.de.'}
+        - {name: textId, in: path, required: true, schema: {type: string}, description: 'The template name and language, separated by a period, such as `invitation.de`.'}
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/customers/{customerId}/portal-link:
     post:
       operationId: createPortalLink
-      tags: [portal]
-      summary: Let a customer into her own page
-      description: 'An addition to the Voucherify API. The shop''s server asks for the link once it knows who has logged in. It opens a session once; in a frame of the shop it shows the page until it ends.'
+      tags: [Customer portal]
+      summary: Create a portal link
+      description: 'Create the link on your server after the customer signs in. It can start one session. In an iframe on your site, it displays the portal until the link expires. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/CustomerId'
       requestBody:
@@ -6272,7 +6331,7 @@ paths:
             schema: {$ref: '#/components/schemas/PortalLinkCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PortalLink'}
@@ -6280,9 +6339,9 @@ paths:
   /portal/v1/session:
     post:
       operationId: enterPortal
-      tags: [portal]
-      summary: Enter with a link
-      description: 'An addition to the Voucherify API. The session is in a cookie that no script can read; it lasts 30 days. X-Scrip-Console must be there.'
+      tags: [Customer portal]
+      summary: Sign in to the portal
+      description: 'Sets an HttpOnly session cookie that is valid for 30 days. Requires the `X-Scrip-Console` header. *Scrip extension.*'
       security: []
       requestBody:
         required: true
@@ -6291,45 +6350,45 @@ paths:
             schema: {$ref: '#/components/schemas/PortalEnter'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PortalSession'}
         default: {$ref: '#/components/responses/Error'}
     get:
       operationId: getPortalSession
-      tags: [portal]
-      summary: Which customer has entered
-      description: 'An addition to the Voucherify API. Requests also need the header X-Scrip-Console.'
+      tags: [Customer portal]
+      summary: Retrieve the portal session
+      description: 'Requests with a session cookie also require the `X-Scrip-Console` header. *Scrip extension.*'
       security:
         - {customerSession: []}
         - {customerLink: []}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PortalSession'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: leavePortal
-      tags: [portal]
+      tags: [Customer portal]
       summary: Sign out
-      description: 'An addition to the Voucherify API. Nothing that the session asks for later succeeds.'
+      description: 'Revokes the session immediately. *Scrip extension.*'
       security:
         - {customerSession: []}
         - {customerLink: []}
       parameters:
-        - {name: everywhere, in: query, schema: {type: boolean}, description: 'All sessions of the customer that have begun.'}
+        - {name: everywhere, in: query, schema: {type: boolean}, description: 'Revokes all of the customer''s existing sessions.'}
       responses:
-        '204': {description: Done.}
+        '204': {description: 'Success.'}
         default: {$ref: '#/components/responses/Error'}
   /portal/v1/codes:
     post:
       operationId: sendPortalCode
-      tags: [portal]
-      summary: Send a code by mail
-      description: 'An addition to the Voucherify API. Together with the ticket of the answer the code opens a session, once and within ten minutes. Who is no customer yet becomes one. X-Scrip-Console must be there.'
+      tags: [Customer portal]
+      summary: Email a sign-in code
+      description: 'The code and the returned ticket can start one session within ten minutes. Unknown addresses become new customers. Requires the `X-Scrip-Console` header. *Scrip extension.*'
       security: []
       requestBody:
         required: true
@@ -6338,7 +6397,7 @@ paths:
             schema: {$ref: '#/components/schemas/PortalCodeSend'}
       responses:
         '200':
-          description: Sent, whether or not somebody has the address.
+          description: The code was sent, whether or not the address belongs to a customer.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PortalTicket'}
@@ -6346,15 +6405,15 @@ paths:
   /portal/v1/wallet:
     get:
       operationId: getWallet
-      tags: [portal]
-      summary: What the customer has, and could claim
-      description: 'An addition to the Voucherify API. The newest hundred codes, and up to 200 older ones that are neither used up nor over. Each is tried as a redemption would be.'
+      tags: [Customer portal]
+      summary: Retrieve the wallet
+      description: 'Returns claimable offers, the customer''s 100 newest codes, and up to 200 older codes that are neither used up nor expired. Each is checked as in a redemption. *Scrip extension.*'
       security:
         - {customerSession: []}
         - {customerLink: []}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Wallet'}
@@ -6362,9 +6421,9 @@ paths:
   /portal/v1/cards:
     post:
       operationId: addCard
-      tags: [portal]
-      summary: Add a gift card that the customer was given
-      description: 'An addition to the Voucherify API. A card with money and a PIN, and without a holder, becomes hers. Whatever stands against that, the answer is not_applicable, and counts as a wrong guess.'
+      tags: [Customer portal]
+      summary: Add a gift card to the wallet
+      description: 'The card must have a balance, a PIN and no owner. Any failure returns `not_applicable` and counts toward brute-force protection. *Scrip extension.*'
       security:
         - {customerSession: []}
         - {customerLink: []}
@@ -6375,7 +6434,7 @@ paths:
             schema: {$ref: '#/components/schemas/PortalCardAdd'}
       responses:
         '200':
-          description: The card is hers.
+          description: The card was assigned to the customer.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/IDRef'}
@@ -6383,9 +6442,9 @@ paths:
   /portal/v1/claims:
     post:
       operationId: claim
-      tags: [portal]
+      tags: [Customer portal]
       summary: Claim a code
-      description: 'An addition to the Voucherify API. Of a campaign that is claimable, one for each customer. The code is hers when the answer comes; a second claim gives the same one.'
+      description: 'Assigns a code from a `claimable` campaign before responding. Each customer gets one code, and repeated claims return the same one. *Scrip extension.*'
       security:
         - {customerSession: []}
         - {customerLink: []}
@@ -6396,7 +6455,7 @@ paths:
             schema: {$ref: '#/components/schemas/PortalClaim'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Publication'}
@@ -6404,19 +6463,19 @@ paths:
   /portal/v1/codes/{voucherId}/transactions:
     get:
       operationId: listWalletTransactions
-      tags: [portal]
-      summary: The statement of a card
-      description: 'An addition to the Voucherify API. Of a card of hers; others are not found.'
+      tags: [Customer portal]
+      summary: List card transactions
+      description: 'Cards that the customer does not own are reported as not found. *Scrip extension.*'
       security:
         - {customerSession: []}
         - {customerLink: []}
       parameters:
         - {name: voucherId, in: path, required: true, schema: {type: string}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100}}
-        - {name: cursor, in: query, schema: {type: string}, description: 'next_cursor of the page before.'}
+        - {name: cursor, in: query, schema: {type: string}, description: 'The `next_cursor` value from the previous page.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TransactionList'}
@@ -6424,18 +6483,18 @@ paths:
   /portal/v1/redemptions:
     get:
       operationId: listPortalRedemptions
-      tags: [portal]
-      summary: What the customer has redeemed
-      description: 'An addition to the Voucherify API. The newest first.'
+      tags: [Customer portal]
+      summary: List the customer's redemptions
+      description: 'Sorted newest first. *Scrip extension.*'
       security:
         - {customerSession: []}
         - {customerLink: []}
       parameters:
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100}}
-        - {name: cursor, in: query, schema: {type: string}, description: 'next_cursor of the page before.'}
+        - {name: cursor, in: query, schema: {type: string}, description: 'The `next_cursor` value from the previous page.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RedemptionList'}
@@ -6443,24 +6502,24 @@ paths:
   /portal/v1/profile:
     get:
       operationId: getPortalProfile
-      tags: [portal]
-      summary: What the shop knows of the customer
-      description: 'An addition to the Voucherify API. As GET /v1/customers/{customerId}.'
+      tags: [Customer portal]
+      summary: Retrieve the profile
+      description: 'Same as `GET /v1/customers/{customerId}`. *Scrip extension.*'
       security:
         - {customerSession: []}
         - {customerLink: []}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Customer'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updatePortalProfile
-      tags: [portal]
-      summary: Change her details
-      description: 'An addition to the Voucherify API. Not source_id, email and phone, by which customers are recognised.'
+      tags: [Customer portal]
+      summary: Update the profile
+      description: 'The identifying fields `source_id`, `email` and `phone` cannot be changed. *Scrip extension.*'
       security:
         - {customerSession: []}
         - {customerLink: []}
@@ -6471,43 +6530,43 @@ paths:
             schema: {$ref: '#/components/schemas/CustomerRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Customer'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deletePortalCustomer
-      tags: [portal]
+      tags: [Customer portal]
       summary: Delete the customer
-      description: 'An addition to the Voucherify API. As DELETE /v1/customers/{customerId}, and all her sessions end.'
+      description: 'Same as `DELETE /v1/customers/{customerId}`. Also revokes all of the customer''s sessions. *Scrip extension.*'
       security:
         - {customerSession: []}
         - {customerLink: []}
       responses:
-        '204': {description: Done.}
+        '204': {description: 'Success.'}
         default: {$ref: '#/components/responses/Error'}
   /portal/v1/consents:
     get:
       operationId: listPortalConsents
-      tags: [portal]
-      summary: What customers can agree to
-      description: 'An addition to the Voucherify API. As GET /v1/consents.'
+      tags: [Customer portal]
+      summary: List consents
+      description: 'Same as `GET /v1/consents`. *Scrip extension.*'
       security:
         - {customerSession: []}
         - {customerLink: []}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Consents'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updatePortalConsents
-      tags: [portal]
-      summary: Keep what she agrees to
-      description: 'An addition to the Voucherify API. As PUT /v1/customers/{customerId}/consents.'
+      tags: [Customer portal]
+      summary: Update consents
+      description: 'Same as `PUT /v1/customers/{customerId}/consents`. *Scrip extension.*'
       security:
         - {customerSession: []}
         - {customerLink: []}
@@ -6517,20 +6576,20 @@ paths:
           application/json:
             schema: {type: object, additionalProperties: {type: boolean}}
       responses:
-        '204': {description: Done.}
+        '204': {description: 'Success.'}
         default: {$ref: '#/components/responses/Error'}
   /portal/v1/export:
     get:
       operationId: exportPortal
-      tags: [portal]
-      summary: All that is known of the customer
-      description: 'An addition to the Voucherify API. Profile, codes, redemptions and orders.'
+      tags: [Customer portal]
+      summary: Export personal data
+      description: 'Returns the customer''s profile, codes, redemptions and orders. *Scrip extension.*'
       security:
         - {customerSession: []}
         - {customerLink: []}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PortalExport'}
@@ -6538,9 +6597,9 @@ paths:
   /staff/v1/session:
     post:
       operationId: signIn
-      tags: [people]
+      tags: [Account]
       summary: Sign in
-      description: 'An addition to the Voucherify API. The session is in a cookie that no script can read; it lasts twelve hours. X-Scrip-Console must be there.'
+      description: 'Sets an HttpOnly session cookie that is valid for twelve hours. Requires the `X-Scrip-Console` header. *Scrip extension.*'
       security: []
       requestBody:
         required: true
@@ -6549,41 +6608,41 @@ paths:
             schema: {$ref: '#/components/schemas/StaffSignIn'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffSession'}
         default: {$ref: '#/components/responses/Error'}
     get:
       operationId: getStaffSession
-      tags: [people]
-      summary: Who has signed in, and what they may do
-      description: 'An addition to the Voucherify API. Requests with a session also need the header X-Scrip-Console.'
+      tags: [Account]
+      summary: Retrieve your session and permissions
+      description: 'Requests with a session cookie also require the `X-Scrip-Console` header. *Scrip extension.*'
       security:
         - {session: []}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffSession'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: signOut
-      tags: [people]
+      tags: [Account]
       summary: Sign out
-      description: 'An addition to the Voucherify API. Nothing that the session asks for later succeeds.'
+      description: 'Revokes the session immediately. *Scrip extension.*'
       security:
         - {session: []}
       responses:
-        '204': {description: Signed out.}
+        '204': {description: 'Signed out.'}
         default: {$ref: '#/components/responses/Error'}
   /staff/v1/links:
     post:
       operationId: useStaffLink
-      tags: [people]
-      summary: Set a password by a link
-      description: 'An addition to the Voucherify API. A link opens once. Without a password the answer says whose it is, and nobody is signed in.'
+      tags: [Account]
+      summary: Set a password with a sign-in link
+      description: 'Each link can be used once. If you omit the password, returns the link''s user without signing in. *Scrip extension.*'
       security: []
       requestBody:
         required: true
@@ -6592,7 +6651,7 @@ paths:
             schema: {$ref: '#/components/schemas/StaffLinkUse'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffSession'}
@@ -6600,13 +6659,13 @@ paths:
   /staff/v1/provider:
     post:
       operationId: beginProvider
-      tags: [people]
-      summary: Sign in with an identity provider
-      description: 'An addition to the Voucherify API. The answer has the page of the provider, which sends people back to /console/entered.'
+      tags: [Account]
+      summary: Start single sign-on
+      description: 'Returns the authorization URL of the identity provider, which redirects back to `/console/entered`. *Scrip extension.*'
       security: []
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffProvider'}
@@ -6614,9 +6673,9 @@ paths:
   /staff/v1/provider/session:
     post:
       operationId: enterByProvider
-      tags: [people]
-      summary: Begin a session with what the identity provider says
-      description: 'An addition to the Voucherify API. It opens in the browser that has asked for the page of the provider, once.'
+      tags: [Account]
+      summary: Complete single sign-on
+      description: 'Works once, and only in the browser that started the sign-in. *Scrip extension.*'
       security: []
       requestBody:
         required: true
@@ -6625,7 +6684,7 @@ paths:
             schema: {$ref: '#/components/schemas/StaffProviderEnter'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffSession'}
@@ -6633,9 +6692,9 @@ paths:
   /staff/v1/resets:
     post:
       operationId: resetStaffPassword
-      tags: [people]
-      summary: Ask for another password
-      description: 'An addition to the Voucherify API. A member of the team gets a link by mail. The answer does not tell whether somebody is one.'
+      tags: [Account]
+      summary: Request a password reset
+      description: 'Emails a reset link to the user. The response does not reveal whether the account exists. *Scrip extension.*'
       security: []
       requestBody:
         required: true
@@ -6643,19 +6702,19 @@ paths:
           application/json:
             schema: {$ref: '#/components/schemas/StaffReset'}
       responses:
-        '204': {description: A member gets a mail.}
+        '204': {description: 'An email is sent if the account exists.'}
         default: {$ref: '#/components/responses/Error'}
   /staff/v1/sessions:
     get:
       operationId: listStaffSessions
-      tags: [people]
+      tags: [Account]
       summary: List your sessions
-      description: 'An addition to the Voucherify API. The newest one comes first.'
+      description: 'Sorted newest first. *Scrip extension.*'
       security:
         - {session: []}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffSessionList'}
@@ -6663,38 +6722,38 @@ paths:
   /staff/v1/sessions/{sessionId}:
     delete:
       operationId: endStaffSession
-      tags: [people]
-      summary: End one of your sessions
-      description: 'An addition to the Voucherify API. For a browser that you have left somewhere.'
+      tags: [Account]
+      summary: Revoke one of your sessions
+      description: 'Use this to sign out on another device. *Scrip extension.*'
       security:
         - {session: []}
       parameters:
         - {name: sessionId, in: path, required: true, schema: {type: string}}
       responses:
-        '204': {description: Ended.}
+        '204': {description: 'The session was revoked.'}
         default: {$ref: '#/components/responses/Error'}
   /staff/v1/filters:
     get:
       operationId: listSavedFilters
-      tags: [people]
-      summary: List your saved filters and those that others share
-      description: 'An addition to the Voucherify API. For the lists of the console.'
+      tags: [Account]
+      summary: List saved filters
+      description: 'Returns your own and shared filters for console lists. *Scrip extension.*'
       security:
         - {session: []}
       parameters:
-        - {name: project, in: query, schema: {type: string}, description: 'The id of the project; without it, it is the first one.'}
+        - {name: project, in: query, schema: {type: string}, description: 'The project ID. Defaults to the first project.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SavedFilterList'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: putSavedFilter
-      tags: [people]
+      tags: [Account]
       summary: Save a filter
-      description: 'An addition to the Voucherify API. One of the same list and name is replaced.'
+      description: 'Replaces any filter with the same list and name. *Scrip extension.*'
       security:
         - {session: []}
       requestBody:
@@ -6704,7 +6763,7 @@ paths:
             schema: {$ref: '#/components/schemas/SavedFilterPut'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SavedFilter'}
@@ -6712,22 +6771,22 @@ paths:
   /staff/v1/filters/{filterId}:
     delete:
       operationId: deleteSavedFilter
-      tags: [people]
-      summary: Forget a saved filter
-      description: 'An addition to the Voucherify API. Who manages the team can forget those that others share.'
+      tags: [Account]
+      summary: Delete a saved filter
+      description: 'Users who manage the team can also delete filters shared by others. *Scrip extension.*'
       security:
         - {session: []}
       parameters:
         - {name: filterId, in: path, required: true, schema: {type: string}}
       responses:
-        '204': {description: Forgotten.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /staff/v1/password:
     put:
       operationId: changeStaffPassword
-      tags: [people]
+      tags: [Account]
       summary: Change your password
-      description: 'An addition to the Voucherify API. Your other sessions end.'
+      description: 'Revokes your other sessions. *Scrip extension.*'
       security:
         - {session: []}
       requestBody:
@@ -6736,14 +6795,14 @@ paths:
           application/json:
             schema: {$ref: '#/components/schemas/StaffPassword'}
       responses:
-        '204': {description: Changed.}
+        '204': {description: 'Updated.'}
         default: {$ref: '#/components/responses/Error'}
   /staff/v1/language:
     put:
       operationId: setStaffLanguage
-      tags: [people]
-      summary: Say in which language you get mails
-      description: 'An addition to the Voucherify API. The console says the one in which you use it.'
+      tags: [Account]
+      summary: Set your email language
+      description: 'The console sets this to your display language. *Scrip extension.*'
       security:
         - {session: []}
       requestBody:
@@ -6752,14 +6811,14 @@ paths:
           application/json:
             schema: {$ref: '#/components/schemas/StaffLanguage'}
       responses:
-        '204': {description: Done.}
+        '204': {description: 'Success.'}
         default: {$ref: '#/components/responses/Error'}
   /staff/v1/second-factor:
     post:
       operationId: beginSecondFactor
-      tags: [people]
-      summary: Begin with an authenticator app, or end it
-      description: 'An addition to the Voucherify API. The answer is for the app. Nothing is asked for at a sign-in before the confirmation.'
+      tags: [Account]
+      summary: Set up or remove two-factor authentication
+      description: 'Returns the secret for an authenticator app. Sign-in does not require a code until you confirm the setup. *Scrip extension.*'
       security:
         - {session: []}
       requestBody:
@@ -6769,17 +6828,17 @@ paths:
             schema: {$ref: '#/components/schemas/StaffFactorBegin'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffFactor'}
-        '204': {description: 'With remove: it asks for no code any more.'}
+        '204': {description: 'Two-factor authentication was removed.'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: confirmSecondFactor
-      tags: [people]
-      summary: Confirm the authenticator app
-      description: 'An addition to the Voucherify API. From now on every sign-in asks for a code. The backup codes are in this answer and never again.'
+      tags: [Account]
+      summary: Confirm two-factor authentication
+      description: 'After confirmation, every sign-in requires a code. Backup codes are returned only in this response. *Scrip extension.*'
       security:
         - {session: []}
       requestBody:
@@ -6789,7 +6848,7 @@ paths:
             schema: {$ref: '#/components/schemas/StaffFactorConfirm'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffBackupCodes'}
@@ -6797,25 +6856,25 @@ paths:
   /staff/v1/members:
     get:
       operationId: listStaffMembers
-      tags: [people]
-      summary: List the team
-      description: 'An addition to the Voucherify API. Keys with the role ADMIN may do so, too.'
+      tags: [Users]
+      summary: List users
+      description: 'Also available to `ADMIN` keys. *Scrip extension.*'
       security:
         - {appId: [], appToken: []}
         - {bearer: []}
         - {session: []}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffMemberList'}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: inviteStaff
-      tags: [people]
-      summary: Invite somebody
-      description: 'An addition to the Voucherify API. The answer has a link with which she sets a password. Only an owner makes owners.'
+      tags: [Users]
+      summary: Invite a user
+      description: 'Returns a link for the user to set a password. Only owners can create owners. *Scrip extension.*'
       security:
         - {appId: [], appToken: []}
         - {bearer: []}
@@ -6827,7 +6886,7 @@ paths:
             schema: {$ref: '#/components/schemas/StaffMemberCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffLink'}
@@ -6835,15 +6894,15 @@ paths:
   /staff/v1/members/{staffId}:
     put:
       operationId: updateStaff
-      tags: [people]
-      summary: Change a member
-      description: 'An addition to the Voucherify API. With another role, or disabled, she is signed out everywhere.'
+      tags: [Users]
+      summary: Update a user
+      description: 'Changing the role or disabling the user revokes all of their sessions. *Scrip extension.*'
       security:
         - {appId: [], appToken: []}
         - {bearer: []}
         - {session: []}
       parameters:
-        - {name: staffId, in: path, required: true, schema: {type: string}, description: 'The id or the e-mail address of a member.'}
+        - {name: staffId, in: path, required: true, schema: {type: string}, description: 'The ID or email address of a user.'}
       requestBody:
         required: true
         content:
@@ -6851,37 +6910,37 @@ paths:
             schema: {$ref: '#/components/schemas/StaffMemberUpdate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffMember'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       operationId: deleteStaff
-      tags: [people]
-      summary: Delete a member
-      description: 'An addition to the Voucherify API. Her sessions end. The last owner stays.'
+      tags: [Users]
+      summary: Delete a user
+      description: 'Revokes the user''s sessions. The last owner cannot be deleted. *Scrip extension.*'
       security:
         - {appId: [], appToken: []}
         - {bearer: []}
         - {session: []}
       parameters:
-        - {name: staffId, in: path, required: true, schema: {type: string}, description: 'The id or the e-mail address of a member.'}
+        - {name: staffId, in: path, required: true, schema: {type: string}, description: 'The ID or email address of a user.'}
       responses:
-        '204': {description: Deleted.}
+        '204': {description: 'Deleted.'}
         default: {$ref: '#/components/responses/Error'}
   /staff/v1/members/{staffId}/link:
     post:
       operationId: linkStaff
-      tags: [people]
-      summary: Another link for a member
-      description: 'An addition to the Voucherify API. For somebody who has lost the first one, or the password. The one before it ends.'
+      tags: [Users]
+      summary: Create a sign-in link
+      description: 'Use this if a user has lost their invitation or password. Invalidates the previous link. *Scrip extension.*'
       security:
         - {appId: [], appToken: []}
         - {bearer: []}
         - {session: []}
       parameters:
-        - {name: staffId, in: path, required: true, schema: {type: string}, description: 'The id or the e-mail address of a member.'}
+        - {name: staffId, in: path, required: true, schema: {type: string}, description: 'The ID or email address of a user.'}
       requestBody:
         required: false
         content:
@@ -6889,7 +6948,7 @@ paths:
             schema: {type: object}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StaffLink'}
@@ -6897,12 +6956,12 @@ paths:
   /v1/guessers:
     get:
       operationId: listGuessers
-      tags: [public keys]
-      summary: Who tries codes through public keys
-      description: 'An addition to the Voucherify API. Networks, customers and public keys with codes that could not be applied lately, as this node counts them; those with most come first.'
+      tags: [Browser API]
+      summary: List brute-force suspects
+      description: 'Returns the networks, customers and public keys with recent failed code attempts on this node, most attempts first. *Scrip extension.*'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/GuesserList'}
@@ -6910,32 +6969,32 @@ paths:
   /v1/guessers/{guesserId}:
     delete:
       operationId: forgetGuesser
-      tags: [public keys]
-      summary: Let a guesser go on at once
-      description: 'An addition to the Voucherify API.'
+      tags: [Browser API]
+      summary: Clear a brute-force block
+      description: '*Scrip extension.*'
       parameters:
-        - {name: guesserId, in: path, required: true, schema: {type: string}, description: 'The id in the list, or any address of the network.'}
+        - {name: guesserId, in: path, required: true, schema: {type: string}, description: 'An ID from the list, or any IP address in the network.'}
       responses:
-        '204': {description: Its wrong guesses are forgotten.}
+        '204': {description: 'The count of failed attempts was reset.'}
         default: {$ref: '#/components/responses/Error'}
   /v1/automations:
     get:
       operationId: getAutomations
-      tags: [customers]
-      summary: Read what happens by itself
-      description: 'An addition to the Voucherify API.'
+      tags: [Automations]
+      summary: Retrieve automations
+      description: '*Scrip extension.*'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Automations'}
         default: {$ref: '#/components/responses/Error'}
     put:
       operationId: updateAutomations
-      tags: [customers]
-      summary: Switch automations on and off
-      description: 'An addition to the Voucherify API. A kind that is switched on begins with what is due from then on.'
+      tags: [Automations]
+      summary: Update automations
+      description: 'A newly enabled automation applies only to tasks that become due afterward. *Scrip extension.*'
       requestBody:
         required: true
         content:
@@ -6943,7 +7002,7 @@ paths:
             schema: {$ref: '#/components/schemas/AutomationsUpdate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Automations'}
@@ -6951,59 +7010,59 @@ paths:
   /stop/{pageId}:
     get:
       operationId: getStopPage
-      tags: [customers]
-      summary: The page on which a customer ends the messages of automations
-      description: 'An addition to the Voucherify API. stop_url of an event is the address. It needs no key, and changes nothing.'
+      tags: [Automations]
+      summary: Show the unsubscribe page
+      description: 'This is the `stop_url` of an event. Requires no authentication and has no side effects. *Scrip extension.*'
       security: []
       parameters:
         - {name: pageId, in: path, required: true, schema: {type: string}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             text/html: {schema: {type: string}}
         default: {$ref: '#/components/responses/Error'}
     post:
       operationId: stopMessages
-      tags: [customers]
-      summary: End the messages of automations to a customer
-      description: 'An addition to the Voucherify API. Her consent becomes false. Mail programs ask for it by RFC 8058; the body is not read.'
+      tags: [Automations]
+      summary: Unsubscribe from automated messages
+      description: 'Sets the customer''s consent to `false`. Supports one-click unsubscribe (RFC 8058). The request body is ignored. *Scrip extension.*'
       security: []
       parameters:
         - {name: pageId, in: path, required: true, schema: {type: string}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             text/html: {schema: {type: string}}
         default: {$ref: '#/components/responses/Error'}
   /gift-cards/{pageId}:
     get:
       operationId: getCardPage
-      tags: [vouchers]
-      summary: A gift card that was sold, as a page to print
-      description: 'An addition to the Voucherify API. page_url of the card is the address. It needs no key.'
+      tags: [Gift cards]
+      summary: Show a printable gift card
+      description: 'This is the `page_url` of a sold card. Requires no authentication. *Scrip extension.*'
       security: []
       parameters:
         - {name: pageId, in: path, required: true, schema: {type: string}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             text/html: {schema: {type: string}}
         default: {$ref: '#/components/responses/Error'}
   /assets/{assetId}:
     get:
       operationId: getAsset
-      tags: [vouchers]
-      summary: The QR code or the barcode of a voucher
-      description: 'An addition to the Voucherify API. assets of a voucher has the address. It needs no key.'
+      tags: [Vouchers]
+      summary: Retrieve a QR code or barcode
+      description: 'The URL is in the voucher''s `assets`. Requires no authentication. *Scrip extension.*'
       security: []
       parameters:
-        - {name: assetId, in: path, required: true, schema: {type: string}, description: 'With .png or .svg behind it.'}
+        - {name: assetId, in: path, required: true, schema: {type: string}, description: 'The asset ID, followed by `.png` or `.svg`.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             image/png: {schema: {type: string, format: binary}}
             image/svg+xml: {schema: {type: string, format: binary}}
@@ -7011,15 +7070,15 @@ paths:
   /client/v1/promotions/validation:
     get:
       operationId: publicValidatePromotions
-      tags: [public keys]
-      summary: Promotions that apply to an order, from a page
-      description: 'The call of voucherify.js without a code. Parameters are those of /client/v1/validate.'
+      tags: [Browser API]
+      summary: Find applicable promotions
+      description: 'Used by `voucherify.js` when no code is given. Accepts the same parameters as `/client/v1/validate`.'
       security:
         - {clientId: [], clientToken: []}
       parameters:
-        - {name: code, in: query, schema: {type: string}, description: 'Is ignored.'}
-        - {name: amount, in: query, schema: {type: string}, description: 'Of the order, in minor units.'}
-        - {name: item, in: query, style: deepObject, schema: {type: object}, description: 'Lines of the order: item[0][product_id], item[0][quantity], …'}
+        - {name: code, in: query, schema: {type: string}, description: 'Has no effect.'}
+        - {name: amount, in: query, schema: {type: string}, description: 'The order amount, in minor units.'}
+        - {name: item, in: query, style: deepObject, schema: {type: object}, description: 'Line items, such as `item[0][product_id]` and `item[0][quantity]`.'}
         - {name: order, in: query, style: deepObject, schema: {type: object}}
         - {name: customer, in: query, style: deepObject, schema: {type: object}}
         - {name: metadata, in: query, style: deepObject, schema: {type: object}}
@@ -7032,7 +7091,7 @@ paths:
         - {name: session_ttl_unit, in: query, schema: {type: string}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionValidation'}
@@ -7040,15 +7099,15 @@ paths:
   /client/v1/validate:
     get:
       operationId: publicValidateVoucher
-      tags: [public keys]
-      summary: Validate one voucher from a page (older form)
-      description: 'The call of voucherify.js. Fields of objects stand in brackets, as in item[0][quantity]=2, customer[source_id]=ann and metadata[channel]=web. The words undefined and null count as absent. A voucher that cannot be applied answers 200 with valid: false.'
+      tags: [Browser API]
+      summary: Validate a voucher (legacy)
+      description: 'Used by `voucherify.js`. Nested fields use brackets, as in `item[0][quantity]=2`, `customer[source_id]=ann` and `metadata[channel]=web`. The strings `undefined` and `null` are treated as absent. An inapplicable voucher returns 200 with `valid: false`.'
       security:
         - {clientId: [], clientToken: []}
       parameters:
         - {name: code, in: query, required: true, schema: {type: string}}
-        - {name: amount, in: query, schema: {type: string}, description: 'Of the order, in minor units.'}
-        - {name: item, in: query, style: deepObject, schema: {type: object}, description: 'Lines of the order: item[0][product_id], item[0][quantity], …'}
+        - {name: amount, in: query, schema: {type: string}, description: 'The order amount, in minor units.'}
+        - {name: item, in: query, style: deepObject, schema: {type: object}, description: 'Line items, such as `item[0][product_id]` and `item[0][quantity]`.'}
         - {name: order, in: query, style: deepObject, schema: {type: object}}
         - {name: customer, in: query, style: deepObject, schema: {type: object}}
         - {name: metadata, in: query, style: deepObject, schema: {type: object}}
@@ -7061,7 +7120,7 @@ paths:
         - {name: session_ttl_unit, in: query, schema: {type: string}}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/VoucherValidation'}
@@ -7069,9 +7128,9 @@ paths:
   /client/v1/validations:
     post:
       operationId: publicValidate
-      tags: [public keys]
-      summary: Validate from a page
-      description: 'As POST /v1/validations. Of a voucher that cannot be applied it says not_applicable and nothing else, unless the caller may know the voucher. With a session it reserves, where the project allows that.'
+      tags: [Browser API]
+      summary: Validate codes
+      description: 'Same as `POST /v1/validations`, but an inapplicable voucher returns only `not_applicable` unless the caller is allowed to see it. `session` creates a reservation if the project allows it.'
       security:
         - {clientId: [], clientToken: []}
       requestBody:
@@ -7081,7 +7140,7 @@ paths:
             schema: {$ref: '#/components/schemas/RedeemRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ValidationResponse'}
@@ -7089,9 +7148,9 @@ paths:
   /client/v1/redemptions:
     post:
       operationId: publicRedeem
-      tags: [public keys]
-      summary: Redeem from a page
-      description: 'As POST /v1/redemptions, where the project allows public keys to redeem. The request names a customer.'
+      tags: [Browser API]
+      summary: Redeem codes
+      description: 'Same as `POST /v1/redemptions`. Requires a customer, and `redeem` in the project''s `public_keys.allow`.'
       security:
         - {clientId: [], clientToken: []}
       parameters:
@@ -7103,7 +7162,7 @@ paths:
             schema: {$ref: '#/components/schemas/RedeemRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RedeemResponse'}
@@ -7111,8 +7170,8 @@ paths:
   /client/v1/redeem:
     post:
       operationId: publicRedeemVoucher
-      tags: [public keys]
-      summary: Redeem one voucher from a page (older form)
+      tags: [Browser API]
+      summary: Redeem a voucher (legacy)
       security:
         - {clientId: [], clientToken: []}
       parameters:
@@ -7126,7 +7185,7 @@ paths:
             schema: {$ref: '#/components/schemas/OlderRedeemRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Redemption'}
@@ -7134,9 +7193,9 @@ paths:
   /client/v1/qualifications:
     post:
       operationId: publicQualify
-      tags: [public keys]
-      summary: Ask from a page what a customer may use
-      description: 'As POST /v1/qualifications. What the customer holds is shown for the token of the customer alone, and of campaigns those of which a page can get a code.'
+      tags: [Browser API]
+      summary: Find eligible offers
+      description: 'Same as `POST /v1/qualifications`. A customer''s codes are included only with their customer token, and campaigns only if a browser can claim their codes.'
       security:
         - {clientId: [], clientToken: []}
       parameters:
@@ -7148,7 +7207,7 @@ paths:
             schema: {$ref: '#/components/schemas/QualificationRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Qualification'}
@@ -7156,19 +7215,19 @@ paths:
   /client/v1/promotions/tiers:
     get:
       operationId: publicPromotionTiers
-      tags: [public keys]
-      summary: List the promotion tiers that are on now
-      description: 'Without limits and summary.'
+      tags: [Browser API]
+      summary: List active promotion tiers
+      description: 'Omits `limits` and `summary`.'
       security:
         - {clientId: [], clientToken: []}
       parameters:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Page'
         - $ref: '#/components/parameters/Order'
-        - {name: is_available, in: query, schema: {type: boolean}, description: 'May be true.'}
+        - {name: is_available, in: query, schema: {type: boolean}, description: 'Accepts `true`.'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PromotionTierList'}
@@ -7176,15 +7235,15 @@ paths:
   /client/v1/publish:
     post:
       operationId: publicPublish
-      tags: [public keys]
-      summary: Get the code of a campaign that each customer gets once
-      description: 'The customer is that of the token, whatever the body says. The campaign needs join_once. Where the project allows public keys to publish.'
+      tags: [Browser API]
+      summary: Claim a code
+      description: 'Assigns a code to the customer in the token, ignoring any customer in the body. Requires a campaign with `join_once`, and `publish` in the project''s `public_keys.allow`.'
       security:
         - {clientId: [], clientToken: []}
       parameters:
         - $ref: '#/components/parameters/CustomerToken'
-        - {name: campaign, in: query, schema: {type: string}, description: 'The name or the id. Required unless the body has it.'}
-        - {name: join_once, in: query, schema: {type: boolean}, description: 'Changes nothing.'}
+        - {name: campaign, in: query, schema: {type: string}, description: 'The campaign name or ID. Required unless specified in the body.'}
+        - {name: join_once, in: query, schema: {type: boolean}, description: 'Has no effect.'}
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
         required: true
@@ -7193,7 +7252,7 @@ paths:
             schema: {$ref: '#/components/schemas/PublicationCreate'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Publication'}
@@ -7201,9 +7260,9 @@ paths:
   /client/v1/customers:
     post:
       operationId: publicCustomer
-      tags: [public keys]
-      summary: Add to the profile of the customer
-      description: 'The customer is that of the token. Names by which customers are recognised can be sent, not changed. Where the project allows public keys to update_customer.'
+      tags: [Browser API]
+      summary: Update the customer's profile
+      description: 'Updates the customer in the token. Identifying fields can be sent but not changed. Requires `update_customer` in the project''s `public_keys.allow`.'
       security:
         - {clientId: [], clientToken: []}
       parameters:
@@ -7216,7 +7275,7 @@ paths:
             schema: {$ref: '#/components/schemas/CustomerRequest'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Customer'}
@@ -7224,9 +7283,9 @@ paths:
   /client/v1/events:
     post:
       operationId: publicTrack
-      tags: [public keys]
-      summary: Keep something that the customer did, a custom event
-      description: 'The customer is that of the token. Where the project allows public keys to track.'
+      tags: [Browser API]
+      summary: Track a custom event
+      description: 'Records the event for the customer in the token. Requires `track` in the project''s `public_keys.allow`.'
       security:
         - {clientId: [], clientToken: []}
       parameters:
@@ -7239,7 +7298,7 @@ paths:
             schema: {$ref: '#/components/schemas/CustomEvent'}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CustomEventAnswer'}
@@ -7247,14 +7306,14 @@ paths:
   /client/v1/consents:
     get:
       operationId: publicConsents
-      tags: [public keys]
-      summary: List what customers can agree to
-      description: 'As GET /v1/consents.'
+      tags: [Browser API]
+      summary: List consents
+      description: 'Same as `GET /v1/consents`.'
       security:
         - {clientId: [], clientToken: []}
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Consents'}
@@ -7262,9 +7321,9 @@ paths:
   /client/v1/customers/{customerId}/consents:
     put:
       operationId: publicUpdateConsents
-      tags: [public keys]
-      summary: Keep what a customer agrees to
-      description: 'Of the customer of the token, where the project allows public keys to update_customer.'
+      tags: [Browser API]
+      summary: Update a customer's consents
+      description: 'Applies to the customer in the token. Requires `update_customer` in the project''s `public_keys.allow`.'
       security:
         - {clientId: [], clientToken: []}
       parameters:
@@ -7276,14 +7335,14 @@ paths:
           application/json:
             schema: {type: object, additionalProperties: {type: boolean}}
       responses:
-        '204': {description: Kept.}
+        '204': {description: 'The consents were saved.'}
         default: {$ref: '#/components/responses/Error'}
   /client/v1/vouchers:
     get:
       operationId: publicVouchers
-      tags: [public keys]
-      summary: List the vouchers that the customer holds
-      description: 'The customer is that of the token.'
+      tags: [Browser API]
+      summary: List the customer's vouchers
+      description: The customer token identifies the customer.
       security:
         - {clientId: [], clientToken: []}
       parameters:
@@ -7296,7 +7355,7 @@ paths:
         - $ref: '#/components/parameters/CreatedBefore'
       responses:
         '200':
-          description: Done.
+          description: Success.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/VoucherList'}
@@ -7304,17 +7363,17 @@ paths:
   /readyz:
     get:
       operationId: isReady
-      tags: [access]
-      summary: Whether to send requests to this server
-      description: 'An addition to the Voucherify API, for load balancers. It needs no key, and is answered when the server refuses others for want of room.'
+      tags: [Health]
+      summary: Check readiness
+      description: 'A health check for load balancers. Requires no authentication, and responds even when the server is shedding load. *Scrip extension.*'
       security: []
       responses:
         '200':
-          description: Send requests here.
+          description: The node is ready.
           content:
             text/plain: {schema: {type: string}}
         '503':
-          description: Ask another server of the cluster.
+          description: The node is not ready. Use another node.
           content:
             text/plain: {schema: {type: string}}
         default: {$ref: '#/components/responses/Error'}
@@ -7333,74 +7392,81 @@ components:
     customerLink: {type: apiKey, in: header, name: X-Customer-Token}
   responses:
     Error:
-      description: Refused, not done, or unknown; outcome says which.
+      description: 'The request was rejected or failed. `outcome` indicates whether it may have taken effect.'
       headers:
         X-Request-Id: {schema: {type: string}}
-        Retry-After: {schema: {type: integer}, description: Seconds; with 429, 503 and 504.}
-        X-Rate-Limit-Retry: {schema: {type: integer}, description: 'With 429: the second of the epoch from which on to try again.'}
-        Link: {schema: {type: string}, description: The page of the key.}
+        Retry-After: {schema: {type: integer}, description: 'On a 429, 503 or 504 response, the number of seconds to wait before retrying.'}
+        X-Rate-Limit-Retry: {schema: {type: integer}, description: 'On a 429 response, the earliest time to retry, in Unix seconds.'}
+        Link: {schema: {type: string}, description: 'A link to the documentation for the error key.'}
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Error'}
   parameters:
-    CustomerToken: {name: X-Customer-Token, in: header, schema: {type: string}, description: 'Proves who the customer is: from POST /v1/customers/{customerId}/token.'}
-    ProductId: {name: productId, in: path, required: true, description: 'The id or the source_id of the product.', schema: {type: string}}
-    SkuId: {name: skuId, in: path, required: true, description: 'The id or the source_id of the SKU.', schema: {type: string}}
-    ProductCollectionId: {name: productCollectionId, in: path, required: true, description: 'The id or the name of the collection.', schema: {type: string}}
-    SegmentId: {name: segmentId, in: path, required: true, description: 'The id or the name of the segment.', schema: {type: string}}
-    CategoryId: {name: categoryId, in: path, required: true, description: 'The id or the name of the category.', schema: {type: string}}
-    ProjectId: {name: projectId, in: path, required: true, description: 'The id of a project in which the caller may work.', schema: {type: string}}
-    UserId: {name: userId, in: path, required: true, description: 'The id or the e-mail address of a member of the team.', schema: {type: string}}
+    CustomerToken: {name: X-Customer-Token, in: header, schema: {type: string}, description: 'Identifies the customer. Create a token with `POST /v1/customers/{customerId}/token`.'}
+    ProductId: {name: productId, in: path, required: true, description: 'The ID or source ID of the product.', schema: {type: string}}
+    SkuId: {name: skuId, in: path, required: true, description: 'The ID or source ID of the SKU.', schema: {type: string}}
+    ProductCollectionId: {name: productCollectionId, in: path, required: true, description: 'The ID or name of the collection.', schema: {type: string}}
+    SegmentId: {name: segmentId, in: path, required: true, description: 'The ID or name of the segment.', schema: {type: string}}
+    CategoryId: {name: categoryId, in: path, required: true, description: 'The ID or name of the category.', schema: {type: string}}
+    ProjectId: {name: projectId, in: path, required: true, description: 'The ID of a project that you can access.', schema: {type: string}}
+    UserId: {name: userId, in: path, required: true, description: 'The ID or email address of a user.', schema: {type: string}}
     StackingRulesId: {name: stackingRulesId, in: path, required: true, schema: {type: string}}
-    MetadataSchemaId: {name: metadataSchemaId, in: path, required: true, description: 'The id of the schema, or what it is about.', schema: {type: string}}
-    Code: {name: code, in: path, required: true, schema: {type: string}, description: 'A code, or the id of a voucher; a code wins over an id of the same text.'}
-    CampaignId: {name: campaignId, in: path, required: true, schema: {type: string}, description: The id or the name of a campaign.}
-    AskedId: {name: requestId, in: path, required: true, schema: {type: string}, description: The id of a request.}
+    MetadataSchemaId: {name: metadataSchemaId, in: path, required: true, description: 'The schema ID, or a resource type such as `voucher`.', schema: {type: string}}
+    Code: {name: code, in: path, required: true, schema: {type: string}, description: 'A voucher code or ID. If both match, the code takes precedence.'}
+    CampaignId: {name: campaignId, in: path, required: true, schema: {type: string}, description: 'The ID or name of a campaign.'}
+    AskedId: {name: requestId, in: path, required: true, schema: {type: string}, description: 'The ID of an approval request.'}
     RedemptionId: {name: redemptionId, in: path, required: true, schema: {type: string}}
-    CustomerId: {name: customerId, in: path, required: true, schema: {type: string}, description: The id or the source_id of a customer.}
-    OrderId: {name: orderId, in: path, required: true, schema: {type: string}, description: The id or the source_id of an order.}
+    CustomerId: {name: customerId, in: path, required: true, schema: {type: string}, description: 'The ID or source ID of a customer.'}
+    OrderId: {name: orderId, in: path, required: true, schema: {type: string}, description: 'The ID or source ID of an order.'}
     AsyncActionId: {name: asyncActionId, in: path, required: true, schema: {type: string}}
-    PromotionTierId: {name: promotionTierId, in: path, required: true, schema: {type: string}, description: The id of a promotion tier.}
-    ReferralCode: {name: memberId, in: path, required: true, schema: {type: string}, description: The code or the id of a referral code.}
-    HolderId: {name: holderId, in: path, required: true, schema: {type: string}, description: 'The id of a referee, as the list of holders has it.'}
-    MemberId: {name: memberId, in: path, required: true, schema: {type: string}, description: The code or the id of a loyalty card.}
-    PendingPointsId: {name: pendingPointsId, in: path, required: true, schema: {type: string}, description: The id of an entry of pending points.}
-    EarningRuleId: {name: earningRuleId, in: path, required: true, schema: {type: string}, description: The id of an earning rule.}
-    RewardId: {name: rewardId, in: path, required: true, schema: {type: string}, description: The id of a reward.}
-    StackId: {name: stackId, in: path, required: true, schema: {type: string}, description: The id of a promotion stack.}
-    IsAvailable: {name: is_available, in: query, schema: {type: boolean}, description: 'Tiers that are switched on and within their dates, or those that are not.'}
-    RuleId: {name: ruleId, in: path, required: true, schema: {type: string}, description: The id of a validation rule.}
+    PromotionTierId: {name: promotionTierId, in: path, required: true, schema: {type: string}, description: 'The ID of a promotion tier.'}
+    ReferralCode: {name: memberId, in: path, required: true, schema: {type: string}, description: 'The code or ID of a referral code.'}
+    HolderId: {name: holderId, in: path, required: true, schema: {type: string}, description: 'The ID of a referee, from the list of holders.'}
+    MemberId: {name: memberId, in: path, required: true, schema: {type: string}, description: 'The code or ID of a loyalty card.'}
+    PendingPointsId: {name: pendingPointsId, in: path, required: true, schema: {type: string}, description: 'The ID of a pending points entry.'}
+    EarningRuleId: {name: earningRuleId, in: path, required: true, schema: {type: string}, description: 'The ID of an earning rule.'}
+    RewardId: {name: rewardId, in: path, required: true, schema: {type: string}, description: 'The ID of a reward.'}
+    StackId: {name: stackId, in: path, required: true, schema: {type: string}, description: 'The ID of a promotion stack.'}
+    IsAvailable: {name: is_available, in: query, schema: {type: boolean}, description: 'Filters by whether a tier is enabled and within its validity dates.'}
+    RuleId: {name: ruleId, in: path, required: true, schema: {type: string}, description: 'The ID of a validation rule.'}
     AssignmentId: {name: assignmentId, in: path, required: true, schema: {type: string}}
     KeyId: {name: keyId, in: path, required: true, schema: {type: string}}
     IdempotencyKey:
       name: Idempotency-Key
       in: header
       schema: {type: string, minLength: 1, maxLength: 255}
-      description: 'The same key with the same request gives the same outcome for at least 24 hours; with another request, 409; for a redemption that was rolled back since, already_rolled_back. A retry repeats ids, dates, result, order and amounts, and of the voucher active, the uses and the balance of then. Metadata, dates, category, information and holder of the voucher and the profile of the customer are those of now.'
-    Consistency: {name: consistency, in: query, schema: {type: string, enum: [strong, stale], default: strong}, description: 'With stale a node of a cluster answers from what it holds, without a word of the others, also while no node leads. The header X-Data-Age says how many milliseconds old that may be.'}
-    Prefer: {name: Prefer, in: header, schema: {type: string}, description: 'return=minimal asks for ids, code, result, status, amounts and key only.'}
+      description: |
+        Makes retries safe. Repeating a request with the same key returns the original outcome for at least 24 hours.
+        Reusing the key for a different request returns 409, and retrying a redemption that has been rolled back returns
+        `already_rolled_back`.
+
+        A replayed response has the original IDs, dates, result, order and amounts, and the voucher's original `active`,
+        usage count and balance. The voucher's metadata, dates, category, additional information and owner, and the
+        customer's profile, have their current values.
+    Consistency: {name: consistency, in: query, schema: {type: string, enum: [strong, stale], default: strong}, description: 'With `stale`, a cluster node responds from its local state without contacting other nodes, even if there is no leader. The `X-Data-Age` header gives the maximum age of the data in milliseconds.'}
+    Prefer: {name: Prefer, in: header, schema: {type: string}, description: '`return=minimal` limits the response to IDs, code, result, status, amounts and key.'}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 10}}
-    Page: {name: page, in: query, schema: {type: integer, minimum: 1, default: 1}, description: 'Any depth; past the end the list is empty.'}
-    Cursor: {name: cursor, in: query, schema: {type: string}, description: 'next_cursor of the page before.'}
-    Order: {name: order, in: query, schema: {type: string, default: '-created_at'}, description: 'The field to sort by, with - in front for descending: created_at, which has no bound, or updated_at, id and, where the objects have them, name, code, voucher_code, tracking_id, customer_id, source_id, email, type and category. By those a list of up to 5,000 objects can be sorted; a longer one is refused with query_too_large.'}
+    Page: {name: page, in: query, schema: {type: integer, minimum: 1, default: 1}, description: 'The page number, with no depth limit. Pages past the end are empty.'}
+    Cursor: {name: cursor, in: query, schema: {type: string}, description: 'The `next_cursor` value from the previous page.'}
+    Order: {name: order, in: query, schema: {type: string, default: '-created_at'}, description: 'The field to sort by. Prefix it with `-` for descending order. `created_at` works for lists of any size. Lists of up to 5,000 objects can also be sorted by `updated_at`, `id` and, where present, `name`, `code`, `voucher_code`, `tracking_id`, `customer_id`, `source_id`, `email`, `type` or `category`. Longer lists fail with `query_too_large`.'}
     Filters:
       name: filters
       in: query
       schema: {type: string}
-      description: 'Conditions on the fields of the objects in JSON, as {"code": {"conditions": {"$starts_with": ["A"]}}}; the same may be said as filters[code][conditions][$starts_with][0]=A. A junction or takes what meets one of them. A field or an operator that is not known is refused.'
-    Search: {name: search, in: query, schema: {type: string}, description: 'Only objects that have this text somewhere: in a code, a name, an address, metadata. Capitals do not count.'}
-    StartingAfter: {name: starting_after, in: query, schema: {type: string, format: date-time}, description: 'Exclusive. The page is extended to the end of its last millisecond.'}
+      description: 'Field conditions, as JSON (`{"code": {"conditions": {"$starts_with": ["A"]}}}`) or in bracket notation (`filters[code][conditions][$starts_with][0]=A`). Set `junction` to `or` to match any condition. Unknown fields and operators are rejected.'
+    Search: {name: search, in: query, schema: {type: string}, description: 'Case-insensitive substring search in codes, names, addresses and metadata.'}
+    StartingAfter: {name: starting_after, in: query, schema: {type: string, format: date-time}, description: 'An exclusive bound. The page is extended to include every object from its last millisecond.'}
     StartingAfterId: {name: starting_after_id, in: query, schema: {type: string}}
     CampaignFilter: {name: campaign, in: query, schema: {type: string}}
-    CampaignIdFilter: {name: campaign_id, in: query, schema: {type: string}, description: The same as campaign.}
-    CustomerFilter: {name: customer, in: query, schema: {type: string}, description: The id or source_id of a customer. customer_id means the same.}
+    CampaignIdFilter: {name: campaign_id, in: query, schema: {type: string}, description: 'Alias of `campaign`.'}
+    CustomerFilter: {name: customer, in: query, schema: {type: string}, description: 'The ID or source ID of a customer. `customer_id` is an alias.'}
     HolderFilter: {name: holder_id, in: query, schema: {type: string}}
     CodeFilter: {name: code, in: query, schema: {type: string}}
     CategoryFilter: {name: category, in: query, schema: {type: string}}
-    VoucherFilter: {name: voucher, in: query, schema: {type: string}, description: A code.}
-    OrderFilter: {name: order_id, in: query, schema: {type: string}, description: The id or source_id of an order.}
+    VoucherFilter: {name: voucher, in: query, schema: {type: string}, description: 'A voucher code.'}
+    OrderFilter: {name: order_id, in: query, schema: {type: string}, description: 'The ID or source ID of an order.'}
     ResultFilter: {name: result, in: query, schema: {type: string, enum: [SUCCESS, FAILURE]}}
-    StatusFilter: {name: status, in: query, schema: {type: string, enum: [SUCCEEDED, FAILED, ROLLED_BACK]}, description: An addition to the Voucherify API.}
+    StatusFilter: {name: status, in: query, schema: {type: string, enum: [SUCCEEDED, FAILED, ROLLED_BACK]}, description: '*Scrip extension.*'}
     CampaignStatusFilter: {name: campaign_status, in: query, schema: {type: string, enum: [DONE, IN_PROGRESS, FAILED, DRAFT, MODIFYING]}}
     VoucherTypeFilter: {name: voucher_type, in: query, schema: {type: string, enum: [DISCOUNT_VOUCHER, GIFT_VOUCHER, LOYALTY_CARD]}}
     TypeFilter: {name: type, in: query, schema: {type: string, enum: [DISCOUNT_VOUCHER, GIFT_VOUCHER, LOYALTY_CARD]}}
@@ -7409,69 +7475,69 @@ components:
     RelatedTypeFilter: {name: related_object_type, in: query, schema: {type: string}}
     RelatedIdFilter: {name: related_object_id, in: query, schema: {type: string}}
     CampaignTypeFilter: {name: campaign_type, in: query, schema: {type: string, enum: [DISCOUNT_COUPONS, GIFT_VOUCHERS, LOYALTY_PROGRAM, PROMOTION, REFERRAL_PROGRAM]}}
-    EmailFilter: {name: email, in: query, schema: {type: string}, description: The customer whom the address leads to.}
-    CityFilter: {name: city, in: query, schema: {type: string}, description: The city of the address.}
+    EmailFilter: {name: email, in: query, schema: {type: string}, description: 'Only return the customer identified by this email address.'}
+    CityFilter: {name: city, in: query, schema: {type: string}, description: 'Only return customers in this city.'}
     ExportId: {name: exportId, in: path, required: true, schema: {type: string}}
-    ForSpreadsheet: {name: for, in: query, schema: {type: string, enum: [programs, spreadsheet]}, description: 'An addition to the Voucherify API. spreadsheet puts an apostrophe before text in CSV that a spreadsheet would run or change, such as =1+1 and 000123. An import removes it. Plain numbers stay numbers.'}
-    ExportToken: {name: token, in: query, schema: {type: string}, description: That of result.url. It is good for an hour.}
-    Range: {name: Range, in: header, schema: {type: string}, description: 'One range of bytes, as bytes=1000-.'}
-    NotDry: {name: dry, in: query, schema: {type: boolean}, description: 'An addition to the Voucherify API. Refused with not_supported when true: only single redemptions, returns and validations can be tried out.'}
+    ForSpreadsheet: {name: for, in: query, schema: {type: string, enum: [programs, spreadsheet]}, description: '`spreadsheet` adds a leading apostrophe to CSV text that a spreadsheet would evaluate or alter, such as `=1+1` or `000123`. Imports remove the apostrophe. Plain numbers are unaffected. *Scrip extension.*'}
+    ExportToken: {name: token, in: query, schema: {type: string}, description: 'The token from `result.url`. Valid for one hour.'}
+    Range: {name: Range, in: header, schema: {type: string}, description: 'A single byte range, such as `bytes=1000-`.'}
+    NotDry: {name: dry, in: query, schema: {type: boolean}, description: '`true` is rejected with `not_supported`. Only single redemptions, returns and validations support dry runs. *Scrip extension.*'}
     NameFilter: {name: name, in: query, schema: {type: string}}
-    CreatedAfter: {name: 'created_at[after]', in: query, schema: {type: string, format: date-time}, description: 'Inclusive. A date without a time is the beginning of that day in the project''s time zone.'}
+    CreatedAfter: {name: 'created_at[after]', in: query, schema: {type: string, format: date-time}, description: 'The lower bound, inclusive. A date without a time means the start of that day in the project''s time zone.'}
     CreatedBefore: {name: 'created_at[before]', in: query, schema: {type: string, format: date-time}}
-    UpdatedAfter: {name: 'updated_at[after]', in: query, schema: {type: string, format: date-time}, description: 'Inclusive. Refused for objects that have no updated_at.'}
+    UpdatedAfter: {name: 'updated_at[after]', in: query, schema: {type: string, format: date-time}, description: 'The lower bound, inclusive. Rejected for objects without `updated_at`.'}
     UpdatedBefore: {name: 'updated_at[before]', in: query, schema: {type: string, format: date-time}}
-    StartDate: {name: start_date, in: query, schema: {type: string}, description: 'Only what was created then or later: an instant or a date.'}
-    EndDate: {name: end_date, in: query, schema: {type: string}, description: 'Only what was created before: an instant or a date.'}
-    ErrorKeyFilter: {name: key, in: query, schema: {type: string}, description: 'The key of the error that was answered.'}
+    StartDate: {name: start_date, in: query, schema: {type: string}, description: 'Only return objects created at or after this timestamp or date.'}
+    EndDate: {name: end_date, in: query, schema: {type: string}, description: 'Only return objects created before this timestamp or date.'}
+    ErrorKeyFilter: {name: key, in: query, schema: {type: string}, description: 'The error key that was returned.'}
     LastEventId: {name: Last-Event-ID, in: header, schema: {type: string}}
     VouchersCount: {name: vouchers_count, in: query, schema: {type: integer, minimum: 1, default: 1}}
-    Force: {name: force, in: query, schema: {type: boolean}, description: Accepted for the SDKs; deletion is always for good.}
+    Force: {name: force, in: query, schema: {type: boolean}, description: 'Accepted for SDK compatibility. Deletion is always permanent.'}
     Reason: {name: reason, in: query, schema: {type: string}}
-    NoAmount: {name: amount, in: query, schema: {type: integer}, description: 'Refused, since all would be given back: the amount belongs into the body.'}
+    NoAmount: {name: amount, in: query, schema: {type: integer}, description: 'Rejected, to prevent an accidental full refund. Send `amount` in the body instead.'}
     TrackingId: {name: tracking_id, in: query, schema: {type: string}}
-    Dry: {name: dry, in: query, schema: {type: boolean}, description: 'An addition to the Voucherify API. As in the body: the answer is what would happen, and nothing does.'}
-    ImportDry: {name: dry, in: query, schema: {type: boolean}, description: 'An addition to the Voucherify API. The answer is how the file is understood and what would come of it; nothing is created.'}
-    ImportFrom: {name: from, in: query, schema: {type: string}, description: 'An addition: the program that wrote the file, if its header does not tell.'}
-    ImportAmounts: {name: amounts, in: query, schema: {type: string, enum: [major, minor]}, description: 'An addition: the unit of all money in the file. 12.50 is major, and the same in minor is 1250.'}
-    ImportDates: {name: dates, in: query, schema: {type: string, enum: [dmy, mdy, ymd]}, description: 'An addition: the order of day, month and year in dates of three numbers.'}
-    ImportDrop: {name: drop, in: query, schema: {type: string}, description: 'An addition: columns, parted by commas, without which the codes are imported.'}
-    ImportAnswers: {name: answers, in: query, schema: {type: string}, description: 'An addition: answers to the questions about the file, with a hyphen between them. Each is the id of a question and the letters of its answers: 4821b-0937a. The project remembers them. A list in JSON has no questions.'}
-    ImportFix: {name: fix, in: query, explode: true, schema: {type: array, maxItems: 200, items: {type: string}}, description: 'An addition: corrects one row of a table, and may be repeated. The code or a line, a colon, and on, off, skip, free_shipping, undo or a column with its cell: FIVER:minimum_order_amount=20, line 7:skip.'}
-    ImportSkip: {name: skip, in: query, schema: {type: string}, description: 'An addition: columns, parted by commas. A code that would lose what one of them says is left out.'}
-    Now: {name: now, in: query, schema: {type: string, format: date-time}, description: 'An addition to the Voucherify API. As in the body: the instant to decide for, where nothing is changed.'}
+    Dry: {name: dry, in: query, schema: {type: boolean}, description: 'Returns the result without applying it. *Scrip extension.*'}
+    ImportDry: {name: dry, in: query, schema: {type: boolean}, description: 'Returns a preview of how the file would be interpreted and imported, without creating anything. *Scrip extension.*'}
+    ImportFrom: {name: from, in: query, schema: {type: string}, description: 'The system that exported the file, if it cannot be detected from the header. *Scrip extension.*'}
+    ImportAmounts: {name: amounts, in: query, schema: {type: string, enum: [major, minor]}, description: 'The unit of all amounts in the file: `major` (12.50) or `minor` (1250). *Scrip extension.*'}
+    ImportDates: {name: dates, in: query, schema: {type: string, enum: [dmy, mdy, ymd]}, description: 'The order of day, month and year in numeric dates. *Scrip extension.*'}
+    ImportDrop: {name: drop, in: query, schema: {type: string}, description: 'Comma-separated columns to ignore. The codes are imported without them. *Scrip extension.*'}
+    ImportAnswers: {name: answers, in: query, schema: {type: string}, description: 'Hyphen-separated answers to import questions. Each is a question ID followed by the letters of the choices, as in `4821b-0937a`. Answers are saved in the project. JSON imports have no questions. *Scrip extension.*'}
+    ImportFix: {name: fix, in: query, explode: true, schema: {type: array, maxItems: 200, items: {type: string}}, description: 'Corrects one row, and can be repeated. Specify a code or line, a colon, and `on`, `off`, `skip`, `free_shipping`, `undo` or `column=value`. Examples: `FIVER:minimum_order_amount=20`, `line 7:skip`. *Scrip extension.*'}
+    ImportSkip: {name: skip, in: query, schema: {type: string}, description: 'Comma-separated columns. Codes that would lose a condition from one of these columns are skipped. *Scrip extension.*'}
+    Now: {name: now, in: query, schema: {type: string, format: date-time}, description: 'The time to simulate, for requests without side effects. Same as `now` in the body. *Scrip extension.*'}
   schemas:
     Error:
-      description: 'The body of every answer that is not a success, and the error inside a validation that says valid: false. '
+      description: 'The body of every error response. Also included in validations with `valid: false`.'
       type: object
       required: [code, key, message, outcome]
       properties:
         code: {type: integer, description: 'The HTTP status.'}
-        key: {type: string, description: 'One of the keys in docs/errors; programs branch on it.'}
-        message: {type: string, description: 'A sentence for people; it may change between versions.'}
-        details: {type: string, description: 'Particular to this case.'}
-        request_id: {type: string, description: 'The X-Request-Id of the answer.'}
-        resource_id: {type: string, description: 'Together with resource_type, what the error is about.'}
+        key: {type: string, description: 'A stable, machine-readable error key. See `docs/errors`.'}
+        message: {type: string, description: 'A human-readable message, which can change between versions.'}
+        details: {type: string, description: 'Details about this occurrence of the error.'}
+        request_id: {type: string, description: 'The `X-Request-Id` of the response.'}
+        resource_id: {type: string, description: 'Identifies the affected resource, together with `resource_type`.'}
         resource_type: {type: string}
-        outcome: {type: string, enum: [not_done, unknown], description: 'Not_done: nothing happened and nothing will. unknown: it may have happened; ask again with the same key.'}
-        field: {type: string, description: 'The path of the offending field in the request.'}
+        outcome: {type: string, enum: [not_done, unknown], description: '`not_done`: the request had no effect and never will. `unknown`: it may have succeeded, so retry with the same idempotency key.'}
+        field: {type: string, description: 'The path of the invalid request field.'}
         limit_scope: {$ref: '#/components/schemas/LimitScope'}
         limit_period: {$ref: '#/components/schemas/LimitPeriod'}
-        limit_measure: {type: string, enum: [redemptions, discount_amount, gift_amount, order_amount], description: 'What the limit is a number of; absent for one of uses.'}
-        validation_rule_id: {type: string, description: 'An addition to the Voucherify API. The validation rule that refused.'}
-        rule_key: {type: string, description: 'An addition to the Voucherify API. The key of the rule within it.'}
-        shopper_message: {type: string, description: 'An addition to the Voucherify API. Why the code is not applied, for a shopper, in a language of Accept-Language. A request without that header gets none.'}
+        limit_measure: {type: string, enum: [redemptions, discount_amount, gift_amount, order_amount], description: 'The quantity that the limit measures. Omitted for usage limits.'}
+        validation_rule_id: {type: string, description: 'The ID of the validation rule that failed. *Scrip extension.*'}
+        rule_key: {type: string, description: 'The key of the failed condition within the validation rule. *Scrip extension.*'}
+        shopper_message: {type: string, description: 'A customer-facing explanation of the decline, localized by `Accept-Language`. Omitted if the request lacks that header. *Scrip extension.*'}
         lacks: {$ref: '#/components/schemas/Lacks'}
     LimitScope:
-      description: 'An addition to the Voucherify API. What the limit that is reached counts: all uses of one code, those of one customer of one code or of a campaign, all uses of a campaign, those under one value of an identifier, or the open sessions of a customer.'
+      description: 'The scope of the limit that was reached: a code, a customer''s uses of a code or campaign, a campaign, an identifier value, or a customer''s open sessions. *Scrip extension.*'
       type: string
       enum: [per_code, per_customer_per_code, per_customer_per_campaign, per_campaign, per_identifier, per_branch, sessions_per_customer]
     LimitPeriod:
-      description: 'An addition to the Voucherify API. The span of the calendar within which a limit counts, by the clocks of the campaign''s time zone; weeks begin on Monday. Absent: all time.'
+      description: 'The calendar period after which a limit resets, in the campaign''s time zone. Weeks start on Monday. If omitted, the limit never resets. *Scrip extension.*'
       type: string
       enum: [day, week, month]
     Redeemable:
-      description: 'Redeemable names what is to be redeemed: the code of a voucher, or the id of a promotion tier or stack. Answers have the tiers of a stack.'
+      description: A voucher code, or the ID of a promotion tier or stack, to redeem. Responses expand a stack into its tiers.
       type: object
       required: [id, object]
       properties:
@@ -7479,39 +7545,39 @@ components:
         id: {type: string, minLength: 1, maxLength: 1024}
         gift: {$ref: '#/components/schemas/GiftUse'}
         reward: {$ref: '#/components/schemas/RewardUse'}
-        pin: {type: string, description: 'An addition to the Voucherify API. The PIN of a card that has one.'}
-        scanned: {type: boolean, description: 'An addition to the Voucherify API. The card was read and not typed, so it needs no PIN unless its campaign always asks. Public keys cannot say so.'}
-        given: {$ref: '#/components/schemas/Given', description: 'An addition to the Voucherify API. With sold: what the code took off. A gift card says that in gift.credits.'}
+        pin: {type: string, description: 'The card''s PIN, if it has one. *Scrip extension.*'}
+        scanned: {type: boolean, description: 'Whether the card was scanned. Scanned cards need no PIN unless the campaign always requires one. Not available to public keys. *Scrip extension.*'}
+        given: {$ref: '#/components/schemas/Given', description: 'With `sold`, the discount that was granted. For gift cards, use `gift.credits`. *Scrip extension.*'}
     ShownKey:
-      description: 'An addition to the Voucherify API. The key of the request, in the answer to the POST that carried it: the header Idempotency-Key, or idempotency_key of the item of a batch. Absent everywhere else, also where the key was taken from a field of the body: the server keeps a hash of it.'
+      description: 'The `Idempotency-Key` header or batch item `idempotency_key`, echoed only in the response to the `POST` that sent it, because the server stores only a hash. Omitted if the key was derived from another body field. *Scrip extension.*'
       type: string
     GiftUse:
-      description: 'GiftUse asks for a part of a gift card''s balance. Without credits the order''s amount is the maximum, and the balance is what it can be paid with.'
+      description: 'The amount to charge to a gift card. If `credits` is omitted, the card pays as much of the order as its balance allows.'
       type: object
       properties:
         credits: {type: integer, minimum: 0}
-        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'An addition to the Voucherify API. That of the card. Another one is refused.'}
+        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'Must match the card''s currency. *Scrip extension.*'}
     RewardUse:
-      description: 'RewardUse says what to spend points of a loyalty card for: a reward, which has its price, or a number of points. The order costs the same.'
+      description: A reward to buy with loyalty points, or a number of points to spend. Does not change the order amount.
       type: object
       properties:
         points: {type: integer, minimum: 0}
-        id: {type: string, maxLength: 255, description: 'The id of a reward.'}
+        id: {type: string, maxLength: 255, description: 'The ID of a reward.'}
     Order:
-      description: 'Order is the cart of a request. Amounts are minor units of the currency. The server also reads numbers that are text, and lines with fractions: docs/reference/voucherify.md.'
+      description: 'The cart. Amounts are in minor units. Numeric strings and fractional line items are also accepted; see `docs/reference/voucherify.md`.'
       type: object
       properties:
         id: {type: string, maxLength: 255}
         source_id: {type: string, maxLength: 255}
         status: {type: string, enum: [CREATED, PAID, CANCELED, FULFILLED]}
-        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'An addition to the Voucherify API. ISO 4217; absent means that of the order as it is known here, else the project''s.'}
-        amount: {type: integer, minimum: 0, description: 'What the order costs before codes and gift cards. Exactly what is left to pay of an order means that order, too.'}
+        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'An ISO 4217 code. Defaults to the currency of the stored order, or else the project''s. *Scrip extension.*'}
+        amount: {type: integer, minimum: 0, description: 'The amount before discounts and gift cards. For an existing order, the exact remaining amount is also accepted.'}
         initial_amount: {type: integer, minimum: 0}
         discount_amount: {type: integer, minimum: 0}
-        items: {type: array, maxItems: 500, items: {$ref: '#/components/schemas/OrderItem'}, description: 'With the metadata of the order and of the request they may take 256 KiB, which is the bound of the body too.'}
+        items: {type: array, maxItems: 500, items: {$ref: '#/components/schemas/OrderItem'}, description: 'The line items. Together with order and request metadata, they are limited to 256 KiB, as is the request body.'}
         metadata: {type: object}
     OrderItem:
-      description: 'OrderItem is a line of the cart. price is for one unit, amount for the line.'
+      description: 'A line item. `price` is the unit price and `amount` the line total.'
       type: object
       properties:
         source_id: {type: string, maxLength: 255}
@@ -7527,10 +7593,10 @@ components:
         discount_amount: {type: integer, minimum: 0}
         product: {$ref: '#/components/schemas/ItemProduct'}
         sku: {$ref: '#/components/schemas/ItemProduct'}
-        returned_quantity: {type: integer, minimum: 0, description: 'An addition to the Voucherify API. How many of quantity came back. Where an order is changed, a line that says it is for the others.'}
+        returned_quantity: {type: integer, minimum: 0, description: 'The number of units in `quantity` that were returned. In an order change, a line with this field represents only the remaining units. *Scrip extension.*'}
         metadata: {type: object}
     ItemProduct:
-      description: 'ItemProduct describes a line''s product or SKU where it is bought.'
+      description: The product or SKU of a line item at the time of purchase.
       type: object
       properties:
         id: {type: string, maxLength: 255}
@@ -7541,21 +7607,21 @@ components:
         override: {type: boolean}
         metadata: {type: object}
     CustomerRequest:
-      description: 'The customer part of a request, and the whole body of a customer create. A customer is found by id, else by source_id, e-mail address or phone, and made when there is none; profile fields that are present replace the stored ones.'
+      description: 'A customer to look up or create. Matched by `id`, then by `source_id`, email address or phone number, and created if there is no match. Profile fields that you send overwrite the stored values.'
       type: object
       properties:
         id: {type: string, maxLength: 255}
-        source_id: {type: string, maxLength: 255, description: 'A whole number is taken, too, and means its digits.'}
+        source_id: {type: string, maxLength: 255, description: 'Your identifier for the customer. Integers are converted to strings.'}
         name: {type: string}
         description: {type: string}
         email: {type: string}
-        phone: {type: string, description: 'With the code of the country, behind + or 00, the customer is known by it.'}
+        phone: {type: string, description: 'Identifies the customer if it starts with `+` or `00` and a country code.'}
         birthdate: {type: string}
         birthday: {type: string}
         address: {$ref: '#/components/schemas/Address'}
         metadata: {type: object}
     Address:
-      description: 'Address is a postal address.'
+      description: A postal address.
       type: object
       properties:
         city: {type: string}
@@ -7565,22 +7631,22 @@ components:
         postal_code: {type: string}
         state: {type: string}
     Options:
-      description: 'Options are what a request wants of the answer.'
+      description: Options that control the response.
       type: object
       properties:
         expand: {type: array, items: {type: string, enum: [order, redeemable, redemption, category, validation_rules]}}
-        application_mode: {type: string, enum: [ALL, PARTIAL], description: 'An addition to the Voucherify API. Stands in for redeemables_application_mode of the project''s stacking rules: ALL, one redeemable that is refused refuses all; PARTIAL, it is left out.'}
+        application_mode: {type: string, enum: [ALL, PARTIAL], description: 'Overrides the project''s `redeemables_application_mode`. With `ALL`, one declined redeemable fails the request. With `PARTIAL`, it is left out. *Scrip extension.*'}
     Session:
-      description: 'A reservation: of a validation, what to reserve; of a redemption, by key, what was reserved for it. Validating again with the same key takes the place of what the key reserved before.'
+      description: 'A reservation. A validation creates it, and a redemption with the same `key` consumes it. Validating again with that key replaces the reservation.'
       type: object
       properties:
-        key: {type: string, maxLength: 255, description: 'The caller''s name for it; without one the answer has a new one.'}
+        key: {type: string, maxLength: 255, description: 'Your identifier for the reservation. Generated if omitted.'}
         type: {type: string, enum: [LOCK]}
-        ttl: {type: integer, minimum: 0, description: 'How long it lasts, in ttl_unit; 0 and absent mean as long as the campaign allows by default. What is longer than the campaign allows is cut.'}
+        ttl: {type: integer, minimum: 0, description: 'The lifetime, in `ttl_unit`, capped at the campaign''s maximum. If 0 or omitted, the campaign''s default applies.'}
         ttl_unit: {type: string, enum: [DAYS, HOURS, MINUTES, SECONDS, MILLISECONDS, MICROSECONDS, NANOSECONDS]}
-        paying: {type: boolean, description: 'An addition to the Voucherify API. The customer is paying for this cart, so no other cart of hers takes the reservation over.'}
+        paying: {type: boolean, description: 'Marks payment as in progress, so the customer''s other carts cannot take over the reservation. *Scrip extension.*'}
     SessionGranted:
-      description: 'What was reserved, and for how long.'
+      description: A granted reservation and its lifetime.
       type: object
       required: [key, ttl, ttl_unit, type]
       properties:
@@ -7588,9 +7654,9 @@ components:
         type: {type: string, const: LOCK}
         ttl: {type: integer}
         ttl_unit: {type: string, enum: [DAYS, HOURS, MINUTES, SECONDS, MILLISECONDS, MICROSECONDS, NANOSECONDS]}
-        expires_at: {type: string, format: date-time, description: 'An addition to the Voucherify API. The first instant at which nothing is reserved any more.'}
+        expires_at: {type: string, format: date-time, description: 'When the reservation expires. *Scrip extension.*'}
     RedeemRequest:
-      description: 'RedeemRequest is the body of POST /v1/redemptions, of POST /v1/validations, of POST /v1/explain, and of the older POST /v1/vouchers/{code}/redemption and …/validate, whose code stands in the path.'
+      description: 'Request body of `POST /v1/redemptions`, `POST /v1/validations` and `POST /v1/explain`, and of the legacy endpoints that take the code in the path.'
       type: object
       required: [redeemables]
       properties:
@@ -7600,26 +7666,26 @@ components:
         tracking_id: {type: string}
         metadata: {type: object}
         options: {$ref: '#/components/schemas/Options'}
-        gift: {$ref: '#/components/schemas/GiftUse', description: 'Belongs to the older bodies, whose voucher stands in the path.'}
-        reward: {$ref: '#/components/schemas/RewardUse', description: 'As gift.'}
-        pin: {type: string, description: 'As gift.'}
-        scanned: {type: boolean, description: 'As gift.'}
-        idempotency_key: {type: string, description: 'Read in the items of a batch. Elsewhere the header carries it, and this field is ignored.'}
+        gift: {$ref: '#/components/schemas/GiftUse', description: 'Used by endpoints that take the code in the path.'}
+        reward: {$ref: '#/components/schemas/RewardUse', description: 'Used by endpoints that take the code in the path.'}
+        pin: {type: string, description: 'Used by endpoints that take the code in the path.'}
+        scanned: {type: boolean, description: 'Used by endpoints that take the code in the path.'}
+        idempotency_key: {type: string, description: 'The idempotency key of a batch item. Ignored elsewhere; use the header instead.'}
         session: {$ref: '#/components/schemas/Session'}
         identifiers: {$ref: '#/components/schemas/Identifiers'}
-        dry: {type: boolean, description: 'An addition to the Voucherify API. The answer is what would happen, and nothing does.'}
-        past: {type: boolean, description: 'An addition to the Voucherify API. It is from before you moved here: it counts for its customer, and takes nothing else. order.discount_amount says what the code took off, and gift.credits or reward.points what a card paid. Validations and explain refuse it.'}
-        created_at: {type: string, format: date-time, description: 'An addition to the Voucherify API. With past or sold: when it was. Else it is ignored.'}
-        now: {type: string, format: date-time, description: 'An addition to the Voucherify API. The instant to decide for, where nothing is changed; absent for the present.'}
-        sold: {type: boolean, description: 'An addition to the Voucherify API. The shop has made the sale already, and each redeemable says what it gave. What is refused stands in beyond_limit of the answer. It needs order.source_id and the scope sold.'}
+        dry: {type: boolean, description: 'Returns the result without applying it. *Scrip extension.*'}
+        past: {type: boolean, description: 'Records a pre-migration redemption, which counts toward the customer''s history but consumes nothing else. Give the discount in `order.discount_amount`, or a card payment in `gift.credits` or `reward.points`. Rejected in validations and explanations. *Scrip extension.*'}
+        created_at: {type: string, format: date-time, description: 'When the redemption occurred. Ignored without `past` or `sold`. *Scrip extension.*'}
+        now: {type: string, format: date-time, description: 'The time to simulate, for requests without side effects. Defaults to now. *Scrip extension.*'}
+        sold: {type: boolean, description: 'Reports a completed sale, with the amount granted for each redeemable. Declined redeemables are returned in `beyond_limit`. Requires `order.source_id` and the `sold` scope. *Scrip extension.*'}
     Identifiers:
-      description: 'An addition to the Voucherify API. What limits with the scope per_identifier count by, such as {"device": "a81f"}. An empty value says nothing.'
+      description: 'The values by which `per_identifier` limits are counted, such as `{"device": "a81f"}`. Empty values are ignored. *Scrip extension.*'
       type: object
       maxProperties: 8
       propertyNames: {type: string, minLength: 1, maxLength: 64}
       additionalProperties: {type: [string, 'null'], maxLength: 255}
     RollbackRequest:
-      description: 'RollbackRequest is the body of POST /v1/redemptions/{id}/rollback and …/rollbacks. The SDK sends reason and tracking_id in the query instead; the server puts them here.'
+      description: 'Parameters of a rollback. For SDK compatibility, `reason` and `tracking_id` are also accepted in the query.'
       type: object
       properties:
         reason: {type: string}
@@ -7627,10 +7693,10 @@ components:
         customer: {$ref: '#/components/schemas/CustomerRequest'}
         order: {$ref: '#/components/schemas/Order'}
         metadata: {type: object}
-        amount: {type: integer, minimum: 0, description: 'An addition to the Voucherify API. How much of the redemption of a gift card or a loyalty card to give back, in minor units or points; absent means all that is left.'}
-        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'An addition to the Voucherify API. That of the card. Another one is refused.'}
+        amount: {type: integer, minimum: 0, description: 'The amount to refund to a gift card or loyalty card, in minor units or points. Defaults to the remaining amount. *Scrip extension.*'}
+        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'Must match the card''s currency. *Scrip extension.*'}
     Redemption:
-      description: 'Redemption is one use of a voucher. Fields that strict clients require and that have no value are null.'
+      description: 'One use of a voucher. Fields that strict clients require are `null` when they have no value.'
       type: object
       required: [channel, customer, customer_id, date, id, metadata, object, order, redemption, related_object_id, related_object_type, result, status, tracking_id]
       properties:
@@ -7640,8 +7706,8 @@ components:
         customer_id: {type: [string, 'null']}
         tracking_id: {type: [string, 'null']}
         metadata: {type: object}
-        amount: {type: integer, description: 'What was taken from a gift card, in minor units, or the points of a loyalty card. Other redemptions have none: what they took off is in order.'}
-        redemption: {type: [string, 'null'], description: 'The redemption of the stack that this one belongs to.'}
+        amount: {type: integer, description: 'The amount charged to a gift card in minor units, or to a loyalty card in points. Omitted for discounts, which are reported in `order`.'}
+        redemption: {type: [string, 'null'], description: 'The ID of the parent redemption.'}
         result: {type: string, enum: [SUCCESS, FAILURE]}
         status: {type: string, enum: [SUCCEEDED, FAILED, ROLLED_BACK]}
         failure_code: {type: string}
@@ -7649,21 +7715,21 @@ components:
         order: {oneOf: [{$ref: '#/components/schemas/OrderCalculated'}, {type: 'null'}]}
         channel: {$ref: '#/components/schemas/Channel'}
         customer: {oneOf: [{$ref: '#/components/schemas/SimpleCustomer'}, {type: 'null'}]}
-        related_object_type: {type: string, enum: [voucher, promotion_tier, redemption], description: 'redemption for one that stands for a stack.'}
+        related_object_type: {type: string, enum: [voucher, promotion_tier, redemption], description: '`redemption` for a parent redemption.'}
         related_object_id: {type: string}
         gift: {$ref: '#/components/schemas/GiftTaken'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
-        reward: {$ref: '#/components/schemas/RedeemedReward', description: 'What the points of a loyalty card were spent for.'}
+        reward: {$ref: '#/components/schemas/RedeemedReward', description: 'The reward that the points were spent on.'}
         voucher: {$ref: '#/components/schemas/Voucher'}
-        promotion_tier: {$ref: '#/components/schemas/PromotionTier', description: 'Instead of a voucher, where no code was needed.'}
+        promotion_tier: {$ref: '#/components/schemas/PromotionTier', description: 'Set instead of the voucher for a promotion without a code.'}
         idempotency_key: {$ref: '#/components/schemas/ShownKey'}
-        replayed: {type: boolean, description: 'An addition to the Voucherify API. This answer repeats an earlier one of the same key.'}
-        dry: {type: boolean, description: 'An addition to the Voucherify API. Nothing of this happened, and there is no id.'}
-        past: {type: boolean, description: 'An addition to the Voucherify API. It is from before the shop moved here, and took nothing here.'}
-        rolled_back_amount: {type: integer, description: 'An addition to the Voucherify API. What rollbacks have given back of amount.'}
-        returned_discount_amount: {type: integer, description: 'An addition to the Voucherify API. By how much a discount that still stands is smaller, since goods came back.'}
-        replaced_by: {type: string, description: 'An addition to the Voucherify API. The order was changed since, and this redemption has its place.'}
-        branch_id: {type: string, description: 'An addition to the Voucherify API. Where it was done.'}
+        replayed: {type: boolean, description: 'Whether this is a replay of an earlier response with the same idempotency key. *Scrip extension.*'}
+        dry: {type: boolean, description: 'Whether this is a dry run. Dry runs have no effect and no ID. *Scrip extension.*'}
+        past: {type: boolean, description: 'Whether this is a pre-migration redemption, which consumed nothing in Scrip. *Scrip extension.*'}
+        rolled_back_amount: {type: integer, description: 'The part of `amount` refunded by rollbacks. *Scrip extension.*'}
+        returned_discount_amount: {type: integer, description: 'The amount by which returns have reduced a discount that is still in effect. *Scrip extension.*'}
+        replaced_by: {type: string, description: 'The redemption that replaced this one when the order was changed. *Scrip extension.*'}
+        branch_id: {type: string, description: 'The ID of the store where the operation took place. *Scrip extension.*'}
         till_id: {type: string}
     Debt:
       type: object
@@ -7673,22 +7739,22 @@ components:
         voucher_id: {type: string, description: 'The card that carries the debt, or the reward code that was used.'}
         type: {type: string, enum: [LOYALTY_CARD, GIFT_VOUCHER, DISCOUNT_VOUCHER]}
         amount: {type: integer, description: 'The whole debt of the card in points or minor units. 1 for a discount code.'}
-        currency: {type: string, description: 'Of a gift card.'}
+        currency: {type: string, description: 'The currency, for gift cards.'}
     GiftTaken:
-      description: 'GiftTaken is what a redemption took from a gift card, or a rollback gave back.'
+      description: The amount that a redemption charged to a gift card, or that a rollback refunded.
       type: object
       required: [amount]
       properties:
         amount: {type: integer}
     Channel:
-      description: 'Channel is who asked: the application id of the key, or the id of a member of the team.'
+      description: 'The caller, identified by an API key''s application ID or a user ID.'
       type: object
       required: [channel_id, channel_type]
       properties:
         channel_id: {type: string}
         channel_type: {type: string, const: API}
     SimpleCustomer:
-      description: 'SimpleCustomer names the customer of a redemption.'
+      description: The customer of a redemption.
       type: object
       required: [id, object]
       properties:
@@ -7699,26 +7765,26 @@ components:
         metadata: {type: object}
         object: {type: string, const: customer}
     RedeemResponse:
-      description: 'RedeemResponse is the answer of POST /v1/redemptions. redemptions has one for each code, in the order in which they were applied; order is the order after all of them.'
+      description: 'The result of a redemption request. `redemptions` has one entry per code, in the order applied, and `order` reflects all of them.'
       type: object
       required: [redemptions]
       properties:
         redemptions: {type: array, items: {$ref: '#/components/schemas/Redemption'}}
-        parent_redemption: {$ref: '#/components/schemas/Redemption', description: 'Stands for all of them, and is what is rolled back to give them all back. A request for one code has none.'}
+        parent_redemption: {$ref: '#/components/schemas/Redemption', description: 'Groups the redemptions. Roll it back to reverse all of them. Omitted for a single code.'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
-        inapplicable_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'What the mode PARTIAL left out because it was refused.'}
-        skipped_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'What the stacking rules left out.'}
-        difference_due: {type: integer, description: 'An addition to the Voucherify API. Only after a change of an order: what the customer still has to pay, below zero what she gets back.'}
-        credits_due: {type: integer, description: 'An addition to the Voucherify API. The same for gift cards, which have moved already.'}
-        rolled_back_due: {type: integer, description: 'An addition to the Voucherify API. The part of both that rollbacks had given back since the customer paid.'}
-        spent_of_cards: {type: integer, description: 'An addition to the Voucherify API. What their holders have spent of the sold gift cards that the change ends. difference_due does not count it.'}
-        beyond_limit: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}, description: 'An addition to the Voucherify API. With sold: what is no redemption. If that is all, redemptions is empty and there is no order.'}
+        inapplicable_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'Redeemables that were declined in `PARTIAL` mode.'}
+        skipped_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'Redeemables that the stacking rules skipped.'}
+        difference_due: {type: integer, description: 'After an order change, the amount to charge the customer. Negative for a refund. *Scrip extension.*'}
+        credits_due: {type: integer, description: 'The equivalent of `difference_due` for gift cards, already applied to their balances. *Scrip extension.*'}
+        rolled_back_due: {type: integer, description: 'The part of `difference_due` and `credits_due` caused by rollbacks since the customer paid. *Scrip extension.*'}
+        spent_of_cards: {type: integer, description: 'The amount already spent from sold gift cards that this change cancels. Not included in `difference_due`. *Scrip extension.*'}
+        beyond_limit: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}, description: 'With `sold`, the amounts that could not be redeemed. If nothing was redeemed, `redemptions` is empty and `order` is omitted. *Scrip extension.*'}
     LeftOut:
-      description: 'Redeemables that were not applied, with the reason for each. Absent when there are none.'
+      description: Redeemables that were not applied, with the reason for each. Omitted when there are none.
       type: array
       items: {$ref: '#/components/schemas/RedeemableResult'}
     OrderCalculated:
-      description: 'OrderCalculated is an order as discounts left it. The sums hold: total_discount_amount = discount_amount + items_discount_amount, total_amount = amount − total_discount_amount, never below zero. The applied amounts are the part of them that this request''s redeemable gave.'
+      description: 'An order after discounts. `total_discount_amount = discount_amount + items_discount_amount`, and `total_amount = amount - total_discount_amount`, with a minimum of zero. The `applied` amounts are the share contributed by this request''s redeemable.'
       type: object
       required: [amount, customer_id, metadata, object, referrer_id, total_amount, total_applied_discount_amount, total_discount_amount]
       properties:
@@ -7735,60 +7801,60 @@ components:
         applied_discount_amount: {type: integer}
         items_applied_discount_amount: {type: integer}
         total_applied_discount_amount: {type: integer, minimum: 0}
-        returned_amount: {type: integer, description: 'An addition to the Voucherify API. Of an order that is read by itself: what the goods cost that came back. total_amount without it is what the customer pays for the rest.'}
-        past: {type: boolean, description: 'An addition to the Voucherify API. The order is from before the shop moved here.'}
+        returned_amount: {type: integer, description: 'The value of returned items, included when you retrieve the order. Subtract it from `total_amount` to get the cost of the remaining items. *Scrip extension.*'}
+        past: {type: boolean, description: 'Whether this is a pre-migration order. *Scrip extension.*'}
         items: {type: array, items: {$ref: '#/components/schemas/OrderItemCalculated'}}
         metadata: {type: object}
         customer_id: {type: [string, 'null']}
-        customer: {$ref: '#/components/schemas/OrderCustomer', description: 'Of an order that is read by itself, and of a validation with the defaults of Voucherify.'}
+        customer: {$ref: '#/components/schemas/OrderCustomer', description: 'Included when you retrieve the order, and in validations with Voucherify defaults.'}
         referrer_id: {type: [string, 'null']}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: order}
-        redemptions: {type: object, additionalProperties: {$ref: '#/components/schemas/OrderRedemption'}, description: 'Those of a stack, by their ids.'}
-        notice: {type: string, description: 'An addition to the Voucherify API. That a card which paid for an order stays charged after the order was cancelled, or that writing the order down has changed none of its codes.'}
-        applied_payment_amount: {type: integer, minimum: 1, description: 'An addition to the Voucherify API. The part of total_applied_discount_amount that gift cards and points have paid, which lowers no tax. Absent is 0.'}
-        debts: {type: array, items: {$ref: '#/components/schemas/Debt'}, description: 'An addition to the Voucherify API. Debts for spent points and rewards that the request reverses, as of the response. Absent when the object is read later.'}
+        redemptions: {type: object, additionalProperties: {$ref: '#/components/schemas/OrderRedemption'}, description: 'The stacked redemptions, keyed by ID.'}
+        notice: {type: string, description: 'A warning that a card remains charged for a canceled order, or that saving the order did not change its codes. *Scrip extension.*'}
+        applied_payment_amount: {type: integer, minimum: 1, description: 'The part of `total_applied_discount_amount` paid with gift cards and points, which does not reduce tax. Omitted if 0. *Scrip extension.*'}
+        debts: {type: array, items: {$ref: '#/components/schemas/Debt'}, description: 'Debts for spent points and rewards that the request reverses, as of the response. Omitted when the object is read later. *Scrip extension.*'}
     EarlierOrders:
-      description: 'EarlierOrders is what a customer ordered before the shop moved here.'
+      description: 'A customer''s pre-migration order totals.'
       type: object
       required: [count]
       properties:
         count: {type: integer, minimum: 0, maximum: 365000}
-        amount: {type: integer, minimum: 0, description: 'Of all together, in minor units.'}
-        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'That of the project. Another one is refused.'}
+        amount: {type: integer, minimum: 0, description: 'The total amount, in minor units.'}
+        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'Must match the project''s currency.'}
     OrderCustomer:
-      description: 'OrderCustomer names the customer of an order.'
+      description: The customer of an order.
       type: object
       required: [id, object]
       properties:
         id: {type: string}
         object: {type: string, const: customer}
     OrderPut:
-      description: 'OrderPut is what the shop says of an order. A field that is absent stays as it is, and of metadata each key. Whole orders may be sent back.'
+      description: Parameters for creating or updating an order. Omitted fields and metadata keys are unchanged. You can send back a retrieved order.
       allOf:
         - $ref: '#/components/schemas/Order'
         - type: object
           properties:
             customer: {$ref: '#/components/schemas/CustomerRequest'}
-            updated_at: {type: string, format: date-time, description: 'Says from when a copy of the order is. One that would undo a later change is refused with outdated_copy.'}
-            created_at: {type: string, format: date-time, description: 'That of the order says that the request is a copy of it. With past it says when the order was placed. Any other is ignored.'}
-            past: {type: boolean, description: 'An addition to the Voucherify API. The order is from before you moved here: it counts for its customer and earns nothing. Said when the order is first written, and stays.'}
+            updated_at: {type: string, format: date-time, description: 'The timestamp of the version that you retrieved. If the request would overwrite a later change, it fails with `outdated_copy`.'}
+            created_at: {type: string, format: date-time, description: 'With `past`, when the order was placed. A value equal to the stored one marks the request as a retrieved copy. Other values are ignored.'}
+            past: {type: boolean, description: 'Marks a pre-migration order, which counts toward the customer''s history but earns nothing. Can only be set at creation. *Scrip extension.*'}
     OrderChange:
-      description: 'OrderChange is the body of POST /v1/orders/{orderId}/changes: what is to be another in an order that codes were redeemed on. What is absent stays.'
+      description: Changes to a redeemed order. Omitted fields are unchanged.
       type: object
       properties:
-        order: {$ref: '#/components/schemas/Order', description: 'Items, amount and metadata as they are from now on.'}
-        redeemables: {type: array, maxItems: 30, items: {$ref: '#/components/schemas/Redeemable'}, description: 'All codes that the order has from now on. Absent: those that it has. An empty list: none.'}
-        difference_due: {type: integer, description: 'What the caller expects of the answer. With another result nothing happens.'}
+        order: {$ref: '#/components/schemas/Order', description: 'The new items, amount and metadata.'}
+        redeemables: {type: array, maxItems: 30, items: {$ref: '#/components/schemas/Redeemable'}, description: 'The complete new list of codes. Omit it to keep the current codes, or send an empty list to remove them.'}
+        difference_due: {type: integer, description: 'The expected `difference_due`. If the result differs, the change is not applied.'}
         session: {$ref: '#/components/schemas/Session'}
         reason: {type: string}
         tracking_id: {type: string, maxLength: 255}
         metadata: {type: object}
-        dry: {type: boolean, description: 'The answer is what would happen, and nothing does.'}
-        sold: {type: boolean, description: 'The shop has made the change already, and each of redeemables says what it gives now, as in a redemption.'}
+        dry: {type: boolean, description: 'Returns the result without applying it.'}
+        sold: {type: boolean, description: 'Reports a change that the shop has already made. As in a redemption, each redeemable states the amount it now grants.'}
     OrderList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, orders, total, has_more]
       properties:
@@ -7796,46 +7862,46 @@ components:
         data_ref: {type: string, const: orders}
         orders: {type: array, items: {$ref: '#/components/schemas/OrderCalculated'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     CustomEvent:
-      description: 'CustomEvent is the body of POST /v1/events: something that a customer did.'
+      description: A customer action to track.
       type: object
       required: [customer, event]
       properties:
         event: {type: string, maxLength: 255}
         customer: {$ref: '#/components/schemas/CustomerRequest'}
-        referral: {$ref: '#/components/schemas/EventReferral', description: 'Who has brought the customer, where a referral succeeds by the event.'}
-        loyalty: {$ref: '#/components/schemas/EventLoyalty', description: 'The card that earns points for it; else it is the customer''s.'}
+        referral: {$ref: '#/components/schemas/EventReferral', description: 'The referral, if this event converts one.'}
+        loyalty: {$ref: '#/components/schemas/EventLoyalty', description: 'The card that earns points for the event. Defaults to the customer''s card.'}
         metadata: {type: object}
     CustomEventAnswer:
-      description: 'CustomEventAnswer repeats what was kept.'
+      description: The recorded custom event.
       type: object
       required: [customer, id, loyalty, metadata, object, referral, type]
       properties:
         object: {type: string, const: event}
         type: {type: string, description: 'The name of the event.'}
-        id: {type: string, description: 'An addition to the Voucherify API.'}
+        id: {type: string, description: '*Scrip extension.*'}
         customer: {$ref: '#/components/schemas/CustomEventPerson'}
         referral: {type: 'null'}
         loyalty: {type: 'null'}
         metadata: {type: object}
     PermanentDeletion:
-      description: 'PermanentDeletion says that a customer was deleted.'
+      description: Confirmation that a customer was deleted.
       type: object
       required: [id, created_at, related_object_id, related_object, status, data_json, object]
       properties:
         id: {type: string}
         created_at: {type: string, format: date-time}
-        related_object_id: {type: string, description: 'The id that the customer had.'}
+        related_object_id: {type: string, description: 'The ID of the deleted customer.'}
         related_object: {type: string, const: customer}
         status: {type: string, const: DONE}
         data_json: {$ref: '#/components/schemas/DeletedData'}
         object: {type: string, const: pernament_deletion}
     DeletedData:
-      description: 'DeletedData counts what was deleted. Orders and events stay, with an id that means nobody.'
+      description: Counts of deleted records. Orders and events are retained, with a customer ID that no longer resolves.
       type: object
       required: [events, customer_events, daily_events, segments, orders, order_events, customer]
       properties:
@@ -7847,13 +7913,13 @@ components:
         order_events: {type: integer}
         customer: {type: integer}
     Consents:
-      description: 'Consents is what customers can agree to.'
+      description: The consents that customers can give.
       type: object
       required: [groups, consents]
       properties:
         groups:
           type: object
-          description: 'Always empty.'
+          description: Always empty.
           required: [object, data_ref, data, total, has_more]
           properties:
             object: {type: string, const: list}
@@ -7871,20 +7937,20 @@ components:
             total: {type: integer, minimum: 0}
             has_more: {type: boolean, const: false}
     Consent:
-      description: 'Consent is something that a customer can agree to.'
+      description: A consent that a customer can give.
       type: object
       required: [id, name, description, category, created_at, object]
       properties:
-        id: {type: string, description: 'The name of the member of the metadata of the customer.'}
+        id: {type: string, description: 'The key in the customer''s metadata.'}
         name: {type: string}
         description: {type: string, description: 'Always empty.'}
         category: {type: string, description: 'Always empty.'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: consent}
-        display_name: {type: string, description: 'What a customer reads, in a language of Accept-Language.'}
+        display_name: {type: string, description: 'The customer-facing label, localized by `Accept-Language`.'}
     CustomEventPerson:
-      description: 'CustomEventPerson names the customer of an event.'
+      description: The customer of an event.
       type: object
       required: [id, object]
       properties:
@@ -7892,7 +7958,7 @@ components:
         source_id: {type: string}
         object: {type: string, const: customer}
     OrderRedemption:
-      description: 'A redemption as its order lists it.'
+      description: A redemption of an order.
       type: object
       required: [date, related_object_id, related_object_type]
       properties:
@@ -7901,10 +7967,10 @@ components:
         rollback_date: {type: string, format: date-time}
         related_object_type: {type: string}
         related_object_id: {type: string}
-        stacked: {type: array, items: {type: string}, description: 'The redemptions of the single codes.'}
-        rollback_stacked: {type: array, items: {type: string}, description: 'Their rollbacks.'}
+        stacked: {type: array, items: {type: string}, description: 'The child redemptions, one per code.'}
+        rollback_stacked: {type: array, items: {type: string}, description: 'The rollbacks of the child redemptions.'}
     OrderItemCalculated:
-      description: 'OrderItemCalculated is a line as discounts left it: subtotal_amount is amount less the line''s discounts.'
+      description: 'A line item after discounts. `subtotal_amount` is `amount` minus the line''s discounts.'
       type: object
       required: [object]
       properties:
@@ -7921,15 +7987,15 @@ components:
         discount_amount: {type: integer}
         product: {$ref: '#/components/schemas/ItemProduct'}
         sku: {$ref: '#/components/schemas/ItemProduct'}
-        returned_quantity: {type: integer, description: 'An addition to the Voucherify API. How many of quantity came back. Where an order is changed, a line that says it is for the others.'}
+        returned_quantity: {type: integer, description: 'The number of units in `quantity` that were returned. In an order change, a line with this field represents only the remaining units. *Scrip extension.*'}
         metadata: {type: object}
         applied_discount_amount: {type: integer}
         total_applied_discount_amount: {type: integer}
         subtotal_amount: {type: integer}
         object: {type: string, const: order_item}
-        applied_payment_amount: {type: integer, minimum: 1, description: 'An addition to the Voucherify API. The part of total_applied_discount_amount that gift cards and points have paid, which lowers no tax. Absent is 0.'}
+        applied_payment_amount: {type: integer, minimum: 1, description: 'The part of `total_applied_discount_amount` paid with gift cards and points, which does not reduce tax. Omitted if 0. *Scrip extension.*'}
     Rollback:
-      description: 'Rollback is the return of a redemption, whole or in part. It is the answer of POST /v1/redemptions/{id}/rollback and an entry of redemption lists.'
+      description: A full or partial reversal of a redemption. Also appears in redemption lists.
       type: object
       required: [channel, customer, customer_id, date, id, metadata, object, order, reason, redemption, related_object_id, related_object_type, result, status, tracking_id]
       properties:
@@ -7939,9 +8005,9 @@ components:
         customer_id: {type: [string, 'null']}
         tracking_id: {type: [string, 'null']}
         metadata: {type: object}
-        amount: {type: integer, description: 'What this rollback gave back to a card, in minor units or points, and where goods came back how much smaller the discount became.'}
-        redemption: {type: string, description: 'The id of what was rolled back.'}
-        reason: {type: string, description: 'Empty where none was given.'}
+        amount: {type: integer, description: 'The amount refunded to a card, in minor units or points. For returned items, the reduction in the discount.'}
+        redemption: {type: string, description: 'The ID of the redemption that was rolled back.'}
+        reason: {type: string, description: 'The reason, or an empty string.'}
         result: {type: string, enum: [SUCCESS, FAILURE]}
         status: {type: string, enum: [SUCCEEDED, FAILED]}
         order: {oneOf: [{$ref: '#/components/schemas/OrderCalculated'}, {type: 'null'}]}
@@ -7952,44 +8018,44 @@ components:
         gift: {$ref: '#/components/schemas/GiftTaken'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
         voucher: {$ref: '#/components/schemas/Voucher'}
-        promotion_tier: {$ref: '#/components/schemas/PromotionTier', description: 'Instead of a voucher, where no code was needed.'}
-        notice: {type: string, description: 'An addition to the Voucherify API. Why what came back to a card cannot be spent as the card is now.'}
-        rest_discount_amount: {type: integer, description: 'An addition to the Voucherify API. What was left of a discount, of which a part had come back with goods before.'}
+        promotion_tier: {$ref: '#/components/schemas/PromotionTier', description: 'Set instead of the voucher for a promotion without a code.'}
+        notice: {type: string, description: 'Explains why the refunded balance cannot currently be spent. *Scrip extension.*'}
+        rest_discount_amount: {type: integer, description: 'The discount that remained after earlier returns. *Scrip extension.*'}
         idempotency_key: {$ref: '#/components/schemas/ShownKey'}
         replayed: {type: boolean}
-        branch_id: {type: string, description: 'An addition to the Voucherify API. Where it was done.'}
+        branch_id: {type: string, description: 'The ID of the store where the operation took place. *Scrip extension.*'}
         till_id: {type: string}
-        debts: {type: array, items: {$ref: '#/components/schemas/Debt'}, description: 'An addition to the Voucherify API. Debts for spent points and rewards that the request reverses, as of the response. Absent when the object is read later.'}
+        debts: {type: array, items: {$ref: '#/components/schemas/Debt'}, description: 'Debts for spent points and rewards that the request reverses, as of the response. Omitted when the object is read later. *Scrip extension.*'}
     RollbacksResponse:
-      description: 'RollbacksResponse is the answer of POST /v1/redemptions/{id}/rollbacks.'
+      description: The result of rolling back a stacked redemption.
       type: object
       required: [rollbacks]
       properties:
         rollbacks: {type: array, items: {$ref: '#/components/schemas/Rollback'}}
-        parent_rollback: {$ref: '#/components/schemas/Rollback', description: 'That of the redemption which stands for a stack. A redemption of one code has none.'}
+        parent_rollback: {$ref: '#/components/schemas/Rollback', description: 'The rollback of the parent redemption. Omitted for a single code.'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
     ReturnRequest:
-      description: 'ReturnRequest is the body of POST /v1/redemptions/{id}/returns: what comes back of an order whose codes were redeemed.'
+      description: The items to return from a redeemed order.
       type: object
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/ReturnItem'}}
-        rest: {type: boolean, description: 'What no line names is refunded too: shipping, fees.'}
-        policy: {type: string, enum: [KEEP, RECOMPUTE], description: 'KEEP, the default, refunds what was paid for the units. RECOMPUTE refunds what was paid, less what the units that the customer keeps would have cost with the same codes.'}
+        rest: {type: boolean, description: 'Also refunds amounts outside the line items, such as shipping and fees.'}
+        policy: {type: string, enum: [KEEP, RECOMPUTE], description: '`KEEP` (default) refunds the price paid for the returned units. `RECOMPUTE` refunds the amount paid, minus what the remaining units would have cost with the same codes.'}
         reason: {type: string}
         tracking_id: {type: string, maxLength: 255}
         metadata: {type: object}
-        dry: {type: boolean, description: 'The answer is what would happen, and nothing does.'}
+        dry: {type: boolean, description: 'Returns the result without applying it.'}
     ReturnItem:
-      description: 'ReturnItem names a line of the order, by as much as is needed to tell it from others.'
+      description: A line item to return. Provide enough fields to identify it uniquely.
       type: object
       properties:
         source_id: {type: string, maxLength: 255}
         product_id: {type: string, maxLength: 255}
         sku_id: {type: string, maxLength: 255}
-        line: {type: integer, minimum: 0, description: 'Its place in order.items of the redemption, from 0.'}
-        quantity: {type: integer, minimum: 1, description: 'Units that come back; 1 when absent.'}
+        line: {type: integer, minimum: 0, description: 'The zero-based index in the redemption''s `order.items`.'}
+        quantity: {type: integer, minimum: 1, description: 'The number of units to return. Defaults to 1.'}
     Return:
-      description: 'Return is what a part of an order gave back. All returns of an order together are what was paid, once everything came back.'
+      description: 'A refund for part of an order. Once everything is returned, the order''s returns add up to the amount paid.'
       type: object
       required: [amount, customer_id, date, id, items, metadata, object, policy, reason, redemption, redemptions, refundable_amount, rest_amount, tracking_id]
       properties:
@@ -7999,64 +8065,64 @@ components:
         redemption: {type: string, description: 'The redemption of the order.'}
         policy: {type: string, enum: [KEEP, RECOMPUTE]}
         currency: {type: string}
-        amount: {type: integer, description: 'What the customer gets back beside the credits of gift cards, in minor units: the sum of items and rest_amount.'}
+        amount: {type: integer, description: 'The amount to refund in minor units, excluding gift card credits. Equals the sum of `items` and `rest_amount`.'}
         items: {type: array, items: {$ref: '#/components/schemas/ReturnedItem'}}
-        rest_amount: {type: integer, description: 'Of amount, what no line names.'}
-        redemptions: {type: array, items: {$ref: '#/components/schemas/ReturnedUse'}, description: 'Those that gave something back: credits, which are on their cards again, or a part of their discount.'}
-        refundable_amount: {type: integer, description: 'What the customer paid and no return has refunded yet.'}
-        spent_of_cards: {type: integer, description: 'What their holders have spent of the sold gift cards that come back. amount does not leave it out. Only the answer to the return has it.'}
+        rest_amount: {type: integer, description: 'The part of `amount` outside the line items.'}
+        redemptions: {type: array, items: {$ref: '#/components/schemas/ReturnedUse'}, description: 'The redemptions whose credits were refunded to a card or whose discount was reduced.'}
+        refundable_amount: {type: integer, description: 'The amount paid and not yet refunded by a return.'}
+        spent_of_cards: {type: integer, description: 'The amount already spent from returned gift cards. Not deducted from `amount`. Included only when the return is created.'}
         customer_id: {type: [string, 'null']}
         reason: {type: [string, 'null']}
         tracking_id: {type: [string, 'null']}
         metadata: {type: object}
         idempotency_key: {$ref: '#/components/schemas/ShownKey'}
         replayed: {type: boolean}
-        dry: {type: boolean, description: 'Nothing of this happened, and there is no id.'}
-        branch_id: {type: string, description: 'An addition to the Voucherify API. Where it was done.'}
+        dry: {type: boolean, description: 'Whether this is a dry run. Dry runs have no effect and no ID.'}
+        branch_id: {type: string, description: 'The ID of the store where the operation took place. *Scrip extension.*'}
         till_id: {type: string}
-        notices: {type: array, items: {type: string}, description: 'An addition to the Voucherify API. Warnings about the request, such as a limiting field that was ignored.'}
-        debts: {type: array, items: {$ref: '#/components/schemas/Debt'}, description: 'An addition to the Voucherify API. Debts for spent points and rewards that the request reverses, as of the response. Absent when the object is read later.'}
+        notices: {type: array, items: {type: string}, description: 'Warnings about the request, such as a limiting field that was ignored. *Scrip extension.*'}
+        debts: {type: array, items: {$ref: '#/components/schemas/Debt'}, description: 'Debts for spent points and rewards that the request reverses, as of the response. Omitted when the object is read later. *Scrip extension.*'}
     ReturnedItem:
-      description: 'ReturnedItem is a line of which units came back, or whose price was refunded in part.'
+      description: A line item that was returned or partially refunded.
       type: object
       required: [amount, left_quantity, line, quantity]
       properties:
-        line: {type: integer, description: 'Its place in order.items of the redemption, from 0.'}
+        line: {type: integer, description: 'The zero-based index in the redemption''s `order.items`.'}
         source_id: {type: string}
         product_id: {type: string}
         sku_id: {type: string}
-        quantity: {type: integer, description: 'Units that came back now.'}
-        left_quantity: {type: integer, description: 'Units that the customer still has.'}
+        quantity: {type: integer, description: 'The number of units in this return.'}
+        left_quantity: {type: integer, description: 'The number of units that the customer keeps.'}
         amount: {type: integer}
     ReturnedUse:
-      description: 'ReturnedUse is what one code of the order gave back. It stays used.'
+      description: The effect of a return on one code. The code remains used.
       type: object
       required: [redemption, rollback]
       properties:
         redemption: {type: string}
-        rollback: {type: string, description: 'The entry by which lists show it.'}
+        rollback: {type: string, description: 'The corresponding rollback in redemption lists.'}
         voucher_id: {type: string}
         code: {type: string}
-        promotion_tier_id: {type: string, description: 'Instead of a voucher.'}
-        discount_amount: {type: integer, description: 'How much smaller the discount became.'}
+        promotion_tier_id: {type: string, description: 'Set instead of the voucher for a promotion without a code.'}
+        discount_amount: {type: integer, description: 'The reduction in the discount.'}
         gift: {$ref: '#/components/schemas/GiftTaken'}
-        notice: {type: string, description: 'Why what came back to a card cannot be spent as the card is now.'}
+        notice: {type: string, description: 'Explains why the refunded balance cannot currently be spent.'}
     ValidationResponse:
-      description: 'ValidationResponse is the answer of POST /v1/validations: HTTP 200 also when valid is false; then the refusal stands in the redeemable''s result.'
+      description: 'The result of a validation. If `valid` is `false`, the status is still 200 and the redeemable''s `result` has the reason.'
       type: object
       required: [redeemables, stacking_rules, valid]
       properties:
         valid: {type: boolean}
         redeemables: {type: array, items: {$ref: '#/components/schemas/RedeemableResult'}}
-        inapplicable_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'What is refused; in the mode ALL only with the defaults of Voucherify. In the mode PARTIAL redeemables has only what applies, or all if nothing does.'}
-        skipped_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'What is skipped; with ALL redeemables has it, too.'}
+        inapplicable_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'The declined redeemables. In `ALL` mode, included only with Voucherify defaults. In `PARTIAL` mode, `redeemables` lists only applicable entries, or every entry if none applies.'}
+        skipped_redeemables: {$ref: '#/components/schemas/LeftOut', description: 'The skipped redeemables. In `ALL` mode, they also appear in `redeemables`.'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
         tracking_id: {type: string}
         session: {$ref: '#/components/schemas/SessionGranted'}
-        as_of: {type: string, format: date-time, description: 'An addition to the Voucherify API. The instant for which the answer holds.'}
+        as_of: {type: string, format: date-time, description: 'The time that the response reflects. *Scrip extension.*'}
         stacking_rules: {$ref: '#/components/schemas/StackingRules'}
     DiscountTargets:
-      description: 'DiscountTargets is a list of products, SKUs and collections.'
+      description: A list of products, SKUs and collections.
       type: object
       required: [data, data_ref, object, total]
       properties:
@@ -8065,22 +8131,22 @@ components:
         data_ref: {type: string, const: data}
         object: {type: string, const: list}
     RedeemableResult:
-      description: 'RedeemableResult is the verdict on one redeemable.'
+      description: The validation result for one redeemable.
       type: object
       required: [id, object, result, status]
       properties:
-        status: {type: string, enum: [APPLICABLE, INAPPLICABLE, SKIPPED], description: 'INAPPLICABLE: refused, and result.error says why. SKIPPED: never tried, and result.details says why.'}
+        status: {type: string, enum: [APPLICABLE, INAPPLICABLE, SKIPPED], description: '`INAPPLICABLE` means declined; see `result.error`. `SKIPPED` means not evaluated; see `result.details`.'}
         id: {type: string}
         object: {type: string}
         order: {$ref: '#/components/schemas/OrderCalculated'}
-        notice: {type: string, description: 'An addition to the Voucherify API. Why the redeemable is valid, and does nothing for this order yet.'}
+        notice: {type: string, description: 'Explains why a valid redeemable has no effect on this order yet. *Scrip extension.*'}
         result: {$ref: '#/components/schemas/ResultDetails'}
-        applicable_to: {$ref: '#/components/schemas/DiscountTargets', description: 'The lines that a discount is for; empty means any. There where the redeemable is applicable.'}
+        applicable_to: {$ref: '#/components/schemas/DiscountTargets', description: 'The items that the discount targets. An empty list means all items. Included if the redeemable is applicable.'}
         inapplicable_to: {$ref: '#/components/schemas/DiscountTargets'}
         voucher: {$ref: '#/components/schemas/Voucher'}
         metadata: {type: object}
     ResultDetails:
-      description: 'ResultDetails is what the redeemable would give, or why it gives nothing.'
+      description: The benefit of the redeemable, or the reason it does not apply.
       type: object
       properties:
         discount: {$ref: '#/components/schemas/Discount'}
@@ -8089,23 +8155,23 @@ components:
         error: {$ref: '#/components/schemas/Error'}
         details: {$ref: '#/components/schemas/ResultReason'}
     ResultReason:
-      description: 'Why a redeemable is not applied: the key of the error, or for one that was skipped applicable_redeemables_limit_exceeded, applicable_redeemables_per_category_limit_exceeded, applicable_exclusive_redeemables_limit_exceeded, applicable_exclusive_redeemables_per_category_limit_exceeded, exclusion_rules_not_met, no_effect or preceding_validation_failed.'
+      description: 'The reason a redeemable was not applied. An error key if it was declined. If it was skipped, one of `applicable_redeemables_limit_exceeded`, `applicable_redeemables_per_category_limit_exceeded`, `applicable_exclusive_redeemables_limit_exceeded`, `applicable_exclusive_redeemables_per_category_limit_exceeded`, `exclusion_rules_not_met`, `no_effect` or `preceding_validation_failed`.'
       type: object
       required: [key, message]
       properties:
         key: {type: string}
         message: {type: string}
-        shopper_message: {type: string, description: 'An addition to the Voucherify API. Why the code is not applied, for a shopper, in a language of Accept-Language. A request without that header gets none.'}
+        shopper_message: {type: string, description: 'A customer-facing explanation of the decline, localized by `Accept-Language`. Omitted if the request lacks that header. *Scrip extension.*'}
     GiftOffer:
-      description: 'GiftOffer is how much of a gift card would be taken, and what it holds.'
+      description: 'A gift card''s balance and the amount that would be charged.'
       type: object
       required: [credits]
       properties:
         credits: {type: integer}
         balance: {type: integer}
-        locked_balance: {type: integer, description: 'An addition to the Voucherify API. What sessions have reserved of balance.'}
+        locked_balance: {type: integer, description: 'The reserved part of `balance`. The remainder is available. *Scrip extension.*'}
     StackingRules:
-      description: 'StackingRules say how several redeemables combine. What is above a limit of those that are applied is skipped. Categories are named as vouchers and campaigns name them.'
+      description: Rules for combining redeemables. Redeemables beyond an application limit are skipped. Categories use the same names as on vouchers and campaigns.
       type: object
       required: [applicable_exclusive_redeemables_limit, applicable_exclusive_redeemables_per_category_limit, applicable_redeemables_category_limits, no_effect_redeem_anyway_categories, no_effect_skip_categories, redeemables_no_effect_rule, redeemables_products_application_mode, redeemables_rollback_order_mode, applicable_redeemables_limit, applicable_redeemables_per_category_limit, exclusive_categories, joint_categories, redeemables_application_mode, redeemables_limit, redeemables_sorting_rule]
       properties:
@@ -8119,25 +8185,25 @@ components:
         redeemables_application_mode: {type: string, enum: [ALL, PARTIAL]}
         redeemables_sorting_rule: {type: string, enum: [CATEGORY_HIERARCHY, REQUESTED_ORDER]}
         applicable_redeemables_category_limits: {type: object, additionalProperties: {type: integer}, description: 'Always empty.'}
-        redeemables_no_effect_rule: {type: string, enum: [REDEEM_ANYWAY, SKIP], description: 'Whether a discount or gift card that takes nothing off an order with an amount is used up, or left out.'}
-        gift_cards: {type: string, enum: [LAST, REQUESTED_ORDER], description: 'An addition to the Voucherify API. When gift cards pay: LAST is after all discounts, wherever the request names them. Absent is REQUESTED_ORDER.'}
+        redeemables_no_effect_rule: {type: string, enum: [REDEEM_ANYWAY, SKIP], description: 'Whether to consume or skip a discount or gift card that has no effect on an order with an amount.'}
+        gift_cards: {type: string, enum: [LAST, REQUESTED_ORDER], description: 'When gift cards are applied. `LAST` applies them after all discounts, regardless of request order. Defaults to `REQUESTED_ORDER`. *Scrip extension.*'}
         no_effect_skip_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         no_effect_redeem_anyway_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         redeemables_products_application_mode: {type: string, enum: [STACK], description: 'Several discounts may apply to one product.'}
-        redeemables_rollback_order_mode: {type: string, enum: [WITH_ORDER], description: 'After a rollback the order costs again what was taken off.'}
-        category_hierarchy: {type: array, items: {type: string}, description: 'An addition to the Voucherify API. The categories in the order in which CATEGORY_HIERARCHY applies them.'}
+        redeemables_rollback_order_mode: {type: string, enum: [WITH_ORDER], description: 'A rollback adds the discount back to the order total.'}
+        category_hierarchy: {type: array, items: {type: string}, description: 'The categories in the order in which `CATEGORY_HIERARCHY` applies them. *Scrip extension.*'}
     ManagedProject:
-      description: 'ManagedProject is a project as clients of Voucherify manage it.'
+      description: A project in the format of the Voucherify Management API.
       type: object
       required: [defaults, id, name, timezone, currency, case_sensitive_codes, client_trusted_domains, client_redeem_enabled, client_publish_enabled, client_create_customer_enabled, client_loyalty_events_enabled, created_at]
       properties:
-        defaults: {type: string, enum: [scrip, voucherify], description: 'Ours: whose defaults hold where a request says nothing.'}
+        defaults: {type: string, enum: [scrip, voucherify], description: 'The set of defaults for values that a request omits. *Scrip extension.*'}
         id: {type: string}
         name: {type: string}
-        timezone: {type: string, description: 'An IANA name.'}
-        currency: {type: string, description: 'ISO 4217, fixed when the project is made.'}
-        case_sensitive_codes: {type: boolean, description: 'Fixed when the project is made.'}
-        client_trusted_domains: {type: array, items: {type: string}, description: 'The sites whose pages may use public keys.'}
+        timezone: {type: string, description: 'An IANA time zone name.'}
+        currency: {type: string, description: 'An ISO 4217 code. Cannot be changed after the project is created.'}
+        case_sensitive_codes: {type: boolean, description: 'Whether codes are case-sensitive. Cannot be changed after the project is created.'}
+        client_trusted_domains: {type: array, items: {type: string}, description: 'The sites that are allowed to use public keys.'}
         client_redeem_enabled: {type: boolean}
         client_publish_enabled: {type: boolean}
         client_create_customer_enabled: {type: boolean}
@@ -8145,28 +8211,28 @@ components:
         created_at: {type: string, format: date-time}
         server_side_key: {$ref: '#/components/schemas/KeyPair'}
     KeyPair:
-      description: 'KeyPair is what a program sends with each request.'
+      description: The credentials to send with each request.
       type: object
       required: [app_id, app_token]
       properties:
         app_id: {type: string}
         app_token: {type: string}
     ManagedProjectPut:
-      description: 'ManagedProjectPut makes a project, or changes what it has.'
+      description: Parameters for creating or updating a project.
       type: object
       properties:
-        name: {type: string, maxLength: 255, description: 'A new project needs one. The project default keeps its name.'}
-        defaults: {type: string, enum: [scrip, voucherify], description: 'Ours. A new project without it has those of the first project.'}
-        timezone: {type: string, description: 'An IANA name.'}
-        currency: {type: string, description: 'ISO 4217, fixed when the project is made.'}
-        case_sensitive_codes: {type: boolean, description: 'Fixed when the project is made.'}
-        client_trusted_domains: {type: array, items: {type: string}, description: 'The sites whose pages may use public keys.'}
+        name: {type: string, maxLength: 255, description: 'Required at creation. The `default` project cannot be renamed.'}
+        defaults: {type: string, enum: [scrip, voucherify], description: 'If omitted at creation, inherited from the first project. *Scrip extension.*'}
+        timezone: {type: string, description: 'An IANA time zone name.'}
+        currency: {type: string, description: 'An ISO 4217 code. Cannot be changed after the project is created.'}
+        case_sensitive_codes: {type: boolean, description: 'Whether codes are case-sensitive. Cannot be changed after the project is created.'}
+        client_trusted_domains: {type: array, items: {type: string}, description: 'The sites that are allowed to use public keys.'}
         client_redeem_enabled: {type: boolean}
         client_publish_enabled: {type: boolean}
         client_create_customer_enabled: {type: boolean}
         client_loyalty_events_enabled: {type: boolean}
     ManagedUser:
-      description: 'ManagedUser is a member of the team as clients of Voucherify manage it.'
+      description: A user in the format of the Voucherify Management API.
       type: object
       required: [id, login, email, first_name, last_name, projects, is_owner]
       properties:
@@ -8175,25 +8241,25 @@ components:
         email: {type: string}
         first_name: {type: string}
         last_name: {type: string}
-        projects: {type: object, additionalProperties: {type: string}, description: 'The role in each project, by the id of the project.'}
+        projects: {type: object, additionalProperties: {type: string}, description: 'Roles, keyed by project ID.'}
         is_owner: {type: boolean}
     ManagedUserInvite:
-      description: 'ManagedUserInvite is the body of POST /management/v1/projects/users/invite.'
+      description: 'Request body of `POST /management/v1/projects/users/invite`.'
       type: object
       required: [email, projects]
       properties:
         email: {type: string}
         first_name: {type: string}
         last_name: {type: string}
-        projects: {type: object, additionalProperties: {type: string}, description: 'The role for each id of a project. All have to be the same.'}
+        projects: {type: object, additionalProperties: {type: string}, description: 'Roles, keyed by project ID. All roles must be the same.'}
     ManagedUserPut:
-      description: 'ManagedUserPut changes the role of a member.'
+      description: 'Parameters for changing a user''s role.'
       type: object
       required: [role]
       properties:
-        role: {type: string, description: 'As owner, admin, marketer, support, finance, analyst, till or auditor.'}
+        role: {type: string, description: 'A role such as `owner`, `admin`, `marketer`, `support`, `finance`, `analyst`, `till` or `auditor`.'}
     ManagedStacking:
-      description: 'ManagedStacking is how the codes of a project combine.'
+      description: 'A project''s stacking rules.'
       type: object
       required: [id, created_at, applicable_exclusive_redeemables_limit, applicable_exclusive_redeemables_per_category_limit, applicable_redeemables_category_limits, no_effect_redeem_anyway_categories, no_effect_skip_categories, redeemables_no_effect_rule, redeemables_products_application_mode, redeemables_rollback_order_mode, applicable_redeemables_limit, applicable_redeemables_per_category_limit, exclusive_categories, joint_categories, redeemables_application_mode, redeemables_limit, redeemables_sorting_rule]
       properties:
@@ -8208,17 +8274,17 @@ components:
         redeemables_application_mode: {type: string, enum: [ALL, PARTIAL]}
         redeemables_sorting_rule: {type: string, enum: [CATEGORY_HIERARCHY, REQUESTED_ORDER]}
         applicable_redeemables_category_limits: {type: object, additionalProperties: {type: integer}, description: 'Always empty.'}
-        redeemables_no_effect_rule: {type: string, enum: [REDEEM_ANYWAY, SKIP], description: 'Whether a discount or gift card that takes nothing off an order with an amount is used up, or left out.'}
-        gift_cards: {type: string, enum: [LAST, REQUESTED_ORDER], description: 'An addition to the Voucherify API. When gift cards pay: LAST is after all discounts, wherever the request names them. Absent is REQUESTED_ORDER.'}
+        redeemables_no_effect_rule: {type: string, enum: [REDEEM_ANYWAY, SKIP], description: 'Whether to consume or skip a discount or gift card that has no effect on an order with an amount.'}
+        gift_cards: {type: string, enum: [LAST, REQUESTED_ORDER], description: 'When gift cards are applied. `LAST` applies them after all discounts, regardless of request order. Defaults to `REQUESTED_ORDER`. *Scrip extension.*'}
         no_effect_skip_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         no_effect_redeem_anyway_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         redeemables_products_application_mode: {type: string, enum: [STACK], description: 'Several discounts may apply to one product.'}
-        redeemables_rollback_order_mode: {type: string, enum: [WITH_ORDER], description: 'After a rollback the order costs again what was taken off.'}
-        category_hierarchy: {type: array, items: {type: string}, description: 'An addition to the Voucherify API. The categories in the order in which CATEGORY_HIERARCHY applies them.'}
+        redeemables_rollback_order_mode: {type: string, enum: [WITH_ORDER], description: 'A rollback adds the discount back to the order total.'}
+        category_hierarchy: {type: array, items: {type: string}, description: 'The categories in the order in which `CATEGORY_HIERARCHY` applies them. *Scrip extension.*'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
     ManagedProjectList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -8228,7 +8294,7 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     ManagedUserList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -8238,7 +8304,7 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     ManagedStackingList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -8248,7 +8314,7 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     StackingRulesUpdate:
-      description: 'StackingRulesUpdate changes the rules that it names; null makes one what it is by default.'
+      description: 'The stacking rules to update. `null` resets a rule to its default.'
       type: object
       properties:
         redeemables_limit: {type: [integer, 'null'], minimum: 1, maximum: 30}
@@ -8262,11 +8328,11 @@ components:
         redeemables_sorting_rule: {type: [string, 'null'], enum: [CATEGORY_HIERARCHY, REQUESTED_ORDER, null]}
         category_hierarchy: {type: [array, 'null'], items: {type: string}}
         redeemables_no_effect_rule: {type: [string, 'null'], enum: [REDEEM_ANYWAY, SKIP, null]}
-        gift_cards: {type: [string, 'null'], enum: [LAST, REQUESTED_ORDER, null], description: 'An addition to the Voucherify API.'}
+        gift_cards: {type: [string, 'null'], enum: [LAST, REQUESTED_ORDER, null], description: '*Scrip extension.*'}
         redeemables_products_application_mode: {type: string, enum: [STACK]}
         redeemables_rollback_order_mode: {type: string, enum: [WITH_ORDER]}
     VoucherValidation:
-      description: 'VoucherValidation is the answer of the older POST /v1/vouchers/{code}/validate.'
+      description: The result of a legacy voucher validation.
       type: object
       required: [code, tracking_id, valid]
       properties:
@@ -8277,7 +8343,7 @@ components:
         discount: {$ref: '#/components/schemas/Discount'}
         gift: {$ref: '#/components/schemas/Gift'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
-        applicable_to: {$ref: '#/components/schemas/DiscountTargets', description: 'The lines that a discount is for; empty means any. There where the redeemable is applicable.'}
+        applicable_to: {$ref: '#/components/schemas/DiscountTargets', description: 'The items that the discount targets. An empty list means all items. Included if the redeemable is applicable.'}
         inapplicable_to: {$ref: '#/components/schemas/DiscountTargets'}
         order: {$ref: '#/components/schemas/OrderCalculated'}
         tracking_id: {type: [string, 'null']}
@@ -8285,16 +8351,16 @@ components:
         start_date: {type: string, format: date-time}
         expiration_date: {type: string, format: date-time}
         metadata: {type: object}
-        reason: {type: string, description: 'There when valid is false.'}
+        reason: {type: string, description: 'Included if `valid` is `false`.'}
         error: {$ref: '#/components/schemas/Error'}
     BatchResponse:
-      description: 'BatchResponse is the answer of POST /v1/redemptions/batch: one result for each item, in order.'
+      description: One result per batch item, in request order.
       type: object
       required: [results]
       properties:
         results: {type: array, items: {$ref: '#/components/schemas/BatchResult'}}
     BatchResult:
-      description: 'BatchResult is the status that the item would have had alone, and either the redemption or the error.'
+      description: The HTTP status of a batch item, with its redemption or error.
       type: object
       required: [status]
       properties:
@@ -8302,7 +8368,22 @@ components:
         redemption: {$ref: '#/components/schemas/Redemption'}
         error: {$ref: '#/components/schemas/Error'}
     Discount:
-      description: 'Discount is what a voucher takes off. Which fields belong to which type and effect is checked where campaigns and vouchers are made; here they are only read. In an update of a discount of the same type, fields that are absent stay, and null clears a limit, a list or buy. An effect on items takes off the lines, each by itself: APPLY_TO_ITEMS and APPLY_TO_EVERY amount_off or percent_off of every line, or the price fixed_amount for a unit; APPLY_TO_CHEAPEST and APPLY_TO_MOST_EXPENSIVE the same of the lines with that price; and for AMOUNT, APPLY_TO_ITEMS_BY_QUANTITY amount_off of every unit, APPLY_TO_ITEMS_PROPORTIONALLY and APPLY_TO_ITEMS_PROPORTIONALLY_BY_QUANTITY amount_off once, split by what the lines cost or by their units.'
+      description: |
+        The discount that a voucher grants. Fields are validated against `type` and `effect` when the campaign or
+        voucher is created. In an update that keeps the type, omitted fields are unchanged, and `null` clears a limit, a
+        list or `buy`.
+
+        Item effects discount each line separately:
+
+        - `APPLY_TO_ITEMS` and `APPLY_TO_EVERY` deduct `amount_off` or `percent_off` from every line, or set the unit
+          price to `fixed_amount`.
+
+        - `APPLY_TO_CHEAPEST` and `APPLY_TO_MOST_EXPENSIVE` do the same for the lines with the lowest or highest price.
+
+        - `APPLY_TO_ITEMS_BY_QUANTITY` (`AMOUNT` only) deducts `amount_off` from every unit.
+
+        - `APPLY_TO_ITEMS_PROPORTIONALLY` and `APPLY_TO_ITEMS_PROPORTIONALLY_BY_QUANTITY` (`AMOUNT` only) split
+          `amount_off` across the lines by amount or by quantity.
       type: object
       required: [type]
       properties:
@@ -8310,22 +8391,22 @@ components:
         effect: {type: string, enum: [APPLY_TO_ORDER, APPLY_TO_ITEMS, APPLY_TO_ITEMS_PROPORTIONALLY, APPLY_TO_ITEMS_BY_QUANTITY, APPLY_TO_ITEMS_PROPORTIONALLY_BY_QUANTITY, APPLY_TO_EVERY, APPLY_TO_CHEAPEST, APPLY_TO_MOST_EXPENSIVE, ADD_MISSING_ITEMS, ADD_NEW_ITEMS, ADD_MANY_ITEMS]}
         amount_off: {type: integer, minimum: 0}
         percent_off: {type: number, minimum: 0, multipleOf: 0.01}
-        amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The cap of a PERCENT discount. With an effect on items it caps each product separately (each line before evaluation 3); aggregated_amount_limit caps their sum.'}
+        amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The cap of a `PERCENT` discount. With an effect on items it caps each product separately (each line before evaluation 3); `aggregated_amount_limit` caps their sum.'}
         fixed_amount: {type: integer, minimum: 0}
-        aggregated_amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The most that AMOUNT or PERCENT take off all lines together. The lines share it in proportion to their discounts. With evaluation 1 the first lines use it up.'}
+        aggregated_amount_limit: {type: [integer, 'null'], minimum: 0, description: 'The maximum `AMOUNT` or `PERCENT` discount across all lines, allocated in proportion to their discounts. With `evaluation` 1, it is allocated in line order.'}
         unit_off: {type: integer, minimum: 0}
         unit_type: {type: string}
         product: {$ref: '#/components/schemas/ItemProduct'}
         sku: {$ref: '#/components/schemas/ItemProduct'}
-        units: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/DiscountUnits'}, description: 'With ADD_MANY_ITEMS, in place of the four above.'}
-        aggregated_quantity_limit: {type: [integer, 'null'], minimum: 0, description: 'An addition to the Voucherify API. How many units of all lines an effect on items discounts at most.'}
-        applicable_to: {type: [array, 'null'], items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'An addition to the Voucherify API. The products and SKUs whose lines an effect on items discounts; absent means all. An order without any of them is refused with order_rules_violated.'}
+        units: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/DiscountUnits'}, description: 'With `ADD_MANY_ITEMS`, the free units of each product. Replaces the single-product unit fields.'}
+        aggregated_quantity_limit: {type: [integer, 'null'], minimum: 0, description: 'The maximum number of units that an item effect discounts across all lines. *Scrip extension.*'}
+        applicable_to: {type: [array, 'null'], items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'The products and SKUs that an item effect discounts. Defaults to all. An order with none of them is declined with `order_rules_violated`. *Scrip extension.*'}
         buy: {oneOf: [{$ref: '#/components/schemas/DiscountBuy'}, {type: 'null'}]}
-        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'That of the amounts; without one it is the project''s. An order in a currency that the discount has no amount in is refused with currency_mismatch. PERCENT without a limit is for every currency, and has none.'}
-        amounts: {type: [array, 'null'], maxItems: 16, items: {$ref: '#/components/schemas/DiscountAmounts'}, description: 'An addition to the Voucherify API. The same discount for orders in other currencies than currency.'}
-        evaluation: {type: integer, minimum: 1, description: 'An addition to the Voucherify API. The version of the pricing rules. 1: the discount and its minimum amounts cover the whole order, including shipping and free items. 2: they cover purchased goods only. 3: in addition, free shipping covers every parcel, the lines of one product share a per-line amount or cap, and units discounted to zero do not count toward a minimum amount. A new discount without it gets that of the project. In an answer absent is 1.'}
+        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'The currency of the amounts. Defaults to the project''s. An order in a currency for which the discount has no amount is declined with `currency_mismatch`. An uncapped `PERCENT` discount has no currency and applies to all.'}
+        amounts: {type: [array, 'null'], maxItems: 16, items: {$ref: '#/components/schemas/DiscountAmounts'}, description: 'The discount''s amounts in additional currencies. *Scrip extension.*'}
+        evaluation: {type: integer, minimum: 1, description: "The version of the pricing rules. New discounts default to the project's version. If omitted from a response, it is 1.\n- 1: the discount and its minimum amounts cover the whole order, including shipping and free items.\n- 2: they cover purchased goods only.\n- 3: in addition, free shipping covers every parcel, the lines of one product share a per-line amount or cap, and units discounted to zero do not count toward a minimum amount.\n\n*Scrip extension.*"}
     DiscountAmounts:
-      description: 'An addition to the Voucherify API. DiscountAmounts are the amounts of a discount in one more currency: the same ones that the discount has.'
+      description: 'A discount''s amounts in an additional currency. Set the same amount fields as on the discount. *Scrip extension.*'
       type: object
       required: [currency]
       properties:
@@ -8335,7 +8416,7 @@ components:
         amount_limit: {type: integer, minimum: 0}
         aggregated_amount_limit: {type: integer, minimum: 0}
     DiscountUnits:
-      description: 'DiscountUnits are free units of one product of several.'
+      description: 'The free units of one product in a multi-product discount.'
       type: object
       properties:
         unit_off: {type: integer, minimum: 0}
@@ -8344,58 +8425,58 @@ components:
         product: {$ref: '#/components/schemas/ItemProduct'}
         sku: {$ref: '#/components/schemas/ItemProduct'}
     DiscountTarget:
-      description: 'An addition to the Voucherify API. DiscountTarget names a product or a SKU by its id or the shop''s, or a collection of them by its id or name.'
+      description: 'A product or SKU, by ID or source ID, or a collection, by ID or name. *Scrip extension.*'
       type: object
       properties:
         object: {type: string, enum: [product, sku, products_collection], default: product}
         id: {type: string, maxLength: 255}
         source_id: {type: string, maxLength: 255}
-        effect: {type: string, description: 'In the answer of a validation alone, such as APPLY_TO_EVERY.'}
-        order_item_indices: {type: array, items: {type: integer}, description: 'In the answer of a validation alone: the lines of its order, from 0, that got a share of the discount, or that are excluded from it.'}
+        effect: {type: string, description: 'The effect, such as `APPLY_TO_EVERY`. Included only in validation responses.'}
+        order_item_indices: {type: array, items: {type: integer}, description: 'The zero-based indices of the line items that share the discount or are excluded from it. Included only in validation responses.'}
     DiscountBuy:
-      description: 'An addition to the Voucherify API. DiscountBuy is what an order must have for the discount to apply, or it is refused with order_rules_violated. Buy two, get one: type UNIT, unit_off 1, and here quantity 2. A free unit does not count as bought, whether its price is zero or an earlier discount made it free.'
+      description: 'The purchase that a discount requires. Orders without it are declined with `order_rules_violated`. For "buy two, get one free", use type `UNIT` with `unit_off` 1, and set `quantity` to 2. Units that have a zero price or were made free by an earlier discount do not count. *Scrip extension.*'
       type: object
       properties:
-        quantity: {type: integer, minimum: 0, description: 'Units that must be bought. With type UNIT the free ones come on top. An effect on items counts those that it makes free, too: buy three, and the fourth is free, is 4.'}
-        repeat: {type: integer, minimum: 0, default: 1, description: 'For how many such purchases in one order free units are given, or, from evaluation 2 on, the units of aggregated_quantity_limit are discounted.'}
-        of: {type: [array, 'null'], items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'What counts as bought; absent means every product.'}
+        quantity: {type: integer, minimum: 0, description: 'The number of units required. For `UNIT` discounts, this excludes the free units. For item effects it includes them, so "buy three, get the fourth free" is 4.'}
+        repeat: {type: integer, minimum: 0, default: 1, description: 'How many times per order the free units can be granted. From `evaluation` 2, also repeats the discount on `aggregated_quantity_limit` units.'}
+        of: {type: [array, 'null'], items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'The qualifying products. Defaults to all.'}
     Gift:
-      description: 'Gift is a gift card''s money. balance is what is left of amount after all changes; in a create only amount counts.'
+      description: 'The value of a gift card. `balance` is the remainder of `amount` after all transactions. At creation, only `amount` is used.'
       type: object
       properties:
         amount: {type: integer, minimum: 0}
-        subtracted_amount: {type: integer, description: 'The sum of what redemptions took and rollbacks did not give back.'}
+        subtracted_amount: {type: integer, description: 'The total redeemed, net of rollbacks.'}
         balance: {type: integer, minimum: 0}
-        locked_balance: {type: integer, description: 'An addition to the Voucherify API. What sessions have reserved of balance. The rest is free.'}
+        locked_balance: {type: integer, description: 'The reserved part of `balance`. The remainder is available. *Scrip extension.*'}
         effect: {type: string, enum: [APPLY_TO_ORDER, APPLY_TO_ITEMS]}
-        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'An addition to the Voucherify API. ISO 4217; absent in a create means the project''s.'}
-        origin: {type: string, enum: [SOLD, GIVEN_AWAY, GOODWILL, BROUGHT_ALONG], description: 'An addition to the Voucherify API. Where the money came from; absent means that it was sold with the card. GET /v1/liability is split by it.'}
-        debt: {type: integer, description: 'An addition to the Voucherify API. Value that was spent and then reversed. Later credits repay it before they can be spent. Absent without debt, and ignored in requests.'}
+        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'An ISO 4217 code. Defaults to the project''s currency. *Scrip extension.*'}
+        origin: {type: string, enum: [SOLD, GIVEN_AWAY, GOODWILL, BROUGHT_ALONG], description: 'The source of the funds, by which `GET /v1/liability` is broken down. If omitted, the card was sold. *Scrip extension.*'}
+        debt: {type: integer, description: 'Value that was spent and then reversed. Later credits repay it before they can be spent. Omitted without debt, and ignored in requests. *Scrip extension.*'}
     LoyaltyCard:
-      description: 'LoyaltyCard is what a loyalty card has, in points, which are no money. Of a redemption, a rollback or a verdict, points are what it moves.'
+      description: 'The points on a loyalty card. In a redemption, rollback or validation result, `points` is the number moved by that operation.'
       type: object
       properties:
-        points: {type: integer, minimum: 0, description: 'All that the card was given, less what was taken off by hand; in a create only they count.'}
-        balance: {type: integer, minimum: 0, description: 'What is left of them.'}
-        locked_balance: {type: integer, description: 'An addition to the Voucherify API. What sessions have reserved of balance. The rest is free.'}
-        next_expiration_date: {type: string, description: 'The last day of the points that end next, in the time zone of the program. Absent: none of them end.'}
-        next_expiration_points: {type: integer, description: 'How many these are.'}
-        pending_points: {type: integer, description: 'How many are to come.'}
-        expired_points: {type: integer, description: 'In a rollback: how many of the points had ended before they came back.'}
-        expiration_rules: {$ref: '#/components/schemas/PointsExpiration', description: 'Of a program: when the points of its members end.'}
-        debt: {type: integer, description: 'An addition to the Voucherify API. Value that was spent and then reversed. Later credits repay it before they can be spent. Absent without debt, and ignored in requests.'}
+        points: {type: integer, minimum: 0, description: 'The total credited, minus manual deductions. At creation, only this value is used.'}
+        balance: {type: integer, minimum: 0, description: 'The remaining points.'}
+        locked_balance: {type: integer, description: 'The reserved part of `balance`. The remainder is available. *Scrip extension.*'}
+        next_expiration_date: {type: string, description: 'The last valid day of the next points to expire, in the program''s time zone. Omitted if no points expire.'}
+        next_expiration_points: {type: integer, description: 'The number of points that expire next.'}
+        pending_points: {type: integer, description: 'The number of points awaiting activation.'}
+        expired_points: {type: integer, description: 'In a rollback, the number of refunded points that had already expired.'}
+        expiration_rules: {$ref: '#/components/schemas/PointsExpiration', description: 'The program''s points expiration policy.'}
+        debt: {type: integer, description: 'Value that was spent and then reversed. Later credits repay it before they can be spent. Omitted without debt, and ignored in requests. *Scrip extension.*'}
     PointsExpiration:
-      description: 'PointsExpiration says when points end: some months after the day on which they came, or on a day of the year. They can be spent on that day.'
+      description: 'When points expire: a number of months after they are credited, or on a fixed day of the year. Points remain valid through that day.'
       type: [object, 'null']
       properties:
         period_type: {type: string, enum: [MONTH, FIXED_DAY_OF_YEAR]}
         period_value: {type: integer, description: 'The number of months, from 1 to 1200.'}
-        rounding_type: {type: string, enum: [END_OF_MONTH, END_OF_QUARTER, END_OF_HALF_YEAR, END_OF_YEAR, PARTICULAR_MONTH], description: 'Moves the day on to the end of its month, quarter, half or year, or of the next month that rounding_value names.'}
-        rounding_value: {type: integer, description: 'From 1 to 12.'}
-        fixed_month: {type: integer, description: 'From 1 to 12.'}
-        fixed_day: {type: integer, description: 'From 1 to 31.'}
+        rounding_type: {type: string, enum: [END_OF_MONTH, END_OF_QUARTER, END_OF_HALF_YEAR, END_OF_YEAR, PARTICULAR_MONTH], description: 'Extends the date to the end of the month, quarter, half-year or year, or to the end of the next month that matches `rounding_value`.'}
+        rounding_value: {type: integer, description: 'The month, from 1 to 12.'}
+        fixed_month: {type: integer, description: 'The month, from 1 to 12.'}
+        fixed_day: {type: integer, description: 'The day of the month, from 1 to 31.'}
     PendingPoints:
-      description: 'PendingPoints were earned by an order, and come to the card later.'
+      description: Points that an order has earned and that are not yet active.
       type: object
       required: [activates_at, campaign_id, comes_at, customer_id, details, id, object, order_id, points, voucher_id]
       properties:
@@ -8405,30 +8486,30 @@ components:
         customer_id: {type: [string, 'null']}
         order_id: {type: [string, 'null']}
         points: {type: integer}
-        activates_at: {type: string, format: date, description: 'The day on which they come, in the time zone of the program.'}
-        comes_at: {type: string, format: date-time, description: 'An addition to the Voucherify API. The instant at which they do.'}
+        activates_at: {type: string, format: date, description: 'The activation date, in the program''s time zone.'}
+        comes_at: {type: string, format: date-time, description: 'The exact activation time. *Scrip extension.*'}
         details: {$ref: '#/components/schemas/PendingDetails'}
         object: {type: string, const: pending_points}
     PendingDetails:
-      description: 'PendingDetails say where PendingPoints come from.'
+      description: The origin of pending points.
       type: object
       properties:
         order: {$ref: '#/components/schemas/OrderRef'}
         earning_rule: {$ref: '#/components/schemas/IDRef'}
     PendingChange:
-      description: 'PendingChange is the body of POST /v1/loyalties/members/{id}/pending-points/{id}/balance.'
+      description: 'Request body of `POST /v1/loyalties/members/{id}/pending-points/{id}/balance`.'
       type: object
       required: [points]
       properties:
-        points: {type: integer, description: 'Negative to take some.'}
+        points: {type: integer, description: 'The points to add. Use a negative value to deduct.'}
     PendingPeriod:
-      description: 'PendingPeriod says for how many days points are pending.'
+      description: The number of days for which points are pending.
       type: [object, 'null']
       properties:
         period_type: {type: string, enum: [DAY]}
         period_value: {type: integer, minimum: 1, maximum: 90}
     PendingPointsList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -8439,10 +8520,10 @@ components:
         total_is_estimate: {type: boolean}
         has_more: {type: boolean}
         next_cursor: {type: string}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page.'}
+        more_starting_after: {type: string, description: 'The value to pass as `starting_after_id` for the next page.'}
         as_of: {type: string, format: date-time}
     PointsBucket:
-      description: 'PointsBucket is how many points of a card end at a time.'
+      description: A group of points on a card that expire together.
       type: object
       required: [bucket, campaign_id, ends_at, expires_at, id, object, status, voucher_id]
       properties:
@@ -8452,16 +8533,16 @@ components:
         bucket: {$ref: '#/components/schemas/BucketPoints'}
         status: {type: string, enum: [ACTIVE, EXPIRED]}
         expires_at: {type: string, format: date, description: 'The last day on which the points can be spent, in the time zone of the program.'}
-        ends_at: {type: string, format: date-time, description: 'An addition to the Voucherify API. The instant at which they are gone.'}
+        ends_at: {type: string, format: date-time, description: 'The exact expiration time. *Scrip extension.*'}
         object: {type: string, const: loyalty_points_bucket}
     BucketPoints:
-      description: 'BucketPoints are those of a PointsBucket.'
+      description: The points in an expiration bucket.
       type: object
       required: [total_points]
       properties:
         total_points: {type: integer}
     PointsBucketList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -8474,7 +8555,7 @@ components:
         next_cursor: {type: string}
         as_of: {type: string, format: date-time}
     Voucher:
-      description: 'Voucher is a code and what it gives, as every answer shows it.'
+      description: A discount code, gift card or loyalty card.
       type: object
       required: [active, code, created_at, id, is_referral_code, metadata, object, type]
       properties:
@@ -8483,101 +8564,101 @@ components:
         campaign: {type: string}
         campaign_id: {type: string}
         category: {type: string}
-        category_id: {type: string, description: 'The id of the category, where there is one of that name.'}
-        categories: {type: array, items: {$ref: '#/components/schemas/Category'}, description: 'The one of category_id, or none. Not in the voucher of a redemption.'}
+        category_id: {type: string, description: 'The ID of the category, if one exists with that name.'}
+        categories: {type: array, items: {$ref: '#/components/schemas/Category'}, description: 'The category in `category_id`, if any. Omitted when the voucher is part of a redemption.'}
         type: {type: string, enum: [DISCOUNT_VOUCHER, GIFT_VOUCHER, LOYALTY_CARD]}
         discount: {$ref: '#/components/schemas/Discount'}
         gift: {$ref: '#/components/schemas/Gift'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
         start_date: {type: string, format: date-time}
-        expiration_date: {type: string, format: date-time, description: 'The first instant at which the code is expired.'}
+        expiration_date: {type: string, format: date-time, description: 'When the code expires. It is not valid at or after this time.'}
         active: {type: boolean}
         additional_info: {type: string}
         metadata: {type: object}
         is_referral_code: {type: boolean}
         holder_id: {type: string}
-        holder: {$ref: '#/components/schemas/Person', description: 'An addition to the Voucherify API. The holder by a name that other servers know, too. It is there where codes are what was asked for.'}
-        referrer_id: {type: string, description: 'Who has a referral code.'}
-        holder_only: {type: boolean, description: 'An addition to the Voucherify API. Only the holder may redeem, and without one nobody.'}
-        has_pin: {type: boolean, description: 'An addition to the Voucherify API. The code has a PIN.'}
-        pin: {type: string, description: 'An addition to the Voucherify API. In the answer that draws the PIN, and in no other.'}
-        pin_wait_until: {type: string, format: date-time, description: 'An addition to the Voucherify API. After wrong PINs the card takes none until then. There where a voucher is what was asked for.'}
-        deleted: {type: boolean, description: 'An addition to the Voucherify API. The code is gone and its redemptions remain.'}
+        holder: {$ref: '#/components/schemas/Person', description: 'The owner, with identifiers that are portable between servers. Included when you retrieve or list vouchers. *Scrip extension.*'}
+        referrer_id: {type: string, description: 'The owner of a referral code.'}
+        holder_only: {type: boolean, description: 'Whether only the owner can redeem the code. If so, an unassigned code cannot be redeemed. *Scrip extension.*'}
+        has_pin: {type: boolean, description: 'Whether the code has a PIN. *Scrip extension.*'}
+        pin: {type: string, description: 'Returned only by the request that generates the PIN. *Scrip extension.*'}
+        pin_wait_until: {type: string, format: date-time, description: 'When the lockout after failed PIN attempts ends. Included when you retrieve the voucher. *Scrip extension.*'}
+        deleted: {type: boolean, description: 'Whether the voucher was deleted. Its redemptions are retained. *Scrip extension.*'}
         assets: {$ref: '#/components/schemas/VoucherAssets'}
         publish: {$ref: '#/components/schemas/PublishSummary'}
         redemption: {$ref: '#/components/schemas/RedemptionSummary'}
         validation_rules_assignments: {$ref: '#/components/schemas/Assignments'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
-        validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
+        validity_day_of_week: {type: array, items: {type: integer}, description: 'The valid days of the week, from 0 (Sunday) to 6 (Saturday).'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: voucher}
-        notices: {type: array, items: {type: string}, description: 'An addition to the Voucherify API. What a change means for what was redeemed before, and what still stands against a redemption.'}
+        notices: {type: array, items: {type: string}, description: 'Warnings about how a change affects earlier redemptions, and about anything that still prevents redemption. *Scrip extension.*'}
     RedemptionSummary:
-      description: 'RedemptionSummary says how often a voucher may be and was redeemed.'
+      description: 'A voucher''s usage and limits.'
       type: object
       required: [object, quantity, redeemed_quantity, url]
       properties:
         object: {type: string, const: list}
-        quantity: {type: [integer, 'null'], description: 'The limit; null means unlimited.'}
+        quantity: {type: [integer, 'null'], description: 'The maximum number of redemptions, or `null` for unlimited.'}
         redeemed_quantity: {type: integer}
-        locked_quantity: {type: integer, description: 'An addition to the Voucherify API. The uses that sessions have reserved. What is left of quantity is free.'}
-        redeemed_amount: {type: integer, description: 'What was taken from a gift card.'}
-        redeemed_points: {type: integer, description: 'What was spent of a loyalty card.'}
-        per_customer: {type: integer, description: 'An addition to the Voucherify API. The limit for one customer.'}
-        redeemed_by: {type: array, items: {$ref: '#/components/schemas/UsedBy'}, description: 'An addition to the Voucherify API. Who used a code that is limited by customer, and how often. It is there where codes are what was asked for, and absent where there are more than 100.'}
+        locked_quantity: {type: integer, description: 'The number of reserved uses, which count against `quantity`. *Scrip extension.*'}
+        redeemed_amount: {type: integer, description: 'The amount spent from a gift card.'}
+        redeemed_points: {type: integer, description: 'The points spent from a loyalty card.'}
+        per_customer: {type: integer, description: 'The maximum number of redemptions per customer. *Scrip extension.*'}
+        redeemed_by: {type: array, items: {$ref: '#/components/schemas/UsedBy'}, description: 'Usage by customer, for a code with a per-customer limit. Included when you retrieve or list vouchers, unless there are more than 100 customers. *Scrip extension.*'}
         url: {type: string}
     Person:
-      description: 'An addition to the Voucherify API. Person names a customer as other servers know the same one, too. A text alone is a source id.'
+      description: 'A customer reference that is portable between servers. A plain string is a source ID. *Scrip extension.*'
       type: object
       properties:
-        id: {type: string, maxLength: 255, description: 'Of this server.'}
+        id: {type: string, maxLength: 255, description: 'The customer''s ID on this server.'}
         source_id: {type: string, maxLength: 255}
         email: {type: string}
         phone: {type: string}
     UsedBy:
-      description: 'An addition to the Voucherify API. UsedBy is how often one customer has used a code.'
+      description: 'One customer''s usage of a code. *Scrip extension.*'
       type: object
       properties:
-        id: {type: string, maxLength: 255, description: 'Of this server.'}
+        id: {type: string, maxLength: 255, description: 'The customer''s ID on this server.'}
         source_id: {type: string, maxLength: 255}
         email: {type: string}
         phone: {type: string}
-        quantity: {type: integer, minimum: 0, description: 'Absent means once.'}
+        quantity: {type: integer, minimum: 0, description: 'The number of uses. Defaults to 1.'}
     VoucherAssets:
-      description: 'VoucherAssets are pictures of the code for scanners. They are there where a voucher is what was asked for.'
+      description: Scannable images of the code. Included when you retrieve the voucher.
       type: object
       required: [qr]
       properties:
         qr: {$ref: '#/components/schemas/Asset'}
         barcode: {$ref: '#/components/schemas/Asset'}
     Asset:
-      description: 'Asset is a picture. Whoever knows its address sees it; with .svg instead of .png it is an SVG.'
+      description: 'An image that anyone with the URL can access. Replace `.png` with `.svg` for SVG.'
       type: object
       required: [id, url]
       properties:
         id: {type: string}
-        url: {type: string, description: 'It begins with the --public-url of the server, if it has one.'}
+        url: {type: string, description: 'The image URL, prefixed with the server''s `--public-url` if set.'}
     PublishSummary:
-      description: 'PublishSummary leads to the publications of a voucher.'
+      description: 'A summary of a voucher''s publications.'
       type: object
       required: [count, object, url]
       properties:
         object: {type: string, const: list}
-        count: {type: integer, description: 'How many publications there are, in the answer of GET /v1/vouchers/{code}. It is 0 in all other answers.'}
+        count: {type: integer, description: 'The number of publications in `GET /v1/vouchers/{code}`. Always 0 in other responses.'}
         url: {type: string}
     Assignments:
-      description: 'The validation rules of a campaign, or the one that a voucher has for itself.'
+      description: The validation rules assigned to a campaign, or directly to a voucher.
       type: object
       required: [data, data_ref, object, total]
       properties:
         object: {type: string, const: list}
         data_ref: {type: string, const: data}
-        data: {type: array, items: {type: object}, description: 'Each is a RuleAssignment.'}
+        data: {type: array, items: {type: object}, description: 'A list of `RuleAssignment` objects.'}
         total: {type: integer}
     VoucherCreate:
-      description: 'VoucherCreate is the body of POST /v1/vouchers and POST /v1/vouchers/{code}.'
+      description: 'Request body of `POST /v1/vouchers` and `POST /v1/vouchers/{code}`.'
       type: object
       properties:
         code: {type: string, maxLength: 1024}
@@ -8586,7 +8667,7 @@ components:
         campaign: {type: string}
         campaign_id: {type: string, maxLength: 255}
         category: {type: string}
-        category_id: {type: string, maxLength: 255, description: 'Instead of category: the id of one.'}
+        category_id: {type: string, maxLength: 255, description: 'A category ID, as an alternative to `category`.'}
         discount: {$ref: '#/components/schemas/Discount'}
         gift: {$ref: '#/components/schemas/Gift'}
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
@@ -8596,94 +8677,94 @@ components:
         active: {type: boolean}
         additional_info: {type: string}
         metadata: {type: object}
-        holder_id: {type: string, maxLength: 255, description: 'An addition to the Voucherify API. Only this customer, an id or a source id, may redeem.'}
-        holder: {$ref: '#/components/schemas/Person', description: 'An addition to the Voucherify API. The holder by a name that other servers know, too. It counts where holder_id is absent or another server''s.'}
-        holder_only: {type: boolean, description: 'An addition to the Voucherify API. Without a holder nobody may redeem.'}
-        pin: {type: string, description: 'An addition to the Voucherify API. 3 to 16 digits or letters from A to Z. Whoever types the code has to give it, too.'}
-        draw_pin: {type: boolean, description: 'An addition to the Voucherify API. The server draws a PIN of six digits, and the answer has it. Not in imports.'}
-        has_pin: {type: boolean, description: 'What an answer says of a code. Refused without pin or draw_pin: the copy would pay without a PIN.'}
-        validation_rules: {type: array, items: {type: string, maxLength: 255}, description: 'The id of a validation rule that redemptions of this code must meet, beside those of its campaign.'}
+        holder_id: {type: string, maxLength: 255, description: 'The ID or source ID of the only customer who can redeem the code. *Scrip extension.*'}
+        holder: {$ref: '#/components/schemas/Person', description: 'The owner, with identifiers that are portable between servers. Used if `holder_id` is omitted or comes from another server. *Scrip extension.*'}
+        holder_only: {type: boolean, description: 'Whether only the owner can redeem the code. If so, an unassigned code cannot be redeemed. *Scrip extension.*'}
+        pin: {type: string, description: 'A PIN of 3 to 16 digits or letters A to Z, required when the code is typed. *Scrip extension.*'}
+        draw_pin: {type: boolean, description: 'Generates a six-digit PIN and returns it in the response. Not available in imports. *Scrip extension.*'}
+        has_pin: {type: boolean, description: 'A response field. Rejected without `pin` or `draw_pin`, to prevent copying a card without its PIN.'}
+        validation_rules: {type: array, items: {type: string, maxLength: 255}, description: 'The ID of a validation rule that applies in addition to the campaign''s rules.'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
-        validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
+        validity_day_of_week: {type: array, items: {type: integer}, description: 'The valid days of the week, from 0 (Sunday) to 6 (Saturday).'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
     RedemptionLimit:
-      description: 'RedemptionLimit is how often a code may be redeemed.'
+      description: The usage limits of a code.
       type: object
       properties:
-        quantity: {type: [integer, 'null'], description: 'Tells null from absent: null is unlimited, absent is the default (1 for a discount code, unlimited for a card).'}
-        per_customer: {type: [integer, 'null'], description: 'An addition to the Voucherify API.'}
-        redeemed_quantity: {type: integer, minimum: 0, description: 'How often the code was used before, here or elsewhere.'}
-        redeemed_amount: {type: integer, minimum: 0, description: 'What was spent of a gift card that says no balance.'}
-        redeemed_points: {type: integer, minimum: 0, description: 'What was spent of a loyalty card that says no balance.'}
-        redeemed_by: {type: array, items: {$ref: '#/components/schemas/UsedBy'}, description: 'An addition to the Voucherify API. Who used the code. One that is limited by customer needs it, or those who used it could use it again; an empty list says that nobody is known.'}
+        quantity: {type: [integer, 'null'], description: 'The maximum number of redemptions, or `null` for unlimited. Defaults to 1 for discount codes and unlimited for cards.'}
+        per_customer: {type: [integer, 'null'], description: '*Scrip extension.*'}
+        redeemed_quantity: {type: integer, minimum: 0, description: 'The number of previous uses, in Scrip or another system.'}
+        redeemed_amount: {type: integer, minimum: 0, description: 'The amount already spent from a gift card. Used if no balance is given.'}
+        redeemed_points: {type: integer, minimum: 0, description: 'The points already spent from a loyalty card. Used if no balance is given.'}
+        redeemed_by: {type: array, items: {$ref: '#/components/schemas/UsedBy'}, description: 'The customers who have used the code. Needed to enforce a per-customer limit on previous uses. Send an empty list if they are unknown. *Scrip extension.*'}
     CodeConfig:
-      description: 'CodeConfig shapes generated codes. length is without prefix and postfix; pattern overrides it, and each ''#'' of it is a random character.'
+      description: 'The format of generated codes. `length` excludes `prefix` and `postfix`. `pattern` overrides `length`, with each `#` replaced by a random character.'
       type: object
       properties:
         length: {type: integer, minimum: 0}
         charset: {type: string}
         prefix: {type: string}
         postfix: {type: string}
-        suffix: {type: string, description: 'Another name of postfix, the one that the SDK''s types have.'}
+        suffix: {type: string, description: 'Alias of `postfix`, for SDK compatibility.'}
         pattern: {type: string}
-        check_character: {type: boolean, description: 'An addition to the Voucherify API. The last random character is computed from the others, so that a typing error is known.'}
+        check_character: {type: boolean, description: 'Replaces the last random character with a check character that detects typos. *Scrip extension.*'}
     VoucherUpdate:
-      description: 'VoucherUpdate is the body of PUT /v1/vouchers/{code}. null clears a field.'
+      description: 'Request body of `PUT /v1/vouchers/{code}`. `null` clears a field.'
       type: object
       properties:
         code: {type: string, maxLength: 1024}
         category: {type: [string, 'null']}
-        category_id: {type: [string, 'null'], maxLength: 255, description: 'Instead of category: the id of one.'}
+        category_id: {type: [string, 'null'], maxLength: 255, description: 'A category ID, as an alternative to `category`.'}
         start_date: {type: [string, 'null'], format: date-time}
         expiration_date: {type: [string, 'null'], format: date-time}
         active: {type: boolean}
         additional_info: {type: [string, 'null']}
         metadata: {type: [object, 'null']}
         holder_id: {type: [string, 'null'], maxLength: 255}
-        holder: {$ref: '#/components/schemas/Person', description: 'An addition to the Voucherify API. The holder by a name that other servers know, too. It counts where holder_id is absent or another server''s.'}
+        holder: {$ref: '#/components/schemas/Person', description: 'The owner, with identifiers that are portable between servers. Used if `holder_id` is omitted or comes from another server. *Scrip extension.*'}
         holder_only: {type: [boolean, 'null']}
-        pin: {type: [string, 'null'], description: 'An addition to the Voucherify API. A new PIN. null takes it away.'}
-        draw_pin: {type: boolean, description: 'An addition to the Voucherify API. The server draws a new PIN, and the answer has it.'}
-        validation_rules: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The id of the validation rule of the code''s own; none takes it away.'}
+        pin: {type: [string, 'null'], description: 'A new PIN, or `null` to remove it. *Scrip extension.*'}
+        draw_pin: {type: boolean, description: 'Generates a new PIN and returns it in the response. *Scrip extension.*'}
+        validation_rules: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The ID of the directly assigned validation rule. An empty list removes it.'}
         validity_timeframe: {oneOf: [{$ref: '#/components/schemas/ValidityTimeframe'}, {type: 'null'}]}
         validity_day_of_week: {type: [array, 'null'], items: {type: integer}}
         validity_hours: {oneOf: [{$ref: '#/components/schemas/ValidityHours'}, {type: 'null'}]}
-        type: {type: string, description: 'It is fixed: it may be sent back as it was read, whole or in part, and is refused when it differs.'}
-        discount: {$ref: '#/components/schemas/Discount', description: 'What the code takes off from now on.'}
-        gift: {$ref: '#/components/schemas/GiftAmount', description: 'It is fixed: it may be sent back as it was read, whole or in part, and is refused when it differs.'}
-        loyalty_card: {$ref: '#/components/schemas/LoyaltyCard', description: 'It is fixed: it may be sent back as it was read, whole or in part, and is refused when it differs.'}
-        is_referral_code: {type: boolean, description: 'It is fixed: it may be sent back as it was read.'}
-        referrer_id: {type: string, description: 'It is fixed: it may be sent back as it was read.'}
-        validation_rules_assignments: {type: object, description: 'It may be sent back as it was read. validation_rules changes it.'}
-        redemption: {$ref: '#/components/schemas/RedemptionLimitEdit', description: 'How often the code may be redeemed. A limit below what was used ends further uses.'}
-        updated_at: {type: string, format: date-time, description: 'Says that the request is a copy of the voucher, and from when. One that would undo a later change of limits, discount, dates, holder or switch is refused with outdated_copy.'}
-        created_at: {type: string, format: date-time, description: 'Says that the request is a copy of the voucher. Without updated_at it is one from before any change.'}
+        type: {type: string, description: 'Immutable. You can send back all or part of the current value, but a different value is rejected.'}
+        discount: {$ref: '#/components/schemas/Discount', description: 'The discount for future redemptions.'}
+        gift: {$ref: '#/components/schemas/GiftAmount', description: 'Immutable. You can send back all or part of the current value, but a different value is rejected.'}
+        loyalty_card: {$ref: '#/components/schemas/LoyaltyCard', description: 'Immutable. You can send back all or part of the current value, but a different value is rejected.'}
+        is_referral_code: {type: boolean, description: 'Read-only. You can send back the current value.'}
+        referrer_id: {type: string, description: 'Read-only. You can send back the current value.'}
+        validation_rules_assignments: {type: object, description: 'Read-only. You can send back the current value. To change it, use `validation_rules`.'}
+        redemption: {$ref: '#/components/schemas/RedemptionLimitEdit', description: 'The usage limits. A limit below the current usage prevents further redemptions.'}
+        updated_at: {type: string, format: date-time, description: 'The timestamp of the version that you retrieved. If the request would overwrite a later change to the limits, discount, dates, owner or `active`, it fails with `outdated_copy`.'}
+        created_at: {type: string, format: date-time, description: 'Marks the request as a retrieved copy. Without `updated_at`, the copy is assumed to predate all updates.'}
     RedemptionLimitEdit:
-      description: 'RedemptionLimitEdit is what an update says of limits; null means unlimited.'
+      description: 'The usage limits to update. `null` means unlimited.'
       type: object
       properties:
         quantity: {type: [integer, 'null']}
         per_customer: {type: [integer, 'null']}
     GiftAmount:
-      description: 'GiftAmount is what an update says of a gift card.'
+      description: The gift card fields of an update.
       type: object
       properties:
         amount: {type: integer, minimum: 0}
-        balance: {type: integer, minimum: 0, description: 'It may be sent back as it was read. POST /v1/vouchers/{code}/balance changes it.'}
-        subtracted_amount: {type: integer, description: 'It may be sent back as it was read.'}
-        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'An addition to the Voucherify API. ISO 4217.'}
+        balance: {type: integer, minimum: 0, description: 'Read-only. You can send back the current value. To change it, use `POST /v1/vouchers/{code}/balance`.'}
+        subtracted_amount: {type: integer, description: 'Read-only. You can send back the current value.'}
+        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'An ISO 4217 code. *Scrip extension.*'}
     BalanceChange:
-      description: 'BalanceChange is the body of POST /v1/vouchers/{code}/balance. amount is negative to take away, and in points for a loyalty card.'
+      description: 'A balance adjustment. Use a negative `amount` to deduct. For loyalty cards, `amount` is in points.'
       type: object
       required: [amount]
       properties:
         amount: {type: integer}
-        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'An addition to the Voucherify API. That of the card. Another one is refused.'}
-        source_id: {type: string, maxLength: 255, description: 'Names this change of the card: a second request with it within a day is answered with the first, whatever its Idempotency-Key.'}
+        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'Must match the card''s currency. *Scrip extension.*'}
+        source_id: {type: string, maxLength: 255, description: 'Your identifier for the adjustment. Repeating it for the card within a day returns the original result, regardless of `Idempotency-Key`.'}
         reason: {type: string}
-        goodwill: {type: boolean, description: 'An addition to the Voucherify API. What is added is given away, to make up for something. What support adds always is.'}
+        goodwill: {type: boolean, description: 'Marks the credit as goodwill. Credits by the support role are always goodwill. *Scrip extension.*'}
     BalanceResponse:
-      description: 'BalanceResponse is its answer. total and balance are both what the card holds afterwards.'
+      description: 'The result of an adjustment. `total` and `balance` are both the new balance.'
       type: object
       required: [amount, balance, object, operation_type, related_object, total, type]
       properties:
@@ -8694,18 +8775,18 @@ components:
         object: {type: string, const: balance}
         operation_type: {type: string, enum: [MANUAL, AUTOMATIC]}
         related_object: {$ref: '#/components/schemas/ObjectRef'}
-        replayed: {type: boolean, description: 'An addition to the Voucherify API. This answer repeats an earlier one, and nothing was changed.'}
-        notice: {type: string, description: 'An addition to the Voucherify API. Why the money cannot be spent as the card is now.'}
-        debt: {type: integer, description: 'An addition to the Voucherify API. Value that was spent and then reversed. Later credits repay it before they can be spent. Absent without debt, and ignored in requests.'}
+        replayed: {type: boolean, description: 'Whether this is a replay of an earlier response. If so, nothing was changed. *Scrip extension.*'}
+        notice: {type: string, description: 'Explains why the balance cannot currently be spent. *Scrip extension.*'}
+        debt: {type: integer, description: 'Value that was spent and then reversed. Later credits repay it before they can be spent. Omitted without debt, and ignored in requests. *Scrip extension.*'}
     ObjectRef:
-      description: 'ObjectRef points at something by type and id.'
+      description: A reference to an object by type and ID.
       type: object
       required: [id, type]
       properties:
         type: {type: string}
         id: {type: string}
     Campaign:
-      description: 'Campaign is a set of codes with common terms.'
+      description: A set of codes with common terms.
       type: object
       required: [active, auto_join, campaign_type, categories, category_id, created_at, creation_status, id, join_once, metadata, name, object, protected, type, use_voucher_metadata_schema, vouchers_count, vouchers_generation_status]
       properties:
@@ -8716,7 +8797,7 @@ components:
         campaign_type: {type: string, enum: [DISCOUNT_COUPONS, GIFT_VOUCHERS, LOYALTY_PROGRAM, PROMOTION, REFERRAL_PROGRAM]}
         type: {type: string, enum: [AUTO_UPDATE, STATIC, STANDALONE]}
         category: {type: string}
-        category_id: {type: [string, 'null'], description: 'The id of the category, where there is one of that name.'}
+        category_id: {type: [string, 'null'], description: 'The ID of the category, if one exists with that name.'}
         categories: {type: array, items: {$ref: '#/components/schemas/Category'}}
         auto_join: {type: boolean}
         join_once: {type: boolean}
@@ -8725,57 +8806,57 @@ components:
         expiration_date: {type: string, format: date-time}
         active: {type: boolean}
         metadata: {type: object}
-        promotion: {$ref: '#/components/schemas/CampaignTiers', description: 'Instead of voucher, in a campaign of the type PROMOTION.'}
+        promotion: {$ref: '#/components/schemas/CampaignTiers', description: 'Replaces `voucher` in `PROMOTION` campaigns.'}
         voucher: {allOf: [{$ref: '#/components/schemas/CampaignVoucher'}, {required: [code_config]}]}
         vouchers_count: {type: integer}
-        codes_warning: {type: string, description: 'An addition to the Voucherify API. The codes are short for their number.'}
+        codes_warning: {type: string, description: 'A warning that the codes are too short for their number, and so easier to guess. *Scrip extension.*'}
         protected: {type: boolean}
         creation_status: {type: string, enum: [DONE, IN_PROGRESS, FAILED, DRAFT, MODIFYING]}
         vouchers_generation_status: {type: string, enum: [DONE, IN_PROGRESS, FAILED, DRAFT, MODIFYING]}
         validation_rules_assignments: {$ref: '#/components/schemas/Assignments'}
-        limits: {type: array, maxItems: 16, items: {$ref: '#/components/schemas/CampaignLimit'}, description: 'An addition to the Voucherify API. A redemption must be within all of them.'}
-        time_zone: {type: string, maxLength: 64, description: 'An addition to the Voucherify API. An IANA name, by whose clocks the periods of limits are counted; absent means the project''s.'}
-        session_ttl_max: {type: integer, minimum: 1, maximum: 86400, description: 'An addition to the Voucherify API. How many seconds a session lasts at most, and without a ttl of its own; absent means a quarter of an hour.'}
-        public_codes: {type: boolean, description: 'An addition to the Voucherify API. The codes are no secret: public keys learn why one is refused.'}
-        claimable: {type: boolean, description: 'An addition to the Voucherify API. Customers can claim a code on their own page, one each.'}
-        ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'An addition to the Voucherify API. When cards that have a PIN need it. Absent at first means TYPED: unless a server or a till says scanned.'}
-        exclusive: {type: boolean, description: 'An addition to the Voucherify API. No other discount of a request applies beside one of this campaign. Gift cards and points still pay.'}
-        branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'An addition to the Voucherify API. The branches in which its codes hold, by ids or source ids; without any, everywhere.'}
-        display_name: {type: string, maxLength: 100, description: 'An addition to the Voucherify API. What customers call the campaign.'}
-        display_names: {type: object, additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'An addition to the Voucherify API. The same by the tags of languages, as de or pt-BR. Replaced as a whole.'}
+        limits: {type: array, maxItems: 16, items: {$ref: '#/components/schemas/CampaignLimit'}, description: 'Usage and budget limits. A redemption must satisfy all of them. *Scrip extension.*'}
+        time_zone: {type: string, maxLength: 64, description: 'The IANA time zone for limit periods. Defaults to the project''s. *Scrip extension.*'}
+        session_ttl_max: {type: integer, minimum: 1, maximum: 86400, description: 'The maximum and default lifetime of a reservation, in seconds. Defaults to 15 minutes. *Scrip extension.*'}
+        public_codes: {type: boolean, description: 'Marks the codes as public, so requests with a public key receive decline reasons. *Scrip extension.*'}
+        claimable: {type: boolean, description: 'Whether each customer can claim one code in the customer portal. *Scrip extension.*'}
+        ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'When a card''s PIN is required. The default, `TYPED`, requires it unless a server or register sends `scanned`. *Scrip extension.*'}
+        exclusive: {type: boolean, description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
+        branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
+        display_name: {type: string, maxLength: 100, description: 'The customer-facing name of the campaign. *Scrip extension.*'}
+        display_names: {type: object, additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'Translations of `display_name`, keyed by language tag, such as `de` or `pt-BR`. An update replaces all of them. *Scrip extension.*'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
-        validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
+        validity_day_of_week: {type: array, items: {type: integer}, description: 'The valid days of the week, from 0 (Sunday) to 6 (Saturday).'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
-        activity_duration_after_publishing: {type: string, maxLength: 64, description: 'An ISO 8601 duration, as P7D: how long a code lasts after its publication.'}
+        activity_duration_after_publishing: {type: string, maxLength: 64, description: 'How long a code is valid after assignment, as an ISO 8601 duration such as `P7D`.'}
         referral_program: {$ref: '#/components/schemas/ReferralProgram'}
-        async_action_id: {type: string, description: 'An addition to the Voucherify API. The job that makes the codes.'}
+        async_action_id: {type: string, description: 'The ID of the job that generates the codes. *Scrip extension.*'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: campaign}
-        notices: {type: array, items: {type: string}, description: 'An addition to the Voucherify API. What a change means for what was redeemed before, and what still stands against a redemption.'}
+        notices: {type: array, items: {type: string}, description: 'Warnings about how a change affects earlier redemptions, and about anything that still prevents redemption. *Scrip extension.*'}
     ValidityTimeframe:
-      description: 'ValidityTimeframe opens a campaign for a while, again and again since its start.'
+      description: 'A recurring validity window, counted from the campaign''s start date.'
       type: object
       required: [duration, interval]
       properties:
-        interval: {type: string, description: 'An ISO 8601 duration, as P1D.'}
-        duration: {type: string, description: 'An ISO 8601 duration that is shorter than the interval, as PT1H.'}
+        interval: {type: string, description: 'How often the window recurs, as an ISO 8601 duration such as `P1D`.'}
+        duration: {type: string, description: 'The length of the window, as an ISO 8601 duration such as `PT1H`. Must be shorter than `interval`.'}
     ValidityHours:
-      description: 'ValidityHours has hours of the day, by the clocks of the campaign''s time zone.'
+      description: 'The valid hours of the day, in the campaign''s time zone.'
       type: object
       required: [daily]
       properties:
         daily: {type: array, items: {$ref: '#/components/schemas/DailyHours'}}
     DailyHours:
-      description: 'DailyHours are from a time to another one of the same day.'
+      description: A time range within one day.
       type: object
       required: [expiration_time, start_time]
       properties:
-        start_time: {type: string, description: 'As 09:00.'}
-        expiration_time: {type: string, description: 'As 17:30; 00:00 is midnight.'}
-        days_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday; absent: every day.'}
+        start_time: {type: string, description: 'The start time, such as `09:00`.'}
+        expiration_time: {type: string, description: 'The end time, such as `17:30`. Use `00:00` for midnight.'}
+        days_of_week: {type: array, items: {type: integer}, description: 'The days of the week, from 0 (Sunday) to 6 (Saturday). Defaults to every day.'}
     CampaignVoucher:
-      description: 'CampaignVoucher is what every code of a campaign gives.'
+      description: 'The template for a campaign''s codes.'
       type: object
       required: [type]
       properties:
@@ -8785,12 +8866,12 @@ components:
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
         redemption: {$ref: '#/components/schemas/RedemptionLimit'}
         code_config: {$ref: '#/components/schemas/CodeConfig'}
-        is_referral_code: {type: boolean, description: 'True in a campaign of the type REFERRAL_PROGRAM, and only there.'}
-        holder_only: {type: boolean, description: 'An addition to the Voucherify API. Only the customer that a code is allocated to may redeem it.'}
-        start_date: {type: string, format: date-time, description: 'The same as that of the campaign, or nothing.'}
-        expiration_date: {type: string, format: date-time, description: 'The same as that of the campaign, or nothing.'}
+        is_referral_code: {type: boolean, description: '`true` if and only if the campaign is a `REFERRAL_PROGRAM`.'}
+        holder_only: {type: boolean, description: 'Whether only the owner can redeem the code. If so, an unassigned code cannot be redeemed. *Scrip extension.*'}
+        start_date: {type: string, format: date-time, description: 'If set, must match the campaign''s date.'}
+        expiration_date: {type: string, format: date-time, description: 'If set, must match the campaign''s date.'}
     CampaignCreate:
-      description: 'CampaignCreate is the body of POST /v1/campaigns.'
+      description: 'Request body of `POST /v1/campaigns`.'
       type: object
       required: [name]
       properties:
@@ -8800,75 +8881,75 @@ components:
         campaign_type: {type: string, enum: [DISCOUNT_COUPONS, GIFT_VOUCHERS, LOYALTY_PROGRAM, PROMOTION, REFERRAL_PROGRAM]}
         type: {type: string, enum: [STATIC, AUTO_UPDATE, STANDALONE]}
         category: {type: string}
-        category_id: {type: string, maxLength: 255, description: 'Instead of category: the id of one.'}
+        category_id: {type: string, maxLength: 255, description: 'A category ID, as an alternative to `category`.'}
         start_date: {type: string, format: date-time}
         expiration_date: {type: string, format: date-time}
         active: {type: boolean}
         vouchers_count: {type: integer, minimum: 0}
         voucher: {$ref: '#/components/schemas/CampaignVoucher'}
         promotion: {$ref: '#/components/schemas/PromotionTiers'}
-        validation_rules: {type: array, items: {type: string}, description: 'The id of a validation rule that redemptions must meet. One at most; more can be assigned later.'}
+        validation_rules: {type: array, items: {type: string}, description: 'At most one validation rule ID. You can assign more rules later.'}
         metadata: {type: object}
-        limits: {type: array, maxItems: 16, items: {$ref: '#/components/schemas/CampaignLimit'}, description: 'An addition to the Voucherify API. A redemption must be within all of them.'}
-        time_zone: {type: string, maxLength: 64, description: 'An addition to the Voucherify API. An IANA name, by whose clocks the periods of limits are counted; absent means the project''s.'}
-        session_ttl_max: {type: integer, minimum: 1, maximum: 86400, description: 'An addition to the Voucherify API. How many seconds a session lasts at most, and without a ttl of its own; absent means a quarter of an hour.'}
-        public_codes: {type: boolean, description: 'An addition to the Voucherify API. The codes are no secret: public keys learn why one is refused.'}
-        claimable: {type: boolean, description: 'An addition to the Voucherify API. Customers can claim a code on their own page, one each.'}
-        ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'An addition to the Voucherify API. When cards that have a PIN need it. Absent at first means TYPED: unless a server or a till says scanned.'}
-        exclusive: {type: boolean, description: 'An addition to the Voucherify API. No other discount of a request applies beside one of this campaign. Gift cards and points still pay.'}
-        branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'An addition to the Voucherify API. The branches in which its codes hold, by ids or source ids; without any, everywhere.'}
-        display_name: {type: string, maxLength: 100, description: 'An addition to the Voucherify API. What customers call the campaign.'}
-        display_names: {type: object, additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'An addition to the Voucherify API. The same by the tags of languages, as de or pt-BR. Replaced as a whole.'}
+        limits: {type: array, maxItems: 16, items: {$ref: '#/components/schemas/CampaignLimit'}, description: 'Usage and budget limits. A redemption must satisfy all of them. *Scrip extension.*'}
+        time_zone: {type: string, maxLength: 64, description: 'The IANA time zone for limit periods. Defaults to the project''s. *Scrip extension.*'}
+        session_ttl_max: {type: integer, minimum: 1, maximum: 86400, description: 'The maximum and default lifetime of a reservation, in seconds. Defaults to 15 minutes. *Scrip extension.*'}
+        public_codes: {type: boolean, description: 'Marks the codes as public, so requests with a public key receive decline reasons. *Scrip extension.*'}
+        claimable: {type: boolean, description: 'Whether each customer can claim one code in the customer portal. *Scrip extension.*'}
+        ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'When a card''s PIN is required. The default, `TYPED`, requires it unless a server or register sends `scanned`. *Scrip extension.*'}
+        exclusive: {type: boolean, description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
+        branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
+        display_name: {type: string, maxLength: 100, description: 'The customer-facing name of the campaign. *Scrip extension.*'}
+        display_names: {type: object, additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'Translations of `display_name`, keyed by language tag, such as `de` or `pt-BR`. An update replaces all of them. *Scrip extension.*'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
-        validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
+        validity_day_of_week: {type: array, items: {type: integer}, description: 'The valid days of the week, from 0 (Sunday) to 6 (Saturday).'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
-        join_once: {type: boolean, description: 'A customer gets one code of the campaign, and always the same.'}
-        use_voucher_metadata_schema: {type: boolean, description: 'The metadata of the campaign meet the schema of vouchers. Read with the defaults of Voucherify alone, where it is true unless it is said.'}
-        auto_join: {type: boolean, description: 'Of a loyalty program: a customer who earns points and has no card gets one.'}
+        join_once: {type: boolean, description: 'Limits each customer to one code. Repeated assignments return the same code.'}
+        use_voucher_metadata_schema: {type: boolean, description: 'Validates the campaign''s metadata against the voucher schema. Used only with Voucherify defaults, where it defaults to `true`.'}
+        auto_join: {type: boolean, description: 'In a loyalty program, issues a card to any customer who earns points without one.'}
         referral_program: {$ref: '#/components/schemas/ReferralProgram'}
-        activity_duration_after_publishing: {type: string, maxLength: 64, description: 'An ISO 8601 duration, as P7D: how long a code lasts after its publication.'}
-        draft: {type: boolean, description: 'An addition to the Voucherify API. The campaign redeems in dry only, until it is enabled.'}
+        activity_duration_after_publishing: {type: string, maxLength: 64, description: 'How long a code is valid after assignment, as an ISO 8601 duration such as `P7D`.'}
+        draft: {type: boolean, description: 'Creates a draft, which allows only dry runs until it is enabled. *Scrip extension.*'}
     CampaignUpdate:
-      description: 'CampaignUpdate is the body of PUT /v1/campaigns/{id}. null clears a field.'
+      description: 'Request body of `PUT /v1/campaigns/{id}`. `null` clears a field.'
       type: object
       properties:
         description: {type: [string, 'null']}
         loyalty_tiers_expiration: {oneOf: [{$ref: '#/components/schemas/TiersExpiration'}, {type: 'null'}]}
         category: {type: [string, 'null']}
-        category_id: {type: [string, 'null'], maxLength: 255, description: 'Instead of category: the id of one.'}
+        category_id: {type: [string, 'null'], maxLength: 255, description: 'A category ID, as an alternative to `category`.'}
         start_date: {type: [string, 'null'], format: date-time}
         expiration_date: {type: [string, 'null'], format: date-time}
         type: {type: string, enum: [STATIC, AUTO_UPDATE, STANDALONE]}
         metadata: {type: [object, 'null']}
-        limits: {type: [array, 'null'], maxItems: 16, items: {$ref: '#/components/schemas/CampaignLimit'}, description: 'An addition to the Voucherify API. Replaced as a whole.'}
+        limits: {type: [array, 'null'], maxItems: 16, items: {$ref: '#/components/schemas/CampaignLimit'}, description: 'Replaces all of the campaign''s limits. *Scrip extension.*'}
         time_zone: {type: [string, 'null'], maxLength: 64}
         session_ttl_max: {type: [integer, 'null'], minimum: 1, maximum: 86400}
         public_codes: {type: [boolean, 'null']}
         claimable: {type: [boolean, 'null']}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER]}
-        exclusive: {type: [boolean, 'null'], description: 'An addition to the Voucherify API. No other discount of a request applies beside one of this campaign. Gift cards and points still pay.'}
-        branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'An addition to the Voucherify API. The branches in which its codes hold, by ids or source ids; without any, everywhere.'}
-        display_name: {type: [string, 'null'], maxLength: 100, description: 'An addition to the Voucherify API. What customers call the campaign.'}
-        display_names: {type: [object, 'null'], additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'An addition to the Voucherify API. The same by the tags of languages, as de or pt-BR. Replaced as a whole.'}
+        exclusive: {type: [boolean, 'null'], description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
+        branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
+        display_name: {type: [string, 'null'], maxLength: 100, description: 'The customer-facing name of the campaign. *Scrip extension.*'}
+        display_names: {type: [object, 'null'], additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'Translations of `display_name`, keyed by language tag, such as `de` or `pt-BR`. An update replaces all of them. *Scrip extension.*'}
         validity_timeframe: {oneOf: [{$ref: '#/components/schemas/ValidityTimeframe'}, {type: 'null'}]}
         validity_day_of_week: {type: [array, 'null'], items: {type: integer}}
         validity_hours: {oneOf: [{$ref: '#/components/schemas/ValidityHours'}, {type: 'null'}]}
         auto_join: {type: boolean}
-        loyalty_card: {$ref: '#/components/schemas/LoyaltyCard', description: 'It stands for that of voucher.'}
+        loyalty_card: {$ref: '#/components/schemas/LoyaltyCard', description: 'Alias of `voucher.loyalty_card`.'}
         join_once: {type: boolean}
-        promotion: {type: object, description: 'The tiers of a promotion. They may be sent back as they were read; PUT /v1/promotions/tiers/{id} changes one.'}
-        activity_duration_after_publishing: {type: [string, 'null'], maxLength: 64, description: 'An ISO 8601 duration, as P7D: how long a code lasts after its publication.'}
-        referral_program: {$ref: '#/components/schemas/ReferralProgram', description: 'It is fixed: it may be sent back as it was read, whole or in part, and is refused when it differs.'}
-        validation_rules: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The ids of all validation rules that the campaign follows from now on.'}
-        name: {type: string, description: 'Only of a draft without codes. Otherwise it may be sent back as it was read, and is refused when it differs.'}
-        campaign_type: {type: string, description: 'It is fixed: it may be sent back as it was read, whole or in part, and is refused when it differs.'}
-        active: {type: boolean, description: 'It is fixed: it may be sent back as it was read, whole or in part, and is refused when it differs.'}
-        validation_rules_assignments: {type: object, description: 'As the campaign has them. The assignments of a validation rule change them.'}
-        voucher: {$ref: '#/components/schemas/CampaignVoucher', description: 'What the codes give and how often, from now on: also those that were made before, where they have no discount or limit of their own. Cards keep what they were made with.'}
-        updated_at: {type: string, format: date-time, description: 'Says that the request is a copy of the campaign, and from when. One that would undo a later change of limits, discount or dates is refused with outdated_copy.'}
-        created_at: {type: string, format: date-time, description: 'Says that the request is a copy of the campaign. Without updated_at it is one from before any change.'}
+        promotion: {type: object, description: 'Read-only. You can send back the current tiers. To change one, use `PUT /v1/promotions/tiers/{id}`.'}
+        activity_duration_after_publishing: {type: [string, 'null'], maxLength: 64, description: 'How long a code is valid after assignment, as an ISO 8601 duration such as `P7D`.'}
+        referral_program: {$ref: '#/components/schemas/ReferralProgram', description: 'Immutable. You can send back all or part of the current value, but a different value is rejected.'}
+        validation_rules: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The complete new list of validation rule IDs.'}
+        name: {type: string, description: 'Can be changed only on a draft without codes. Otherwise it must match the current name.'}
+        campaign_type: {type: string, description: 'Immutable. You can send back all or part of the current value, but a different value is rejected.'}
+        active: {type: boolean, description: 'Immutable. You can send back all or part of the current value, but a different value is rejected.'}
+        validation_rules_assignments: {type: object, description: 'Must match the current assignments. To change them, use the rule assignment endpoints.'}
+        voucher: {$ref: '#/components/schemas/CampaignVoucher', description: 'The new discount and usage limits. They also apply to existing codes that do not override them. Existing cards keep their original values.'}
+        updated_at: {type: string, format: date-time, description: 'The timestamp of the version that you retrieved. If the request would overwrite a later change to the limits, discount or dates, it fails with `outdated_copy`.'}
+        created_at: {type: string, format: date-time, description: 'Marks the request as a retrieved copy. Without `updated_at`, the copy is assumed to predate all updates.'}
     PromotionTier:
-      description: 'PromotionTier is an offer that applies without a code.'
+      description: An offer that applies without a code.
       type: object
       required: [action, active, banner, campaign_id, category_id, hierarchy, id, metadata, name, object]
       properties:
@@ -8877,32 +8958,32 @@ components:
         banner: {type: string}
         action: {$ref: '#/components/schemas/PromotionAction'}
         metadata: {type: object}
-        hierarchy: {type: integer, description: 'Its place among the tiers of its campaign, 1 for the first.'}
+        hierarchy: {type: integer, description: 'The tier''s position in its campaign, starting at 1.'}
         campaign_id: {type: string}
         campaign: {$ref: '#/components/schemas/PromotionCampaign'}
         category: {type: string}
-        category_id: {type: [string, 'null'], description: 'Of the category, where there is one of that name.'}
+        category_id: {type: [string, 'null'], description: 'The ID of the category, if one exists with that name.'}
         active: {type: boolean}
         start_date: {type: string, format: date-time}
         expiration_date: {type: string, format: date-time}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
-        validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
+        validity_day_of_week: {type: array, items: {type: integer}, description: 'The valid days of the week, from 0 (Sunday) to 6 (Saturday).'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
-        limits: {type: array, maxItems: 6, items: {$ref: '#/components/schemas/CampaignLimit'}, description: 'An addition to the Voucherify API. They count this tier alone: per_code and per_customer_per_code.'}
+        limits: {type: array, maxItems: 6, items: {$ref: '#/components/schemas/CampaignLimit'}, description: 'Limits for this tier only, with the scope `per_code` or `per_customer_per_code`. *Scrip extension.*'}
         summary: {$ref: '#/components/schemas/PromotionSummary'}
         validation_rule_assignments: {$ref: '#/components/schemas/Assignments'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: promotion_tier}
         categories: {type: array, items: {$ref: '#/components/schemas/Category'}}
-        notices: {type: array, items: {type: string}, description: 'An addition to the Voucherify API. Warnings about the request, such as a limiting field that was ignored.'}
+        notices: {type: array, items: {type: string}, description: 'Warnings about the request, such as a limiting field that was ignored. *Scrip extension.*'}
     PromotionAction:
-      description: 'PromotionAction is what a tier gives.'
+      description: The benefit that a tier grants.
       type: object
       properties:
         discount: {$ref: '#/components/schemas/Discount'}
     PromotionCampaign:
-      description: 'PromotionCampaign is what a tier says of its campaign.'
+      description: The campaign that a tier belongs to.
       type: object
       required: [active, id, object]
       properties:
@@ -8911,30 +8992,30 @@ components:
         expiration_date: {type: string, format: date-time}
         active: {type: boolean}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
-        validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
+        validity_day_of_week: {type: array, items: {type: integer}, description: 'The valid days of the week, from 0 (Sunday) to 6 (Saturday).'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
         object: {type: string, const: campaign}
     PromotionSummary:
-      description: 'PromotionSummary is what became of a tier since its creation.'
+      description: Lifetime statistics for a tier.
       type: object
       required: [redemptions]
       properties:
         redemptions: {$ref: '#/components/schemas/PromotionRedemptions'}
         orders: {$ref: '#/components/schemas/PromotionOrders'}
     PromotionRedemptions:
-      description: 'PromotionRedemptions counts them without those that were rolled back.'
+      description: 'A tier''s redemption count, excluding those rolled back.'
       type: object
       required: [total_redeemed]
       properties:
         total_redeemed: {type: integer}
     PromotionOrders:
-      description: 'PromotionOrders has what the tier took off orders, in minor units.'
+      description: 'A tier''s discount totals, in minor units.'
       type: object
       required: [total_discount_amount]
       properties:
         total_discount_amount: {type: integer}
     PromotionTierCreate:
-      description: 'PromotionTierCreate is the body of POST /v1/promotions/{campaignId}/tiers.'
+      description: 'Request body of `POST /v1/promotions/{campaignId}/tiers`.'
       type: object
       required: [action, name]
       properties:
@@ -8942,45 +9023,45 @@ components:
         banner: {type: string}
         action: {$ref: '#/components/schemas/PromotionAction'}
         metadata: {type: object}
-        hierarchy: {type: integer, minimum: 1, description: 'Absent: behind all others.'}
+        hierarchy: {type: integer, minimum: 1, description: 'The tier''s position. Defaults to last.'}
         category: {type: string, maxLength: 255}
-        category_id: {type: string, maxLength: 255, description: 'In place of category.'}
+        category_id: {type: string, maxLength: 255, description: 'A category ID, as an alternative to `category`.'}
         active: {type: boolean}
         start_date: {type: string, format: date-time}
         expiration_date: {type: string, format: date-time}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
-        validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
+        validity_day_of_week: {type: array, items: {type: integer}, description: 'The valid days of the week, from 0 (Sunday) to 6 (Saturday).'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
-        limits: {type: array, maxItems: 6, items: {$ref: '#/components/schemas/CampaignLimit'}, description: 'An addition to the Voucherify API. They count this tier alone: per_code and per_customer_per_code.'}
-        validation_rules: {type: array, items: {type: string}, description: 'The id of a validation rule that redemptions of the tier must meet, beside those of its campaign.'}
+        limits: {type: array, maxItems: 6, items: {$ref: '#/components/schemas/CampaignLimit'}, description: 'Limits for this tier only, with the scope `per_code` or `per_customer_per_code`. *Scrip extension.*'}
+        validation_rules: {type: array, items: {type: string}, description: 'The ID of a validation rule that applies in addition to the campaign''s rules.'}
     PromotionTierUpdate:
-      description: 'PromotionTierUpdate is the body of PUT /v1/promotions/tiers/{id}. What it names is replaced as a whole, but for a discount of the same type; null clears a field.'
+      description: 'Parameters for updating a tier. Each field that you send is replaced entirely, except a discount of the same type, which is merged. `null` clears a field.'
       type: object
       properties:
         name: {type: string, maxLength: 255}
-        updated_at: {type: string, format: date-time, description: 'Says that the request is a copy of the promotion tier, and from when. One that would undo a later change is refused with outdated_copy.'}
-        created_at: {type: string, format: date-time, description: 'Says that the request is a copy of the promotion tier. Without updated_at it is one from before any change.'}
+        updated_at: {type: string, format: date-time, description: 'The timestamp of the version that you retrieved. If the request would overwrite a later change, it fails with `outdated_copy`.'}
+        created_at: {type: string, format: date-time, description: 'Marks the request as a retrieved copy. Without `updated_at`, the copy is assumed to predate all updates.'}
         banner: {type: [string, 'null']}
         action: {$ref: '#/components/schemas/PromotionAction'}
         metadata: {type: [object, 'null']}
         hierarchy: {type: integer, minimum: 1}
         category: {type: [string, 'null'], maxLength: 255}
-        category_id: {type: [string, 'null'], maxLength: 255, description: 'In place of category.'}
+        category_id: {type: [string, 'null'], maxLength: 255, description: 'A category ID, as an alternative to `category`.'}
         active: {type: boolean}
         start_date: {type: [string, 'null'], format: date-time}
         expiration_date: {type: [string, 'null'], format: date-time}
         validity_timeframe: {oneOf: [{$ref: '#/components/schemas/ValidityTimeframe'}, {type: 'null'}]}
         validity_day_of_week: {type: [array, 'null'], items: {type: integer}}
         validity_hours: {oneOf: [{$ref: '#/components/schemas/ValidityHours'}, {type: 'null'}]}
-        limits: {type: [array, 'null'], maxItems: 6, items: {$ref: '#/components/schemas/CampaignLimit'}, description: 'An addition to the Voucherify API.'}
-        validation_rules: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The id of the validation rule of the tier''s own; none takes it away.'}
+        limits: {type: [array, 'null'], maxItems: 6, items: {$ref: '#/components/schemas/CampaignLimit'}, description: '*Scrip extension.*'}
+        validation_rules: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The ID of the directly assigned validation rule. An empty list removes it.'}
     PromotionTiers:
-      description: 'PromotionTiers has the first tiers of a new campaign of the type PROMOTION.'
+      description: 'The initial tiers of a `PROMOTION` campaign.'
       type: object
       properties:
         tiers: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/PromotionTierCreate'}}
     CampaignTiers:
-      description: 'CampaignTiers has all tiers of a campaign, in their hierarchy.'
+      description: 'All tiers of a campaign, sorted by `hierarchy`.'
       type: object
       required: [data_ref, has_more, object, tiers, total]
       properties:
@@ -8990,7 +9071,7 @@ components:
         total: {type: integer}
         has_more: {type: boolean}
     PromotionTierList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, tiers, total, has_more]
       properties:
@@ -8999,9 +9080,9 @@ components:
         tiers: {type: array, items: {$ref: '#/components/schemas/PromotionTier'}}
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
     PromotionStack:
-      description: 'PromotionStack is a list of tiers that are redeemed together, by one id.'
+      description: A list of tiers that are redeemed together under one ID.
       type: object
       required: [campaign_id, categories, category_id, id, name, object, tiers]
       properties:
@@ -9009,33 +9090,33 @@ components:
         name: {type: string}
         tiers: {$ref: '#/components/schemas/StackTiers'}
         campaign_id: {type: string}
-        category_id: {type: [string, 'null'], description: 'Always null: the tiers have their categories.'}
+        category_id: {type: [string, 'null'], description: 'Always `null`. Categories are set on the tiers.'}
         categories: {type: array, items: {$ref: '#/components/schemas/Category'}, description: 'Always empty.'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: promotion_stack}
     StackTiers:
-      description: 'StackTiers are the tiers of a stack, in the order in which they are applied.'
+      description: The tiers of a stack, in the order in which they are applied.
       type: object
       required: [ids]
       properties:
-        ids: {type: array, minItems: 2, maxItems: 30, items: {type: string}, description: 'Tiers of the campaign.'}
+        ids: {type: array, minItems: 2, maxItems: 30, items: {type: string}, description: 'The IDs of tiers in the campaign.'}
         hierarchy_mode: {type: string, enum: [MANUAL]}
     PromotionStackCreate:
-      description: 'PromotionStackCreate is the body of POST /v1/promotions/{campaignId}/stacks.'
+      description: 'Request body of `POST /v1/promotions/{campaignId}/stacks`.'
       type: object
       required: [name, tiers]
       properties:
         name: {type: string, maxLength: 255}
         tiers: {$ref: '#/components/schemas/StackTiers'}
     PromotionStackUpdate:
-      description: 'PromotionStackUpdate is the body of PUT /v1/promotions/{campaignId}/stacks/{stackId}. What it names is replaced as a whole.'
+      description: Parameters for updating a stack. Each field that you send is replaced entirely.
       type: object
       properties:
         name: {type: string, maxLength: 255}
         tiers: {$ref: '#/components/schemas/StackTiers'}
     PromotionStackList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -9044,9 +9125,9 @@ components:
         data: {type: array, items: {$ref: '#/components/schemas/PromotionStack'}}
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
     QualificationRequest:
-      description: 'The order and the customer that offers are looked for, and which offers are wanted.'
+      description: The order, customer and criteria for finding offers.
       type: object
       properties:
         order: {$ref: '#/components/schemas/Order'}
@@ -9057,26 +9138,26 @@ components:
         scenario: {type: string, enum: [ALL, CUSTOMER_WALLET, AUDIENCE_ONLY, PRODUCTS, PRODUCTS_DISCOUNT, PROMOTION_STACKS, PRODUCTS_BY_CUSTOMER, PRODUCTS_DISCOUNT_BY_CUSTOMER, CAMPAIGNS]}
         options: {$ref: '#/components/schemas/QualificationOptions'}
     QualificationOptions:
-      description: 'QualificationOptions say how much of the answer is wanted.'
+      description: Pagination, filtering and sorting options.
       type: object
       properties:
-        limit: {type: integer, minimum: 0, default: 5, description: 'More than 50 is lowered to 50.'}
-        starting_after: {type: string, description: 'more_starting_after of the page before.'}
-        filters: {type: object, description: 'Conditions on campaign_id, campaign_type, code, resource_id, resource_type and voucher_type.'}
-        sorting_rule: {type: string, enum: [BEST_DEAL, LEAST_DEAL, DEFAULT], description: 'DEFAULT: the newest first. Absent: BEST_DEAL.'}
+        limit: {type: integer, minimum: 0, default: 5, description: 'The page size. Values above 50 are treated as 50.'}
+        starting_after: {type: string, description: 'The `more_starting_after` value from the previous page.'}
+        filters: {type: object, description: 'Conditions on `campaign_id`, `campaign_type`, `code`, `resource_id`, `resource_type` and `voucher_type`.'}
+        sorting_rule: {type: string, enum: [BEST_DEAL, LEAST_DEAL, DEFAULT], description: 'The sort order. Defaults to `BEST_DEAL`. `DEFAULT` sorts newest first.'}
     Qualification:
-      description: 'Qualification is the answer of POST /v1/qualifications.'
+      description: The offers for which an order and customer are eligible.
       type: object
       required: [redeemables, stacking_rules]
       properties:
         redeemables: {$ref: '#/components/schemas/QualifiedList'}
-        near_redeemables: {type: array, maxItems: 5, items: {$ref: '#/components/schemas/NearRedeemable'}, description: 'An addition to the Voucherify API. Offers that the order would get if it cost more, the nearest first.'}
+        near_redeemables: {type: array, maxItems: 5, items: {$ref: '#/components/schemas/NearRedeemable'}, description: 'Offers that a higher order amount would unlock, closest first. *Scrip extension.*'}
         tracking_id: {type: string}
         order: {$ref: '#/components/schemas/OrderCalculated'}
         stacking_rules: {$ref: '#/components/schemas/StackingRules'}
-        as_of: {type: string, format: date-time, description: 'An addition to the Voucherify API. The instant for which the answer holds.'}
+        as_of: {type: string, format: date-time, description: 'The time that the response reflects. *Scrip extension.*'}
     QualifiedList:
-      description: 'QualifiedList is a page of offers.'
+      description: A page of offers.
       type: object
       required: [data, data_ref, has_more, object, total]
       properties:
@@ -9085,15 +9166,15 @@ components:
         data: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/Qualified'}}
         total: {type: integer}
         has_more: {type: boolean}
-        more_starting_after: {type: string, description: 'starting_after of the next page; opaque.'}
+        more_starting_after: {type: string, description: 'An opaque value to pass as `starting_after` for the next page.'}
     Qualified:
-      description: 'Qualified is an offer that the customer may use on the order: a voucher by its code, a promotion tier or stack, or a campaign of which a code would do.'
+      description: 'An eligible offer: a voucher, a promotion tier or stack, or a campaign whose codes would apply.'
       type: object
       required: [created_at, id, metadata, object, result, validation_rules_assignments]
       properties:
         id: {type: string}
         object: {type: string, enum: [voucher, campaign, promotion_tier, promotion_stack]}
-        code: {type: string, description: 'Of a voucher, the same as id.'}
+        code: {type: string, description: 'For vouchers, the same as `id`.'}
         created_at: {type: string, format: date-time}
         name: {type: string}
         banner: {type: string}
@@ -9106,7 +9187,7 @@ components:
         order: {$ref: '#/components/schemas/OrderCalculated'}
         validation_rules_assignments: {$ref: '#/components/schemas/Assignments'}
     NearRedeemable:
-      description: 'NearRedeemable is an offer that the order does not get yet.'
+      description: An offer for which the order does not qualify yet.
       type: object
       required: [id, message, missing_amount, object]
       properties:
@@ -9116,10 +9197,10 @@ components:
         banner: {type: string}
         campaign_id: {type: string}
         discount: {$ref: '#/components/schemas/Discount'}
-        missing_amount: {type: integer, description: 'How much more the order must cost, in minor units.'}
-        message: {type: string, description: 'The same for a person, as 12.00 more.'}
+        missing_amount: {type: integer, description: 'The additional order amount required, in minor units.'}
+        message: {type: string, description: 'The missing amount as text, such as "12.00 more".'}
     PromotionValidationRequest:
-      description: 'The order and the customer that promotions are looked for. Everything else that a validation may say is taken.'
+      description: The order and customer to find promotions for. All other validation fields are also accepted.
       type: object
       properties:
         order: {$ref: '#/components/schemas/Order'}
@@ -9128,16 +9209,16 @@ components:
         tracking_id: {type: string}
         identifiers: {type: object, additionalProperties: {type: string}}
     PromotionValidation:
-      description: 'PromotionValidation is the answer of POST /v1/promotions/validation: the offers that apply to an order now, the best first.'
+      description: The promotions that currently apply to an order, best first.
       type: object
       required: [promotions, valid]
       properties:
         valid: {type: boolean}
         promotions: {type: array, items: {$ref: '#/components/schemas/PromotionOffer'}}
         tracking_id: {type: string}
-        as_of: {type: string, format: date-time, description: 'An addition to the Voucherify API. The instant for which the answer holds.'}
+        as_of: {type: string, format: date-time, description: 'The time that the response reflects. *Scrip extension.*'}
     TierValidation:
-      description: 'TierValidation says whether a tier applies. Where it does not, there is no order, and error says why.'
+      description: 'Whether a tier applies. If it does not, `order` is omitted and `error` has the reason.'
       type: object
       required: [applied_discount_amount, banner, campaign_id, discount, discount_amount, hierarchy, id, metadata, name, object, valid]
       properties:
@@ -9162,7 +9243,7 @@ components:
         reason: {type: string}
         error: {$ref: '#/components/schemas/Error'}
     PromotionOffer:
-      description: 'PromotionOffer is a tier that applies, and what the order would be with it alone.'
+      description: An applicable tier, and the order with only that tier applied.
       type: object
       required: [applied_discount_amount, banner, campaign_id, discount, discount_amount, hierarchy, id, metadata, name, object, valid]
       properties:
@@ -9182,31 +9263,31 @@ components:
         expiration_date: {type: string, format: date-time}
         object: {type: string, const: promotion_tier}
     ValidationRule:
-      description: 'ValidationRule has conditions that orders and redemptions must meet where a campaign follows it.'
+      description: Conditions that orders and redemptions must meet wherever the rule is assigned.
       type: object
       required: [id, name, rules, applicable_to, type, context_type, assignments_count, created_at, object]
       properties:
         id: {type: string}
         name: {type: [string, 'null']}
-        rules: {type: object, description: 'Rules by their keys, and logic, which joins them.'}
+        rules: {type: object, description: 'The conditions by key, and the `logic` expression that combines them.'}
         bundle_rules: {type: 'null'}
         error: {$ref: '#/components/schemas/RuleError'}
         applicable_to: {$ref: '#/components/schemas/RuleTargets'}
-        type: {type: string, enum: [expression, basic, advanced, complex], description: 'It changes nothing.'}
+        type: {type: string, enum: [expression, basic, advanced, complex], description: 'Has no effect.'}
         context_type: {type: string}
-        assignments_count: {type: integer, minimum: 0, description: 'How many campaigns, vouchers and promotion tiers follow it.'}
+        assignments_count: {type: integer, minimum: 0, description: 'The number of campaigns, vouchers and promotion tiers that use the rule.'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: validation_rules}
-        notices: {type: array, items: {type: string}, description: 'An addition to the Voucherify API. Warnings about the request, such as a limiting field that was ignored.'}
+        notices: {type: array, items: {type: string}, description: 'Warnings about the request, such as a limiting field that was ignored. *Scrip extension.*'}
     RuleError:
-      description: 'RuleError has what a refused customer is told, in the details of the error.'
+      description: 'The customer-facing message for a failed rule, returned in the error''s `details`.'
       type: object
       properties:
         message: {type: string}
-        messages: {type: object, additionalProperties: {type: string}, description: 'An addition to the Voucherify API. The same by the tags of languages, such as de or pt-BR. Accept-Language chooses one.'}
+        messages: {type: object, additionalProperties: {type: string}, description: 'Translations keyed by language tag, such as `de` or `pt-BR`, and selected by `Accept-Language`. *Scrip extension.*'}
     RuleTargets:
-      description: 'RuleTargets says which items the discounts are for that follow a rule. Each element is a RuleTarget.'
+      description: 'The items that discounts with this rule apply to. Each element is a `RuleTarget`.'
       type: object
       required: [excluded, included, included_all]
       properties:
@@ -9214,75 +9295,75 @@ components:
         included: {type: array, items: {type: object}}
         included_all: {type: boolean}
     RuleTargetsAsked:
-      description: 'RuleTargetsAsked is RuleTargets in a request. Without included all items are included.'
+      description: 'The items that discounts with this rule apply to. If `included` is omitted, all items are included.'
       type: object
       properties:
-        included_all: {type: boolean, description: 'What included does not name is included, too.'}
+        included_all: {type: boolean, description: 'Also includes items that are not listed in `included`.'}
         included: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/RuleTarget'}}
         excluded: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/RuleTarget'}}
     RuleTarget:
-      description: 'RuleTarget names a product, a SKU or a collection, and which units of its lines are discounted.'
+      description: A product, SKU or collection, and the units to discount.
       type: object
       properties:
         object: {type: string, enum: [product, sku, products_collection]}
         id: {type: string, maxLength: 255}
         source_id: {type: string, maxLength: 255}
         effect: {type: string, enum: [APPLY_TO_EVERY, APPLY_TO_CHEAPEST, APPLY_TO_MOST_EXPENSIVE, APPLY_FROM_CHEAPEST, APPLY_FROM_MOST_EXPENSIVE]}
-        quantity_limit: {type: integer, minimum: 1, description: 'Units of each line.'}
-        aggregated_quantity_limit: {type: integer, minimum: 1, description: 'Units of all its lines together.'}
-        repeat: {type: integer, description: 'More than 1 is refused.'}
+        quantity_limit: {type: integer, minimum: 1, description: 'The maximum number of discounted units per line.'}
+        aggregated_quantity_limit: {type: integer, minimum: 1, description: 'The maximum number of discounted units across all matching lines.'}
+        repeat: {type: integer, description: 'Values above 1 are rejected.'}
         target: {type: string, enum: [ITEM]}
-        strict: {type: boolean, description: 'It changes nothing.'}
+        strict: {type: boolean, description: 'Has no effect.'}
     ValidationRuleCreate:
-      description: 'ValidationRuleCreate is the body of POST /v1/validation-rules. It has rules, or an applicable_to that names items, or both.'
+      description: 'Parameters for creating a validation rule. Requires `rules`, items in `applicable_to`, or both.'
       type: object
       properties:
         name: {type: string, maxLength: 255}
-        rules: {type: object, description: 'Rules by their keys, and logic, which joins them: see validation-rules.md.'}
+        rules: {type: object, description: 'The conditions by key, and the `logic` expression that combines them. See `docs/concepts/rules.md`.'}
         error: {$ref: '#/components/schemas/RuleError'}
         applicable_to: {$ref: '#/components/schemas/RuleTargetsAsked'}
-        type: {type: string, enum: [expression, basic, advanced, complex], description: 'It changes nothing.'}
-        context_type: {type: string, maxLength: 255, description: 'What the rule is for: global, or a text that begins with campaign or voucher. It changes nothing.'}
+        type: {type: string, enum: [expression, basic, advanced, complex], description: 'Has no effect.'}
+        context_type: {type: string, maxLength: 255, description: '`global`, or a string that starts with `campaign` or `voucher`. Informational only.'}
     ValidationRuleUpdate:
-      description: 'ValidationRuleUpdate is the body of PUT /v1/validation-rules/{id}. What it names is changed; rules are replaced as a whole.'
+      description: 'Parameters for updating a validation rule. Omitted fields are unchanged, and `rules` is replaced entirely.'
       type: object
       properties:
         name: {type: [string, 'null'], maxLength: 255}
-        updated_at: {type: string, format: date-time, description: 'Says that the request is a copy of the validation rule, and from when. One that would undo a later change is refused with outdated_copy.'}
-        created_at: {type: string, format: date-time, description: 'Says that the request is a copy of the validation rule. Without updated_at it is one from before any change.'}
-        rules: {type: [object, 'null'], description: 'A validation rule has rules always: null is refused.'}
+        updated_at: {type: string, format: date-time, description: 'The timestamp of the version that you retrieved. If the request would overwrite a later change, it fails with `outdated_copy`.'}
+        created_at: {type: string, format: date-time, description: 'Marks the request as a retrieved copy. Without `updated_at`, the copy is assumed to predate all updates.'}
+        rules: {type: [object, 'null'], description: 'The new conditions. Cannot be `null`.'}
         error: {oneOf: [{$ref: '#/components/schemas/RuleError'}, {type: 'null'}]}
         applicable_to: {$ref: '#/components/schemas/RuleTargetsAsked'}
-        type: {type: string, enum: [expression, basic, advanced, complex], description: 'It changes nothing.'}
-        context_type: {type: string, maxLength: 255, description: 'What the rule is for: global, or a text that begins with campaign or voucher. It changes nothing.'}
+        type: {type: string, enum: [expression, basic, advanced, complex], description: 'Has no effect.'}
+        context_type: {type: string, maxLength: 255, description: '`global`, or a string that starts with `campaign` or `voucher`. Informational only.'}
     ValidationRuleTest:
-      description: 'ValidationRuleTest is the body of POST /v1/validation-rules/{id}/test.'
+      description: 'Request body of `POST /v1/validation-rules/{id}/test`.'
       type: object
       properties:
-        rules: {type: object, description: 'A draft of the rules; without it they are tried as they are.'}
+        rules: {type: object, description: 'Draft conditions to test. Defaults to the saved conditions.'}
         error: {$ref: '#/components/schemas/RuleError'}
-        samples: {type: array, items: {$ref: '#/components/schemas/RuleSample'}, description: 'Up to 100 orders to try the rule on.'}
-        last: {type: integer, minimum: 0, description: 'Try it on so many of the last redemptions, up to 100.'}
+        samples: {type: array, items: {$ref: '#/components/schemas/RuleSample'}, description: 'Up to 100 sample orders.'}
+        last: {type: integer, minimum: 0, description: 'The number of recent redemptions to test against, up to 100.'}
     RuleSample:
-      description: 'RuleSample has what a rule may ask of a redemption.'
+      description: Sample redemption data for testing a rule.
       type: object
       properties:
         order: {$ref: '#/components/schemas/Order'}
         customer: {$ref: '#/components/schemas/Customer'}
         metadata: {type: object}
-        now: {type: string, format: date-time, description: 'The instant to decide for; absent for the present.'}
+        now: {type: string, format: date-time, description: 'The time to simulate. Defaults to now.'}
     RuleValidation:
-      description: 'RuleValidation says whether one order passes a validation rule.'
+      description: Whether an order passes a validation rule.
       type: object
       required: [valid, rule_id, applicable_to]
       properties:
         valid: {type: boolean}
         rule_id: {type: string}
-        applicable_to: {$ref: '#/components/schemas/DiscountTargets', description: 'Always empty: what a discount is for is said by the discount.'}
-        key: {type: string, description: 'Why the rule refuses. An addition to the Voucherify API.'}
+        applicable_to: {$ref: '#/components/schemas/DiscountTargets', description: 'Always empty. Targets are defined on the discount.'}
+        key: {type: string, description: 'The error key, if the rule failed. *Scrip extension.*'}
         details: {type: string}
     ValidationRuleTested:
-      description: 'ValidationRuleTested says what became of each order.'
+      description: The test results for all orders.
       type: object
       required: [object, total, passed, data]
       properties:
@@ -9291,27 +9372,27 @@ components:
         passed: {type: integer, minimum: 0}
         data: {type: array, items: {$ref: '#/components/schemas/RuleTestResult'}}
     RuleTestResult:
-      description: 'RuleTestResult says what became of one order, and of each rule.'
+      description: The result for one order, including each condition.
       type: object
       required: [valid, checks]
       properties:
-        redemption_id: {type: string, description: 'The redemption whose order it is.'}
+        redemption_id: {type: string, description: 'The redemption that the order was taken from.'}
         valid: {type: boolean}
-        key: {type: string, description: 'The key of the refusal.'}
-        details: {type: string, description: 'What the customer would be told.'}
-        rule_key: {type: string, description: 'The key of the rule that refused.'}
+        key: {type: string, description: 'The error key, if the rule failed.'}
+        details: {type: string, description: 'The message that the customer would see.'}
+        rule_key: {type: string, description: 'The key of the condition that failed.'}
         checks: {type: array, items: {$ref: '#/components/schemas/ExplainCheck'}}
     ValidationRuleAssign:
-      description: 'ValidationRuleAssign is the body of POST /v1/validation-rules/{id}/assignments. It names one object: by related_object_id, or by voucher, campaign or promotion_tier.'
+      description: 'The object to assign a rule to. Specify one of `related_object_id`, `voucher`, `campaign` or `promotion_tier`.'
       type: object
       properties:
         related_object_type: {type: string, enum: [campaign, voucher, promotion_tier], default: voucher}
-        related_object_id: {type: string, maxLength: 255, description: 'The id of it, the name of the campaign, or the code of the voucher.'}
-        voucher: {type: string, maxLength: 255, description: 'The code or the id of a voucher.'}
-        campaign: {type: string, maxLength: 255, description: 'The id or the name of a campaign.'}
-        promotion_tier: {type: string, maxLength: 255, description: 'The id of a promotion tier.'}
+        related_object_id: {type: string, maxLength: 255, description: 'An object ID, campaign name or voucher code.'}
+        voucher: {type: string, maxLength: 255, description: 'The code or ID of a voucher.'}
+        campaign: {type: string, maxLength: 255, description: 'The ID or name of a campaign.'}
+        promotion_tier: {type: string, maxLength: 255, description: 'The ID of a promotion tier.'}
     RuleAssignment:
-      description: 'RuleAssignment says that something follows a validation rule.'
+      description: The assignment of a validation rule to an object.
       type: object
       required: [id, rule_id, related_object_id, related_object_type, created_at, object]
       properties:
@@ -9322,7 +9403,7 @@ components:
         created_at: {type: string, format: date-time}
         object: {type: string, const: validation_rules_assignment}
     ValidationRuleList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -9331,9 +9412,9 @@ components:
         data: {type: array, items: {$ref: '#/components/schemas/ValidationRule'}}
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
     RuleAssignmentList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -9342,17 +9423,17 @@ components:
         data: {type: array, items: {$ref: '#/components/schemas/RuleAssignment'}}
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
     Product:
-      description: 'Product is something that a shop sells. Its variants are SKUs.'
+      description: A product in your catalog. Its variants are SKUs.
       type: object
       required: [id, source_id, name, price, attributes, metadata, image_url, created_at, object]
       properties:
         id: {type: string}
         source_id: {type: [string, 'null']}
         name: {type: [string, 'null']}
-        price: {type: [integer, 'null'], minimum: 0, description: 'Of one unit, in minor units.'}
-        attributes: {type: array, items: {type: string}, description: 'The names of the attributes that its SKUs have.'}
+        price: {type: [integer, 'null'], minimum: 0, description: 'The unit price, in minor units.'}
+        attributes: {type: array, items: {type: string}, description: 'The attribute names of the product''s SKUs.'}
         metadata: {type: object}
         image_url: {type: [string, 'null']}
         created_at: {type: string, format: date-time}
@@ -9361,21 +9442,21 @@ components:
         skus: {$ref: '#/components/schemas/SKUsOfProduct'}
         gift_card: {$ref: '#/components/schemas/ProductGiftCard'}
     ProductGiftCard:
-      description: 'An addition to the Voucherify API. The product is a gift card, which a paid order makes. metadata.gift_card of the line says who gets it, and when.'
+      description: 'Makes the product a gift card that is issued when the order is paid. The line item''s `metadata.gift_card` sets the recipient and delivery time. *Scrip extension.*'
       type: object
       required: [campaign, min_amount, max_amount]
       properties:
-        campaign: {type: string, maxLength: 255, description: 'One of gift cards, by its id or name. An answer has the id.'}
-        min_amount: {type: integer, minimum: 1, description: 'What one card is worth at least, in the currency of the campaign.'}
+        campaign: {type: string, maxLength: 255, description: 'The ID or name of a gift card campaign. Responses contain the ID.'}
+        min_amount: {type: integer, minimum: 1, description: 'The minimum value of a card, in the campaign''s currency.'}
         max_amount: {type: integer, minimum: 1}
     SoldCard:
-      description: 'SoldCard is a gift card that an order has sold.'
+      description: A gift card sold in an order.
       type: object
       required: [number, order_id, status, campaign_id, amount, currency, channel, object]
       properties:
-        number: {type: integer, minimum: 1, description: 'Counts the cards of the order, and stays.'}
+        number: {type: integer, minimum: 1, description: 'The card''s stable sequence number within the order.'}
         order_id: {type: string}
-        line: {type: integer, minimum: 0, description: 'The place among the items of the order. Absent when the line is gone.'}
+        line: {type: integer, minimum: 0, description: 'The index of the line item. Omitted if the line was removed.'}
         status: {type: string, enum: [PENDING, SCHEDULED, DELIVERED, ENDED, FAILED]}
         campaign_id: {type: string}
         amount: {type: integer}
@@ -9384,19 +9465,19 @@ components:
         deliver_at: {type: string, format: date-time}
         voucher_id: {type: string}
         code: {type: string}
-        page_url: {type: string, description: 'Opens the card as a page to print, without a key.'}
-        taken_back: {type: integer, description: 'What was unspent when it ended.'}
-        error: {type: string, description: 'Why the card could not be created or, if it is DELIVERED, why its email has not been sent.'}
+        page_url: {type: string, description: 'The URL of the printable gift card. Requires no authentication.'}
+        taken_back: {type: integer, description: 'The unspent balance that was removed on cancellation.'}
+        error: {type: string, description: 'Why the card could not be created or, if it is `DELIVERED`, why its email has not been sent.'}
         object: {type: string, const: sold_gift_card}
     Automations:
-      description: 'Automations are what happens by itself in a project. A kind that is null is off.'
+      description: 'A project''s automations. Disabled automations are `null`.'
       type: object
       required: [consent, messages_an_hour, hour, language, birthday, after_order, absence, balance_ends, points_end, code_ends, budget, object]
       properties:
-        consent: {type: [string, 'null'], description: 'The one that customers give to such messages, and take back by their link.'}
-        messages_an_hour: {type: integer, description: 'Bounds all kinds together.'}
-        hour: {type: integer, description: 'When, by the clocks of the project, birthdays, absences and ends are looked for each day.'}
-        language: {type: string, description: 'That of mails to whom metadata.language names none.'}
+        consent: {type: [string, 'null'], description: 'The consent that these messages require and that the unsubscribe link withdraws.'}
+        messages_an_hour: {type: integer, description: 'The maximum number of messages per hour across all automations.'}
+        hour: {type: integer, description: 'The hour of the daily check for birthdays, inactivity and expirations, in the project''s time zone.'}
+        language: {type: string, description: 'The email language for customers without `metadata.language`.'}
         birthday: {oneOf: [{$ref: '#/components/schemas/Automation'}, {type: 'null'}]}
         after_order: {oneOf: [{$ref: '#/components/schemas/Automation'}, {type: 'null'}]}
         absence: {oneOf: [{$ref: '#/components/schemas/Automation'}, {type: 'null'}]}
@@ -9406,18 +9487,18 @@ components:
         budget: {oneOf: [{$ref: '#/components/schemas/Automation'}, {type: 'null'}]}
         object: {type: string, const: automations}
     Automation:
-      description: 'Automation is a kind that is switched on.'
+      description: An enabled automation.
       type: object
       required: [days, channel, since]
       properties:
-        campaign: {type: string, description: 'The id of the one whose codes it gives.'}
+        campaign: {type: string, description: 'The ID of the campaign that supplies the codes.'}
         days: {type: integer}
         channel: {type: string, enum: [mail, event]}
-        since: {type: string, format: date-time, description: 'When it was switched on: nothing of before is due.'}
-        error: {type: string, description: 'Why a customer got no code, the last time that one got none.'}
+        since: {type: string, format: date-time, description: 'When the automation was enabled. Earlier triggers are ignored.'}
+        error: {type: string, description: 'The reason for the most recent failure to assign a code.'}
         error_at: {type: string, format: date-time}
     AutomationsUpdate:
-      description: 'AutomationsUpdate is the body of PUT /v1/automations. What is absent stays, and null switches a kind off.'
+      description: 'The automations to update. Omitted fields are unchanged, and `null` disables an automation.'
       type: object
       properties:
         consent: {type: string, maxLength: 255}
@@ -9432,14 +9513,14 @@ components:
         code_ends: {oneOf: [{$ref: '#/components/schemas/AutomationPut'}, {type: 'null'}]}
         budget: {oneOf: [{$ref: '#/components/schemas/AutomationPut'}, {type: 'null'}]}
     AutomationPut:
-      description: 'AutomationPut says all of one kind.'
+      description: The complete configuration of one automation.
       type: object
       properties:
-        campaign: {type: string, maxLength: 255, description: 'Of birthday, after_order and absence: the one whose codes are given, by its id or name.'}
-        days: {type: integer, minimum: 0, maximum: 3650, description: 'After the order, without an order, or before the last day.'}
-        channel: {type: string, enum: [mail, event], description: 'Absent is mail.'}
+        campaign: {type: string, maxLength: 255, description: 'For `birthday`, `after_order` and `absence`, the ID or name of the campaign that supplies the codes.'}
+        days: {type: integer, minimum: 0, maximum: 3650, description: 'The number of days after an order, without an order, or before the last valid day.'}
+        channel: {type: string, enum: [mail, event], description: 'The delivery channel. Defaults to `mail`.'}
     SoldCardList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -9449,14 +9530,14 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     CardActivation:
-      description: 'CardActivation is the body of POST /v1/vouchers/{code}/activation.'
+      description: 'Request body of `POST /v1/vouchers/{code}/activation`.'
       type: object
       required: [amount, source_id]
       properties:
         amount: {type: integer, minimum: 1}
-        source_id: {type: string, maxLength: 200, description: 'Names the sale, as the number of a receipt does. The same again activates nothing.'}
+        source_id: {type: string, maxLength: 200, description: 'Your identifier for the sale, such as a receipt number. Repeating it does not activate a card again.'}
     SKUsOfProduct:
-      description: 'SKUsOfProduct are the first 500 SKUs of a product.'
+      description: The first 500 SKUs of a product.
       type: object
       required: [object, data_ref, data, total]
       properties:
@@ -9465,15 +9546,15 @@ components:
         data: {type: array, items: {$ref: '#/components/schemas/SKU'}}
         total: {type: integer, minimum: 0}
     SKU:
-      description: 'SKU is a variant of a product.'
+      description: A variant of a product.
       type: object
       required: [id, source_id, product_id, sku, price, currency, attributes, image_url, metadata, created_at, object]
       properties:
         id: {type: string}
         source_id: {type: [string, 'null']}
         product_id: {type: string}
-        sku: {type: [string, 'null'], description: 'Its name.'}
-        price: {type: [integer, 'null'], minimum: 0, description: 'Of one unit, in minor units. Without one the price of the product counts.'}
+        sku: {type: [string, 'null'], description: 'The name of the SKU.'}
+        price: {type: [integer, 'null'], minimum: 0, description: 'The unit price, in minor units. Defaults to the product''s price.'}
         currency: {type: [string, 'null']}
         attributes: {type: object}
         image_url: {type: [string, 'null']}
@@ -9483,20 +9564,20 @@ components:
         object: {type: string, const: sku}
         product: {$ref: '#/components/schemas/Product'}
     ProductPut:
-      description: 'ProductPut is the body of POST and PUT of a product. What it does not name stays; null clears a field, or a member of metadata.'
+      description: 'Parameters for creating or updating a product. Omitted fields are unchanged, and `null` clears a field or metadata key.'
       type: object
       properties:
-        id: {type: string, maxLength: 255, description: 'Finds the product. An id that is not known here is taken as source_id, if the request has none.'}
-        source_id: {type: string, maxLength: 255, description: 'The id in the shop.'}
+        id: {type: string, maxLength: 255, description: 'The product to update. An unknown ID is used as `source_id` if the request has none.'}
+        source_id: {type: string, maxLength: 255, description: 'Your identifier for the product.'}
         name: {type: [string, 'null'], maxLength: 1024}
         price: {type: [integer, 'null'], minimum: 0}
-        currency: {type: string, description: 'Of the price. Products cost something in the currency of the project, and another one is refused.'}
+        currency: {type: string, description: 'Must match the project''s currency.'}
         attributes: {type: [array, 'null'], items: {type: string, maxLength: 255}, maxItems: 500}
         gift_card: {oneOf: [{$ref: '#/components/schemas/ProductGiftCard'}, {type: 'null'}]}
         metadata: {type: [object, 'null']}
         image_url: {type: [string, 'null'], maxLength: 1024}
     SKUPut:
-      description: 'SKUPut is the body of POST and PUT of a SKU. What it does not name stays; null clears a field, or a member of metadata.'
+      description: 'Parameters for creating or updating a SKU. Omitted fields are unchanged, and `null` clears a field or metadata key.'
       type: object
       properties:
         id: {type: string, maxLength: 255}
@@ -9508,7 +9589,7 @@ components:
         image_url: {type: [string, 'null'], maxLength: 1024}
         metadata: {type: [object, 'null']}
     ProductCollectionUpdate:
-      description: 'ProductCollectionUpdate changes the fields that it has. type and products cannot change, and may be sent back as they were read.'
+      description: 'The collection fields to update. `type` and `products` are immutable, but you can send back their current values.'
       type: object
       properties:
         name: {type: string, maxLength: 255}
@@ -9516,7 +9597,7 @@ components:
         type: {type: string, enum: [STATIC, AUTO_UPDATE]}
         products: {type: array, maxItems: 20000, items: {$ref: '#/components/schemas/CollectionItem'}}
     ProductCollection:
-      description: 'ProductCollection is a set of products and SKUs that discounts and rules name.'
+      description: A set of products and SKUs that discounts and rules can target.
       type: object
       required: [id, name, type, created_at, object]
       properties:
@@ -9525,28 +9606,28 @@ components:
         name: {type: string}
         type: {type: string, enum: [STATIC, AUTO_UPDATE]}
         products: {type: array, items: {$ref: '#/components/schemas/CollectionItem'}}
-        filter: {type: object, description: 'Conditions on fields of products: see products.md.'}
+        filter: {type: object, description: 'Conditions on product fields. See `docs/guides/customers-and-products.md`.'}
         created_at: {type: string, format: date-time}
         object: {type: string, const: products_collection}
     CollectionItem:
-      description: 'CollectionItem names a product or a SKU.'
+      description: A reference to a product or SKU.
       type: object
       required: [id, object]
       properties:
         id: {type: string, maxLength: 255}
-        product_id: {type: string, maxLength: 255, description: 'Of a SKU.'}
+        product_id: {type: string, maxLength: 255, description: 'For a SKU, the ID of its product.'}
         object: {type: string, enum: [product, sku]}
     ProductCollectionCreate:
-      description: 'ProductCollectionCreate is the body of POST /v1/product-collections. It has products or a filter.'
+      description: 'Parameters for creating a collection. Specify `products` or `filter`.'
       type: object
       required: [name]
       properties:
         name: {type: string, maxLength: 255}
         type: {type: string, enum: [STATIC, AUTO_UPDATE], default: STATIC}
         products: {type: array, maxItems: 20000, items: {$ref: '#/components/schemas/CollectionItem'}}
-        filter: {type: object, description: 'Conditions on fields of products: see products.md.'}
+        filter: {type: object, description: 'Conditions on product fields. See `docs/guides/customers-and-products.md`.'}
     CollectionProductList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -9555,9 +9636,9 @@ components:
         data: {type: array, items: {oneOf: [{$ref: '#/components/schemas/Product'}, {$ref: '#/components/schemas/SKU'}]}}
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
     ProductList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, products, total, has_more]
       properties:
@@ -9566,9 +9647,9 @@ components:
         products: {type: array, items: {$ref: '#/components/schemas/Product'}}
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
     SKUList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, skus, total, has_more]
       properties:
@@ -9577,9 +9658,9 @@ components:
         skus: {type: array, items: {$ref: '#/components/schemas/SKU'}}
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
     ProductCollectionList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -9588,31 +9669,31 @@ components:
         data: {type: array, items: {$ref: '#/components/schemas/ProductCollection'}}
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
     Segment:
-      description: 'Segment is a set of customers.'
+      description: A set of customers.
       type: object
       required: [id, name, type, created_at, object]
       properties:
         id: {type: string}
         name: {type: string}
         type: {type: string, enum: [static, auto-update, passive]}
-        filter: {type: object, description: 'Conditions on fields of customers: see segments.md.'}
-        customers_count: {type: integer, minimum: 0, description: 'An addition to the Voucherify API. How many customers a static segment has.'}
+        filter: {type: object, description: 'Conditions on customer fields. See `docs/guides/customers-and-products.md`.'}
+        customers_count: {type: integer, minimum: 0, description: 'The number of customers in a static segment. *Scrip extension.*'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: segment}
     SegmentCreate:
-      description: 'SegmentCreate is the body of POST /v1/segments. It has customers or a filter.'
+      description: 'Parameters for creating a segment. Specify `customers` or `filter`.'
       type: object
       required: [name]
       properties:
         name: {type: string, maxLength: 255}
         type: {type: string, enum: [static, auto-update, passive], default: static}
-        customers: {type: array, maxItems: 20000, items: {type: string, maxLength: 255}, description: 'Their ids or source ids.'}
-        filter: {type: object, description: 'Conditions on fields of customers: see segments.md.'}
+        customers: {type: array, maxItems: 20000, items: {type: string, maxLength: 255}, description: 'Customer IDs or source IDs.'}
+        filter: {type: object, description: 'Conditions on customer fields. See `docs/guides/customers-and-products.md`.'}
     SegmentName:
-      description: 'SegmentName is a segment in the list of those of a customer.'
+      description: A segment that a customer belongs to.
       type: object
       required: [id, name, object]
       properties:
@@ -9620,7 +9701,7 @@ components:
         name: {type: string}
         object: {type: string, const: segment}
     SegmentList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -9629,9 +9710,9 @@ components:
         data: {type: array, items: {$ref: '#/components/schemas/Segment'}}
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
     CustomerSegmentList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -9640,26 +9721,26 @@ components:
         data: {type: array, items: {$ref: '#/components/schemas/SegmentName'}}
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
     Category:
-      description: 'Category groups codes, campaigns and promotions for the stacking rules.'
+      description: A group of codes, campaigns and promotions, used by stacking rules.
       type: object
       required: [id, name, hierarchy, created_at, object]
       properties:
         id: {type: string}
         name: {type: string}
-        hierarchy: {type: integer, minimum: 0, description: 'With the sorting rule CATEGORY_HIERARCHY the lowest comes first.'}
+        hierarchy: {type: integer, minimum: 0, description: 'The priority under `CATEGORY_HIERARCHY` sorting. Lower values apply first.'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: category}
     CategoryPut:
-      description: 'CategoryPut is the body of POST and PUT of a category.'
+      description: Parameters for creating or updating a category.
       type: object
       properties:
         name: {type: string, maxLength: 255}
         hierarchy: {type: integer, minimum: 0}
     CategoryList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -9668,36 +9749,36 @@ components:
         data: {type: array, items: {$ref: '#/components/schemas/Category'}}
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
     MetadataSchema:
-      description: 'MetadataSchema says which metadata objects may have.'
+      description: The metadata allowed on a resource type.
       type: object
       required: [id, related_object, properties, allow_defined_only, created_at, object]
       properties:
         id: {type: string}
-        related_object: {type: string, description: 'The objects that it is about, such as voucher.'}
+        related_object: {type: string, description: 'The resource type, such as `voucher`.'}
         properties: {type: object, additionalProperties: {$ref: '#/components/schemas/MetadataProperty'}}
-        allow_defined_only: {type: boolean, description: 'Other members of metadata are refused.'}
+        allow_defined_only: {type: boolean, description: 'Whether to reject metadata keys that the schema does not define.'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: metadata_schema}
     MetadataSchemaPut:
-      description: 'MetadataSchemaPut is the body of POST and PUT of a schema. Properties that it does not name stay; null removes one.'
+      description: 'Parameters for creating or updating a schema. Omitted properties are unchanged, and `null` removes a property.'
       type: object
       properties:
-        related_object: {type: string, maxLength: 255, description: 'Required to create one.'}
+        related_object: {type: string, maxLength: 255, description: 'The resource type. Required at creation.'}
         allow_defined_only: {type: boolean}
         properties: {type: object, additionalProperties: {oneOf: [{$ref: '#/components/schemas/MetadataProperty'}, {type: 'null'}]}}
     MetadataProperty:
-      description: 'MetadataProperty is one member of metadata.'
+      description: The definition of a metadata key.
       type: object
       required: [type]
       properties:
         type: {type: string, enum: [string, number, object, date, datetime, geopoint, boolean, image_url]}
         optional: {type: [boolean, 'null']}
-        array: {type: [boolean, 'null'], description: 'It is a list of such values.'}
+        array: {type: [boolean, 'null'], description: 'Whether the value is an array of this type.'}
         deleted: {type: [boolean, 'null']}
-        object_type: {type: [string, 'null'], description: 'The schema that an object meets.'}
+        object_type: {type: [string, 'null'], description: 'The schema for a nested object.'}
         min_length: {type: [integer, 'null'], minimum: 0}
         max_length: {type: [integer, 'null'], minimum: 0}
         exact_length: {type: [integer, 'null'], minimum: 0}
@@ -9707,22 +9788,22 @@ components:
         lte: {type: [number, 'null']}
         gt: {type: [number, 'null']}
         gte: {type: [number, 'null']}
-        display_name: {type: [string, 'null'], maxLength: 100, description: 'What customers read of a consent.'}
-        display_names: {type: [object, 'null'], additionalProperties: {type: string, maxLength: 100}, description: 'The same by the tags of languages.'}
+        display_name: {type: [string, 'null'], maxLength: 100, description: 'The customer-facing label of a consent.'}
+        display_names: {type: [object, 'null'], additionalProperties: {type: string, maxLength: 100}, description: 'Translations of `display_name`, keyed by language tag.'}
     MetadataSchemaList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, schemas, total, has_more]
       properties:
         object: {type: string, const: list}
         data_ref: {type: string, const: schemas}
         schemas: {type: array, items: {$ref: '#/components/schemas/MetadataSchema'}}
-        data: {type: array, items: {$ref: '#/components/schemas/MetadataSchema'}, description: 'The same: older clients read schemas, newer ones data.'}
+        data: {type: array, items: {$ref: '#/components/schemas/MetadataSchema'}, description: 'Same as `schemas`, which older clients use.'}
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
     ManagedSchemaList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -9731,48 +9812,48 @@ components:
         data: {type: array, items: {$ref: '#/components/schemas/MetadataSchema'}}
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
     MetadataChange:
-      description: 'MetadataChange gives metadata to each of the objects that it names. Members that it does not name stay.'
+      description: Metadata to set on several objects. Omitted keys are unchanged.
       type: object
       required: [metadata]
       properties:
-        source_ids: {type: array, maxItems: 100000, items: {type: string, maxLength: 255}, description: 'Of customers or products.'}
-        codes: {type: array, maxItems: 100000, items: {type: string, maxLength: 1024}, description: 'Of vouchers.'}
+        source_ids: {type: array, maxItems: 100000, items: {type: string, maxLength: 255}, description: 'Customer or product source IDs.'}
+        codes: {type: array, maxItems: 100000, items: {type: string, maxLength: 1024}, description: 'Voucher codes.'}
         metadata: {type: object}
     CampaignLimit:
-      description: 'An addition to the Voucherify API. Bounds what the codes of a campaign give. It has one of redemptions, discount_amount, gift_amount and order_amount. Limits of one scope, identifier, period and measure are one limit: a new number counts on from what was taken.'
+      description: 'A usage or budget limit. Set one of `redemptions`, `discount_amount`, `gift_amount` or `order_amount`. A limit is identified by its scope, identifier, period and measure, so changing its value does not reset its usage. *Scrip extension.*'
       type: object
       required: [scope]
       properties:
         scope: {type: string, enum: [per_campaign, per_customer_per_campaign, per_code, per_customer_per_code, per_identifier, per_branch]}
-        identifier: {type: string, maxLength: 64, description: 'With per_identifier, the name of what is counted by, as requests have it in identifiers.'}
+        identifier: {type: string, maxLength: 64, description: 'For `per_identifier`, the key in the request''s `identifiers` to count by.'}
         period: {$ref: '#/components/schemas/LimitPeriod'}
-        redemptions: {type: integer, minimum: 1, description: 'How many redemptions.'}
-        discount_amount: {type: integer, minimum: 1, description: 'How much is taken off orders, in minor units.'}
-        gift_amount: {type: integer, minimum: 1, description: 'How much is taken from gift cards, in minor units.'}
-        order_amount: {type: integer, minimum: 1, description: 'What the orders cost before discounts, in minor units.'}
-        branch_id: {type: string, maxLength: 255, description: 'With per_branch, the one branch that has this number in place of that for all; brn_none is what is redeemed in no branch.'}
+        redemptions: {type: integer, minimum: 1, description: 'The maximum number of redemptions.'}
+        discount_amount: {type: integer, minimum: 1, description: 'The maximum total discount, in minor units.'}
+        gift_amount: {type: integer, minimum: 1, description: 'The maximum total charged to gift cards, in minor units.'}
+        order_amount: {type: integer, minimum: 1, description: 'The maximum total order amount before discounts, in minor units.'}
+        branch_id: {type: string, maxLength: 255, description: 'For `per_branch`, the store for which this value overrides the general limit. `brn_none` covers redemptions without a store.'}
     LimitUsage:
-      description: 'An addition to the Voucherify API. How much of a limit is taken, in the present period.'
+      description: 'The usage of a limit in the current period. *Scrip extension.*'
       type: object
       required: [locked, scope, used]
       properties:
         scope: {type: string, enum: [per_campaign, per_customer_per_campaign, per_code, per_customer_per_code, per_identifier, per_branch]}
-        identifier: {type: string, maxLength: 64, description: 'With per_identifier, the name of what is counted by, as requests have it in identifiers.'}
+        identifier: {type: string, maxLength: 64, description: 'For `per_identifier`, the key in the request''s `identifiers` to count by.'}
         period: {$ref: '#/components/schemas/LimitPeriod'}
-        redemptions: {type: integer, minimum: 1, description: 'How many redemptions.'}
-        discount_amount: {type: integer, minimum: 1, description: 'How much is taken off orders, in minor units.'}
-        gift_amount: {type: integer, minimum: 1, description: 'How much is taken from gift cards, in minor units.'}
-        order_amount: {type: integer, minimum: 1, description: 'What the orders cost before discounts, in minor units.'}
+        redemptions: {type: integer, minimum: 1, description: 'The maximum number of redemptions.'}
+        discount_amount: {type: integer, minimum: 1, description: 'The maximum total discount, in minor units.'}
+        gift_amount: {type: integer, minimum: 1, description: 'The maximum total charged to gift cards, in minor units.'}
+        order_amount: {type: integer, minimum: 1, description: 'The maximum total order amount before discounts, in minor units.'}
         used: {type: integer}
-        locked: {type: integer, description: 'What sessions have reserved. What is left beside both is free.'}
-        used_up: {type: boolean, description: 'The rest is too little for one use: less than the amount off, or else nothing.'}
-        all_reserved: {type: boolean, description: 'It is not used up, but what sessions leave of it is too little for one use.'}
+        locked: {type: integer, description: 'The reserved part of the limit. Only the part that is neither used nor reserved is available.'}
+        used_up: {type: boolean, description: 'Whether the remainder is too small for one use: zero, or less than a fixed discount amount.'}
+        all_reserved: {type: boolean, description: 'Whether reservations leave too little for one use, although the limit is not used up.'}
         until: {type: string, format: date-time, description: 'The end of the period.'}
-        branch_id: {type: string, maxLength: 255, description: 'With per_branch, the one branch that has this number in place of that for all; brn_none is what is redeemed in no branch.'}
+        branch_id: {type: string, maxLength: 255, description: 'For `per_branch`, the store for which this value overrides the general limit. `brn_none` covers redemptions without a store.'}
     GenerateRequest:
-      description: 'GenerateRequest is the body of POST /v1/campaigns/{id}/vouchers and of …/vouchers/{code}; what is absent is taken from the campaign.'
+      description: Parameters for adding vouchers to a campaign. Omitted fields are inherited from the campaign.
       type: object
       properties:
         code_config: {$ref: '#/components/schemas/CodeConfig'}
@@ -9787,9 +9868,9 @@ components:
         metadata: {type: object}
         holder_id: {type: string}
         holder_only: {type: boolean}
-        draw_pin: {type: boolean, description: 'An addition to the Voucherify API. Each code gets a PIN. Those of a job are in GET /v1/async-actions/{id}/pins.csv.'}
+        draw_pin: {type: boolean, description: 'Generates a PIN for each code. For jobs, download the PINs from `GET /v1/async-actions/{id}/pins.csv`. *Scrip extension.*'}
     CampaignTotals:
-      description: 'CampaignTotals is the summary of a campaign with the defaults of Voucherify. Amounts are not lowered by what was rolled back. Refused requests are not counted.'
+      description: A campaign summary with Voucherify defaults. Rollbacks are not deducted from amounts, and declined requests are not counted.
       type: object
       required: [object, campaign, redemptions, redemptions_succeeded, rollbacks, rollbacks_succeeded, orders_amount, orders_rolledback_amount, discounted_amount, rolledback_discounted_amount, vouchers_created, vouchers_deleted, as_of]
       properties:
@@ -9811,7 +9892,7 @@ components:
         points_rolledback: {type: integer}
         as_of: {type: string, format: date-time}
     CampaignSummary:
-      description: 'CampaignSummary is the answer of GET /v1/campaigns/{id}/summary, from maintained counters.'
+      description: Precomputed statistics for a campaign.
       type: object
       required: [as_of, campaign_id, name, object, redemptions, vouchers]
       properties:
@@ -9820,34 +9901,34 @@ components:
         name: {type: string}
         vouchers: {$ref: '#/components/schemas/CampaignVoucherCounts'}
         redemptions: {$ref: '#/components/schemas/CampaignRedemptionCount'}
-        limits: {type: array, items: {$ref: '#/components/schemas/LimitUsage'}, description: 'An addition to the Voucherify API. Those with the scope per_campaign.'}
+        limits: {type: array, items: {$ref: '#/components/schemas/LimitUsage'}, description: 'The usage of `per_campaign` limits. *Scrip extension.*'}
         as_of: {type: string, format: date-time}
     CampaignLive:
-      description: 'CampaignLive is the answer of GET /v1/campaigns/{campaignId}/live: a sale as it goes.'
+      description: Live statistics for a campaign.
       type: object
       required: [as_of, object, refusals, refused, seconds, summary]
       properties:
         summary: {$ref: '#/components/schemas/CampaignSummary'}
-        code_uses: {$ref: '#/components/schemas/Allowance', description: 'How often all codes together can be used, if each has a limit and the node has counted them.'}
-        last_redeemed_at: {type: string, format: date-time, description: 'When something was redeemed last.'}
+        code_uses: {$ref: '#/components/schemas/Allowance', description: 'The total uses allowed across all codes. Included if every code has a limit and the node has counted them.'}
+        last_redeemed_at: {type: string, format: date-time, description: 'The time of the latest redemption.'}
         refused: {type: integer}
-        refused_since: {type: string, format: date-time, description: 'From when on refused and refusals count.'}
-        refusals: {type: array, items: {$ref: '#/components/schemas/RefusalCount'}, description: 'By key and operation.'}
-        seconds: {type: array, items: {$ref: '#/components/schemas/LiveSecond'}, description: 'The last two minutes, the newest last; that one still goes on.'}
-        p99_microseconds: {type: integer, description: 'The time within which 99 of 100 redemptions of all campaigns were on disk in the last ten seconds.'}
-        missing_nodes: {type: array, items: {type: string}, description: 'Nodes that did not say what they refused.'}
+        refused_since: {type: string, format: date-time, description: 'The start of the period that `refused` and `refusals` cover.'}
+        refusals: {type: array, items: {$ref: '#/components/schemas/RefusalCount'}, description: 'Declines by error key and operation.'}
+        seconds: {type: array, items: {$ref: '#/components/schemas/LiveSecond'}, description: 'Per-second activity for the last two minutes, oldest first. The final second is incomplete.'}
+        p99_microseconds: {type: integer, description: 'The p99 commit latency of redemptions across all campaigns over the last ten seconds.'}
+        missing_nodes: {type: array, items: {type: string}, description: 'Nodes that did not respond. Their declines are not included.'}
         as_of: {type: string, format: date-time}
         object: {type: string, const: campaign_live}
     LiveSecond:
-      description: LiveSecond is what happened in a second.
+      description: The activity in one second.
       type: object
       required: [redeemed, refused, time]
       properties:
-        time: {type: string, format: date-time, description: 'Its begin.'}
+        time: {type: string, format: date-time, description: 'The start of the second.'}
         redeemed: {type: integer}
         refused: {type: integer}
     CampaignOverview:
-      description: 'CampaignOverview is one page of how campaigns are going, from maintained counters.'
+      description: A page of precomputed campaign progress.
       type: object
       required: [counts, data, has_more, object, total]
       properties:
@@ -9856,57 +9937,57 @@ components:
         data: {type: array, items: {$ref: '#/components/schemas/CampaignProgress'}}
         total: {type: integer}
         has_more: {type: boolean}
-        refusals_incomplete: {type: boolean, description: 'A node did not answer, or refusals had too many reasons to be counted.'}
+        refusals_incomplete: {type: boolean, description: 'Whether decline counts are incomplete because a node did not respond or there were too many distinct reasons.'}
     CampaignStates:
-      description: 'CampaignStates counts the campaigns that the other filters want, whatever state was asked for.'
+      description: 'Campaign counts by state, with every filter except `state` applied.'
       type: object
       required: [attention, draft, ended, paused, running, scheduled]
       properties:
         running: {type: integer}
-        attention: {type: integer, description: 'Those of the running ones that need somebody.'}
+        attention: {type: integer, description: 'The number of running campaigns that need attention.'}
         scheduled: {type: integer}
         paused: {type: integer}
         draft: {type: integer}
         ended: {type: integer}
     CampaignProgress:
-      description: 'CampaignProgress says how one campaign is going. uses and budget are the limits of uses and of money of which the smallest part is free.'
+      description: 'The progress of a campaign. `uses` and `budget` are the usage and spending limits with the smallest share remaining.'
       type: object
       required: [campaign, last_week, refused, state, this_week, used]
       properties:
         campaign: {$ref: '#/components/schemas/Campaign'}
         state: {type: string, enum: [running, scheduled, paused, draft, ended]}
-        paused_at: {type: string, format: date-time, description: 'When a paused campaign was paused, as long as the audit log has that.'}
+        paused_at: {type: string, format: date-time, description: 'When the campaign was paused, if the audit log still has the entry.'}
         paused_by: {$ref: '#/components/schemas/Actor'}
-        attention: {type: string, enum: [used_up, limit_refuses, no_codes, codes_off, runs_out, refused, few_codes, ends_soon], description: 'Why a running campaign needs somebody: the first of these that holds.'}
-        used: {type: integer, description: 'Redemptions, less those that were rolled back.'}
+        attention: {type: string, enum: [used_up, limit_refuses, no_codes, codes_off, runs_out, refused, few_codes, ends_soon], description: 'The first applicable reason that a running campaign needs attention.'}
+        used: {type: integer, description: 'The number of redemptions, net of rollbacks.'}
         uses: {$ref: '#/components/schemas/Allowance'}
         budget: {$ref: '#/components/schemas/Allowance'}
-        codes_left: {type: integer, description: 'Codes that nobody holds, of a campaign that hands out a fixed number.'}
-        codes_off: {type: integer, description: 'Codes that are switched off, each by itself.'}
+        codes_left: {type: integer, description: 'The number of unassigned codes, for campaigns with a fixed supply.'}
+        codes_off: {type: integer, description: 'The number of individually disabled codes.'}
         this_week: {type: integer, description: 'Redemptions since Monday.'}
-        last_week: {type: integer, description: 'Those of the last week, until the same minute.'}
-        refused: {type: integer, description: 'Refused redemptions and validations of the last seven days.'}
-        refused_key: {type: string, description: 'Their most frequent reason.'}
+        last_week: {type: integer, description: 'Redemptions last week, up to the same weekday and minute.'}
+        refused: {type: integer, description: 'Declined redemptions and validations in the last seven days.'}
+        refused_key: {type: string, description: 'The most frequent decline reason.'}
         refused_cause: {$ref: '#/components/schemas/RefusalCause'}
     Allowance:
-      description: 'Allowance is a limit of a whole campaign, in uses or minor units, and how much of it is taken.'
+      description: 'A campaign-wide limit and its usage, in uses or minor units.'
       type: object
       required: [limit, locked, used]
       properties:
         limit: {type: integer}
         used: {type: integer}
-        locked: {type: integer, description: 'What sessions have reserved.'}
+        locked: {type: integer, description: 'The reserved part of the limit. Only the part that is neither used nor reserved is available.'}
         period: {type: string, enum: [day, week, month]}
-        used_up: {type: boolean, description: 'The rest is too little for one use, as in LimitUsage. There is no empty_at then.'}
-        all_reserved: {type: boolean, description: 'Sessions leave too little for one use, as in LimitUsage.'}
-        codes_closed: {type: integer, description: 'Codes with uses left that have ended or are switched off. The limit does not have those uses, and may be 0.'}
-        refuses: {type: boolean, description: 'It is the limit that the attention limit_refuses is about.'}
-        empty_at: {type: string, format: date-time, description: 'When nothing is free at the pace of the last seven days, if that is within a year. A limit with a period has none.'}
-        missing: {type: integer, description: 'By how much the limit has to grow to last until the end of the campaign, at that pace. Absent if it lasts, or if the end is too far away to say.'}
-        too_early: {type: boolean, description: 'It was used too seldom, or for too short a time, to know a pace: there is no empty_at and no missing.'}
-        former_discount: {type: boolean, description: 'The pace is that of a former discount, from which the cost of this one cannot be told. Another percentage or amount alone is reckoned with.'}
+        used_up: {type: boolean, description: 'Whether the remainder is too small for one use. If so, `empty_at` is omitted.'}
+        all_reserved: {type: boolean, description: 'Whether reservations leave too little for one use, although the limit is not used up.'}
+        codes_closed: {type: integer, description: 'Expired or disabled codes with remaining uses. Those uses are excluded from the limit, which can therefore be 0.'}
+        refuses: {type: boolean, description: 'Whether this limit caused the `limit_refuses` attention status.'}
+        empty_at: {type: string, format: date-time, description: 'When the limit will run out at the rate of the last seven days. Omitted for periodic limits, or if more than a year away.'}
+        missing: {type: integer, description: 'The increase needed to last until the campaign expires at the current rate. Omitted if the limit is sufficient or the expiration date is too distant.'}
+        too_early: {type: boolean, description: 'Whether there is too little usage data for a forecast. If so, `empty_at` and `missing` are omitted.'}
+        former_discount: {type: boolean, description: 'Whether the rate reflects a previous discount that cannot predict the cost of the current one. Forecasts do adjust for a changed percentage or amount.'}
     WeekOverview:
-      description: 'WeekOverview is this week of a project beside the last one, from maintained counters.'
+      description: Precomputed project totals for this week and last week.
       type: object
       required: [as_of, currency, days, last_week, object, this_week, time_zone]
       properties:
@@ -9916,30 +9997,30 @@ components:
         this_week: {$ref: '#/components/schemas/WeekSums'}
         last_week: {$ref: '#/components/schemas/WeekSums'}
         days: {type: array, items: {$ref: '#/components/schemas/WeekDay'}, description: 'The seven days of this week.'}
-        refusals_incomplete: {type: boolean, description: 'A node did not answer, or refusals had too many reasons to be counted.'}
+        refusals_incomplete: {type: boolean, description: 'Whether decline counts are incomplete because a node did not respond or there were too many distinct reasons.'}
         as_of: {type: string, format: date-time}
     WeekSums:
-      description: 'WeekSums are counts, and sums in minor units, as a report has them: what was given back is not taken off.'
+      description: Counts and totals in minor units. As in reports, refunds are not deducted.
       type: object
       required: [discount_amount, from, order_amount, redeemed_count, refused_count, until]
       properties:
         from: {type: string, format: date-time}
-        until: {type: string, format: date-time, description: 'The first instant that is not counted.'}
+        until: {type: string, format: date-time, description: 'The end of the period, exclusive.'}
         redeemed_count: {type: integer}
         discount_amount: {type: integer}
-        order_amount: {type: integer, description: 'What the orders cost before discounts.'}
-        refused_count: {type: integer, description: 'Refused redemptions and validations.'}
+        order_amount: {type: integer, description: 'The total order amount before discounts.'}
+        refused_count: {type: integer, description: 'The number of declined redemptions and validations.'}
     WeekDay:
-      description: 'WeekDay has the redemptions of a day, and of the day a week before it.'
+      description: Redemption counts for a day and for the same day a week earlier.
       type: object
       required: [date, last_week]
       properties:
         date: {type: string, format: date}
-        this_week: {type: integer, description: 'Missing for a day that has not begun.'}
-        last_week: {type: integer, description: 'Of the whole day.'}
-        last_week_so_far: {type: integer, description: 'For today: until the same minute.'}
+        this_week: {type: integer, description: 'The count this week. Omitted for future days.'}
+        last_week: {type: integer, description: 'The count for the full day last week.'}
+        last_week_so_far: {type: integer, description: 'For today, last week''s count up to the same minute.'}
     CampaignReport:
-      description: 'CampaignReport is the answer of GET /v1/campaigns/{id}/report, from maintained counters. Amounts are in minor units of the project''s currency.'
+      description: 'Precomputed daily statistics for a campaign. Amounts are in minor units of the project''s currency.'
       type: object
       required: [as_of, campaign_id, currency, days, from, object, refusals_since, time_zone, to, total]
       properties:
@@ -9949,56 +10030,56 @@ components:
         to: {type: string, format: date}
         time_zone: {type: string}
         currency: {type: string}
-        gift_currency: {type: string, description: 'That of gift_amount and gift_returned_amount, where the campaign''s cards have another one than the project.'}
-        other_gift_amounts: {type: array, items: {$ref: '#/components/schemas/CurrencyAmount'}, description: 'What cards in a third currency paid in all these days, less what was given back. They are in no other field.'}
-        days: {type: array, items: {$ref: '#/components/schemas/ReportDay'}, description: 'All days, also those on which nothing happened.'}
+        gift_currency: {type: string, description: 'The currency of `gift_amount` and `gift_returned_amount`, if the campaign''s cards differ from the project''s currency.'}
+        other_gift_amounts: {type: array, items: {$ref: '#/components/schemas/CurrencyAmount'}, description: 'Payments by cards in any other currency over the period, net of refunds. Not included in other fields.'}
+        days: {type: array, items: {$ref: '#/components/schemas/ReportDay'}, description: 'One entry per day, including days without activity.'}
         total: {$ref: '#/components/schemas/ReportSums'}
-        refusals_since: {type: string, format: date-time, description: 'The earliest instant of which all refusals are counted still.'}
-        missing_nodes: {type: array, items: {type: string}, description: 'Nodes that did not answer: what they refused is not counted.'}
+        refusals_since: {type: string, format: date-time, description: 'The earliest time for which decline counts are complete.'}
+        missing_nodes: {type: array, items: {type: string}, description: 'Nodes that did not respond. Their declines are not included.'}
         as_of: {type: string, format: date-time}
     ReportDay:
-      description: ReportDay is one day.
+      description: The totals for one day.
       type: object
       required: [date, discount_amount, discount_returned_amount, gift_amount, gift_returned_amount, handed_out_count, issued_count, order_amount, order_returned_amount, redeemed_count, refused_count, rolled_back_count]
       properties:
         date: {type: string, format: date}
-        issued_count: {type: integer, description: 'Codes that were made.'}
-        handed_out_count: {type: integer, description: 'Codes that were published to a customer.'}
+        issued_count: {type: integer, description: 'The number of codes created.'}
+        handed_out_count: {type: integer, description: 'The number of codes assigned to customers.'}
         redeemed_count: {type: integer}
-        rolled_back_count: {type: integer, description: 'Redemptions of any day that were wholly given back.'}
-        refused_count: {type: integer, description: 'Refused redemptions and validations.'}
-        discount_amount: {type: integer, description: 'What was taken off orders.'}
-        discount_returned_amount: {type: integer, description: 'What of it was given back, on the day on which that happened.'}
-        gift_amount: {type: integer, description: 'What gift cards paid.'}
+        rolled_back_count: {type: integer, description: 'The number of redemptions fully rolled back, regardless of when they were made.'}
+        refused_count: {type: integer, description: 'The number of declined redemptions and validations.'}
+        discount_amount: {type: integer, description: 'The total discount granted.'}
+        discount_returned_amount: {type: integer, description: 'The total discount reversed, counted on the day of the reversal.'}
+        gift_amount: {type: integer, description: 'The total paid with gift cards.'}
         gift_returned_amount: {type: integer}
-        order_amount: {type: integer, description: 'What the orders cost before discounts.'}
-        order_returned_amount: {type: integer, description: 'Of orders on which nothing of the campaign is left.'}
+        order_amount: {type: integer, description: 'The total order amount before discounts.'}
+        order_returned_amount: {type: integer, description: 'The total amount of orders whose redemptions in this campaign were all reversed.'}
     ReportSums:
-      description: 'ReportSums are counts, and sums in minor units. What was given back is in none of the other fields.'
+      description: Counts and totals in minor units. Refunds are reported separately and do not affect other fields.
       type: object
       required: [discount_amount, discount_returned_amount, gift_amount, gift_returned_amount, handed_out_count, issued_count, order_amount, order_returned_amount, redeemed_count, refused_count, rolled_back_count]
       properties:
-        issued_count: {type: integer, description: 'Codes that were made.'}
-        handed_out_count: {type: integer, description: 'Codes that were published to a customer.'}
+        issued_count: {type: integer, description: 'The number of codes created.'}
+        handed_out_count: {type: integer, description: 'The number of codes assigned to customers.'}
         redeemed_count: {type: integer}
-        rolled_back_count: {type: integer, description: 'Redemptions of any day that were wholly given back.'}
-        refused_count: {type: integer, description: 'Refused redemptions and validations.'}
-        discount_amount: {type: integer, description: 'What was taken off orders.'}
-        discount_returned_amount: {type: integer, description: 'What of it was given back, on the day on which that happened.'}
-        gift_amount: {type: integer, description: 'What gift cards paid.'}
+        rolled_back_count: {type: integer, description: 'The number of redemptions fully rolled back, regardless of when they were made.'}
+        refused_count: {type: integer, description: 'The number of declined redemptions and validations.'}
+        discount_amount: {type: integer, description: 'The total discount granted.'}
+        discount_returned_amount: {type: integer, description: 'The total discount reversed, counted on the day of the reversal.'}
+        gift_amount: {type: integer, description: 'The total paid with gift cards.'}
         gift_returned_amount: {type: integer}
-        order_amount: {type: integer, description: 'What the orders cost before discounts.'}
-        order_returned_amount: {type: integer, description: 'Of orders on which nothing of the campaign is left.'}
+        order_amount: {type: integer, description: 'The total order amount before discounts.'}
+        order_returned_amount: {type: integer, description: 'The total amount of orders whose redemptions in this campaign were all reversed.'}
     PreflightRequest:
-      description: PreflightRequest is the body of POST /v1/campaigns/{id}/preflight.
+      description: 'Request body of `POST /v1/campaigns/{id}/preflight`.'
       type: object
       properties:
-        vouchers_count: {type: integer, minimum: 0, description: 'How many codes the campaign is going to have; absent means those that it has.'}
-        changes: {$ref: '#/components/schemas/CampaignUpdate', description: 'An update that was not sent yet.'}
-        orders: {type: array, maxItems: 5, items: {$ref: '#/components/schemas/Order'}, description: 'The carts to try; absent means some of those that were redeemed on lately.'}
-        first_order: {type: boolean, description: 'Whether the carts are the first order of their customer. Absent leaves that open, like all else that rules ask of her.'}
+        vouchers_count: {type: integer, minimum: 0, description: 'The planned number of codes. Defaults to the current number.'}
+        changes: {$ref: '#/components/schemas/CampaignUpdate', description: 'A proposed update to preview.'}
+        orders: {type: array, maxItems: 5, items: {$ref: '#/components/schemas/Order'}, description: 'The carts to test. Defaults to a sample of recently redeemed orders.'}
+        first_order: {type: boolean, description: 'Whether each cart is the customer''s first order. If omitted, this is left undetermined, like other customer conditions.'}
     Preflight:
-      description: Preflight says what would come of a campaign, or of a change of one. Of a running one, uses and budget say how long its limits would last.
+      description: 'The projected effect of a campaign or an update. For a running campaign, `uses` and `budget` forecast how long its limits will last.'
       type: object
       required: [as_of, campaign_id, carts, codes, cost, object, time_zone]
       properties:
@@ -10008,61 +10089,61 @@ components:
         codes: {$ref: '#/components/schemas/PreflightCodes'}
         start_date: {type: string, format: date-time}
         expiration_date: {type: string, format: date-time}
-        time_zone: {type: string, description: 'Of the project.'}
+        time_zone: {type: string, description: 'The project''s time zone.'}
         carts: {type: array, items: {$ref: '#/components/schemas/PreflightCart'}}
         uses: {$ref: '#/components/schemas/Allowance'}
         budget: {$ref: '#/components/schemas/Allowance'}
         as_of: {type: string, format: date-time}
     PreflightCost:
-      description: 'PreflightCost is the most that a campaign can cost, in minor units. What is absent has no bound.'
+      description: The maximum cost of a campaign, in minor units. Omitted values are unlimited.
       type: object
       required: [currency, spent_amount]
       properties:
         currency: {type: string}
         most_amount: {type: integer}
-        bound: {type: string, enum: [budget, uses], description: 'What keeps it at that.'}
+        bound: {type: string, enum: [budget, uses], description: 'The constraint that determines the maximum.'}
         uses_count: {type: integer}
-        each_amount: {type: integer, description: 'The most that one use takes off, or what is on a card.'}
-        spent_amount: {type: integer, description: 'What was given away already.'}
+        each_amount: {type: integer, description: 'The maximum discount per use, or the value of one card.'}
+        spent_amount: {type: integer, description: 'The amount spent so far.'}
     PreflightCodes:
-      description: PreflightCodes are the codes of a campaign.
+      description: 'Statistics for a campaign''s codes.'
       type: object
       required: [count, held_count]
       properties:
         count: {type: integer}
-        held_count: {type: integer, description: 'Codes that somebody has.'}
-        guesses_per_hit: {type: integer, description: 'How many texts of the campaign''s pattern somebody has to try to find a code, on average.'}
-        warning: {type: string, description: 'The codes are short for their number.'}
+        held_count: {type: integer, description: 'The number of assigned codes.'}
+        guesses_per_hit: {type: integer, description: 'The average number of guesses needed to find a code, given the campaign''s pattern.'}
+        warning: {type: string, description: 'A warning that the codes are too short for their number, and so easier to guess.'}
     PreflightCart:
-      description: PreflightCart is what the campaign does to one order.
+      description: The effect of the campaign on one order.
       type: object
       required: [amount, discount_amount, items_count, meets]
       properties:
         amount: {type: integer}
         items_count: {type: integer}
         discount_amount: {type: integer}
-        key: {type: string, description: 'The error key that says why nothing is taken off.'}
-        meets: {type: array, items: {$ref: '#/components/schemas/PreflightMeeting'}, description: 'Offers that apply to the order too, the best first.'}
+        key: {type: string, description: 'The error key, if no discount applies.'}
+        meets: {type: array, items: {$ref: '#/components/schemas/PreflightMeeting'}, description: 'Other offers that apply to the order, best first.'}
         lines: {type: array, items: {$ref: '#/components/schemas/PreflightLine'}}
         lacks: {$ref: '#/components/schemas/Lacks'}
     PreflightLine:
-      description: PreflightLine is something in a cart.
+      description: A line item in a cart.
       type: object
       required: [name, quantity]
       properties:
         name: {type: string}
         quantity: {type: integer}
     PreflightMeeting:
-      description: PreflightMeeting is another offer for the same order.
+      description: Another offer for the same order.
       type: object
       required: [campaign_id, discount_amount, name]
       properties:
         campaign_id: {type: string}
         name: {type: string}
-        discount_amount: {type: integer, description: 'What it takes off alone.'}
-        together_amount: {type: integer, description: 'What both take off; absent where only one can be used.'}
+        discount_amount: {type: integer, description: 'The other offer''s discount on its own.'}
+        together_amount: {type: integer, description: 'The combined discount. Omitted if the offers cannot be combined.'}
     CampaignVoucherCounts:
-      description: 'CampaignVoucherCounts counts the codes of a campaign.'
+      description: Code counts for a campaign.
       type: object
       required: [deleted, disabled, total]
       properties:
@@ -10070,7 +10151,7 @@ components:
         deleted: {type: integer}
         disabled: {type: integer}
     CampaignRedemptionCount:
-      description: 'CampaignRedemptionCount counts and sums its redemptions, in minor units.'
+      description: Redemption counts for a campaign, and totals in minor units.
       type: object
       required: [total_discount_amount, total_gift_amount, total_order_amount, total_rolled_back, total_succeeded]
       properties:
@@ -10079,19 +10160,19 @@ components:
         total_discount_amount: {type: integer}
         total_gift_amount: {type: integer}
         total_order_amount: {type: integer}
-        other_gift_amounts: {type: array, items: {$ref: '#/components/schemas/CurrencyAmount'}, description: 'An addition to the Voucherify API. What cards in another currency than the campaign''s paid; total_gift_amount is in that.'}
-        other_currencies_count: {type: integer, description: 'An addition to the Voucherify API. How many orders are in another currency than the project''s: their amounts are in no sum.'}
-        total_locked: {type: integer, description: 'An addition to the Voucherify API. Uses that sessions have reserved, in none of the sums.'}
-        total_locked_gift_amount: {type: integer, description: 'An addition to the Voucherify API. Credits that they have.'}
-        total_redeemed_points: {type: integer, description: 'An addition to the Voucherify API. Of a loyalty program: the points that were spent, less those that came back.'}
-        total_locked_points: {type: integer, description: 'An addition to the Voucherify API. Of a loyalty program: the points that sessions have reserved.'}
+        other_gift_amounts: {type: array, items: {$ref: '#/components/schemas/CurrencyAmount'}, description: 'Payments by cards in other currencies. `total_gift_amount` covers only the campaign''s currency. *Scrip extension.*'}
+        other_currencies_count: {type: integer, description: 'The number of orders outside the project''s currency. Their amounts are excluded from the totals. *Scrip extension.*'}
+        total_locked: {type: integer, description: 'The number of reserved uses, which are excluded from the totals. *Scrip extension.*'}
+        total_locked_gift_amount: {type: integer, description: 'The total reserved on gift cards. *Scrip extension.*'}
+        total_redeemed_points: {type: integer, description: 'For loyalty programs, the points spent, net of refunds. *Scrip extension.*'}
+        total_locked_points: {type: integer, description: 'For loyalty programs, the points reserved. *Scrip extension.*'}
     Customer:
-      description: 'A customer as every answer shows it.'
+      description: A customer.
       type: object
       required: [address, assets, created_at, id, loyalty, metadata, object, referrals]
       properties:
         id: {type: string}
-        merged_ids: {type: array, items: {type: string}, description: 'Ids of customers who were merged into this one; they lead here. An addition to the Voucherify API.'}
+        merged_ids: {type: array, items: {type: string}, description: 'The IDs of merged customers, which now resolve to this one. *Scrip extension.*'}
         source_id: {type: string}
         name: {type: string}
         description: {type: string}
@@ -10106,20 +10187,20 @@ components:
         referrals: {$ref: '#/components/schemas/CustomerReferrals'}
         assets: {$ref: '#/components/schemas/CustomerAssets'}
         system_metadata: {type: object, description: 'Always empty.'}
-        deleted: {type: boolean, description: 'An addition to the Voucherify API. A retry is answered with the first outcome, and the customer was deleted since.'}
+        deleted: {type: boolean, description: 'Set in a replayed response if the customer has since been deleted. *Scrip extension.*'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: customer}
     CustomerSummary:
-      description: 'CustomerSummary counts what a customer did.'
+      description: 'A customer''s activity totals.'
       type: object
       required: [orders, redemptions]
       properties:
-        as_of: {type: string, format: date-time, description: 'An addition to the Voucherify API. The instant up to which everything is counted.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the totals are complete. *Scrip extension.*'}
         redemptions: {$ref: '#/components/schemas/CustomerRedemptions'}
         orders: {$ref: '#/components/schemas/CustomerOrders'}
     CustomerRedemptions:
-      description: 'CustomerRedemptions counts a customer''s redemptions. Refusals leave no record of their own, so the failed ones are 0.'
+      description: 'A customer''s redemption counts. Declines are not stored, so failure counts are 0.'
       type: object
       required: [gift, loyalty_card, total_failed, total_redeemed, total_rollback_failed, total_rollback_succeeded, total_rolled_back, total_succeeded]
       properties:
@@ -10132,42 +10213,42 @@ components:
         gift: {$ref: '#/components/schemas/CustomerGift'}
         loyalty_card: {$ref: '#/components/schemas/CustomerLoyaltyCard'}
     CustomerLoyaltyCard:
-      description: 'CustomerLoyaltyCard sums the points of a customer''s cards.'
+      description: 'Point totals across a customer''s cards.'
       type: object
       required: [points_to_go, redeemed_points]
       properties:
         redeemed_points: {type: integer}
         points_to_go: {type: integer}
     CustomerReferrals:
-      description: 'CustomerReferrals are the campaigns in which somebody referred the customer.'
+      description: The campaigns in which the customer was referred.
       type: object
       required: [campaigns, total]
       properties:
         total: {type: integer}
         campaigns: {type: array, items: {type: object}}
     CustomerAssets:
-      description: 'CustomerAssets has the address of a page for the customer. There is none, so it is empty.'
+      description: A placeholder for a customer page URL. Always empty.
       type: object
       required: [cockpit_url]
       properties:
         cockpit_url: {type: string}
     CustomerGift:
-      description: 'CustomerGift sums a customer''s gift cards, in minor units of the project''s currency.'
+      description: 'A customer''s gift card totals, in minor units of the project''s currency.'
       type: object
       required: [amount_to_go, redeemed_amount]
       properties:
         redeemed_amount: {type: integer}
         amount_to_go: {type: integer}
-        other_currencies: {type: array, items: {$ref: '#/components/schemas/CurrencyAmount'}, description: 'An addition to the Voucherify API. What cards in other currencies paid.'}
+        other_currencies: {type: array, items: {$ref: '#/components/schemas/CurrencyAmount'}, description: 'Payments by cards in other currencies. *Scrip extension.*'}
     CurrencyAmount:
-      description: 'CurrencyAmount is a sum in one currency, in minor units.'
+      description: An amount in one currency, in minor units.
       type: object
       required: [currency, redeemed_amount]
       properties:
         currency: {type: string}
         redeemed_amount: {type: integer}
     CustomerOrders:
-      description: 'CustomerOrders sums the orders on which a customer redeemed something: each once, however many codes it had, and for as long as not everything was given back. Amounts are of those in the project''s currency, and so is the average.'
+      description: 'Totals for a customer''s orders with redemptions. Each order counts once, until it is fully reversed. Amounts and the average cover only orders in the project''s currency.'
       type: object
       required: [average_amount, last_order_amount, total_amount, total_count]
       properties:
@@ -10176,30 +10257,30 @@ components:
         average_amount: {type: integer}
         last_order_amount: {type: integer}
         last_order_date: {type: string, format: date-time}
-        other_currencies_count: {type: integer, description: 'An addition to the Voucherify API. How many of total_count are in other currencies.'}
+        other_currencies_count: {type: integer, description: 'The number of orders in `total_count` that use other currencies. *Scrip extension.*'}
     CustomerLoyalty:
-      description: 'CustomerLoyalty has the points that are left on all loyalty cards of a customer.'
+      description: 'The points balance across a customer''s loyalty cards.'
       type: object
       required: [campaigns, points, referred_customers]
       properties:
         points: {type: integer}
-        referred_customers: {type: integer, description: 'Required by clients, and 0.'}
-        campaigns: {type: object, additionalProperties: {$ref: '#/components/schemas/ProgramPoints'}, description: 'By the names of her programs.'}
+        referred_customers: {type: integer, description: 'Always 0. Included for SDK compatibility.'}
+        campaigns: {type: object, additionalProperties: {$ref: '#/components/schemas/ProgramPoints'}, description: 'Balances, keyed by program name.'}
     ProgramPoints:
-      description: 'ProgramPoints is where a customer stands in a loyalty program.'
+      description: 'A customer''s status in a loyalty program.'
       type: object
       required: [points]
       properties:
         points: {type: integer}
-        loyalty_tier: {type: string, description: 'The id of her tier.'}
+        loyalty_tier: {type: string, description: 'The ID of the customer''s tier.'}
     CustomerMerge:
-      description: 'CustomerMerge is the body of POST /v1/customers/{id}/merge.'
+      description: 'Request body of `POST /v1/customers/{id}/merge`.'
       type: object
       required: [from]
       properties:
-        from: {type: string, description: 'Id or source_id of the customer who is merged into the other.'}
+        from: {type: string, description: 'The ID or source ID of the customer to merge into this one.'}
     CustomerUpdate:
-      description: 'CustomerUpdate is the body of PUT /v1/customers/{id}. null clears a field.'
+      description: 'Request body of `PUT /v1/customers/{id}`. `null` clears a field.'
       type: object
       properties:
         id: {type: string}
@@ -10213,7 +10294,7 @@ components:
         address: {oneOf: [{$ref: '#/components/schemas/Address'}, {type: 'null'}]}
         metadata: {type: [object, 'null']}
     DiscountCosts:
-      description: 'What discounts have taken off orders on some days, in minor units. What came back counts on the day on which it did.'
+      description: Discount costs over a date range, in minor units. Reversals count on the day they occur.
       type: object
       required: [object, from, to, time_zone, currency, data, total, as_of]
       properties:
@@ -10222,11 +10303,11 @@ components:
         to: {type: string, format: date}
         time_zone: {type: string}
         currency: {type: string}
-        data: {type: array, items: {$ref: '#/components/schemas/CampaignCost'}, description: 'The dearest first. A last row without a campaign has codes that belong to none, and campaigns that were deleted.'}
+        data: {type: array, items: {$ref: '#/components/schemas/CampaignCost'}, description: 'Sorted by cost, highest first. A final row without a campaign covers standalone codes and deleted campaigns.'}
         total: {$ref: '#/components/schemas/DiscountSums'}
         as_of: {type: string, format: date-time}
     CampaignCost:
-      description: 'What the discounts of one campaign have cost.'
+      description: The discount cost of one campaign.
       type: object
       required: [discount_amount, discount_returned_amount, cost_amount]
       properties:
@@ -10236,7 +10317,7 @@ components:
         discount_returned_amount: {type: integer}
         cost_amount: {type: integer}
     DiscountSums:
-      description: 'cost_amount is discount_amount less discount_returned_amount.'
+      description: 'Discount totals, where `cost_amount = discount_amount - discount_returned_amount`.'
       type: object
       required: [discount_amount, discount_returned_amount, cost_amount]
       properties:
@@ -10244,20 +10325,20 @@ components:
         discount_returned_amount: {type: integer}
         cost_amount: {type: integer}
     OrderChanged:
-      description: 'A change of a redeemed order, or a return of its goods. The amounts are those of the answer to it.'
+      description: A change or return on a redeemed order, with the amounts from its original response.
       type: object
       required: [date, redemption_id, difference_due, credits_due, object]
       properties:
         date: {type: string, format: date-time}
-        redemption_id: {type: string, description: 'What the order has redeemed anew, or the return.'}
+        redemption_id: {type: string, description: 'The ID of the new redemption or the return.'}
         difference_due: {type: integer}
         credits_due: {type: integer}
         reason: {type: string}
-        items_before: {type: array, items: {$ref: '#/components/schemas/OrderItem'}, description: 'The lines of the order before the change.'}
-        items: {type: array, items: {$ref: '#/components/schemas/OrderItem'}, description: 'Its lines after the change.'}
+        items_before: {type: array, items: {$ref: '#/components/schemas/OrderItem'}, description: 'The line items before the change.'}
+        items: {type: array, items: {$ref: '#/components/schemas/OrderItem'}, description: 'The line items after the change.'}
         object: {type: string, enum: [order_change, order_return]}
     OrderChangedList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -10267,12 +10348,12 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     CardReplacement:
-      description: 'CardReplacement is the body of POST /v1/vouchers/{code}/replacement.'
+      description: 'Request body of `POST /v1/vouchers/{code}/replacement`.'
       type: object
       properties:
-        reason: {type: string, maxLength: 500, description: 'It stands in the ledgers of both cards.'}
+        reason: {type: string, maxLength: 500, description: 'The reason, recorded in the ledgers of both cards.'}
     EventWhy:
-      description: 'Why something happened to a code. Only its timeline has it, for who may read the ledger or the redemptions.'
+      description: The reason for an event. Included only in voucher timelines, with permission to read the ledger or redemptions.
       type: object
       properties:
         reason: {type: string}
@@ -10280,9 +10361,9 @@ components:
         order_id: {type: string}
         order_source_id: {type: string}
         other_voucher_id: {type: string}
-        return_id: {type: string, description: 'The return that says which goods came back. GET /v1/redemptions/{redemptionId} reads it.'}
+        return_id: {type: string, description: 'The ID of the return. Retrieve its items with `GET /v1/redemptions/{redemptionId}`.'}
     Transaction:
-      description: 'Transaction is an entry of a card''s ledger. Their amounts sum up to the balance.'
+      description: 'An entry in a card''s ledger. The amounts of all entries add up to the balance.'
       type: object
       required: [campaign_id, created_at, details, id, reason, related_transaction_id, source, source_id, type, voucher_id]
       properties:
@@ -10298,7 +10379,7 @@ components:
         created_at: {type: string, format: date-time}
         by: {$ref: '#/components/schemas/Actor'}
     TransactionDetails:
-      description: 'TransactionDetails say what moved the money.'
+      description: The origin of a transaction.
       type: object
       required: [balance]
       properties:
@@ -10307,19 +10388,19 @@ components:
         redemption: {$ref: '#/components/schemas/IDRef'}
         rollback: {$ref: '#/components/schemas/IDRef'}
         earning_rule: {$ref: '#/components/schemas/IDRef', description: 'The rule by which an order earned points.'}
-        branch: {type: string, description: 'An addition to the Voucherify API, on the page of a customer. The name of the branch in which the card has paid.'}
-        reward: {type: string, description: 'An addition to the Voucherify API, on the page of a customer. The name of what points have bought.'}
-        cause: {type: string, enum: [SALE, SALE_CANCELED, GOODWILL, REPLACEMENT], description: 'An addition to the Voucherify API. Why the money on a gift card was changed, where that is known.'}
+        branch: {type: string, description: 'In the customer portal, the name of the store where the card was used. *Scrip extension.*'}
+        reward: {type: string, description: 'In the customer portal, the name of the redeemed reward. *Scrip extension.*'}
+        cause: {type: string, enum: [SALE, SALE_CANCELED, GOODWILL, REPLACEMENT], description: 'The cause of a gift card adjustment, if known. *Scrip extension.*'}
         other_voucher: {$ref: '#/components/schemas/IDRef'}
     TransactionBalance:
-      description: 'TransactionBalance is the change and what stood after it, in minor units or points.'
+      description: The change and the resulting balance, in minor units or points.
       type: object
       required: [amount, balance, object, related_object, total, type]
       properties:
         type: {type: string, enum: [gift_voucher, loyalty_card]}
         total: {type: integer}
         amount: {type: integer}
-        points: {type: integer, description: 'amount once more, as loyalty cards name it.'}
+        points: {type: integer, description: 'Same as `amount`, for loyalty cards.'}
         object: {type: string, const: balance}
         balance: {type: integer}
         operation_type: {type: string}
@@ -10327,176 +10408,176 @@ components:
         debt: {type: integer, description: 'The debt of the card after this entry. A credit to a card with debt is followed by an entry that repays it.'}
         debt_change: {type: integer, description: 'How much debt this entry added. Negative for a repayment.'}
     OrderRef:
-      description: 'OrderRef points at an order.'
+      description: A reference to an order.
       type: object
       required: [id, source_id]
       properties:
         id: {type: string}
         source_id: {type: [string, 'null']}
     IDRef:
-      description: 'IDRef points at something by its id.'
+      description: A reference to an object by ID.
       type: object
       required: [id]
       properties:
         id: {type: string}
     Accepted:
-      description: 'Accepted is the 202 answer of a request that became a job.'
+      description: The 202 response to a request that starts a job.
       type: object
       required: [async_action_id]
       properties:
         async_action_id: {type: string}
-        replayed: {type: boolean, description: 'An addition to the Voucherify API. The request had been accepted before, and the job is that one.'}
-        warning: {type: string, description: 'An addition to the Voucherify API. The codes are short for their number.'}
-        metadata_columns: {type: array, items: {type: string}, description: 'An addition: the columns of an imported CSV file that are kept as metadata.'}
-        questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'An addition: what is open about an imported file.'}
-        notes: {type: array, items: {type: string}, description: 'An addition: how an imported file was read, where that is not plain.'}
-        campaigns: {type: array, items: {$ref: '#/components/schemas/CampaignMade'}, description: 'An addition: the campaigns that an import has made for its codes.'}
+        replayed: {type: boolean, description: 'Whether the request was already accepted. If so, the original job is returned. *Scrip extension.*'}
+        warning: {type: string, description: 'A warning that the codes are too short for their number, and so easier to guess. *Scrip extension.*'}
+        metadata_columns: {type: array, items: {type: string}, description: 'The CSV columns that are stored as metadata. *Scrip extension.*'}
+        questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'Unanswered questions about the file. *Scrip extension.*'}
+        notes: {type: array, items: {type: string}, description: 'Notes on how ambiguous parts of the file were interpreted. *Scrip extension.*'}
+        campaigns: {type: array, items: {$ref: '#/components/schemas/CampaignMade'}, description: 'The campaigns that the import created. *Scrip extension.*'}
     CampaignMade:
-      description: 'CampaignMade names a new campaign.'
+      description: A newly created campaign.
       type: object
       required: [id, name]
       properties:
         id: {type: string}
         name: {type: string}
     ImportReport:
-      description: 'ImportReport says how a file is understood and what would come of it.'
+      description: A preview of how a file would be interpreted and imported.
       type: object
       required: [codes_count, columns, first, format, metadata_columns, money, notes, object, points, refused, rejected_count, rejects, rows_count, unlimited_count, uses_left]
       properties:
         object: {type: string, enum: [import_report]}
         format: {type: string, enum: [csv, json]}
-        from: {type: string, description: 'The program that wrote the file.'}
-        notes: {type: array, items: {type: string}, description: 'How the file was read: its encoding, what was left out, the unit of its money.'}
+        from: {type: string, description: 'The system that exported the file.'}
+        notes: {type: array, items: {type: string}, description: 'Notes on the file''s encoding, skipped content and amount unit.'}
         columns: {type: array, items: {$ref: '#/components/schemas/ImportColumn'}}
         metadata_columns: {type: array, items: {type: string}}
         rows_count: {type: integer}
-        codes_count: {type: integer, description: 'How many of the rows would become codes.'}
-        uses_left: {type: integer, description: 'How often all codes together could be redeemed, apart from those without a limit.'}
-        unlimited_count: {type: integer, description: 'Codes without a limit.'}
-        points: {type: integer, description: 'On all loyalty cards.'}
+        codes_count: {type: integer, description: 'The number of codes that would be created.'}
+        uses_left: {type: integer, description: 'The total remaining uses, excluding unlimited codes.'}
+        unlimited_count: {type: integer, description: 'The number of codes without a usage limit.'}
+        points: {type: integer, description: 'The total points on all loyalty cards.'}
         money: {type: array, items: {$ref: '#/components/schemas/ImportMoney'}}
-        campaigns: {type: array, items: {$ref: '#/components/schemas/ImportCampaign'}, description: 'Where the codes go; absent for codes that stand alone.'}
-        first: {type: array, items: {$ref: '#/components/schemas/VoucherCreate'}, description: 'The first rows as they will be.'}
-        objects: {type: array, items: {type: object}, description: 'The same of a file of customers, products, SKUs or orders.'}
-        questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'What could change what the codes are worth, and nobody has answered.'}
-        answered: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'What the request, or an earlier one, has answered.'}
-        inactive_count: {type: integer, description: 'How many of the codes are switched off.'}
-        review: {type: array, items: {$ref: '#/components/schemas/ImportRow'}, description: 'The first 100 rows of a table of codes that have a remark or a correction, or would be rejected.'}
+        campaigns: {type: array, items: {$ref: '#/components/schemas/ImportCampaign'}, description: 'The destination campaigns. Omitted for standalone codes.'}
+        first: {type: array, items: {$ref: '#/components/schemas/VoucherCreate'}, description: 'A preview of the first codes.'}
+        objects: {type: array, items: {type: object}, description: 'A preview of the first customers, products, SKUs or orders.'}
+        questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'Unanswered questions that could affect the value of the codes.'}
+        answered: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'Questions answered in this or an earlier request.'}
+        inactive_count: {type: integer, description: 'The number of disabled codes.'}
+        review: {type: array, items: {$ref: '#/components/schemas/ImportRow'}, description: 'The first 100 code rows that have a warning or correction, or would be rejected.'}
         differing: {$ref: '#/components/schemas/ImportDiffering'}
-        losses: {type: array, items: {$ref: '#/components/schemas/ImportLoss'}, description: 'Each column that codes of a table would come without, unless `skip` leaves these codes out.'}
+        losses: {type: array, items: {$ref: '#/components/schemas/ImportLoss'}, description: 'The columns whose conditions would be lost, unless `skip` excludes the affected codes.'}
         rejected_count: {type: integer}
-        rejects: {type: array, items: {$ref: '#/components/schemas/ImportReject'}, description: 'Each kind of row that would not become a code, the most frequent first.'}
-        refused: {type: array, items: {type: string}, description: 'Why nothing of the file would be imported, and what to say or to change. Empty for a file that would be.'}
+        rejects: {type: array, items: {$ref: '#/components/schemas/ImportReject'}, description: 'Rejected rows grouped by reason, most frequent first.'}
+        refused: {type: array, items: {type: string}, description: 'The reason the whole file would be rejected, and how to fix it. Empty if the file is accepted.'}
     ImportRow:
-      description: 'ImportRow is a row that somebody may want to correct.'
+      description: A row that may need correction.
       type: object
       required: [line]
       properties:
         line: {type: integer}
         code: {type: string}
-        doubt: {type: string, description: 'Why the code may be worth something else than the list means.'}
-        loses: {type: array, items: {$ref: '#/components/schemas/ImportLost'}, description: 'All that its code would come without.'}
+        doubt: {type: string, description: 'Explains why the code''s value may differ from what the file intends.'}
+        loses: {type: array, items: {$ref: '#/components/schemas/ImportLost'}, description: 'The conditions that the code would lose.'}
         remark: {type: string}
-        rejected: {type: string, description: 'Why it would not become a code.'}
+        rejected: {type: string, description: 'The reason the row would be rejected.'}
         as: {$ref: '#/components/schemas/VoucherCreate'}
-        money: {type: string, description: 'What the card has left, or the discount takes off: 12.50 EUR.'}
-        least: {type: string, description: 'The least that an order must cost.'}
-        most: {type: string, description: 'The most that the discount takes off.'}
+        money: {type: string, description: 'The card balance or discount, such as `12.50 EUR`.'}
+        least: {type: string, description: 'The minimum order amount.'}
+        most: {type: string, description: 'The maximum discount.'}
         first_order: {type: boolean}
-        with: {type: array, items: {type: string}, description: 'Products of which an order must have one.'}
-        without: {type: array, items: {type: string}, description: 'Products and collections that an order must not have.'}
-        only: {type: array, items: {type: string}, description: 'Those that must have each item of an order.'}
-        segments: {type: array, items: {type: string}, description: 'Those of which a customer must be in one.'}
-        except: {type: array, items: {type: string}, description: 'Products and collections that the discount is not for.'}
-        first_day: {type: string, description: 'In the time zone of its campaign or project: 2027-01-31.'}
+        with: {type: array, items: {type: string}, description: 'The order must contain at least one of these products.'}
+        without: {type: array, items: {type: string}, description: 'The order must not contain these products or collections.'}
+        only: {type: array, items: {type: string}, description: 'Every item in the order must belong to these products or collections.'}
+        segments: {type: array, items: {type: string}, description: 'The customer must belong to at least one of these segments.'}
+        except: {type: array, items: {type: string}, description: 'Products and collections excluded from the discount.'}
+        first_day: {type: string, description: 'The first valid day in the campaign''s or project''s time zone, such as `2027-01-31`.'}
         last_day: {type: string}
     ImportQuestion:
-      description: 'ImportQuestion asks what a list does not tell, and what could change what its codes are worth.'
+      description: An ambiguity in a file that could affect the value of its codes.
       type: object
       required: [answers, id, kind, text]
       properties:
-        id: {type: string, description: 'Four digits. They follow from the column and the answers, and stay when the counts change.'}
+        id: {type: string, description: 'A four-digit ID derived from the column and the choices. It does not depend on row counts.'}
         kind: {type: string, enum: [column, worth, secret, state, filled, person, day, number, limit, type, remarks, common, amounts, dates, balance, twice, gives, kind, zero, limited, minus]}
         column: {type: string}
         text: {type: string}
-        values: {type: array, items: {$ref: '#/components/schemas/ImportValue'}, description: 'All that the column has, or some samples. Those of a secret are never told.'}
+        values: {type: array, items: {$ref: '#/components/schemas/ImportValue'}, description: 'The column''s values, or a sample. Secrets are never included.'}
         answers: {type: array, items: {$ref: '#/components/schemas/ImportChoice'}}
-        answer: {type: string, description: 'The one that was given, as the parameter answers takes it.'}
-        stops: {type: boolean, description: 'While it is open, it stops an import in a project with questions_stop_imports.'}
-        remembered: {type: boolean, description: 'It was given with an earlier list.'}
-        digits: {type: integer, description: 'How many the cells of a secret have, if they are numbers of one length.'}
-        supposes: {type: string, description: 'The first amount of the list, where the sums of the answers suppose that it is on a gift card.'}
-        rows: {type: integer, description: 'How many codes it concerns, where values has the first of them.'}
-        more: {type: array, items: {$ref: '#/components/schemas/ImportChoice'}, description: 'The other meanings that the column can be given. One that is chosen stands in answers.'}
+        answer: {type: string, description: 'The chosen answer, in the format of the `answers` parameter.'}
+        stops: {type: boolean, description: 'Whether the question blocks the import until answered, in projects with `questions_stop_imports`.'}
+        remembered: {type: boolean, description: 'Whether the answer was saved from an earlier import.'}
+        digits: {type: integer, description: 'The number of digits in a secret column, if all values are numbers of the same length.'}
+        supposes: {type: string, description: 'The first amount in the file, if the totals of the choices assume that it is a gift card balance.'}
+        rows: {type: integer, description: 'The number of affected codes, if `values` lists only the first of them.'}
+        more: {type: array, items: {$ref: '#/components/schemas/ImportChoice'}, description: 'Other possible meanings of the column. Once chosen, a meaning appears in `answers`.'}
     ImportValue:
-      description: 'ImportValue is what stands in some rows of a column; an empty text is nothing.'
+      description: A value found in a column. An empty string represents empty cells.
       type: object
       required: [rows, value]
       properties:
         value: {type: string}
         rows: {type: integer}
-        line: {type: integer, description: 'Of the first of them.'}
-        code: {type: string, description: 'Of that row, where single rows are shown.'}
-        new: {type: boolean, description: 'The answer that is remembered does not cover it.'}
+        line: {type: integer, description: 'The first line with this value.'}
+        code: {type: string, description: 'The code on that line, if individual rows are shown.'}
+        new: {type: boolean, description: 'Whether the saved answer does not cover this value.'}
     ImportChoice:
-      description: 'ImportChoice is an answer that can be given.'
+      description: A possible answer to an import question.
       type: object
       required: [id, means, text]
       properties:
-        id: {type: string, description: 'A letter.'}
+        id: {type: string, description: 'The letter that identifies the choice.'}
         text: {type: string}
-        means: {type: string, description: 'note, nothing, pin, values, filled, empty, skip, addressed, percent_off, amount_off, card, discount, free_shipping, once, unlimited, ask, a unit of money, an order of dates, or the name of a column in the docs.'}
-        column: {type: string, description: 'The column that it chooses.'}
-        value: {type: string, description: 'The value that it chooses, or what the sample is by it.'}
+        means: {type: string, description: 'The meaning of the choice: `note`, `nothing`, `pin`, `values`, `filled`, `empty`, `skip`, `addressed`, `percent_off`, `amount_off`, `fixed_price`, `card`, `discount`, `free_shipping`, `once`, `unlimited`, `ask`, an amount unit, a date order, or a column name from `docs/reference/import-formats.md`.'}
+        column: {type: string, description: 'The column that this choice selects.'}
+        value: {type: string, description: 'The value that this choice selects, or its interpretation of the sample.'}
         samples: {type: array, items: {type: string}}
-        several: {type: boolean, description: 'It can be given together with others that say so.'}
-        rows: {type: integer, description: 'Those whose codes work by it.'}
-        money: {type: string, description: 'What is left on their gift cards, where that is known.'}
-        spendable: {type: array, items: {type: string}, description: 'What all gift cards of the list could pay by it and the answers so far; one sum for each unit while that of money is open. A dry run of a short list tells it, where the answers differ in that.'}
-        units: {type: array, items: {$ref: '#/components/schemas/ImportUnit'}, description: 'For each of two sums, the answer about the unit of money by which it holds.'}
+        several: {type: boolean, description: 'Whether the choice can be combined with others that have `several` set.'}
+        rows: {type: integer, description: 'The rows whose codes are usable with this choice.'}
+        money: {type: string, description: 'The remaining gift card balance of those rows, if known.'}
+        spendable: {type: array, items: {type: string}, description: 'The total spendable gift card balance, given this choice and the answers so far. Has one total per unit if the amount unit is undecided. Included in dry runs of small files when it differs between choices.'}
+        units: {type: array, items: {$ref: '#/components/schemas/ImportUnit'}, description: 'If there are two totals, the amount unit that each assumes.'}
     ImportUnit:
-      description: 'ImportUnit is an answer to a question that another answer would bring.'
+      description: 'An answer to the follow-up question about the amount unit.'
       type: object
       required: [answer, value]
       properties:
-        answer: {type: string, description: 'As the parameter answers takes it.'}
-        value: {type: string, description: 'What the first amount is by it: 25.00 EUR.'}
+        answer: {type: string, description: 'The answer, in the format of the `answers` parameter.'}
+        value: {type: string, description: 'The first amount in this unit, such as `25.00 EUR`.'}
     Given:
-      description: 'Given is what a shop has taken off an order for one code, in minor units.'
+      description: The discount that a shop granted for one code, in minor units.
       type: object
       required: [amount]
       properties:
         amount: {type: integer, minimum: 0}
-        items: {type: array, maxItems: 500, items: {type: integer, minimum: 0}, description: 'The part of amount for each item of the order, in their order. The rest is off what no item names. Without it amount is shared as a discount is.'}
+        items: {type: array, maxItems: 500, items: {type: integer, minimum: 0}, description: 'The share of `amount` for each line item, in order. Any remainder applies outside the line items. If omitted, `amount` is allocated like a regular discount.'}
     BeyondLimit:
-      description: 'BeyondLimit is what a shop has given for a code, and what could not be redeemed afterwards.'
+      description: 'An over-limit sale: an amount that a shop granted for a code and that could not be redeemed afterward.'
       type: object
       required: [amount, code, created_at, currency, given_amount, id, key, message, object, order_source_id, related_object_type, status, updated_at]
       properties:
         id: {type: string}
         object: {type: string, const: sold_beyond_limit}
         order_source_id: {type: string}
-        has_order: {type: boolean, description: 'For members of the team: an order of that number is known. A refused request makes none.'}
-        code: {type: string, description: 'As the shop has named it: a code, or the id of a promotion tier.'}
+        has_order: {type: boolean, description: 'For console users, whether an order with this number exists. Declined requests do not create orders.'}
+        code: {type: string, description: 'The code or promotion tier ID that the shop sent.'}
         related_object_type: {type: string, enum: [voucher, promotion_tier]}
         currency: {type: string}
-        given_amount: {type: integer, minimum: 0, description: 'All that the shop gave.'}
-        amount: {type: integer, minimum: 0, description: 'The part of it that is no redemption.'}
-        key: {type: string, description: 'Of the refusal, or of why the code was skipped.'}
+        given_amount: {type: integer, minimum: 0, description: 'The total that the shop granted.'}
+        amount: {type: integer, minimum: 0, description: 'The part that could not be redeemed.'}
+        key: {type: string, description: 'The error key, or the reason the code was skipped.'}
         message: {type: string}
         details: {type: string}
-        status: {type: string, enum: [OPEN, DONE], description: 'DONE once somebody has dealt with it.'}
+        status: {type: string, enum: [OPEN, DONE], description: '`DONE` once the entry is resolved.'}
         sold_at: {type: string, format: date-time}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
     BeyondLimitUpdate:
-      description: 'BeyondLimitUpdate is the body of PUT /v1/sold-beyond-limit/{entryId}.'
+      description: 'Request body of `PUT /v1/sold-beyond-limit/{entryId}`.'
       type: object
       required: [status]
       properties:
         status: {type: string, enum: [OPEN, DONE]}
     BeyondLimitList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -10505,24 +10586,24 @@ components:
         data: {type: array, items: {$ref: '#/components/schemas/BeyondLimit'}}
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
     ImportAnswer:
-      description: 'ImportAnswer is an answer that a project remembers, so that the next list is not asked again.'
+      description: 'A saved answer that is reused in the project''s later imports.'
       type: object
       required: [column, kind, list, means]
       properties:
         id: {type: string}
         list: {type: string, enum: [codes, customers, products, skus]}
-        kind: {type: string, description: 'Of the question.'}
+        kind: {type: string, description: 'The type of question.'}
         column: {type: string}
-        means: {type: string, description: 'As in ImportChoice.'}
-        works: {type: array, items: {type: string}, description: 'The values under which codes work, or the word for a kind of code, in small letters.'}
-        'off': {type: array, items: {type: string}, description: 'Those under which they are switched off.'}
+        means: {type: string, description: 'The meaning of the answer, with the same values as `means` in `ImportChoice`.'}
+        works: {type: array, items: {type: string}, description: 'The lowercase values that mark a code as enabled, or that identify a code type.'}
+        'off': {type: array, items: {type: string}, description: 'The values that mark a code as disabled.'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: import_answer}
     ImportAnswerList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -10531,27 +10612,27 @@ components:
         data: {type: array, items: {$ref: '#/components/schemas/ImportAnswer'}}
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
     ImportCampaign:
-      description: 'ImportCampaign is a campaign that codes of a file go to.'
+      description: A destination campaign for imported codes.
       type: object
       required: [name]
       properties:
         name: {type: string}
-        id: {type: string, description: 'Of a campaign that is there.'}
+        id: {type: string, description: 'The campaign''s ID, if it already exists.'}
         codes_count: {type: integer}
         create: {$ref: '#/components/schemas/CampaignCreate'}
     ImportColumn:
-      description: 'ImportColumn is how a column was understood.'
+      description: The mapping of a column.
       type: object
       required: [name]
       properties:
         name: {type: string}
-        field: {type: string, description: 'What it says of a code. Absent for a column that says nothing.'}
-        form: {type: string, description: 'How its cells are read, where they could be read in several ways.'}
-        example: {type: string, description: 'One of its first cells, in a dry run of a table of codes. Secrets, and columns that are left out, have none.'}
+        field: {type: string, description: 'The field that the column maps to. Omitted for unmapped columns.'}
+        form: {type: string, description: 'The format used to parse ambiguous values.'}
+        example: {type: string, description: 'A sample value, in dry runs of code imports. Omitted for secrets and dropped columns.'}
     ImportMoney:
-      description: 'ImportMoney sums up amounts of one kind in one currency, written like 12.50 EUR.'
+      description: 'A summary of amounts of one type and currency, formatted like `12.50 EUR`.'
       type: object
       required: [count, largest, of, smallest]
       properties:
@@ -10559,93 +10640,93 @@ components:
         count: {type: integer}
         smallest: {type: string}
         largest: {type: string}
-        sum: {type: string, description: 'Of gift cards.'}
-        spendable: {type: string, description: 'The part of the sum on cards that are neither switched off nor ended; absent where that is all.'}
-        inactive: {type: string, description: 'The part of the sum on cards that are switched off.'}
+        sum: {type: string, description: 'The total gift card balance.'}
+        spendable: {type: string, description: 'The part of `sum` on enabled, unexpired cards. Omitted if equal to `sum`.'}
+        inactive: {type: string, description: 'The part of `sum` on disabled cards.'}
     ImportDiffering:
-      description: 'ImportDiffering are the rows that say something else than their code, which an import does not change.'
+      description: Rows that conflict with an existing code. Imports do not modify existing codes.
       type: object
       required: [first, rows_count]
       properties:
         rows_count: {type: integer}
-        first: {type: array, items: {$ref: '#/components/schemas/ImportDifference'}, description: 'All differences of the first 50 rows. A job keeps as many as it has room for.'}
+        first: {type: array, items: {$ref: '#/components/schemas/ImportDifference'}, description: 'The differences in the first 50 rows. Jobs may truncate this list.'}
     ImportDifference:
-      description: 'ImportDifference is one thing in which a row is not as its code.'
+      description: One difference between a row and the existing code.
       type: object
       required: [code, row, stays, what]
       properties:
         code: {type: string}
         what: {type: string, enum: [balance, active, first_day, last_day, limit, per_customer, used, gives, conditions, campaign, holder, holder_only, schedule]}
-        row: {type: string, description: 'What the row says, as people write it: 12.50 EUR, 10% off, 2027-01-31.'}
-        stays: {type: string, description: 'What the code has, by itself or by its campaign; ∞ for none.'}
-        voucher_id: {type: string, description: 'Absent for a code that is not there yet: it stays as an earlier row of the file has it.'}
+        row: {type: string, description: 'The row''s formatted value, such as `12.50 EUR`, `10% off` or `2027-01-31`.'}
+        stays: {type: string, description: 'The code''s own or inherited value, or `∞` if it has none.'}
+        voucher_id: {type: string, description: 'The existing voucher. Omitted if the conflict is with an earlier row, which takes precedence.'}
     ImportedFile:
-      description: 'ImportedFile is what a job keeps of its file of codes.'
+      description: A summary of the file that a job imported.
       type: object
       properties:
-        name: {type: string, description: 'As the form called it.'}
-        code: {type: string, description: 'The first one.'}
+        name: {type: string, description: 'The name of the uploaded file.'}
+        code: {type: string, description: 'The first code in the file.'}
         differing: {$ref: '#/components/schemas/ImportDiffering'}
-        losses: {type: array, items: {$ref: '#/components/schemas/ImportLoss'}, description: 'The conditions that codes came without. Their rows have a line and a code.'}
+        losses: {type: array, items: {$ref: '#/components/schemas/ImportLoss'}, description: 'The conditions that were dropped. Each row has a line number and code.'}
     ImportLost:
-      description: 'ImportLost is what a code cannot bring along.'
+      description: A condition that cannot be imported.
       type: object
       required: [column, reason]
       properties:
-        column: {type: string, description: 'As `drop` and `skip` take it.'}
+        column: {type: string, description: 'The column name to use in `drop` or `skip`.'}
         reason: {type: string}
     ImportLoss:
-      description: 'ImportLoss has the codes that one answer is about. A code stands in each loss that it has.'
+      description: The codes that would lose one condition. A code can appear in several losses.
       type: object
       required: [codes_count, column, reason, rows]
       properties:
-        column: {type: string, description: 'As `drop` and `skip` take it.'}
+        column: {type: string, description: 'The column name to use in `drop` or `skip`.'}
         reason: {type: string}
-        accepted: {type: boolean, description: 'The request drops the column.'}
-        codes_count: {type: integer, description: 'How many codes come without it once all losses are accepted.'}
-        rows: {type: array, items: {$ref: '#/components/schemas/ImportRow'}, description: 'The first 1,000 of them as they then are, and rows that are `rejected` anyway. A job keeps as many as it has room for.'}
+        accepted: {type: boolean, description: 'Whether the request drops the column.'}
+        codes_count: {type: integer, description: 'The number of codes imported without the condition if all losses are accepted.'}
+        rows: {type: array, items: {$ref: '#/components/schemas/ImportRow'}, description: 'The first 1,000 affected rows as they would be imported, including those that are `rejected` regardless. Jobs may truncate this list.'}
     ImportReject:
-      description: 'ImportReject is one kind of row that is not created, with an example.'
+      description: A group of rows rejected for the same reason, with an example.
       type: object
       required: [count, details, reason, row]
       properties:
         count: {type: integer}
-        row: {type: integer, description: 'Of the example. The header does not count.'}
-        line: {type: integer, description: 'Of that row, in a table of codes.'}
+        row: {type: integer, description: 'The row number of the example, excluding the header.'}
+        line: {type: integer, description: 'The line number of the example, in a file of codes.'}
         code: {type: string}
-        reason: {type: string, description: 'An error key, or left_out for a sum, and for a row that an answer or a correction leaves out.'}
+        reason: {type: string, description: 'An error key, or `left_out` for a totals row or a row excluded by an answer or correction.'}
         details: {type: string}
     CodeFields:
-      description: 'CodeFields are what one request changes of many codes.'
+      description: The fields to set in a bulk update.
       type: object
       properties:
         active: {type: boolean}
-        start_date: {type: [string, 'null'], format: date-time, description: 'An instant, or a day.'}
-        expiration_date: {type: [string, 'null'], format: date-time, description: 'An instant, or a day, which counts whole.'}
+        start_date: {type: [string, 'null'], format: date-time, description: 'A timestamp or date.'}
+        expiration_date: {type: [string, 'null'], format: date-time, description: 'A timestamp, or a date that is valid through the end of the day.'}
         redemption: {$ref: '#/components/schemas/RedemptionLimitEdit'}
     MatchingChange:
-      description: 'One change for all codes that match.'
+      description: A change to apply to all matching codes.
       type: object
       properties:
-        filters: {type: object, description: 'Conditions as in the parameter filters of the list of codes.'}
-        search: {type: string, description: 'As in the list of codes.'}
-        campaign_id: {type: string, description: 'The id or the name of a campaign.'}
-        all: {type: boolean, description: 'All codes of the project are meant. Required where nothing else says which.'}
+        filters: {type: object, description: 'Same as the `filters` parameter of `GET /v1/vouchers`.'}
+        search: {type: string, description: 'Same as the `search` parameter of `GET /v1/vouchers`.'}
+        campaign_id: {type: string, description: 'The ID or name of a campaign.'}
+        all: {type: boolean, description: 'Selects every code in the project. Required if there are no other criteria.'}
         change: {$ref: '#/components/schemas/CodeFields'}
-        delete: {type: boolean, description: 'In place of change.'}
-        selection: {type: string, description: 'That of a preview: the request is refused when other codes match by now.'}
+        delete: {type: boolean, description: 'Deletes the codes. Use instead of `change`.'}
+        selection: {type: string, description: 'The `selection` from a preview. The request is rejected if the set of matching codes has changed.'}
     MatchingPreview:
-      description: 'MatchingPreview says what a change of all codes that match would do.'
+      description: The projected effect of a bulk change.
       type: object
       required: [changed, matched, object, selection, with_balance]
       properties:
         matched: {type: integer}
-        changed: {type: integer, description: 'Those of them that are not so already.'}
-        with_balance: {type: integer, description: 'Those of the changed that are cards with something on them.'}
+        changed: {type: integer, description: 'The number of matching codes that would change.'}
+        with_balance: {type: integer, description: 'The number of changed codes that are cards with a balance.'}
         selection: {type: string}
         object: {type: string, const: matching_preview}
     AsyncAction:
-      description: 'AsyncAction is a job and how far it is.'
+      description: A background job and its progress.
       type: object
       required: [created_at, id, object, operation_status, processing_time, progress, status, type]
       properties:
@@ -10653,19 +10734,19 @@ components:
         type:
           type: string
           enum: [CAMPAIGN.VOUCHERS_IMPORT, CAMPAIGN.VOUCHERS_IMPORT_CSV, CAMPAIGN.VOUCHERS_UPDATE, CAMPAIGN.VOUCHERS_DELETE, CAMPAIGN.VOUCHERS_GENERATE, CAMPAIGNS.METADATA_KEY_PURGE, CUSTOMERS.IMPORT_CSV, CUSTOMERS.BULK_UPDATE, CUSTOMERS.METADATA_UPDATE, CUSTOMERS.METADATA_KEY_PURGE, PRODUCTS.BULK_UPDATE, PRODUCTS.METADATA_UPDATE, PRODUCTS.METADATA_KEY_PURGE, PRODUCTS.IMPORT_CSV, SKUS.IMPORT_CSV, VOUCHERS.IMPORT, VOUCHERS.IMPORT_CSV, VOUCHERS.BULK_UPDATE, VOUCHERS.METADATA_UPDATE, VOUCHERS.METADATA_KEY_PURGE, ORDERS.IMPORT, ORDERS.METADATA_KEY_PURGE]
-          description: 'What the job does. Strict clients refuse other types than these.'
+          description: The job type, limited to the values that strict clients accept.
         status: {type: string, enum: [ENQUEUED, IN_PROGRESS, DONE, FAILED]}
-        operation_status: {type: string, enum: [SUCCESS, FAILED, UNKNOWN], description: 'UNKNOWN as long as the job runs.'}
-        progress: {type: integer, minimum: 0, maximum: 100, description: 'The done part in percent, from what is applied.'}
-        processing_time: {type: integer, description: 'In milliseconds since the job began.'}
-        waits_for: {type: string, description: 'Ours: what keeps a job from going on, such as a full disk.'}
-        questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'Ours: what nobody had answered about the file of an import. Samples of cells are left out.'}
-        can_undo: {type: boolean, description: 'Ours: POST /v1/async-actions/{id}/undo takes back what the job has done.'}
-        file: {$ref: '#/components/schemas/ImportedFile', description: 'Ours: what tells an import of codes from others.'}
-        undone_at: {type: string, format: date-time, description: 'Ours: when a job that took back the codes of this one was done.'}
-        pins_until: {type: string, format: date-time, description: 'Ours: until then GET /v1/async-actions/{id}/pins.csv has the PINs that the job has drawn.'}
-        campaign: {type: string, description: 'Ours: the name of the campaign that the job is about. It has none if there are several.'}
-        cancelled_at: {type: string, format: date-time, description: 'Ours: when somebody cancelled the job. It is FAILED a moment later, unless nothing was left to do.'}
+        operation_status: {type: string, enum: [SUCCESS, FAILED, UNKNOWN], description: '`UNKNOWN` while the job is running.'}
+        progress: {type: integer, minimum: 0, maximum: 100, description: 'The percentage of work applied.'}
+        processing_time: {type: integer, description: 'Milliseconds since the job started.'}
+        waits_for: {type: string, description: 'The condition that is blocking the job, such as a full disk. *Scrip extension.*'}
+        questions: {type: array, items: {$ref: '#/components/schemas/ImportQuestion'}, description: 'Import questions that were left unanswered, without sample values. *Scrip extension.*'}
+        can_undo: {type: boolean, description: 'Whether the job can be reversed with `POST /v1/async-actions/{id}/undo`. *Scrip extension.*'}
+        file: {$ref: '#/components/schemas/ImportedFile', description: 'The file of a code import. *Scrip extension.*'}
+        undone_at: {type: string, format: date-time, description: 'When the job that undid this one finished. *Scrip extension.*'}
+        pins_until: {type: string, format: date-time, description: 'The deadline for downloading PINs from `GET /v1/async-actions/{id}/pins.csv`. *Scrip extension.*'}
+        campaign: {type: string, description: 'The name of the job''s campaign. Omitted if there are several. *Scrip extension.*'}
+        cancelled_at: {type: string, format: date-time, description: 'When the job was canceled. Its status becomes `FAILED` shortly afterward, unless no work remained. *Scrip extension.*'}
         result: {$ref: '#/components/schemas/AsyncResult'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
@@ -10682,28 +10763,28 @@ components:
         next_cursor: {type: string}
         exports: {type: array, items: {$ref: '#/components/schemas/Export'}}
     ExportCreate:
-      description: 'ExportCreate says what to write to a file.'
+      description: Parameters for creating an export.
       type: object
       properties:
-        exported_object: {type: string, enum: [voucher, redemption, customer, voucher_transactions, publication, order, product, sku, points_expiration], description: 'Required in POST /v1/exports.'}
+        exported_object: {type: string, enum: [voucher, redemption, customer, voucher_transactions, publication, order, product, sku, points_expiration], description: 'The resource type to export. Required in `POST /v1/exports`.'}
         parameters: {$ref: '#/components/schemas/ExportParameters'}
-        format: {type: string, enum: [csv, jsonl], description: 'An addition to the Voucherify API. jsonl has one JSON object a line.'}
-        amounts: {type: string, enum: [minor, major], description: 'An addition to the Voucherify API. The unit of amounts in CSV: major writes 12.50, minor 1250, which is the default.'}
-        free_codes: {type: boolean, description: 'An addition to the Voucherify API. Of the codes of parameters.campaign_id only those that nobody has, and that no file keeps.'}
-        keep_codes: {type: boolean, description: 'An addition to the Voucherify API. As free_codes, and they are not handed out any more.'}
-        purpose: {type: string, maxLength: 500, description: 'What the codes are kept for.'}
-        single_use_only: {type: boolean, description: 'An addition to the Voucherify API. Discount codes that work more than once stay out.'}
-        kept_id: {type: string, maxLength: 255, description: 'A file for which codes are kept: it is made again, with those that are still unused.'}
+        format: {type: string, enum: [csv, jsonl], description: 'The file format. `jsonl` has one JSON object per line. *Scrip extension.*'}
+        amounts: {type: string, enum: [minor, major], description: 'The unit of amounts in CSV: `major` (12.50) or `minor` (1250). Defaults to `minor`. *Scrip extension.*'}
+        free_codes: {type: boolean, description: 'Exports only the codes of `parameters.campaign_id` that are unassigned and not reserved by another export. *Scrip extension.*'}
+        keep_codes: {type: boolean, description: 'Like `free_codes`, but also reserves the codes so that they are no longer assigned. *Scrip extension.*'}
+        purpose: {type: string, maxLength: 500, description: 'The purpose of the reserved codes.'}
+        single_use_only: {type: boolean, description: 'Excludes multi-use discount codes. *Scrip extension.*'}
+        kept_id: {type: string, maxLength: 255, description: 'Regenerates an earlier export of reserved codes, with those that are still unused.'}
     ExportParameters:
-      description: 'ExportParameters say what is in the file.'
+      description: The contents of an export.
       type: object
       properties:
-        order: {type: string, description: 'The field to sort by, with - in front for descending.'}
-        fields: {type: array, items: {type: string}, description: 'The columns.'}
-        filters: {type: object, description: 'Conditions as in the parameter filters of lists.'}
-        campaign_id: {type: string, description: 'The id or the name of a campaign.'}
+        order: {type: string, description: 'The field to sort by. Prefix it with `-` for descending order.'}
+        fields: {type: array, items: {type: string}, description: 'The columns to export.'}
+        filters: {type: object, description: 'Same as the `filters` parameter of list endpoints.'}
+        campaign_id: {type: string, description: 'The ID or name of a campaign.'}
     Export:
-      description: 'Export is a file that was asked for.'
+      description: A data export.
       type: object
       required: [channel, created_at, exported_object, format, id, object, parameters, result, rows, status, user_id]
       properties:
@@ -10717,23 +10798,23 @@ components:
         result: {oneOf: [{$ref: '#/components/schemas/ExportResult'}, {type: 'null'}]}
         user_id: {type: [string, 'null']}
         format: {type: string, enum: [csv, jsonl]}
-        rows: {type: integer, description: 'How many objects are in the file.'}
-        reason: {type: string, description: 'Why the status is ERROR.'}
-        kept_id: {type: string, description: 'Names the file among those for which its campaign keeps codes.'}
-        kept: {type: boolean, description: 'The campaign still keeps the codes of this file.'}
-        campaign: {type: string, description: 'The name of the campaign that the file is of, while that is there.'}
-        purpose: {type: string, description: 'What the file was made for.'}
+        rows: {type: integer, description: 'The number of exported objects.'}
+        reason: {type: string, description: 'The cause of an `ERROR` status.'}
+        kept_id: {type: string, description: 'Identifies the export among those that reserve codes in the campaign.'}
+        kept: {type: boolean, description: 'Whether the exported codes are still reserved.'}
+        campaign: {type: string, description: 'The name of the exported campaign, if it still exists.'}
+        purpose: {type: string, description: 'The purpose of the export.'}
     Releases:
-      description: 'Releases say what a second person has to release. A bound that is null asks for nobody.'
+      description: 'The changes that require approval. A `null` threshold requires none.'
       type: object
       required: [budget_above, campaigns, card_above, codes_above]
       properties:
-        campaigns: {type: boolean, description: 'A campaign that starts, and one that runs and is to give more.'}
-        budget_above: {type: [integer, 'null'], description: 'A budget that is set or raised above this amount, or taken away.'}
-        card_above: {type: [integer, 'null'], description: 'A gift card that would have more than this amount.'}
-        codes_above: {type: [integer, 'null'], description: 'One change of more codes than these.'}
+        campaigns: {type: boolean, description: 'Requires approval to launch a campaign or make a running one more generous.'}
+        budget_above: {type: [integer, 'null'], description: 'Requires approval to set or raise a budget above this amount, or to remove a budget.'}
+        card_above: {type: [integer, 'null'], description: 'Requires approval for a gift card balance above this amount.'}
+        codes_above: {type: [integer, 'null'], description: 'Requires approval to change more than this number of codes at once.'}
     ReleasesUpdate:
-      description: 'ReleasesUpdate changes those that it names; null switches one off. To ask for more takes two owners or admins, and to ask for less a release.'
+      description: 'The approval settings to update. `null` disables a setting. Tightening them requires at least two owners or admins, and relaxing them requires approval.'
       type: object
       properties:
         campaigns: {type: [boolean, 'null']}
@@ -10741,7 +10822,7 @@ components:
         card_above: {type: [integer, 'null'], minimum: 0}
         codes_above: {type: [integer, 'null'], minimum: 0}
     Request:
-      description: 'Request is something that one person has asked for, and another one decides.'
+      description: An approval request, submitted by one user and decided by another.
       type: object
       required: [about, asked_by, changes, created_at, id, kind, may_decide, mine, object, status]
       properties:
@@ -10751,24 +10832,24 @@ components:
         kind: {type: string, enum: [campaign, budget, card, codes, setting, file]}
         about: {$ref: '#/components/schemas/RequestAbout'}
         changes: {type: array, items: {$ref: '#/components/schemas/RequestChange'}}
-        codes_count: {type: integer, description: 'How many codes it concerns.'}
-        money: {type: integer, description: 'What comes onto cards, in minor units.'}
+        codes_count: {type: integer, description: 'The number of affected codes.'}
+        money: {type: integer, description: 'The amount to be credited to cards, in minor units.'}
         currency: {type: string}
         reason: {type: string}
         asked_by: {$ref: '#/components/schemas/Actor'}
         asked_as: {$ref: '#/components/schemas/Actor'}
-        mine: {type: boolean, description: 'Who reads it has asked.'}
-        may_decide: {type: boolean, description: 'It waits, and who reads it can release it.'}
+        mine: {type: boolean, description: 'Whether you are the requester.'}
+        may_decide: {type: boolean, description: 'Whether the request is pending and you can approve it.'}
         decided_by: {$ref: '#/components/schemas/Actor'}
         decided_at: {type: string, format: date-time}
-        answer: {type: string, description: 'Why it was declined, or could not be carried out.'}
-        result_id: {type: string, description: 'What came of it: a campaign, a voucher, an async action, an export.'}
-        kept_id: {type: string, description: 'Names a file that was given among those for which its campaign keeps codes.'}
-        send_again: {type: boolean, description: 'It came with a file, which is not kept. Once it is released, who asked sends the same file again.'}
+        answer: {type: string, description: 'The reason the request was declined or failed.'}
+        result_id: {type: string, description: 'The ID of the resulting campaign, voucher, job or export.'}
+        kept_id: {type: string, description: 'Identifies the export among those that reserve codes in the campaign.'}
+        send_again: {type: boolean, description: 'Whether the requester must upload the same file again after approval. Uploads are not stored with the request.'}
         created_at: {type: string, format: date-time}
-        expires_at: {type: string, format: date-time, description: 'Until when it waits, or its file can be loaded or sent.'}
+        expires_at: {type: string, format: date-time, description: 'The deadline for the decision, or for downloading or uploading the file.'}
     RequestAbout:
-      description: 'RequestAbout names a campaign, a card by the end of its code, or the project. What is not there yet has no id.'
+      description: 'The subject of a request: a campaign, a card (by the end of its code) or the project. Objects that do not exist yet have no ID.'
       type: object
       required: [type]
       properties:
@@ -10776,7 +10857,7 @@ components:
         id: {type: string}
         name: {type: string}
     RequestChange:
-      description: 'RequestChange is what becomes of a field. What is not there before, or afterwards, is left out.'
+      description: A proposed change to a field. An unset old or new value is omitted.
       type: object
       required: [field]
       properties:
@@ -10784,79 +10865,79 @@ components:
         before: {}
         after: {}
     Requests:
-      description: 'Requests are those of a project that somebody may see, the newest first.'
+      description: 'The project''s approval requests that you can see, newest first.'
       type: object
       required: [data, deciders, object]
       properties:
         object: {type: string, const: requests}
         data: {type: array, items: {$ref: '#/components/schemas/Request'}}
-        deciders: {type: array, items: {$ref: '#/components/schemas/Actor'}, description: 'The owners and admins, but for who reads.'}
+        deciders: {type: array, items: {$ref: '#/components/schemas/Actor'}, description: 'The owners and admins other than you.'}
     FileRequest:
-      description: 'FileRequest asks for a file of the free codes of a campaign.'
+      description: 'A request to export a campaign''s unassigned codes.'
       type: object
       required: [campaign_id]
       properties:
         campaign_id: {type: string, maxLength: 255}
         reason: {type: string, maxLength: 500}
-        keep_codes: {type: boolean, description: 'Once the file is given, its codes are not handed out any more.'}
-        with_many_uses: {type: boolean, description: 'The file has codes that work more than once, though those of the campaign work once.'}
+        keep_codes: {type: boolean, description: 'Reserves the exported codes on approval, so that they are no longer assigned.'}
+        with_many_uses: {type: boolean, description: 'Includes multi-use codes, even if the campaign''s codes are single-use by default.'}
     RequestDecline:
-      description: 'RequestDecline says why not.'
+      description: The reason for declining a request.
       type: object
       properties:
         reason: {type: string, maxLength: 500}
     KeptCodes:
-      description: 'KeptCodes says which codes of a campaign are kept for files.'
+      description: 'A campaign''s available codes, and those reserved by exports.'
       type: object
       required: [files, free_count, free_of_many_uses_count, kept_count, object, taken_count]
       properties:
         object: {type: string, const: kept_codes}
-        free_count: {type: integer, description: 'They may be handed out.'}
+        free_count: {type: integer, description: 'The number of codes available for assignment.'}
         kept_count: {type: integer}
-        taken_count: {type: integer, description: 'With customers, used, switched off or over.'}
+        taken_count: {type: integer, description: 'The number of assigned, used, disabled or expired codes.'}
         files: {type: array, items: {$ref: '#/components/schemas/KeptFile'}}
-        free_most_amount: {type: integer, description: 'The most that the free codes can cost, in minor units. Absent: nothing bounds it.'}
-        free_of_many_uses_count: {type: integer, description: 'How many of the free codes work more than once.'}
-        single_use: {type: boolean, description: 'The codes of the campaign work once, unless one has a number of its own.'}
-        single_use_most_amount: {type: integer, description: 'With single_use: free_most_amount without the codes that work more than once.'}
-        of_many_uses: {type: array, items: {$ref: '#/components/schemas/CodeOfManyUses'}, description: 'Up to five of them that have a number of uses of their own.'}
+        free_most_amount: {type: integer, description: 'The maximum cost of the available codes, in minor units. Omitted if unlimited.'}
+        free_of_many_uses_count: {type: integer, description: 'The number of available multi-use codes.'}
+        single_use: {type: boolean, description: 'Whether the campaign''s codes are single-use by default.'}
+        single_use_most_amount: {type: integer, description: 'With `single_use`, `free_most_amount` excluding multi-use codes.'}
+        of_many_uses: {type: array, items: {$ref: '#/components/schemas/CodeOfManyUses'}, description: 'Up to five multi-use codes that have their own usage limit.'}
     CodeOfManyUses:
-      description: 'CodeOfManyUses is a code that works more than once.'
+      description: 'A multi-use code.'
       type: object
       required: [id]
       properties:
         id: {type: string}
         code_last_four: {type: string}
-        uses_count: {type: integer, description: 'Absent: no limit.'}
+        uses_count: {type: integer, description: 'The usage limit. Omitted if unlimited.'}
     KeptSpan:
-      description: 'KeptSpan is a time after one instant, and up to another.'
+      description: A time range with an exclusive start and an inclusive end.
       type: object
       required: [until]
       properties:
         after: {type: string, format: date-time}
         until: {type: string, format: date-time}
     KeptFile:
-      description: 'KeptFile is a file for which codes are kept.'
+      description: An export that reserves codes.
       type: object
       required: [codes_count, codes_made, created_at, id]
       properties:
-        first_codes_count: {type: integer, description: 'How many codes it had when it was made.'}
-        single_use_only: {type: boolean, description: 'It has no codes that work more than once.'}
-        codes_made: {type: array, items: {$ref: '#/components/schemas/KeptSpan'}, description: 'When its codes were made. Those of them that nobody has or has used are the kept ones.'}
+        first_codes_count: {type: integer, description: 'The original number of codes.'}
+        single_use_only: {type: boolean, description: 'Whether multi-use codes were excluded.'}
+        codes_made: {type: array, items: {$ref: '#/components/schemas/KeptSpan'}, description: 'When the codes were created. Unassigned, unused codes from that period are reserved.'}
         id: {type: string}
         purpose: {type: string}
-        codes_count: {type: integer, description: 'How many of them nobody has used so far.'}
+        codes_count: {type: integer, description: 'The number of codes that are still unused.'}
         by: {$ref: '#/components/schemas/Actor'}
         created_at: {type: string, format: date-time}
     ExportResult:
-      description: 'ExportResult is where the file is.'
+      description: The download location of an export.
       type: object
       required: [bytes, url]
       properties:
         url: {type: string}
         bytes: {type: integer}
     AsyncResult:
-      description: 'AsyncResult counts what a job did: requested = done + failed once it is over.'
+      description: The results of a job. Once it finishes, the done and failed counts add up to the requested count.
       type: object
       required: [done_count, failed, failed_count]
       properties:
@@ -10865,9 +10946,9 @@ components:
         done_count: {type: integer}
         failed_count: {type: integer}
         failed: {type: array, items: {$ref: '#/components/schemas/AsyncFailure'}}
-        failed_truncated: {type: boolean, description: 'An addition to the Voucherify API. failed shows only the first of them.'}
+        failed_truncated: {type: boolean, description: 'Whether `failed` lists only the first failures. *Scrip extension.*'}
     AsyncFailure:
-      description: 'AsyncFailure is one row that was not done.'
+      description: A row that failed.
       type: object
       required: [reason]
       properties:
@@ -10875,7 +10956,7 @@ components:
         row: {type: integer}
         reason: {type: string}
     OAuthTokenState:
-      description: 'OAuthTokenState says whether a bearer token opens. Of one that is not active it says nothing else.'
+      description: The status of an access token. No details are returned for inactive tokens.
       type: object
       required: [active]
       properties:
@@ -10887,32 +10968,32 @@ components:
         client_id: {type: string}
         scope: {type: string}
     OAuthToken:
-      description: 'OAuthToken is the answer of POST /v1/oauth/token.'
+      description: An OAuth bearer token.
       type: object
       required: [access_token, client_id, expires_at, expires_in, scope, token_type]
       properties:
         access_token: {type: string}
         token_type: {type: string, const: Bearer}
-        expires_in: {type: integer, description: 'In seconds.'}
-        expires_at: {type: integer, description: 'In seconds since 1970.'}
-        client_id: {type: string, description: 'The application id of the key.'}
+        expires_in: {type: integer, description: 'The token''s lifetime, in seconds.'}
+        expires_at: {type: integer, description: 'The expiration time, in Unix seconds.'}
+        client_id: {type: string, description: 'The application ID of the key.'}
         scope: {type: string}
     OAuthError:
-      description: 'OAuthError is the answer to a token request that is refused, in the shape of RFC 6749 section 5.2, with this API''s fields beside it.'
+      description: A token error in the format of RFC 6749 section 5.2, with the standard error fields of this API.
       type: object
       required: [code, error, key, message, outcome]
       properties:
         error: {type: string}
         error_description: {type: string}
         code: {type: integer, description: 'The HTTP status.'}
-        key: {type: string, description: 'One of the keys in docs/errors; programs branch on it.'}
-        message: {type: string, description: 'A sentence for people; it may change between versions.'}
-        details: {type: string, description: 'Particular to this case.'}
-        request_id: {type: string, description: 'The X-Request-Id of the answer.'}
-        resource_id: {type: string, description: 'Together with resource_type, what the error is about.'}
+        key: {type: string, description: 'A stable, machine-readable error key. See `docs/errors`.'}
+        message: {type: string, description: 'A human-readable message, which can change between versions.'}
+        details: {type: string, description: 'Details about this occurrence of the error.'}
+        request_id: {type: string, description: 'The `X-Request-Id` of the response.'}
+        resource_id: {type: string, description: 'Identifies the affected resource, together with `resource_type`.'}
         resource_type: {type: string}
-        outcome: {type: string, description: 'Not_done: nothing happened and nothing will. unknown: it may have happened; ask again with the same key.'}
-        field: {type: string, description: 'The path of the offending field in the request.'}
+        outcome: {type: string, description: '`not_done`: the request had no effect and never will. `unknown`: it may have succeeded, so retry with the same idempotency key.'}
+        field: {type: string, description: 'The path of the invalid request field.'}
         limit_scope: {$ref: '#/components/schemas/LimitScope'}
         limit_period: {$ref: '#/components/schemas/LimitPeriod'}
         limit_measure: {type: string}
@@ -10921,7 +11002,7 @@ components:
         shopper_message: {type: string}
         lacks: {$ref: '#/components/schemas/Lacks'}
     APIKey:
-      description: 'APIKey is a server key. app_token is shown once, by the answer that made it.'
+      description: 'An API key. `app_token` is returned only when it is created.'
       type: object
       required: [app_id, created_at, id, object, role]
       properties:
@@ -10930,68 +11011,68 @@ components:
         app_token: {type: string}
         name: {type: string}
         role: {type: string}
-        scopes: {type: array, items: {type: string}, description: 'The areas that the key is for; absent means all that its role may do.'}
-        networks: {type: array, items: {type: string}, description: 'The networks that the key opens from; absent means everywhere.'}
+        scopes: {type: array, items: {type: string}, description: 'The key''s scopes. If omitted, the key has all permissions of its role.'}
+        networks: {type: array, items: {type: string}, description: 'The networks from which the key can be used. If omitted, all are allowed.'}
         created_at: {type: string, format: date-time}
         revoked_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
-        legacy_rights: {type: boolean, description: 'The key keeps the wider rights that its scopes had in v1.1.0. Only present in lists.'}
-        maker_id: {type: string, description: 'The member of the team who has made the key, where that is known. Only lists have it.'}
-        last_used_at: {type: string, format: date-time, description: 'The beginning of the hour in which the key was used last. Only lists have it.'}
+        legacy_rights: {type: boolean, description: 'Whether the key retains the broader permissions that its scopes had in v1.1.0. Included only in lists.'}
+        maker_id: {type: string, description: 'The user who created the key, if known. Included only in lists.'}
+        last_used_at: {type: string, format: date-time, description: 'When the key was last used, rounded down to the hour. Included only in lists.'}
         object: {type: string, const: api_key}
     Project:
-      description: 'Project is the tenant that a key belongs to.'
+      description: The tenant that a key belongs to.
       type: object
       required: [cancel_rolls_back, card_sales_a_day, case_sensitive, created_at, currency, defaults, email_identity, evaluation, goodwill_a_day, id, idempotency_source, name, not_goods, object, public_keys, questions_stop_imports, releases, rollback_window_seconds, sessions_per_customer, sessions_take_over, stacking_rules, time_zone]
       properties:
         id: {type: string}
         name: {type: string}
-        currency: {type: string, description: 'ISO 4217, fixed when the project is made.'}
-        case_sensitive: {type: boolean, description: 'Whether codes differ by case, fixed when the project is made.'}
-        defaults: {type: string, enum: [scrip, voucherify], description: 'Whose defaults hold where a request says nothing.'}
-        email_identity: {type: string, enum: [address, mailbox], description: 'Which e-mail addresses are one customer: those that are the same but for letter case, or those whose mail ends up in one mailbox (without +tag and the dots of Gmail).'}
-        idempotency_source: {type: string, enum: [header, tracking_id, order.source_id, order], description: 'What makes a redemption the same one, sent again. order, as new projects have it: a discount code is redeemed once for an order, and points are spent once for the same reward, whatever the Idempotency-Key. The others are for requests without that header. order.source_id: a voucher is redeemed once for an order, as long as the redemption is kept.'}
-        cancel_rolls_back: {type: boolean, description: 'An order whose status becomes CANCELED gives back what was redeemed on it.'}
-        rollback_window_seconds: {type: [integer, 'null'], description: 'How long a redemption may be rolled back; null is without end.'}
-        time_zone: {type: string, description: 'An IANA name: by its clocks the days, weeks and months of limits are counted, where a campaign has no other.'}
-        sessions_per_customer: {type: integer, description: 'How many sessions one customer may have open.'}
-        goodwill_a_day: {type: [integer, 'null'], description: 'How much goodwill each member of support may put on gift cards in a day, in minor units; null is nothing.'}
-        questions_stop_imports: {type: boolean, description: 'A list with open questions is not imported until they are answered.'}
-        display_name: {type: string, description: 'What customers and the team call the shop.'}
-        card_sales_a_day: {type: [integer, 'null'], description: 'For how much each key or member who may not change balances may sell gift cards in a day, in minor units; null is nothing.'}
-        evaluation: {type: integer, minimum: 1, description: 'The default evaluation of new discounts; see Discount. From 3 on, an offer that can never apply, and an offer or return with an unsupported limiting field, is rejected instead of accepted with a notice.'}
+        currency: {type: string, description: 'An ISO 4217 code. Cannot be changed after the project is created.'}
+        case_sensitive: {type: boolean, description: 'Whether codes are case-sensitive. Cannot be changed after the project is created.'}
+        defaults: {type: string, enum: [scrip, voucherify], description: 'The set of defaults for values that a request omits.'}
+        email_identity: {type: string, enum: [address, mailbox], description: 'How email addresses are matched to customers: ignoring case only, or by mailbox, which also ignores `+tag` suffixes and periods in Gmail addresses.'}
+        idempotency_source: {type: string, enum: [header, tracking_id, order.source_id, order], description: 'How duplicate redemptions are detected. With `order`, the default for new projects, an order redeems each discount code once and spends points on each reward once, regardless of `Idempotency-Key`. The other values apply to requests without that header. With `order.source_id`, an order redeems each voucher once, for as long as the redemption is retained.'}
+        cancel_rolls_back: {type: boolean, description: 'Whether setting an order''s status to `CANCELED` rolls back its redemptions.'}
+        rollback_window_seconds: {type: [integer, 'null'], description: 'How long a redemption can be rolled back, or `null` for no limit.'}
+        time_zone: {type: string, description: 'The IANA time zone for daily, weekly and monthly limits, unless a campaign overrides it.'}
+        sessions_per_customer: {type: integer, description: 'The maximum number of open reservations per customer.'}
+        goodwill_a_day: {type: [integer, 'null'], description: 'The daily goodwill that each support user can credit to gift cards, in minor units. `null` allows none.'}
+        questions_stop_imports: {type: boolean, description: 'Whether unanswered questions block an import. `true` in new projects.'}
+        display_name: {type: string, description: 'The shop name shown to customers and users.'}
+        card_sales_a_day: {type: [integer, 'null'], description: 'The daily gift card sales limit, in minor units, for each API key or user without permission to change balances. `null` allows none.'}
+        evaluation: {type: integer, minimum: 1, description: 'The default `evaluation` of new discounts. From 3, offers that can never apply, and offers or returns with an unsupported limiting field, are rejected instead of accepted with a notice.'}
         not_goods: {$ref: '#/components/schemas/NotGoods'}
         stacking_rules: {$ref: '#/components/schemas/StackingRules'}
         public_keys: {$ref: '#/components/schemas/PublicKeys'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: project}
-        compatibility: {type: string, enum: [v1.1.0, v1.2.0], description: 'The release whose behaviour the project has where the two differ. Initially the release that last served it.'}
-        sessions_take_over: {type: boolean, description: 'A session takes over what others of the same customer have reserved, unless these are being paid.'}
+        compatibility: {type: string, enum: [v1.1.0, v1.2.0], description: 'The release whose behavior the project follows where releases differ. Defaults to the release that last served the project.'}
+        sessions_take_over: {type: boolean, description: 'Whether a new session takes over the same customer''s other reservations, except those with a payment in progress.'}
         releases: {$ref: '#/components/schemas/Releases'}
     NotGoods:
-      description: 'An addition to the Voucherify API. NotGoods are lines of orders that no discount of goods touches, by the name that the shop gives them as product, SKU or source id.'
+      description: 'Line items that are excluded from discounts on goods, identified by your product, SKU or source ID. *Scrip extension.*'
       type: object
       required: [shipping, fees]
       properties:
-        shipping: {type: array, maxItems: 100, items: {type: string, maxLength: 255}, description: 'A code for free shipping makes them free.'}
-        fees: {type: array, maxItems: 100, items: {type: string, maxLength: 255}, description: 'Deposits, gift wrapping.'}
+        shipping: {type: array, maxItems: 100, items: {type: string, maxLength: 255}, description: 'Shipping items, which free shipping codes discount.'}
+        fees: {type: array, maxItems: 100, items: {type: string, maxLength: 255}, description: 'Fees, such as deposits and gift wrapping.'}
     NotGoodsUpdate:
-      description: 'An addition to the Voucherify API. NotGoodsUpdate changes the lists that it names; null empties one.'
+      description: 'The lists to replace. `null` clears a list. *Scrip extension.*'
       type: object
       properties:
         shipping: {type: [array, 'null'], maxItems: 100, items: {type: string, maxLength: 255}}
         fees: {type: [array, 'null'], maxItems: 100, items: {type: string, maxLength: 255}}
     ProjectUpdate:
-      description: 'ProjectUpdate is the body of PUT /v1/project. null makes a setting what it is by default.'
+      description: 'The project settings to update. `null` resets a setting to its default.'
       type: object
       properties:
-        currency: {type: string, description: 'Cannot change: another one than the project has is refused.'}
-        case_sensitive: {type: boolean, description: 'Cannot change either.'}
-        defaults: {type: string, enum: [scrip, voucherify], description: 'A change also sets redeemables_no_effect_rule, unless the request names it.'}
+        currency: {type: string, description: 'Immutable. A different value is rejected.'}
+        case_sensitive: {type: boolean, description: 'Immutable. A different value is rejected.'}
+        defaults: {type: string, enum: [scrip, voucherify], description: 'Changing this also sets `redeemables_no_effect_rule`, unless the request specifies it.'}
         email_identity: {type: string, enum: [address, mailbox]}
         idempotency_source: {type: string, enum: [header, tracking_id, order.source_id, order]}
-        cancel_rolls_back: {type: [boolean, 'null'], description: 'An order whose status becomes CANCELED gives back what was redeemed on it.'}
+        cancel_rolls_back: {type: [boolean, 'null'], description: 'Whether setting an order''s status to `CANCELED` rolls back its redemptions.'}
         rollback_window_seconds: {type: [integer, 'null']}
         time_zone: {type: [string, 'null'], maxLength: 64}
         sessions_per_customer: {type: [integer, 'null'], minimum: 1, maximum: 1000}
@@ -11003,29 +11084,29 @@ components:
         not_goods: {oneOf: [{$ref: '#/components/schemas/NotGoodsUpdate'}, {type: 'null'}]}
         stacking_rules: {oneOf: [{$ref: '#/components/schemas/StackingRulesUpdate'}, {type: 'null'}]}
         public_keys: {oneOf: [{$ref: '#/components/schemas/PublicKeysUpdate'}, {type: 'null'}]}
-        compatibility: {type: string, enum: [v1.1.0, v1.2.0], description: 'Changing it requires an ADMIN key without scopes. It never disables a stored PIN or widens a key created since v1.2.0.'}
+        compatibility: {type: string, enum: [v1.1.0, v1.2.0], description: 'Changing it requires an `ADMIN` key without scopes. It never disables a stored PIN or widens a key created since v1.2.0.'}
         sessions_take_over: {type: [boolean, 'null']}
         releases: {oneOf: [{$ref: '#/components/schemas/ReleasesUpdate'}, {type: 'null'}]}
     PublicKeys:
-      description: 'PublicKeys is what a project lets pages in shoppers'' browsers do with public keys. An addition to the Voucherify API.'
+      description: 'The project''s settings for browser requests with public keys. *Scrip extension.*'
       type: object
       required: [allow, origins]
       properties:
-        origins: {type: array, items: {type: string}, description: 'The web sites whose pages may use them, as in https://shop.example.'}
-        allow: {type: array, items: {type: string, enum: [redeem, reserve, publish, track, update_customer]}, description: 'What they may do beside validating.'}
+        origins: {type: array, items: {type: string}, description: 'The allowed origins, such as `https://shop.example`.'}
+        allow: {type: array, items: {type: string, enum: [redeem, reserve, publish, track, update_customer]}, description: 'The operations allowed in addition to validation.'}
     PublicKeysUpdate:
-      description: 'PublicKeysUpdate replaces the lists that it has.'
+      description: The public key settings to update. Each list that you send is replaced entirely.
       type: object
       properties:
         origins: {type: [array, 'null'], maxItems: 100, items: {type: string, maxLength: 255}}
         allow: {type: [array, 'null'], items: {type: string, enum: [redeem, reserve, publish, track, update_customer]}}
     CustomerTokenCreate:
-      description: 'CustomerTokenCreate is the body of POST /v1/customers/{customerId}/token.'
+      description: 'Request body of `POST /v1/customers/{customerId}/token`.'
       type: object
       properties:
-        ttl: {type: integer, minimum: 1, maximum: 86400, description: 'How many seconds the token lasts; absent means a quarter of an hour.'}
+        ttl: {type: integer, minimum: 1, maximum: 86400, description: 'The token''s lifetime, in seconds. Defaults to 15 minutes.'}
     CustomerToken:
-      description: 'CustomerToken proves to public keys which customer a page is open for.'
+      description: A token that identifies a customer in requests with a public key.
       type: object
       required: [customer_id, expires_at, object, token]
       properties:
@@ -11034,42 +11115,42 @@ components:
         expires_at: {type: string, format: date-time}
         object: {type: string, const: customer_token}
     Guesser:
-      description: 'Guesser is a network, a customer or a public key with vouchers that could not be applied.'
+      description: A network, customer or public key with failed code attempts.
       type: object
       required: [id, object, since, wrong_guesses]
       properties:
-        id: {type: string, description: 'To forget it by.'}
+        id: {type: string, description: 'The ID to use for clearing the block.'}
         network: {type: string}
         customer_id: {type: string}
-        key_id: {type: string, description: 'Of a public key. It is never stopped, since it is everybody''s.'}
+        key_id: {type: string, description: 'The ID of a public key. Keys are never blocked, because all visitors share them.'}
         wrong_guesses: {type: integer}
         since: {type: string, format: date-time}
-        stopped_until: {type: string, format: date-time, description: 'Until when its requests are refused; absent while they are not.'}
+        stopped_until: {type: string, format: date-time, description: 'When the block ends. Omitted if not blocked.'}
         object: {type: string, const: guesser}
     SavedFilter:
-      description: 'SavedFilter is a filter of a list of the console that somebody has named.'
+      description: A named filter for a console list.
       type: object
       required: [id, list, mine, name, object, query, shared]
       properties:
         id: {type: string}
         name: {type: string}
-        list: {type: string, description: 'The page, as codes.'}
-        query: {type: string, description: 'What the address of the page says.'}
-        shared: {type: boolean, description: 'With all who work in the project.'}
+        list: {type: string, description: 'The console list, such as `codes`.'}
+        query: {type: string, description: 'The query in the page''s URL.'}
+        shared: {type: boolean, description: 'Whether the filter is shared with all users of the project.'}
         mine: {type: boolean}
         object: {type: string, const: saved_filter}
     SavedFilterPut:
-      description: 'SavedFilterPut names a filter.'
+      description: Parameters for saving a filter.
       type: object
       required: [list, name]
       properties:
-        project: {type: string, description: 'The id of the project; without it, it is the first one.'}
+        project: {type: string, description: 'The project ID. Defaults to the first project.'}
         name: {type: string}
         list: {type: string}
         query: {type: string}
         shared: {type: boolean}
     SavedFilterList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -11079,7 +11160,7 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     GuesserList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -11089,26 +11170,26 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     Node:
-      description: 'Node is a server that answers the API.'
+      description: A server that handles API requests.
       type: object
       required: [leads, name, object, reached, ready, reasons, state]
       properties:
         name: {type: string}
-        state: {type: string, enum: [joining, member, no_vote, draining, drained, leaving], description: 'Where it stands in its cluster. no_vote is a member that was to have no vote.'}
-        reached: {type: boolean, description: 'Whether it answers the others.'}
-        ready: {type: boolean, description: 'Whether it takes requests.'}
-        reasons: {type: array, items: {type: string}, description: 'Why it does not.'}
+        state: {type: string, enum: [joining, member, no_vote, draining, drained, leaving], description: 'The node''s membership state. `no_vote` is a node configured as non-voting.'}
+        reached: {type: boolean, description: 'Whether other nodes can reach it.'}
+        ready: {type: boolean, description: 'Whether the node accepts requests.'}
+        reasons: {type: array, items: {type: string}, description: 'The reasons the node is not ready.'}
         version: {type: string}
         disk_free_bytes: {type: integer}
-        backup_fails: {type: boolean, description: 'It keeps the backup, and its last attempt or the last check has failed.'}
+        backup_fails: {type: boolean, description: 'Whether the node runs backups and its latest backup or verification failed.'}
         disk_low: {type: boolean, description: 'Whether its disk is almost full.'}
-        refuses: {type: string, description: 'Why it refuses changes for want of room, redemptions among them. Absent while it does not.'}
-        certificate_ends: {type: string, format: date-time, description: 'When other servers no longer let it in.'}
-        leads: {type: boolean, description: 'Whether it decides for others.'}
-        needed: {type: string, description: 'Why it must not be stopped now. Absent when it may.'}
+        refuses: {type: string, description: 'The capacity problem that makes the node reject writes, including redemptions. Omitted if there is none.'}
+        certificate_ends: {type: string, format: date-time, description: 'When the node''s cluster certificate expires.'}
+        leads: {type: boolean, description: 'Whether the node is a leader.'}
+        needed: {type: string, description: 'The reason the node must keep running. Omitted if it is safe to stop.'}
         object: {type: string, const: node}
     NodeList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -11118,13 +11199,13 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     AuditEntry:
-      description: 'AuditEntry is a change that somebody has made.'
+      description: A change recorded in the audit log.
       type: object
       required: [by_type, changes, created_at, event, id, object, resource_id]
       properties:
-        id: {type: string, description: 'Its number: no entry is missing between two.'}
+        id: {type: string, description: 'A consecutive sequence number.'}
         created_at: {type: string, format: date-time}
-        by: {type: string, description: 'The e-mail address of a member of the team, or the name of a key.'}
+        by: {type: string, description: 'The user''s email address or the API key''s name.'}
         by_type: {type: string, enum: [staff, key, server]}
         event: {type: string}
         resource_id: {type: string}
@@ -11139,9 +11220,9 @@ components:
         field: {type: string}
         before: {}
         after: {}
-        currency: {type: string, description: 'Both are money, in its smallest unit.'}
+        currency: {type: string, description: 'If set, both values are amounts in minor units of this currency.'}
     AuditEntryList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -11152,7 +11233,7 @@ components:
         has_more: {type: boolean}
         next_cursor: {type: string}
     Mail:
-      description: 'Mail is one that waits to be sent, or was given up.'
+      description: A pending or abandoned email.
       type: object
       required: [created_at, id, language, object, state, template, to, tries]
       properties:
@@ -11162,15 +11243,15 @@ components:
         language: {type: string}
         state: {type: string, enum: [waiting, given_up, shown]}
         tries: {type: integer}
-        error: {type: string, description: 'Of the last try.'}
-        next_at: {type: string, format: date-time, description: 'When it is tried.'}
-        ends_at: {type: string, format: date-time, description: 'When it is given up.'}
-        subject: {type: string, description: 'Of a demo, which shows mails and sends none.'}
+        error: {type: string, description: 'The error from the latest attempt.'}
+        next_at: {type: string, format: date-time, description: 'The time of the next attempt.'}
+        ends_at: {type: string, format: date-time, description: 'When delivery is abandoned.'}
+        subject: {type: string, description: 'Included in demo mode, which displays emails instead of sending them.'}
         text: {type: string}
         created_at: {type: string, format: date-time}
         object: {type: string, const: mail}
     MailList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -11180,7 +11261,7 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     Sink:
-      description: 'Sink is a queue of the shop that gets events.'
+      description: A queue or database that receives events.
       type: object
       required: [active, address, created_at, events, id, name, object, sent, subject]
       properties:
@@ -11188,51 +11269,51 @@ components:
         name: {type: string}
         address: {type: string}
         user: {type: string}
-        subject: {type: string, description: 'What subjects begin with in NATS, the exchange in RabbitMQ, and the topic in Kafka.'}
-        events: {type: array, items: {type: string}, description: 'Types of events, or * for all.'}
-        campaign_ids: {type: array, items: {type: string}, description: 'Only events of these campaigns; without them, all.'}
+        subject: {type: string, description: 'The NATS subject prefix, RabbitMQ exchange or Kafka topic.'}
+        events: {type: array, items: {type: string}, description: 'The subscribed event types, or `*` for all.'}
+        campaign_ids: {type: array, items: {type: string}, description: 'Limits events to these campaigns. Defaults to all.'}
         active: {type: boolean}
-        past: {type: boolean, description: 'It gets the events of orders and redemptions from before you moved here, too.'}
-        sent: {type: integer, minimum: 0, description: 'How many messages the queue has taken.'}
-        sent_until: {type: string, format: date-time, description: 'When the newest event happened that has arrived.'}
-        error: {type: string, description: 'Why events wait.'}
+        past: {type: boolean, description: 'Whether to include events for pre-migration orders and redemptions.'}
+        sent: {type: integer, minimum: 0, description: 'The number of messages that the queue has accepted.'}
+        sent_until: {type: string, format: date-time, description: 'The timestamp of the latest delivered event.'}
+        error: {type: string, description: 'The error that is delaying delivery.'}
         failing_since: {type: string, format: date-time}
-        next_at: {type: string, format: date-time, description: 'When the next one is tried.'}
-        refused: {type: array, items: {$ref: '#/components/schemas/SinkRefusal'}, description: 'The last events that the queue will never take, the newest first.'}
+        next_at: {type: string, format: date-time, description: 'The time of the next attempt.'}
+        refused: {type: array, items: {$ref: '#/components/schemas/SinkRefusal'}, description: 'Recent events that the queue permanently rejected, newest first.'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: sink}
     SinkRefusal:
-      description: 'SinkRefusal is an event that a queue will never take.'
+      description: An event that a queue permanently rejected.
       type: object
       required: [id, reason, refused_at, type]
       properties:
-        id: {type: string, description: 'Of the event.'}
+        id: {type: string, description: 'The event ID.'}
         type: {type: string}
         refused_at: {type: string, format: date-time}
         reason: {type: string}
     SinkPut:
-      description: 'SinkPut makes a sink, or changes what it has.'
+      description: Parameters for creating or updating a sink.
       type: object
       properties:
         name: {type: string, maxLength: 200}
-        address: {type: string, maxLength: 2000, description: 'Begins with the system: nats://, amqp:// or kafka://, and with TLS tls://, amqps:// or kafkas://. Between commas it may name several servers of one queue. postgres:// is for a database, which gets tables.'}
+        address: {type: string, maxLength: 2000, description: 'The broker URL: `nats://`, `amqp://` or `kafka://`, or `tls://`, `amqps://` or `kafkas://` for TLS. Separate several servers of one broker with commas. Use `postgres://` to write reporting tables to a database.'}
         user: {type: string, maxLength: 200}
-        secret: {type: string, maxLength: 2000, description: 'The password, or a token if there is no user. Never returned. Required again when the servers or TLS settings in address change.'}
-        subject: {type: string, maxLength: 200, description: 'scrip, if you say nothing.'}
-        events: {type: array, items: {type: string}, description: 'Types of events, or * for all.'}
+        secret: {type: string, maxLength: 2000, description: 'The password, or a token if there is no user. Never returned. Required again when the servers or TLS settings in `address` change.'}
+        subject: {type: string, maxLength: 200, description: 'The NATS subject prefix, RabbitMQ exchange or Kafka topic. Defaults to `scrip`.'}
+        events: {type: array, items: {type: string}, description: 'The subscribed event types, or `*` for all.'}
         campaign_ids: {type: array, items: {type: string}}
         active: {type: boolean}
-        past: {type: boolean, description: 'Send events of orders and redemptions from before you moved here, too.'}
+        past: {type: boolean, description: 'Whether to include events for pre-migration orders and redemptions.'}
     SinkReplay:
-      description: 'SinkReplay sends what has happened once more.'
+      description: The range of events to resend.
       type: object
       required: [from]
       properties:
         from: {type: string, format: date-time}
-        until: {type: string, format: date-time, description: 'Up to now without it.'}
+        until: {type: string, format: date-time, description: 'The end of the range. Defaults to now.'}
     SinkList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -11242,7 +11323,7 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     Source:
-      description: 'Source is a queue of the shop that commands come from.'
+      description: A queue from which Scrip consumes commands.
       type: object
       required: [active, address, created_at, dead_letters, id, key_id, known, name, object, refused, subject, taken]
       properties:
@@ -11250,59 +11331,59 @@ components:
         name: {type: string}
         address: {type: string}
         user: {type: string}
-        subject: {type: string, description: 'The subject of messages in NATS, the queue in RabbitMQ, and the topic in Kafka.'}
-        key_id: {type: string, description: 'The access key whose rights commands have.'}
+        subject: {type: string, description: 'The NATS subject, RabbitMQ queue or Kafka topic.'}
+        key_id: {type: string, description: 'The API key whose permissions apply to commands.'}
         active: {type: boolean}
-        require_ids: {type: boolean, description: 'Commands without an ID, except customer.put, become dead letters. Set on new sources.'}
-        taken: {type: integer, minimum: 0, description: 'How many messages were carried out.'}
-        refused: {type: integer, minimum: 0, description: 'How many were answered with a refusal: each is an event message.refused.'}
-        known: {type: integer, minimum: 0, description: 'How many had come before.'}
-        taken_at: {type: string, format: date-time, description: 'When the newest came.'}
-        dead_letters: {type: integer, minimum: 0, description: 'How many are no commands, and wait for somebody.'}
-        error: {type: string, description: 'Why messages wait.'}
+        require_ids: {type: boolean, description: 'Commands without an ID, except `customer.put`, become dead letters. Set on new sources.'}
+        taken: {type: integer, minimum: 0, description: 'The number of messages executed.'}
+        refused: {type: integer, minimum: 0, description: 'The number of rejected messages. Each emits a `message.refused` event.'}
+        known: {type: integer, minimum: 0, description: 'The number of duplicate messages.'}
+        taken_at: {type: string, format: date-time, description: 'When the latest message was received.'}
+        dead_letters: {type: integer, minimum: 0, description: 'The number of dead letters awaiting review.'}
+        error: {type: string, description: 'The error that is delaying consumption.'}
         failing_since: {type: string, format: date-time}
-        next_at: {type: string, format: date-time, description: 'When it goes on.'}
+        next_at: {type: string, format: date-time, description: 'The time of the next attempt.'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: source}
     SourcePut:
-      description: 'SourcePut makes a source, or changes what it has.'
+      description: Parameters for creating or updating a source.
       type: object
       properties:
         name: {type: string, maxLength: 200}
-        address: {type: string, maxLength: 2000, description: 'Begins with the system: nats://, amqp:// or kafka://, and with TLS tls://, amqps:// or kafkas://. Between commas it may name several servers of one queue.'}
+        address: {type: string, maxLength: 2000, description: 'The broker URL: `nats://`, `amqp://` or `kafka://`, or `tls://`, `amqps://` or `kafkas://` for TLS. Separate several servers of one broker with commas.'}
         user: {type: string, maxLength: 200}
-        secret: {type: string, maxLength: 2000, description: 'The password, or a token if there is no user. Never returned. Required again when the servers or TLS settings in address change.'}
-        subject: {type: string, maxLength: 200, description: 'commands, if you say nothing.'}
-        key_id: {type: string, maxLength: 200, description: 'An access key of the project: commands have its rights. Without it, the key that makes the source.'}
+        secret: {type: string, maxLength: 2000, description: 'The password, or a token if there is no user. Never returned. Required again when the servers or TLS settings in `address` change.'}
+        subject: {type: string, maxLength: 200, description: 'The NATS subject, RabbitMQ queue or Kafka topic. Defaults to `commands`.'}
+        key_id: {type: string, maxLength: 200, description: 'The project API key whose permissions apply to commands. Defaults to the key that creates the source.'}
         active: {type: boolean}
-        resume_as: {type: string, enum: [same_stream, new_stream], description: 'Resumes a source that paused because the identity of its stream changed. same_stream skips commands that match applied ones, and new_stream applies them.'}
+        resume_as: {type: string, enum: [same_stream, new_stream], description: 'Resumes a source that paused because the identity of its stream changed. `same_stream` skips commands that match applied ones, and `new_stream` applies them.'}
     Command:
-      description: 'Command is what a message of a source says. It does what the request with the same body does.'
+      description: A queue message that has the same effect as an API request with the same body.
       type: object
       required: [type]
       properties:
-        id: {type: string, description: 'By which the message is known, for good.'}
+        id: {type: string, description: 'Identifies the message for deduplication, with no expiry.'}
         type: {type: string, enum: [redemption.create, redemption.rollback, redemption.return, order.put, order.change, customer.put]}
-        redemption_id: {type: string, description: 'Of a rollback or a return.'}
-        order_id: {type: string, description: 'Of a change: the id or source id of the order.'}
-        body: {type: object, description: 'That of the request.'}
+        redemption_id: {type: string, description: 'The redemption to roll back or return items from.'}
+        order_id: {type: string, description: 'The ID or source ID of the order to change.'}
+        body: {type: object, description: 'The body of the equivalent API request.'}
     DeadLetter:
-      description: 'DeadLetter is a message that is no command, or none that its source may give.'
+      description: A message that is not a valid command, or that its source lacks permission to execute.
       type: object
       required: [body, created_at, id, object, reason, source_id]
       properties:
         id: {type: string}
         source_id: {type: string}
         message_id: {type: string}
-        type: {type: string, description: 'The command type, or gap for messages that the stream removed unread.'}
+        type: {type: string, description: 'The command type, or `gap` for messages that the stream removed unread.'}
         reason: {type: string}
-        body: {type: string, description: 'The first 4 KiB. Empty, like reason, if the caller cannot read codes and customers.'}
-        truncated: {type: boolean, description: 'No more of the body was kept, and it cannot be tried again.'}
+        body: {type: string, description: 'The first 4 KiB. Empty, like `reason`, if the caller cannot read codes and customers.'}
+        truncated: {type: boolean, description: 'Whether the stored body is incomplete. If so, the message cannot be retried.'}
         created_at: {type: string, format: date-time}
         object: {type: string, const: dead_letter}
     SourceList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -11312,7 +11393,7 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     DeadLetterList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -11322,49 +11403,49 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     Webhook:
-      description: 'Webhook is a server of the shop that gets events.'
+      description: An HTTP endpoint that receives events.
       type: object
       required: [active, created_at, events, id, object, target_url]
       properties:
         id: {type: string}
         target_url: {type: string}
-        events: {type: array, items: {type: string}, description: 'Types of events, or * for all.'}
+        events: {type: array, items: {type: string}, description: 'The subscribed event types, or `*` for all.'}
         active: {type: boolean}
-        past: {type: boolean, description: 'It gets the events of orders and redemptions from before you moved here, too.'}
-        redacted: {type: boolean, description: 'Events omit codes and personal data, because target_url was set by a key that cannot read them.'}
-        secret: {type: string, description: 'Signs what is sent. It is in the answer that has drawn it, and never again.'}
-        old_secret_until: {type: string, format: date-time, description: 'Until when a secret that was replaced signs, too.'}
-        error: {type: string, description: 'Why events wait, or why they are sent no more.'}
-        waiting: {type: integer, description: 'How many events the receiver has refused, and are tried again.'}
-        failing_since: {type: string, format: date-time, description: 'Since when the first of them waits.'}
-        next_at: {type: string, format: date-time, description: 'When the next one is tried again.'}
+        past: {type: boolean, description: 'Whether to include events for pre-migration orders and redemptions.'}
+        redacted: {type: boolean, description: 'Events omit codes and personal data, because `target_url` was set by a key that cannot read them.'}
+        secret: {type: string, description: 'The signing secret. Returned only by the request that generates it.'}
+        old_secret_until: {type: string, format: date-time, description: 'When the previous secret stops being used for additional signatures.'}
+        error: {type: string, description: 'The error that delayed or stopped delivery.'}
+        waiting: {type: integer, description: 'The number of rejected events awaiting retry.'}
+        failing_since: {type: string, format: date-time, description: 'When the oldest of the pending events first failed.'}
+        next_at: {type: string, format: date-time, description: 'The time of the next attempt.'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: webhook}
     WebhookPut:
-      description: 'WebhookPut makes a webhook, or changes what it has.'
+      description: Parameters for creating or updating a webhook.
       type: object
       properties:
-        target_url: {type: string, maxLength: 2000, description: 'Begins with https://.'}
-        events: {type: array, items: {type: string}, description: 'Types of events, or * for all.'}
-        active: {type: boolean, description: 'One that is switched on again begins with what happens from then on.'}
-        past: {type: boolean, description: 'Send events of orders and redemptions from before you moved here, too.'}
-        new_secret: {type: boolean, description: 'Draw another secret. The old one signs beside it for `old_secret_hours`.'}
-        old_secret_hours: {type: integer, minimum: 0, maximum: 720, description: 'For how many hours from now secrets that were replaced sign, too. A new secret begins with 24; 0 ends the old ones at once.'}
+        target_url: {type: string, maxLength: 2000, description: 'The endpoint URL, starting with `https://`.'}
+        events: {type: array, items: {type: string}, description: 'The subscribed event types, or `*` for all.'}
+        active: {type: boolean, description: 'Whether the webhook is enabled. A re-enabled webhook receives only new events.'}
+        past: {type: boolean, description: 'Whether to include events for pre-migration orders and redemptions.'}
+        new_secret: {type: boolean, description: 'Rotates the secret. Deliveries are signed with both secrets for `old_secret_hours`.'}
+        old_secret_hours: {type: integer, minimum: 0, maximum: 720, description: 'How many more hours previous secrets remain in use. Defaults to 24 on rotation. 0 retires them immediately.'}
     WebhookDelivery:
-      description: 'WebhookDelivery is an event that was sent, or could not be.'
+      description: A successful or failed event delivery.
       type: object
       required: [duration_ms, id, object, sent_at, status, type]
       properties:
-        id: {type: string, description: 'Of the event.'}
+        id: {type: string, description: 'The event ID.'}
         type: {type: string}
         sent_at: {type: string, format: date-time}
-        status: {type: integer, description: 'Of the answer; 0 if there was none.'}
+        status: {type: integer, description: 'The HTTP status, or 0 if there was no response.'}
         duration_ms: {type: integer}
         error: {type: string}
         object: {type: string, const: webhook_delivery}
     WebhookList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -11374,7 +11455,7 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     WebhookDeliveryList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -11384,21 +11465,21 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     MailText:
-      description: 'MailText is what a mail says in a language.'
+      description: An email template in one language.
       type: object
       required: [body, fields, id, language, needs, object, own, subject, template]
       properties:
-        id: {type: string, description: 'The template, a point and the language.'}
+        id: {type: string, description: 'The template name and language, separated by a period, such as `invitation.de`.'}
         template: {type: string}
         language: {type: string}
         subject: {type: string}
-        body: {type: string, description: 'Fields stand in braces. An empty line begins a paragraph.'}
-        own: {type: boolean, description: 'The project has it instead of the text that comes with Scrip.'}
-        fields: {type: array, items: {type: string}, description: 'They may stand in the text.'}
-        needs: {type: string, description: 'The field that the body must have.'}
+        body: {type: string, description: 'The text, with placeholders in braces. A blank line starts a paragraph.'}
+        own: {type: boolean, description: 'Whether the project overrides the built-in template.'}
+        fields: {type: array, items: {type: string}, description: 'The available placeholders.'}
+        needs: {type: string, description: 'The placeholder that the body must contain.'}
         object: {type: string, const: mail_text}
     MailTextList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -11408,14 +11489,14 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     MailTextPut:
-      description: 'MailTextPut is the body of PUT /staff/v1/mail-texts/{textId}.'
+      description: 'Request body of `PUT /staff/v1/mail-texts/{textId}`.'
       type: object
       required: [body, subject]
       properties:
         subject: {type: string}
         body: {type: string}
     StaffMember:
-      description: 'StaffMember is somebody who works with the offers.'
+      description: A console user.
       type: object
       required: [created_at, email, id, name, object, role, second_factor, state]
       properties:
@@ -11424,13 +11505,13 @@ components:
         name: {type: string}
         role: {type: string, enum: [owner, admin, marketer, support, finance, analyst, till, auditor]}
         state: {type: string, enum: [invited, active, disabled]}
-        second_factor: {type: boolean, description: 'Each sign-in asks for a code of an authenticator app.'}
-        language: {type: string, description: 'The one in which she has used the console last, and so that of her mails.'}
+        second_factor: {type: boolean, description: 'Whether two-factor authentication is enabled.'}
+        language: {type: string, description: 'The user''s most recent console language, also used for their emails.'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: staff_member}
     StaffMemberList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -11440,7 +11521,7 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     StaffMemberCreate:
-      description: 'StaffMemberCreate is the body of POST /staff/v1/members.'
+      description: 'Request body of `POST /staff/v1/members`.'
       type: object
       required: [email, role]
       properties:
@@ -11448,43 +11529,43 @@ components:
         name: {type: string}
         role: {type: string, enum: [owner, admin, marketer, support, finance, analyst, till, auditor]}
     StaffMemberUpdate:
-      description: 'StaffMemberUpdate is the body of PUT /staff/v1/members/{staffId}.'
+      description: 'Request body of `PUT /staff/v1/members/{staffId}`.'
       type: object
       properties:
         name: {type: string}
         role: {type: string, enum: [owner, admin, marketer, support, finance, analyst, till, auditor]}
         disabled: {type: boolean}
     PortalLinkCreate:
-      description: 'An addition to the Voucherify API. PortalLinkCreate is the body of POST /v1/customers/{customerId}/portal-link.'
+      description: 'Request body of `POST /v1/customers/{customerId}/portal-link`. *Scrip extension.*'
       type: object
       properties:
-        ttl: {type: integer, minimum: 1, maximum: 3600, default: 900, description: 'How many seconds the link opens.'}
+        ttl: {type: integer, minimum: 1, maximum: 3600, default: 900, description: 'The link''s lifetime, in seconds.'}
     PortalLink:
-      description: 'An addition to the Voucherify API. PortalLink lets a customer into her own page.'
+      description: 'A link that signs a customer in to the portal. *Scrip extension.*'
       type: object
       required: [customer_id, expires_at, object, path, token]
       properties:
-        path: {type: string, description: 'Behind the address of the server: a page that opens once, or a frame that shows it until expires_at.'}
-        token: {type: string, description: 'The end of path.'}
+        path: {type: string, description: 'The path to append to the server URL. It can be opened once, or embedded in an iframe until `expires_at`.'}
+        token: {type: string, description: 'The token at the end of `path`.'}
         customer_id: {type: string}
         expires_at: {type: string, format: date-time}
         object: {type: string, const: portal_link}
     PortalEnter:
-      description: 'PortalEnter is the body of POST /portal/v1/session: token, or ticket and code.'
+      description: 'Portal credentials: either `token`, or `ticket` and `code`.'
       type: object
       properties:
-        token: {type: string, description: 'Of a PortalLink.'}
-        ticket: {type: string, description: 'Of a PortalTicket.'}
-        code: {type: string, description: 'What was sent by mail.'}
+        token: {type: string, description: 'The token from a portal link.'}
+        ticket: {type: string, description: 'The ticket from `POST /portal/v1/codes`.'}
+        code: {type: string, description: 'The emailed sign-in code.'}
     PortalCodeSend:
-      description: 'PortalCodeSend is the body of POST /portal/v1/codes.'
+      description: 'Request body of `POST /portal/v1/codes`.'
       type: object
       required: [email]
       properties:
         email: {type: string}
-        project: {type: string, description: 'The id or name of the shop''s project; absent means the default one.'}
+        project: {type: string, description: 'The project ID or name. If omitted, the default project is used.'}
     PortalTicket:
-      description: 'PortalTicket opens together with the code that was sent by mail.'
+      description: 'A ticket to submit with the emailed sign-in code.'
       type: object
       required: [expires_at, object, ticket]
       properties:
@@ -11492,22 +11573,22 @@ components:
         expires_at: {type: string, format: date-time}
         object: {type: string, const: portal_ticket}
     PortalSession:
-      description: 'PortalSession says which customer has entered, and where.'
+      description: 'The signed-in customer and their shop.'
       type: object
       required: [customer_id, customer_qr, email, expires_at, name, object, project_id, shop, time_zone]
       properties:
         customer_id: {type: string}
         name: {type: string}
         email: {type: string}
-        shop: {type: string, description: 'The name of the project. For the project default it is that of the sender of mails, or empty.'}
+        shop: {type: string, description: 'The project name. For the `default` project, the email sender''s name or an empty string.'}
         project_id: {type: string}
         currency: {type: string}
         time_zone: {type: string}
         expires_at: {type: string, format: date-time}
-        customer_qr: {type: string, description: 'A drawing (SVG) of customer_id, by which a till knows her.'}
+        customer_qr: {type: string, description: 'An SVG QR code of `customer_id` that identifies the customer at the point of sale.'}
         object: {type: string, const: portal_session}
     Wallet:
-      description: 'Wallet is what a customer has, and could have.'
+      description: 'A customer''s codes and claimable offers.'
       type: object
       required: [as_of, codes, object, offers]
       properties:
@@ -11515,29 +11596,29 @@ components:
         codes: {type: array, items: {$ref: '#/components/schemas/WalletCode'}}
         as_of: {type: string, format: date-time}
         object: {type: string, const: wallet}
-        has_more: {type: boolean, description: 'She has older codes that are not listed.'}
+        has_more: {type: boolean, description: 'Whether the customer has older codes that are not listed.'}
     UnmetCondition:
-      description: 'A condition of a validation rule, or a limit, that a customer does not meet now, whatever she buys.'
+      description: A rule condition or limit that the customer currently fails for any order.
       type: object
       required: [kind]
       properties:
-        kind: {type: string, enum: [first_order, orders, spent, redemptions, age, birthday, birthdate, customer, limit, time, ended, channel, no_order, other], description: 'birthdate: the shop does not know hers. customer: something of her that she is not told. ended: its times do not come again. no_order: it is set up so that no order can use it.'}
-        least: {type: integer, description: 'The bound that actual misses, or else most is.'}
+        kind: {type: string, enum: [first_order, orders, spent, redemptions, age, birthday, birthdate, customer, limit, time, ended, channel, no_order, other], description: 'The type of condition. `birthdate`: the birthdate is unknown. `customer`: an undisclosed customer condition. `ended`: the schedule does not recur. `no_order`: no order can satisfy the configuration.'}
+        least: {type: integer, description: 'The minimum that `actual` fails to reach. For an exceeded maximum, see `most`.'}
         most: {type: integer}
-        actual: {type: integer, description: 'Her orders, what they came to, her redemptions or her age.'}
+        actual: {type: integer, description: 'The customer''s order count, order total, redemption count or age.'}
         limit_scope: {type: string}
         limit_period: {type: string}
-        until: {type: string, format: date-time, description: 'When it passes, where the clock decides that.'}
+        until: {type: string, format: date-time, description: 'When a time-based restriction ends.'}
         message: {type: string, description: 'The message of the rule, if it has one.'}
     WalletPending:
-      description: 'Points that a card gets at an instant.'
+      description: Pending points and their activation time.
       type: object
       required: [comes_at, points]
       properties:
         points: {type: integer, format: int64}
         comes_at: {type: string, format: date-time}
     WalletOffer:
-      description: 'WalletOffer is a campaign of which the customer may claim a code.'
+      description: A campaign from which the customer can claim a code.
       type: object
       required: [campaign_id, name, voucher]
       properties:
@@ -11547,97 +11628,97 @@ components:
         voucher: {$ref: '#/components/schemas/CampaignVoucher'}
         start_date: {type: string, format: date-time}
         expiration_date: {type: string, format: date-time}
-        refusal: {$ref: '#/components/schemas/Error', description: 'Why it could not be used now.'}
-        unmet: {type: array, items: {$ref: '#/components/schemas/UnmetCondition'}, description: 'What stands behind the refusal, where rules or limits do.'}
-        display_name: {type: string, description: 'Of the campaign, in a language of Accept-Language.'}
-        terms: {$ref: '#/components/schemas/Terms', description: 'What it is for, and what it asks of an order.'}
-        activity_duration_after_publishing: {type: string, description: 'An ISO 8601 duration, as P7D: how long her code lasts once she has claimed it.'}
+        refusal: {$ref: '#/components/schemas/Error', description: 'The reason the offer cannot currently be used.'}
+        unmet: {type: array, items: {$ref: '#/components/schemas/UnmetCondition'}, description: 'The rule conditions or limits that cause the decline.'}
+        display_name: {type: string, description: 'The campaign''s name, localized by `Accept-Language`.'}
+        terms: {$ref: '#/components/schemas/Terms', description: 'The eligible items and purchase requirements.'}
+        activity_duration_after_publishing: {type: string, description: 'How long the code is valid after the customer receives it, as an ISO 8601 duration such as `P7D`.'}
         times: {$ref: '#/components/schemas/WalletTimes'}
     WalletTimes:
-      description: 'WalletTimes say on which days and at which hours a code holds.'
+      description: The days and hours when a code is valid.
       type: object
       required: [schedules, time_zone]
       properties:
-        schedules: {type: array, items: {$ref: '#/components/schemas/Schedule'}, description: 'Those of the campaign and of the code. All have to be open.'}
+        schedules: {type: array, items: {$ref: '#/components/schemas/Schedule'}, description: 'The schedules of the campaign and the code, all of which must be satisfied.'}
         time_zone: {type: string}
-        opens_at: {type: string, format: date-time, description: 'Absent while it is open, and where it does not open again.'}
+        opens_at: {type: string, format: date-time, description: 'When the code next becomes valid. Omitted if it is valid now or never will be again.'}
     Schedule:
-      description: 'Schedule says when codes can be redeemed. What is absent bounds nothing.'
+      description: When codes can be redeemed. Omitted fields impose no restriction.
       type: object
       properties:
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
-        validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
+        validity_day_of_week: {type: array, items: {type: integer}, description: 'The valid days of the week, from 0 (Sunday) to 6 (Saturday).'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
     WalletCode:
-      description: 'WalletCode is a code of the customer. What is over stays, with the reason.'
+      description: 'A customer''s code. Codes that can no longer be used remain listed, with the reason.'
       type: object
       required: [voucher]
       properties:
         voucher: {$ref: '#/components/schemas/Voucher'}
-        description: {type: string, description: 'Of its campaign.'}
-        refusal: {$ref: '#/components/schemas/Error', description: 'Why it would be refused now, whatever is bought.'}
-        qr: {type: string, description: 'A drawing (SVG), black on white with its margin.'}
-        barcode: {type: string, description: 'As qr. Absent where scanners do not read the text in one line.'}
-        display_name: {type: string, description: 'Of the campaign, in a language of Accept-Language.'}
-        terms: {$ref: '#/components/schemas/Terms', description: 'What it is for, and what it asks of an order.'}
+        description: {type: string, description: 'The campaign''s description.'}
+        refusal: {$ref: '#/components/schemas/Error', description: 'The reason the code would currently be declined for any order.'}
+        qr: {type: string, description: 'An SVG QR code, black on white with a quiet zone.'}
+        barcode: {type: string, description: 'An SVG barcode, styled like `qr`. Omitted if the code does not fit a scannable linear barcode.'}
+        display_name: {type: string, description: 'The campaign''s name, localized by `Accept-Language`.'}
+        terms: {$ref: '#/components/schemas/Terms', description: 'The eligible items and purchase requirements.'}
         times: {$ref: '#/components/schemas/WalletTimes'}
         program: {$ref: '#/components/schemas/WalletProgram'}
-        time_zone: {type: string, description: 'Of a loyalty card: the last day of its points is a day there.'}
-        unmet: {type: array, items: {$ref: '#/components/schemas/UnmetCondition'}, description: 'What stands behind the refusal, where rules or limits do.'}
-        uses_left: {type: integer, description: 'How often she can still use it, by all limits that do not begin again. Absent: there is none.'}
-        reserved_until: {type: string, format: date-time, description: 'When the last reservation of it ends.'}
-        pending: {type: array, items: {$ref: '#/components/schemas/WalletPending'}, description: 'The points that are to come, the next first.'}
-        replaced_by: {type: string, description: 'The id of the card to which the money of a lost one has moved.'}
+        time_zone: {type: string, description: 'For loyalty cards, the time zone of points expiration dates.'}
+        unmet: {type: array, items: {$ref: '#/components/schemas/UnmetCondition'}, description: 'The rule conditions or limits that cause the decline.'}
+        uses_left: {type: integer, description: 'The customer''s remaining uses under all non-periodic limits. Omitted if there is no such limit.'}
+        reserved_until: {type: string, format: date-time, description: 'When the code''s last reservation expires.'}
+        pending: {type: array, items: {$ref: '#/components/schemas/WalletPending'}, description: 'Pending points, earliest activation first.'}
+        replaced_by: {type: string, description: 'The ID of the replacement that received a lost card''s balance.'}
     WalletProgram:
-      description: 'WalletProgram is what the points of a member buy.'
+      description: The ways a member can spend points.
       type: object
       required: [rewards]
       properties:
-        rewards: {type: array, items: {$ref: '#/components/schemas/WalletReward'}, description: 'The cheapest first.'}
-        pays_amount: {type: integer, description: 'What her points take off an order, where they can pay.'}
-        tier: {type: string, description: 'The name of the tier that she is in.'}
+        rewards: {type: array, items: {$ref: '#/components/schemas/WalletReward'}, description: 'The rewards, cheapest first.'}
+        pays_amount: {type: integer, description: 'The monetary value of the member''s points, if the program allows paying with points.'}
+        tier: {type: string, description: 'The name of the member''s tier.'}
     WalletReward:
-      description: 'WalletReward is a reward at the price for one member. missing is 0 where she has enough.'
+      description: 'A reward at the member''s price. `missing` is 0 if they have enough points.'
       type: object
       required: [name, points, missing]
       properties:
         name: {type: string}
         points: {type: integer, format: int64}
         missing: {type: integer, format: int64}
-        campaign_id: {type: string, description: 'That of the code that it gives.'}
+        campaign_id: {type: string, description: 'The campaign that supplies the reward code.'}
         terms: {$ref: '#/components/schemas/Terms'}
-        in_tier: {$ref: '#/components/schemas/WalletTierPrice', description: 'There if she reaches a tier with another price before she has enough.'}
-        voucher: {$ref: '#/components/schemas/CampaignVoucher', description: 'The discount code or gift card that it gives.'}
-        start_date: {type: string, format: date-time, description: 'Of its code.'}
-        expiration_date: {type: string, format: date-time, description: 'Of its code.'}
-        activity_duration_after_publishing: {type: string, description: 'An ISO 8601 duration, as P7D: how long its code lasts once she has it.'}
+        in_tier: {$ref: '#/components/schemas/WalletTierPrice', description: 'Included if the member will reach a tier with a different price before they can afford the reward.'}
+        voucher: {$ref: '#/components/schemas/CampaignVoucher', description: 'The discount code or gift card that the reward issues.'}
+        start_date: {type: string, format: date-time, description: 'Applies to the reward code.'}
+        expiration_date: {type: string, format: date-time, description: 'Applies to the reward code.'}
+        activity_duration_after_publishing: {type: string, description: 'How long the code is valid after the customer receives it, as an ISO 8601 duration such as `P7D`.'}
         times: {$ref: '#/components/schemas/WalletTimes'}
-        refusal: {$ref: '#/components/schemas/Error', description: 'Why its code would be refused now, whatever is bought.'}
-        unmet: {type: array, items: {$ref: '#/components/schemas/UnmetCondition'}, description: 'What stands behind the refusal, where rules or limits do.'}
+        refusal: {$ref: '#/components/schemas/Error', description: 'The reason the code would currently be declined for any order.'}
+        unmet: {type: array, items: {$ref: '#/components/schemas/UnmetCondition'}, description: 'The rule conditions or limits that cause the decline.'}
     WalletTierPrice:
-      description: 'WalletTierPrice is what a reward costs in a tier that a member has yet to reach.'
+      description: The price of a reward in a tier that the member has not reached yet.
       type: object
       required: [tier, points, to_tier, missing]
       properties:
         tier: {type: string}
         points: {type: integer, format: int64}
-        to_tier: {type: integer, format: int64, description: 'How many points she has to earn until she is in the tier.'}
-        missing: {type: integer, format: int64, description: 'How many she has to earn until she can have the reward.'}
+        to_tier: {type: integer, format: int64, description: 'The points needed to reach the tier.'}
+        missing: {type: integer, format: int64, description: 'The points needed to redeem the reward.'}
     PortalCardAdd:
-      description: 'PortalCardAdd is the body of POST /portal/v1/cards.'
+      description: 'Request body of `POST /portal/v1/cards`.'
       type: object
       required: [code]
       properties:
         code: {type: string}
         pin: {type: string}
     PortalClaim:
-      description: 'PortalClaim is the body of POST /portal/v1/claims.'
+      description: 'Request body of `POST /portal/v1/claims`.'
       type: object
       required: [campaign_id]
       properties:
         campaign_id: {type: string}
     PortalExport:
-      description: 'PortalExport is all that is known of a customer.'
+      description: All data stored about a customer.
       type: object
       required: [codes, customer, exported_at, object, orders, redemptions]
       properties:
@@ -11648,71 +11729,71 @@ components:
         exported_at: {type: string, format: date-time}
         object: {type: string, const: customer_export}
     StaffLink:
-      description: 'StaffLink is a way in that opens once.'
+      description: 'A single-use sign-in link.'
       type: object
       required: [expires_at, mailed, member, object, token]
       properties:
-        token: {type: string, description: 'The end of the address CONSOLE/welcome#TOKEN.'}
+        token: {type: string, description: 'The token in the URL `CONSOLE/welcome#TOKEN`.'}
         expires_at: {type: string, format: date-time}
         member: {$ref: '#/components/schemas/StaffMember'}
-        mailed: {type: boolean, description: 'The member gets the link by mail, too.'}
+        mailed: {type: boolean, description: 'Whether the link is also emailed to the user.'}
         object: {type: string, const: staff_link}
     StaffLinkUse:
-      description: 'StaffLinkUse is the body of POST /staff/v1/links.'
+      description: 'Request body of `POST /staff/v1/links`.'
       type: object
       required: [token]
       properties:
         token: {type: string}
         password: {type: string}
-        email: {type: string, description: 'Of the first owner, whom nobody has invited.'}
+        email: {type: string, description: 'The email address of the first owner, who has no invitation.'}
         name: {type: string}
-        code: {type: string, description: 'Of the authenticator app, for whoever has one.'}
+        code: {type: string, description: 'The authenticator code, if two-factor authentication is enabled.'}
     StaffProvider:
-      description: 'StaffProvider says where somebody signs in who uses the identity provider of her company.'
+      description: 'The authorization URL for single sign-on.'
       type: object
       required: [url, object]
       properties:
         url: {type: string}
         object: {type: string, const: staff_provider}
     StaffProviderEnter:
-      description: 'StaffProviderEnter is what the identity provider sends back with somebody.'
+      description: The callback parameters from the identity provider.
       type: object
       required: [code, state]
       properties:
         code: {type: string}
         state: {type: string}
     StaffReset:
-      description: 'StaffReset is the body of POST /staff/v1/resets.'
+      description: 'Request body of `POST /staff/v1/resets`.'
       type: object
       required: [email]
       properties:
         email: {type: string}
     StaffSignIn:
-      description: 'StaffSignIn is the body of POST /staff/v1/session.'
+      description: 'Request body of `POST /staff/v1/session`.'
       type: object
       required: [email, password]
       properties:
         email: {type: string}
         password: {type: string}
-        code: {type: string, description: 'Of the authenticator app, or a backup code.'}
+        code: {type: string, description: 'An authenticator code or backup code.'}
     StaffSession:
-      description: 'StaffSession is who has signed in, and what they may do.'
+      description: 'The signed-in user and their permissions.'
       type: object
       required: [created_at, current, expires_at, id, member, object, rights, sees_codes]
       properties:
         id: {type: string}
         member: {$ref: '#/components/schemas/StaffMember'}
-        rights: {type: object, additionalProperties: {type: string, enum: [none, own, read, change]}, description: 'By area.'}
-        sees_codes: {type: boolean, description: 'False for those who see the last four characters of a code.'}
-        goodwill_left: {type: integer, description: 'How much a member whose goodwill has a limit may still give today, in minor units of the project''s currency.'}
-        current: {type: boolean, description: 'It is the session that asks.'}
+        rights: {type: object, additionalProperties: {type: string, enum: [none, own, read, change]}, description: 'Permissions, keyed by area.'}
+        sees_codes: {type: boolean, description: 'Whether the user sees full codes instead of the last four characters.'}
+        goodwill_left: {type: integer, description: 'The user''s remaining goodwill allowance for today, if limited, in minor units of the project''s currency.'}
+        current: {type: boolean, description: 'Whether this session made the request.'}
         network: {type: string}
         agent: {type: string}
         created_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
         object: {type: string, const: staff_session}
     StaffSessionList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -11722,60 +11803,60 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     StaffPassword:
-      description: 'StaffPassword is the body of PUT /staff/v1/password.'
+      description: 'Request body of `PUT /staff/v1/password`.'
       type: object
       required: [current, password]
       properties:
         current: {type: string}
         password: {type: string}
     StaffLanguage:
-      description: 'StaffLanguage is the body of PUT /staff/v1/language.'
+      description: 'Request body of `PUT /staff/v1/language`.'
       type: object
       required: [language]
       properties:
-        language: {type: string, maxLength: 35, description: 'A tag such as de or pt-BR.'}
+        language: {type: string, maxLength: 35, description: 'A language tag, such as `de` or `pt-BR`.'}
     StaffFactorBegin:
-      description: 'StaffFactorBegin is the body of POST /staff/v1/second-factor.'
+      description: 'Request body of `POST /staff/v1/second-factor`.'
       type: object
       required: [password]
       properties:
         password: {type: string}
-        remove: {type: boolean, description: 'Ends the second factor.'}
+        remove: {type: boolean, description: 'Disables two-factor authentication.'}
     StaffFactor:
-      description: 'StaffFactor is what an authenticator app needs.'
+      description: The setup details for an authenticator app.
       type: object
       required: [object, secret, uri]
       properties:
         secret: {type: string}
-        uri: {type: string, description: 'For a QR code.'}
+        uri: {type: string, description: 'The URI to display as a QR code.'}
         object: {type: string, const: staff_second_factor}
     StaffFactorConfirm:
-      description: 'StaffFactorConfirm is the body of PUT /staff/v1/second-factor.'
+      description: 'Request body of `PUT /staff/v1/second-factor`.'
       type: object
       required: [code, password, secret]
       properties:
         secret: {type: string}
-        code: {type: string, description: 'That the app shows for the secret.'}
+        code: {type: string, description: 'The current code from the authenticator app.'}
         password: {type: string}
     StaffBackupCodes:
-      description: 'StaffBackupCodes open once each, for whoever has lost the phone.'
+      description: 'Single-use codes for signing in without the authenticator app.'
       type: object
       required: [codes, object]
       properties:
         codes: {type: array, items: {type: string}}
         object: {type: string, const: staff_backup_codes}
     APIKeyCreate:
-      description: 'APIKeyCreate is the body of POST /v1/keys.'
+      description: 'Request body of `POST /v1/keys`.'
       type: object
       properties:
         name: {type: string}
-        role: {type: string, enum: [ADMIN, USER, VIEWER, CHECKOUT, SHOP, CLIENT, MANAGEMENT], description: 'CHECKOUT validates, reserves, redeems and gives back. SHOP also writes orders, customers and products, and says what it has sold. CLIENT makes a public key, for /client/v1, and MANAGEMENT one for /management/v1.'}
-        scopes: {type: array, maxItems: 32, items: {type: string}, description: 'The areas that the key is for, as offers, or offers:read. They take away of what the role may do, and add nothing.'}
-        networks: {type: array, maxItems: 32, items: {type: string}, description: 'The networks that the key opens from, as 192.0.2.0/24, or single addresses.'}
-        expires_at: {type: string, format: date-time, description: 'When the key ends by itself; absent means never.'}
-        active: {type: boolean, description: 'May be true; a key that opens nothing is not made.'}
+        role: {type: string, enum: [ADMIN, USER, VIEWER, CHECKOUT, SHOP, CLIENT, MANAGEMENT], description: '`CHECKOUT` can validate, reserve, redeem and refund. `SHOP` can also write orders, customers and products, and report completed sales. `CLIENT` creates a public key for `/client/v1`, and `MANAGEMENT` a key for `/management/v1`.'}
+        scopes: {type: array, maxItems: 32, items: {type: string}, description: 'Scopes such as `offers` or `offers:read`. They restrict the role''s permissions and never extend them.'}
+        networks: {type: array, maxItems: 32, items: {type: string}, description: 'The allowed IP addresses or CIDR ranges, such as `192.0.2.0/24`.'}
+        expires_at: {type: string, format: date-time, description: 'When the key expires. By default, it never does.'}
+        active: {type: boolean, description: 'Only `true` is accepted.'}
     Event:
-      description: 'Event is one change, in the envelope of webhooks. GET /v1/events lists them; GET /v1/events/stream sends them as they happen, with cursor as the id of each server-sent event. Order is promised per code.'
+      description: 'A change, in the same envelope that webhooks receive. List events with `GET /v1/events`, or follow `GET /v1/events/stream`, which uses `cursor` as the server-sent event ID. Events are ordered per code.'
       type: object
       required: [created_at, cursor, data, id, object, project_id, source, type]
       properties:
@@ -11783,99 +11864,99 @@ components:
         object: {type: string, const: event}
         project_id: {type: string}
         type: {type: string}
-        source: {type: string, description: 'Source is API, or the name of the job.'}
-        test: {type: boolean, description: 'Nothing has happened: somebody tries whether events arrive, and data names things that are nowhere.'}
+        source: {type: string, description: '`API`, or the name of the job.'}
+        test: {type: boolean, description: 'Whether this is a test event, whose `data` refers to fictitious objects.'}
         by: {$ref: '#/components/schemas/Actor'}
         data: {$ref: '#/components/schemas/EventData'}
-        cursor: {type: string, minLength: 1, description: 'Cursor resumes GET /v1/events and GET /v1/events/stream right behind this event.'}
+        cursor: {type: string, minLength: 1, description: 'Resumes `GET /v1/events` or `GET /v1/events/stream` after this event.'}
         created_at: {type: string, format: date-time}
         why: {$ref: '#/components/schemas/EventWhy'}
     TestEventSend:
-      description: 'TestEventSend is the body of POST /v1/events/test.'
+      description: 'Request body of `POST /v1/events/test`.'
       type: object
       required: [type]
       properties:
         type: {type: string, maxLength: 100}
-        receiver: {type: string, maxLength: 100, description: 'The id of a webhook or of a queue, or `all` that want the type. Without it only streams get the event, such as that of `scrip webhook listen`.'}
+        receiver: {type: string, maxLength: 100, description: 'A webhook or sink ID, or `all` for every subscriber to the type. If omitted, only streams such as `scrip webhook listen` receive the event.'}
     TestEventSent:
-      description: 'TestEventSent says what came of a test event.'
+      description: The delivery results of a test event.
       type: object
       required: [event, listeners, object, receivers]
       properties:
         event: {$ref: '#/components/schemas/Event'}
         receivers: {type: array, items: {$ref: '#/components/schemas/TestEventArrival'}}
-        listeners: {type: integer, description: 'How many streams of the node have got it, such as that of `scrip webhook listen`.'}
+        listeners: {type: integer, description: 'The number of streams on this node that received the event, such as `scrip webhook listen`.'}
         object: {type: string, const: test_event}
     TestEventArrival:
-      description: 'TestEventArrival is what a receiver said.'
+      description: The delivery result for one receiver.
       type: object
       required: [address, duration_ms, id, object]
       properties:
         id: {type: string}
         object: {type: string, enum: [webhook, sink]}
         address: {type: string}
-        status: {type: integer, description: 'Of the answer of a webhook; absent if there was none.'}
-        error: {type: string, description: 'Why the event has not arrived.'}
+        status: {type: integer, description: 'The webhook''s HTTP status. Omitted if there was no response.'}
+        error: {type: string, description: 'The reason delivery failed.'}
         duration_ms: {type: integer}
     Actor:
-      description: 'Actor is who made a change: a member of the team, a key, a customer on her own page, the program that embeds the engine, or the server by itself. Absent where that was not kept yet.'
+      description: 'The author of a change: a user, an API key, a customer in the portal, the embedding application or the server. Omitted for events that predate this field.'
       type: object
       required: [type]
       properties:
         type: {type: string, enum: [staff, key, customer, program, server]}
-        id: {type: string, description: 'Of a member of the team, or of a key.'}
-        name: {type: string, description: 'The e-mail address of a member of the team, or the name of a key, for who may read the audit log.'}
-        display_name: {type: string, description: 'What a member of the team is called. Her colleagues read it beside a balance that she has changed by hand.'}
+        id: {type: string, description: 'The user or API key ID.'}
+        name: {type: string, description: 'The user''s email address or the API key''s name. Requires permission to read the audit log.'}
+        display_name: {type: string, description: 'The user''s name, shown to other users next to manual balance adjustments.'}
     EventData:
-      description: 'EventData is what changed. Customers are named by id only.'
+      description: The event payload. Customers are referenced by ID only.
       type: object
       properties:
         voucher_id: {type: string}
         code: {type: string}
         campaign_id: {type: string}
-        promotion_tier_id: {type: string, description: 'Instead of a voucher.'}
+        promotion_tier_id: {type: string, description: 'Set instead of the voucher for a promotion without a code.'}
         customer_id: {type: string}
-        source_id: {type: string, description: 'Of a customer who was created or changed, as it is now.'}
-        merged_ids: {type: array, items: {type: string}, description: 'With customer.updated: customers who were merged into this one.'}
+        source_id: {type: string, description: 'The current source ID of the created or updated customer.'}
+        merged_ids: {type: array, items: {type: string}, description: 'With `customer.updated`: customers who were merged into this one.'}
         redemption_id: {type: string}
         rollback_id: {type: string}
         publication_id: {type: string}
-        codes: {type: array, items: {type: string}, description: 'The codes of a publication of several.'}
+        codes: {type: array, items: {type: string}, description: 'The codes of a multi-code publication.'}
         order_id: {type: string}
         async_action_id: {type: string}
         amount: {type: integer}
         balance: {type: integer}
         count: {type: integer}
         currency: {type: string}
-        past: {type: boolean, description: 'Of an order or a redemption from before the shop moved here.'}
+        past: {type: boolean, description: 'Whether the order or redemption predates migration.'}
         event: {type: string, description: 'The name of a custom event.'}
-        metadata: {type: object, description: 'Of a custom event. Of a gift card that is due: what its buyer has said.'}
-        message_id: {type: string, description: 'Of the message of a queue whose command was refused.'}
-        command: {type: string, description: 'What that message asked for.'}
-        error: {type: string, description: 'The key of the error that refused it. Of a gift card: why it has failed.'}
-        order_source_id: {type: string, description: 'Your number of the order, in events of orders, of returns and of gift cards that were sold.'}
-        refund_amount: {type: integer, description: 'What the customer gets back in money for goods: amount of the return.'}
-        difference_due: {type: integer, description: 'After a change of the order, as in its answer.'}
-        spent_amount: {type: integer, description: 'What was spent of a gift card that has ended.'}
-        card_number: {type: integer, description: 'Among the gift cards that the order has sold.'}
-        channel: {type: string, description: 'By which somebody is told: mail, page or event.'}
-        page_url: {type: string, description: 'Of a gift card, to print.'}
-        stop_url: {type: string, description: 'By which the customer ends such messages.'}
-        ends_at: {type: string, format: date-time, description: 'When the code, the balance or the points end.'}
-        percent: {type: integer, description: 'Of a budget that is taken: 50, 80 or 100.'}
-        limit: {type: integer, description: 'The whole of that budget.'}
-        measure: {type: string, description: 'What it counts: redemptions, discount_amount, gift_amount or order_amount.'}
+        metadata: {type: object, description: 'The metadata of a custom event, or the buyer''s delivery details for a gift card.'}
+        message_id: {type: string, description: 'The ID of the rejected queue message.'}
+        command: {type: string, description: 'The command in the rejected message.'}
+        error: {type: string, description: 'The error key of a rejected message or over-limit sale, or the reason a gift card failed.'}
+        order_source_id: {type: string, description: 'Your order number, in order, return and gift card sale events.'}
+        refund_amount: {type: integer, description: 'The amount to refund for returned items. Equals the return''s `amount`.'}
+        difference_due: {type: integer, description: 'After an order change, the amount to charge the customer. Negative for a refund.'}
+        spent_amount: {type: integer, description: 'The amount already spent from a canceled gift card.'}
+        card_number: {type: integer, description: 'The card''s stable sequence number within the order.'}
+        channel: {type: string, description: 'The notification channel: `mail`, `page` or `event`.'}
+        page_url: {type: string, description: 'The URL of the printable gift card. Requires no authentication.'}
+        stop_url: {type: string, description: 'The customer''s unsubscribe URL.'}
+        ends_at: {type: string, format: date-time, description: 'When the code, balance or points expire.'}
+        percent: {type: integer, description: 'The budget threshold reached: 50, 80 or 100.'}
+        limit: {type: integer, description: 'The total budget.'}
+        measure: {type: string, description: 'The budget''s measure: `redemptions`, `discount_amount`, `gift_amount` or `order_amount`.'}
         debt: {type: integer, description: 'The debt of the card after this entry. A credit to a card with debt is followed by an entry that repays it.'}
         debt_change: {type: integer, description: 'How much debt this entry added. Negative for a repayment.'}
     ExplainResponse:
-      description: 'ExplainResponse shows the decision with every check that led to it, in the order in which refusals take precedence (P6). Nothing is changed.'
+      description: A validation result with every check, in order of precedence.
       type: object
       required: [checks, code, now, object, valid]
       properties:
         object: {type: string, const: explanation}
         valid: {type: boolean}
         code: {type: string}
-        key: {type: string, description: 'The first refusal that applies, the one a redemption would get.'}
+        key: {type: string, description: 'The error key of the first failed check, which a redemption would return.'}
         now: {type: string, format: date-time}
         checks: {type: array, items: {$ref: '#/components/schemas/ExplainCheck'}}
         order: {$ref: '#/components/schemas/OrderCalculated'}
@@ -11883,12 +11964,12 @@ components:
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
         redeemables:
           type: array
-          description: 'The checks on each of several codes, in the order in which they are applied. Then code is the one that key is about, and checks is empty.'
+          description: 'For several codes, the checks for each in the order applied. `code` is then the code that `key` refers to, and `checks` is empty.'
           items: {$ref: '#/components/schemas/ExplainedRedeemable'}
         lacks: {$ref: '#/components/schemas/Lacks'}
         terms: {$ref: '#/components/schemas/Terms'}
     ExplainedRedeemable:
-      description: 'One of several codes. key may say that it was skipped; then there was nothing to check.'
+      description: 'The result for one of several codes. If `key` indicates that it was skipped, there are no checks.'
       type: object
       required: [code, valid]
       properties:
@@ -11900,9 +11981,9 @@ components:
         loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
         lacks: {$ref: '#/components/schemas/Lacks'}
         terms: {$ref: '#/components/schemas/Terms'}
-        amount: {type: integer, description: 'What the code takes off the order, or pays of it.'}
+        amount: {type: integer, description: 'The amount that the code discounts or pays.'}
     ExplainCheck:
-      description: 'ExplainCheck is one condition. Checks after the first that failed are still evaluated where they can be; passed is absent where they cannot.'
+      description: 'One check. Evaluation continues after a failure where possible. `passed` is omitted if the check could not be evaluated.'
       type: object
       required: [key, name]
       properties:
@@ -11911,32 +11992,32 @@ components:
         passed: {type: boolean}
         actual: {type: string}
         wanted: {type: string}
-        unit: {type: string, enum: [time, uses, amount, points], description: 'What the two numbers are, for programs that have words of their own: milliseconds since 1970, uses, minor units or points.'}
+        unit: {type: string, enum: [time, uses, amount, points], description: 'The unit of the numeric values, for custom formatting: Unix milliseconds, uses, minor units or points.'}
         actual_number: {type: integer}
-        wanted_number: {type: integer, description: 'Absent where there is no bound.'}
+        wanted_number: {type: integer, description: 'The required value. Omitted if there is no limit.'}
         need: {$ref: '#/components/schemas/Need'}
     Lacks:
-      description: 'An addition to the Voucherify API. What a request would need for a code that was refused.'
+      description: 'The unmet requirements of a declined code. *Scrip extension.*'
       type: object
       required: [needs, not_yet]
       properties:
-        not_yet: {type: boolean, description: 'Nothing else is known to stand in the way: another cart, or a name for the customer, is all that it takes.'}
+        not_yet: {type: boolean, description: 'Whether changing the cart or identifying the customer would resolve every known obstacle.'}
         needs: {type: array, items: {$ref: '#/components/schemas/Need'}}
     Need:
-      description: 'One thing that a code asks of a sale. Amounts are in minor units.'
+      description: A purchase requirement. Amounts are in minor units.
       type: object
       required: [kind]
       properties:
         kind: {type: string, enum: [order, amount, quantity, item, no_item, only_items, shipping, customer, first_order, other]}
-        of: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'The goods that count, at most 20. Absent: all.'}
-        except: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'The goods that do not count.'}
+        of: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'Up to 20 qualifying items. If omitted, all items qualify.'}
+        except: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'The excluded items.'}
         least: {type: integer}
         most: {type: integer}
-        actual: {type: integer, description: 'What the order has. Absent where it does not say.'}
-        missing: {type: integer, description: 'How much more it needs.'}
+        actual: {type: integer, description: 'The order''s current value, if provided.'}
+        missing: {type: integer, description: 'The shortfall.'}
         message: {type: string, description: 'The message of the rule, if it has one.'}
     NamedGoods:
-      description: 'A product, a SKU or a collection. What the catalog does not know has the name by which the offer calls it.'
+      description: A product, SKU or collection. Items that are not in the catalog use the name from the offer.
       type: object
       required: [id, name, object]
       properties:
@@ -11944,39 +12025,39 @@ components:
         id: {type: string}
         name: {type: string}
     Terms:
-      description: 'What a code gives, what it is for and what it needs, whether the request has that or not.'
+      description: 'A code''s benefit, eligible items and requirements, whether or not the request meets them.'
       type: object
       properties:
         campaign: {type: string}
         discount: {$ref: '#/components/schemas/Discount'}
-        for: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'What it is taken off. Absent: all goods.'}
-        not_for: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'What it leaves out.'}
+        for: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'The discounted items. If omitted, all goods are eligible.'}
+        not_for: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}, description: 'The excluded items.'}
         needs: {type: array, items: {$ref: '#/components/schemas/Need'}}
         expiration_date: {type: string, format: date-time}
-        branches: {type: array, items: {type: string}, description: 'The names of those in which it holds. Absent: everywhere.'}
-        collections: {type: array, items: {$ref: '#/components/schemas/CollectionNames'}, description: 'On the page of a customer: what is in those that for and needs name.'}
-        limits: {type: array, items: {$ref: '#/components/schemas/TermsLimit'}, description: 'On the page of a customer: those of the campaign and of its rules.'}
-        units: {type: array, items: {$ref: '#/components/schemas/TermsUnits'}, description: 'What it gives for free, and to how many articles it is limited.'}
+        branches: {type: array, items: {type: string}, description: 'The names of the stores where the code is valid. If omitted, it is valid everywhere.'}
+        collections: {type: array, items: {$ref: '#/components/schemas/CollectionNames'}, description: 'In the customer portal, the contents of the collections in `for` and `needs`.'}
+        limits: {type: array, items: {$ref: '#/components/schemas/TermsLimit'}, description: 'In the customer portal, the limits of the campaign and its rules.'}
+        units: {type: array, items: {$ref: '#/components/schemas/TermsUnits'}, description: 'Free units and quantity limits.'}
     TermsUnits:
-      description: 'Counts articles of some goods, or of all that the code is for.'
+      description: A quantity of specific items, or of all eligible items.
       type: object
       required: [kind]
       properties:
-        kind: {type: string, enum: [free, most, most_of_each, cheapest, dearest, repeat], description: 'most: so many are discounted. cheapest, dearest: only that product is. repeat: the others hold for each purchase that the code needs, so many times in an order.'}
+        kind: {type: string, enum: [free, most, most_of_each, cheapest, dearest, repeat], description: '`most`: the maximum number of discounted units. `cheapest` and `dearest`: only that product is discounted. `repeat`: how many times per order the other entries apply, once per qualifying purchase.'}
         count: {type: integer}
         of: {type: array, items: {$ref: '#/components/schemas/NamedGoods'}}
     TermsLimit:
-      description: 'A limit as a customer reads it.'
+      description: 'A customer-facing limit.'
       type: object
       required: [scope, measure]
       properties:
-        scope: {type: string, description: 'With per_campaign and per_branch the numbers are absent, unless they are below what is on her card.'}
+        scope: {type: string, description: 'For `per_campaign` and `per_branch`, values are omitted unless they are below the customer''s card balance.'}
         measure: {type: string, enum: [redemptions, discount_amount, gift_amount, order_amount]}
-        period: {type: string, description: 'day, week or month. Absent: for all time.'}
+        period: {type: string, description: '`day`, `week` or `month`. If omitted, the limit never resets.'}
         most: {type: integer, format: int64}
-        left: {type: integer, format: int64, description: 'There once something of it is taken.'}
+        left: {type: integer, format: int64, description: 'The remainder. Included once part of the limit is used.'}
     CollectionNames:
-      description: 'The first goods of a collection that lists them, by their names, and how many more it has.'
+      description: The names of the first items in a static collection, and the number of others.
       type: object
       required: [goods, name]
       properties:
@@ -11984,7 +12065,7 @@ components:
         goods: {type: array, items: {type: string}}
         more: {type: integer, format: int64}
     BatchRequest:
-      description: Redeem bodies that stand alone, each with its own key.
+      description: Independent redemption requests, each with its own idempotency key.
       type: object
       required: [redemptions]
       properties:
@@ -11994,7 +12075,7 @@ components:
           maxItems: 1000
           items: {$ref: '#/components/schemas/RedeemRequest'}
     OlderRedeemRequest:
-      description: The body of the older paths, whose voucher stands in the path.
+      description: Request body of the legacy endpoints that take the code in the path.
       type: object
       properties:
         order: {$ref: '#/components/schemas/Order'}
@@ -12005,12 +12086,12 @@ components:
         reward: {$ref: '#/components/schemas/RewardUse'}
         session: {$ref: '#/components/schemas/Session'}
         identifiers: {$ref: '#/components/schemas/Identifiers'}
-        dry: {type: boolean, description: 'An addition to the Voucherify API. As in RedeemRequest.'}
-        past: {type: boolean, description: 'An addition to the Voucherify API. As in RedeemRequest.'}
-        created_at: {type: string, format: date-time, description: 'An addition to the Voucherify API. As in RedeemRequest.'}
-        now: {type: string, format: date-time, description: 'An addition to the Voucherify API. As in RedeemRequest.'}
+        dry: {type: boolean, description: 'Same as in `POST /v1/redemptions`. *Scrip extension.*'}
+        past: {type: boolean, description: 'Same as in `POST /v1/redemptions`. *Scrip extension.*'}
+        created_at: {type: string, format: date-time, description: 'Same as in `POST /v1/redemptions`. *Scrip extension.*'}
+        now: {type: string, format: date-time, description: 'Same as in `POST /v1/redemptions`. *Scrip extension.*'}
     OrderMinimal:
-      description: An order's ids and amounts.
+      description: 'An order''s IDs and amounts.'
       type: object
       required: [amount, total_discount_amount, total_amount, total_applied_discount_amount, object]
       properties:
@@ -12027,7 +12108,7 @@ components:
         total_applied_discount_amount: {type: integer, minimum: 0}
         object: {type: string, const: order}
     RedemptionMinimal:
-      description: 'What Prefer: return=minimal leaves of a redemption.'
+      description: 'A redemption as returned with `Prefer: return=minimal`.'
       type: object
       required: [id, object, result, status, related_object_type, related_object_id]
       properties:
@@ -12109,62 +12190,62 @@ components:
       type: object
       required: [file]
       properties:
-        campaign: {$ref: '#/components/schemas/CampaignCreate', description: 'Only of POST /v1/vouchers/importCSV, before the file: all codes go to this campaign, which is made unless there is one of its name.'}
-        file: {type: string, format: binary, description: 'A table of text in any usual form, with a header row; or a list in JSON. At most 1 MiB a row. It is the last part.'}
+        campaign: {$ref: '#/components/schemas/CampaignCreate', description: 'The campaign for all imported codes, created if it does not exist. Only for `POST /v1/vouchers/importCSV`. Must precede `file`.'}
+        file: {type: string, format: binary, description: 'Delimited text with a header row, or a JSON array. Rows are limited to 1 MiB. Must be the last part of the form.'}
     ReferralProgram:
-      description: 'ReferralProgram says when somebody was referred, and what both sides get for it besides what the code gives.'
+      description: 'The conversion event of a referral, and the rewards for both parties in addition to the code''s own benefit.'
       type: object
       properties:
-        conversion_event_type: {type: string, enum: [redemption, custom_event], description: 'By what a referral succeeds: who was invited redeems the code, or does what custom_event names.'}
+        conversion_event_type: {type: string, enum: [redemption, custom_event], description: 'The action that converts a referral: the referee redeems the code or triggers `custom_event`.'}
         custom_event: {$ref: '#/components/schemas/ReferralEvent'}
-        referrer_reward: {$ref: '#/components/schemas/ReferrerReward', description: 'An addition to the Voucherify API.'}
+        referrer_reward: {$ref: '#/components/schemas/ReferrerReward', description: '*Scrip extension.*'}
         referee_reward: {$ref: '#/components/schemas/RefereeReward'}
     ReferralEvent:
-      description: 'ReferralEvent is a custom event by its name, which POST /v1/events says.'
+      description: 'The name of a custom event sent to `POST /v1/events`.'
       type: object
       required: [name]
       properties:
         name: {type: string, maxLength: 255}
     ReferrerReward:
-      description: 'ReferrerReward is a code for each successful referral.'
+      description: The code that the referrer receives for each successful referral.
       type: object
       required: [campaign]
       properties:
-        campaign: {type: string, description: 'The campaign that has the codes, by name or id; answers have the id. Its type is AUTO_UPDATE.'}
+        campaign: {type: string, description: 'The ID or name of the `AUTO_UPDATE` campaign that supplies the codes. Responses contain the ID.'}
     RefereeReward:
-      description: 'RefereeReward is what the card of the customer who was invited gets.'
+      description: 'The credit that the referee''s card receives.'
       type: object
       required: [related_object_parent]
       properties:
         type: {type: string, enum: [GIFT_VOUCHER, LOYALTY_CARD]}
-        amount: {type: integer, minimum: 1, description: 'Minor units, or points.'}
-        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'An addition to the Voucherify API. That of the cards. Another one is refused.'}
+        amount: {type: integer, minimum: 1, description: 'The amount, in minor units or points.'}
+        currency: {type: string, pattern: '^[A-Z]{3}$', description: 'Must match the card''s currency. *Scrip extension.*'}
         related_object_parent: {$ref: '#/components/schemas/CardsSource'}
     CardsSource:
-      description: 'CardsSource is the campaign of the cards, by id or name. Its type is AUTO_UPDATE.'
+      description: 'The `AUTO_UPDATE` campaign that supplies the cards, by ID or name.'
       type: object
       properties:
         id: {type: string}
         name: {type: string}
         object: {type: string, enum: [CAMPAIGN]}
     EventLoyalty:
-      description: 'EventLoyalty names a loyalty card by its code.'
+      description: A loyalty card, identified by its code.
       type: object
       properties:
         code: {type: string, maxLength: 1024}
     EventReferral:
-      description: 'EventReferral says which referral code has brought the customer of an event.'
+      description: 'The referral code that referred the event''s customer.'
       type: object
       properties:
         code: {type: string, maxLength: 1024}
-        referrer_id: {type: string, maxLength: 255, description: 'Who has the code; not needed beside it.'}
+        referrer_id: {type: string, maxLength: 255, description: 'The owner of the code. Optional if you provide the code.'}
     ReferralHolder:
-      description: 'ReferralHolder is a customer who has a referral code, or was brought by it.'
+      description: The referrer or a referee of a referral code.
       type: object
       required: [id, created_at, redeemable_id, redeemable_object, customer_id, holder_role, campaign_id, campaign_type, voucher_type, metadata, object]
       properties:
         id: {type: string}
-        created_at: {type: string, format: date-time, description: 'Since when.'}
+        created_at: {type: string, format: date-time, description: 'When the customer became a referrer or referee.'}
         redeemable_id: {type: string}
         redeemable_object: {type: string, const: voucher}
         customer_id: {type: string}
@@ -12175,7 +12256,7 @@ components:
         metadata: {type: object}
         object: {type: string, const: redeemable_holder}
     ReferralHolderList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -12183,36 +12264,36 @@ components:
         data_ref: {type: string, const: data}
         data: {type: array, items: {$ref: '#/components/schemas/ReferralHolder'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'The value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     ReferralHoldersAdd:
-      description: 'ReferralHoldersAdd names customers whom a referral code has brought.'
+      description: The customers to add as referees.
       type: object
       required: [holders]
       properties:
         holders: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/CustomerRequest'}}
-        metadata: {type: object, description: 'Of each of them.'}
+        metadata: {type: object, description: 'Metadata to apply to each referee.'}
     ReferralHoldersAdded:
-      description: 'ReferralHoldersAdded has them as holders.'
+      description: The added referees.
       type: object
       required: [holders]
       properties:
         holders: {type: array, items: {$ref: '#/components/schemas/ReferralHolder'}}
     PointsChange:
-      description: 'PointsChange is the body of POST /v1/loyalties/members/{id}/balance.'
+      description: 'Request body of `POST /v1/loyalties/members/{id}/balance`.'
       type: object
       required: [points]
       properties:
-        points: {type: integer, description: 'Negative to take off.'}
-        expiration_type: {type: string, enum: [PROGRAM_RULES, NON_EXPIRING, CUSTOM_DATE], default: PROGRAM_RULES, description: 'When added points end: as the program says, never, or with expiration_date. Of points that are taken off, those go first that end first.'}
-        expiration_date: {type: string, description: 'A day or a time. For CUSTOM_DATE, where it is required.'}
-        source_id: {type: string, maxLength: 255, description: 'It names the change: a second one with it is answered with the first.'}
+        points: {type: integer, description: 'The points to add. Use a negative value to deduct.'}
+        expiration_type: {type: string, enum: [PROGRAM_RULES, NON_EXPIRING, CUSTOM_DATE], default: PROGRAM_RULES, description: 'When added points expire: according to the program, never, or on `expiration_date`. Deductions use the earliest-expiring points first.'}
+        expiration_date: {type: string, description: 'A date or timestamp. Required for `CUSTOM_DATE`.'}
+        source_id: {type: string, maxLength: 255, description: 'Your identifier for the adjustment. Repeating it returns the original result.'}
         reason: {type: string}
     PointsChanged:
-      description: 'PointsChanged is its answer. total and balance are both what the card has afterwards.'
+      description: 'The result of an adjustment. `total` and `balance` are both the new balance.'
       type: object
       required: [balance, object, operation_type, points, related_object, total, type]
       properties:
@@ -12223,33 +12304,33 @@ components:
         object: {type: string, const: balance}
         operation_type: {type: string, enum: [MANUAL, AUTOMATIC]}
         related_object: {$ref: '#/components/schemas/ObjectRef'}
-        replayed: {type: boolean, description: 'An addition to the Voucherify API. This answer repeats an earlier one, and nothing was changed.'}
+        replayed: {type: boolean, description: 'Whether this is a replay of an earlier response. If so, nothing was changed. *Scrip extension.*'}
     EarningRule:
-      description: 'EarningRule gives the members of a program points for their orders.'
+      description: 'A rule that awards points to a program''s members.'
       type: object
       required: [active, automation_id, created_at, event, id, loyalty, metadata, object, source, validation_rule_id]
       properties:
         id: {type: string}
-        tier_mapping: {$ref: '#/components/schemas/TierMapping', description: 'Ours: in the list of a tier, what that makes of the points.'}
+        tier_mapping: {$ref: '#/components/schemas/TierMapping', description: 'When listing a tier''s rules, how the tier modifies the points. *Scrip extension.*'}
         validation_rule_id: {type: [string, 'null'], description: 'The validation rule that an order must meet.'}
         loyalty: {$ref: '#/components/schemas/EarnedPoints'}
-        event: {type: string, description: 'order.paid, or the name of a custom event.'}
+        event: {type: string, description: '`order.paid`, or the name of a custom event.'}
         source: {$ref: '#/components/schemas/EarningSource'}
         active: {type: boolean}
         start_date: {type: string, format: date-time}
         expiration_date: {type: string, format: date-time}
-        pending_points: {$ref: '#/components/schemas/PendingPeriod', description: 'For how long the points of an order are pending. Absent: they come at once.'}
-        expiration_rules: {$ref: '#/components/schemas/PointsExpiration', description: 'When the points of this rule end. Absent: as the program says.'}
+        pending_points: {$ref: '#/components/schemas/PendingPeriod', description: 'How long an order''s points are pending. If omitted, they are credited immediately.'}
+        expiration_rules: {$ref: '#/components/schemas/PointsExpiration', description: 'When points from this rule expire. Defaults to the program''s policy.'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
-        validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
+        validity_day_of_week: {type: array, items: {type: integer}, description: 'The valid days of the week, from 0 (Sunday) to 6 (Saturday).'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
         metadata: {type: object}
-        automation_id: {type: string, description: 'The id once more.'}
+        automation_id: {type: string, description: 'Same as `id`.'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         object: {type: string, const: earning_rule}
     EarningSource:
-      description: 'EarningSource says to which program a rule belongs, and what customers read of it.'
+      description: 'The program and customer-facing text of an earning rule.'
       type: object
       required: [object_id, object_type]
       properties:
@@ -12257,75 +12338,75 @@ components:
         object_id: {type: string}
         object_type: {type: string, enum: [campaign]}
     EarnedPoints:
-      description: 'EarnedPoints says how many points an order earns.'
+      description: How earned points are calculated.
       type: object
       properties:
         type: {type: string, enum: [FIXED, PROPORTIONAL]}
-        points: {type: integer, minimum: 1, description: 'Those of FIXED.'}
-        calculation_type: {type: string, enum: [ORDER_AMOUNT, ORDER_TOTAL_AMOUNT, ORDER_METADATA, ORDER_ITEMS_QUANTITY, ORDER_ITEMS_AMOUNT, ORDER_ITEMS_SUBTOTAL_AMOUNT, CUSTOM_EVENT_METADATA], description: 'Of what PROPORTIONAL points are a share, and which of the fields below has the rate.'}
+        points: {type: integer, minimum: 1, description: 'The number of points, for `FIXED` rules.'}
+        calculation_type: {type: string, enum: [ORDER_AMOUNT, ORDER_TOTAL_AMOUNT, ORDER_METADATA, ORDER_ITEMS_QUANTITY, ORDER_ITEMS_AMOUNT, ORDER_ITEMS_SUBTOTAL_AMOUNT, CUSTOM_EVENT_METADATA], description: 'The basis for `PROPORTIONAL` points, which determines the field that contains the rate.'}
         order: {$ref: '#/components/schemas/EarnedByOrder'}
         order_items: {$ref: '#/components/schemas/EarnedByItems'}
         custom_event: {$ref: '#/components/schemas/EarnedByEvent'}
     EarnedByEvent:
-      description: 'EarnedByEvent has the rate for a number in the metadata of a custom event.'
+      description: 'The earning rate for a number in a custom event''s metadata.'
       type: object
       properties:
         metadata: {$ref: '#/components/schemas/EarningRate'}
     EarnedByOrder:
-      description: 'EarnedByOrder has the rate for the order as a whole: before its discounts, after them, or for a number in its metadata.'
+      description: The earning rate for the order amount before or after discounts, or for a number in its metadata.
       type: object
       properties:
         amount: {$ref: '#/components/schemas/EarningRate'}
         total_amount: {$ref: '#/components/schemas/EarningRate'}
         metadata: {$ref: '#/components/schemas/EarningRate'}
     EarnedByItems:
-      description: 'EarnedByItems has the rate for certain lines: for units, or amounts before or after the discounts of the lines.'
+      description: The earning rate for specific items, by quantity or by amount before or after item discounts.
       type: object
       properties:
         quantity: {$ref: '#/components/schemas/EarningRate'}
         amount: {$ref: '#/components/schemas/EarningRate'}
         subtotal_amount: {$ref: '#/components/schemas/EarningRate'}
     EarningRate:
-      description: 'EarningRate is points for each full every: for every 100 of an amount, one point.'
+      description: 'Awards `points` for each full multiple of `every`, such as one point per 100 minor units.'
       type: object
       properties:
         every: {type: integer, minimum: 1}
         points: {type: integer, minimum: 1}
-        property: {type: string, maxLength: 255, description: 'The member of the order''s metadata that is counted.'}
+        property: {type: string, maxLength: 255, description: 'The order metadata key to count.'}
         object: {type: string, enum: [products_collection, product, sku]}
-        id: {type: string, maxLength: 255, description: 'With object, whose lines count; applicable_to names several.'}
+        id: {type: string, maxLength: 255, description: 'With `object`, identifies the qualifying item. Use `applicable_to` for several.'}
         applicable_to: {type: array, items: {$ref: '#/components/schemas/EarningTarget'}}
     EarningTarget:
-      description: 'EarningTarget names a product, a SKU or a collection.'
+      description: A reference to a product, SKU or collection.
       type: object
       properties:
         object: {type: string, enum: [products_collection, product, sku]}
         id: {type: string, maxLength: 255}
     EarningRuleCreate:
-      description: 'EarningRuleCreate is an element of the body of POST /v1/loyalties/{id}/earning-rules.'
+      description: Parameters for creating an earning rule.
       type: object
       required: [loyalty]
       properties:
-        event: {type: string, maxLength: 255, default: order.paid, description: 'order.paid, or the name of a custom event.'}
+        event: {type: string, maxLength: 255, default: order.paid, description: '`order.paid`, or the name of a custom event.'}
         loyalty: {$ref: '#/components/schemas/EarnedPoints'}
-        validation_rule_id: {type: string, maxLength: 255, description: 'The validation rule that an order must meet. One that counts redemptions is refused.'}
+        validation_rule_id: {type: string, maxLength: 255, description: 'The validation rule that an order must meet. Rules that count redemptions are rejected.'}
         source: {$ref: '#/components/schemas/EarningSourceAsked'}
         active: {type: boolean, default: true}
         start_date: {type: string, format: date-time}
         expiration_date: {type: string, format: date-time}
-        pending_points: {$ref: '#/components/schemas/PendingPeriod', description: 'For how long the points of an order are pending. Absent: they come at once.'}
-        expiration_rules: {$ref: '#/components/schemas/PointsExpiration', description: 'When the points of this rule end. Absent: as the program says.'}
+        pending_points: {$ref: '#/components/schemas/PendingPeriod', description: 'How long an order''s points are pending. If omitted, they are credited immediately.'}
+        expiration_rules: {$ref: '#/components/schemas/PointsExpiration', description: 'When points from this rule expire. Defaults to the program''s policy.'}
         validity_timeframe: {$ref: '#/components/schemas/ValidityTimeframe'}
-        validity_day_of_week: {type: array, items: {type: integer}, description: 'From 0, Sunday, to 6, Saturday.'}
+        validity_day_of_week: {type: array, items: {type: integer}, description: 'The valid days of the week, from 0 (Sunday) to 6 (Saturday).'}
         validity_hours: {$ref: '#/components/schemas/ValidityHours'}
         metadata: {type: object}
     EarningSourceAsked:
-      description: 'EarningSourceAsked is EarningSource in a request.'
+      description: The source details to set on an earning rule.
       type: object
       properties:
         banner: {type: string}
     EarningRuleUpdate:
-      description: 'EarningRuleUpdate is the body of PUT /v1/loyalties/{id}/earning-rules/{id}. loyalty is replaced as a whole; null clears a field.'
+      description: 'Parameters for updating an earning rule. `loyalty` is replaced entirely, and `null` clears a field.'
       type: object
       properties:
         loyalty: {$ref: '#/components/schemas/EarnedPoints'}
@@ -12334,29 +12415,29 @@ components:
         active: {type: boolean}
         start_date: {type: [string, 'null'], format: date-time}
         expiration_date: {type: [string, 'null'], format: date-time}
-        pending_points: {$ref: '#/components/schemas/PendingPeriod', description: 'null: they come at once.'}
-        expiration_rules: {$ref: '#/components/schemas/PointsExpiration', description: 'null: as the program says.'}
+        pending_points: {$ref: '#/components/schemas/PendingPeriod', description: 'Set to `null` to credit points immediately.'}
+        expiration_rules: {$ref: '#/components/schemas/PointsExpiration', description: 'Set to `null` to use the program''s policy.'}
         validity_timeframe: {oneOf: [{$ref: '#/components/schemas/ValidityTimeframe'}, {type: 'null'}]}
         validity_day_of_week: {type: [array, 'null'], items: {type: integer}}
         validity_hours: {oneOf: [{$ref: '#/components/schemas/ValidityHours'}, {type: 'null'}]}
         metadata: {type: [object, 'null']}
     PointsEstimateRequest:
-      description: 'PointsEstimateRequest asks what an order would earn. One that has only its id or source_id is the one that is kept.'
+      description: The order to estimate points for. Send only its ID or source ID to use a stored order.
       type: object
       required: [order]
       properties:
         customer: {$ref: '#/components/schemas/CustomerRequest'}
         order: {$ref: '#/components/schemas/Order'}
     PointsEstimate:
-      description: 'PointsEstimate is what an order would earn if it were paid now.'
+      description: The points that an order would earn if paid now.
       type: object
       required: [campaign, points_estimation, member]
       properties:
         campaign: {$ref: '#/components/schemas/EstimatedProgram'}
         points_estimation: {type: integer}
-        member: {type: boolean, description: 'Ours: the customer has a card. Without one she earns only where the program has auto_join.'}
+        member: {type: boolean, description: 'Whether the customer has a card. Without one, they earn points only if the program has `auto_join`. *Scrip extension.*'}
     EstimatedProgram:
-      description: 'EstimatedProgram names the program of an estimate.'
+      description: The program that an estimate applies to.
       type: object
       required: [id, name, object]
       properties:
@@ -12364,7 +12445,7 @@ components:
         name: {type: string}
         object: {type: string, const: campaign}
     LoyaltyTier:
-      description: 'LoyaltyTier is a level of a program, with what its members earn and pay otherwise than others.'
+      description: A program level with its own earning rates and reward prices.
       type: object
       required: [id, name, campaign_id, points, config, earning_rules, rewards, metadata, created_at, object]
       properties:
@@ -12373,13 +12454,13 @@ components:
         campaign_id: {type: string}
         points: {$ref: '#/components/schemas/TierPoints'}
         config: {$ref: '#/components/schemas/TierConfig'}
-        earning_rules: {type: object, additionalProperties: {$ref: '#/components/schemas/TierMapping'}, description: 'By the ids of earning rules.'}
-        rewards: {type: object, additionalProperties: {$ref: '#/components/schemas/TierMapping'}, description: 'By the ids of rewards, or of their assignments.'}
+        earning_rules: {type: object, additionalProperties: {$ref: '#/components/schemas/TierMapping'}, description: 'Overrides, keyed by earning rule ID.'}
+        rewards: {type: object, additionalProperties: {$ref: '#/components/schemas/TierMapping'}, description: 'Overrides, keyed by reward or assignment ID.'}
         metadata: {type: object}
         created_at: {type: string, format: date-time}
         object: {type: string, const: loyalty_tier}
     LoyaltyTierList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -12387,44 +12468,44 @@ components:
         data_ref: {type: string, const: data}
         data: {type: array, items: {$ref: '#/components/schemas/LoyaltyTier'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     LoyaltyTierCreate:
-      description: 'LoyaltyTierCreate is an element of the body of POST /v1/loyalties/{id}/tiers.'
+      description: Parameters for creating a loyalty tier.
       type: object
       required: [name, points]
       properties:
         name: {type: string, maxLength: 200}
         points: {$ref: '#/components/schemas/TierPoints'}
-        earning_rules: {type: object, additionalProperties: {$ref: '#/components/schemas/TierMapping'}, description: 'By the ids of earning rules.'}
-        rewards: {type: object, additionalProperties: {$ref: '#/components/schemas/TierMapping'}, description: 'By the ids of rewards, or of their assignments.'}
+        earning_rules: {type: object, additionalProperties: {$ref: '#/components/schemas/TierMapping'}, description: 'Overrides, keyed by earning rule ID.'}
+        rewards: {type: object, additionalProperties: {$ref: '#/components/schemas/TierMapping'}, description: 'Overrides, keyed by reward or assignment ID.'}
         metadata: {type: object}
     TierPoints:
-      description: 'TierPoints are those with which a member is in a tier, both bounds included. Without to there is no upper one.'
+      description: 'The inclusive point range of a tier. Omit `to` for no upper limit.'
       type: object
       required: [from]
       properties:
         from: {type: integer, minimum: 0}
         to: {type: integer, minimum: 0}
     TierConfig:
-      description: 'TierConfig has the points of a tier once more.'
+      description: 'A copy of the tier''s point range.'
       type: object
       required: [points]
       properties:
         points: {$ref: '#/components/schemas/TierPoints'}
     TierMapping:
-      description: 'TierMapping says what becomes of points in a tier: so many times as much, or a number of its own.'
+      description: 'How a tier modifies points: by a multiplier or with a fixed value.'
       type: object
       required: [type]
       properties:
         type: {type: string, enum: [MULTIPLY, CUSTOM]}
-        multiplier: {type: number, minimum: 0, maximum: 1000, description: 'With at most two decimals.'}
+        multiplier: {type: number, minimum: 0, maximum: 1000, description: 'The multiplier, with up to two decimal places.'}
         points: {type: integer, minimum: 0}
     TiersExpiration:
-      description: 'TiersExpiration says by which points members of a program reach its tiers, and for how long they keep them.'
+      description: How members qualify for tiers and how long they keep them.
       type: object
       properties:
         qualification_type: {type: string, enum: [BALANCE, POINTS_IN_PERIOD]}
@@ -12432,27 +12513,27 @@ components:
         start_date: {$ref: '#/components/schemas/TierStart'}
         expiration_date: {$ref: '#/components/schemas/TierEnd'}
     TierStart:
-      description: 'TierStart says when a tier begins.'
+      description: When a tier takes effect.
       type: object
       properties:
         type: {type: string, enum: [IMMEDIATE]}
     TierEnd:
-      description: 'TierEnd says when a tier ends.'
+      description: When a tier expires.
       type: object
       properties:
         type: {type: string, enum: [BALANCE_DROP, CUSTOM, END_OF_PERIOD, END_OF_NEXT_PERIOD]}
-        extend: {type: string, maxLength: 64, description: 'An ISO 8601 duration that is added.'}
+        extend: {type: string, maxLength: 64, description: 'An extension, as an ISO 8601 duration.'}
         rounding: {$ref: '#/components/schemas/TierRounding'}
     TierRounding:
-      description: 'TierRounding moves the end of a tier to that of its month, quarter, half or year.'
+      description: 'Extends a tier to the end of the month, quarter, half-year or year.'
       type: object
       properties:
         type: {type: string, enum: [MONTH, QUARTER, HALF_YEAR, YEAR, CUSTOM]}
         strategy: {type: string, enum: [END]}
         unit: {type: string, enum: [MONTH]}
-        value: {type: integer, minimum: 0, maximum: 11, description: 'With CUSTOM the next month of this number, from 0 for January.'}
+        value: {type: integer, minimum: 0, maximum: 11, description: 'For `CUSTOM`, the month to extend to, where 0 is January.'}
     EarningRuleList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -12460,20 +12541,20 @@ components:
         data_ref: {type: string, const: data}
         data: {type: array, items: {$ref: '#/components/schemas/EarningRule'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     Reward:
-      description: 'Reward is something that members of loyalty programs get for points.'
+      description: A reward that loyalty members can buy with points.
       type: object
       required: [attributes, created_at, id, metadata, name, object, parameters, redeemed, stock, type]
       properties:
         id: {type: string}
         name: {type: string}
-        stock: {type: [integer, 'null'], description: 'null: it is not counted.'}
-        redeemed: {type: [integer, 'null'], description: 'null: it is not counted.'}
+        stock: {type: [integer, 'null'], description: '`null`, because stock is not tracked.'}
+        redeemed: {type: [integer, 'null'], description: '`null`, because stock is not tracked.'}
         attributes: {$ref: '#/components/schemas/RewardAttributes'}
         metadata: {type: object}
         type: {type: string, enum: [CAMPAIGN, COIN, MATERIAL]}
@@ -12482,14 +12563,14 @@ components:
         updated_at: {type: string, format: date-time}
         object: {type: string, const: reward}
     RedeemedReward:
-      description: 'RedeemedReward is the reward that a redemption of points was for.'
+      description: The reward that the points were spent on.
       type: object
       required: [attributes, created_at, id, metadata, name, object, parameters, redeemed, stock, type, assignment_id]
       properties:
         id: {type: string}
         name: {type: string}
-        stock: {type: [integer, 'null'], description: 'null: it is not counted.'}
-        redeemed: {type: [integer, 'null'], description: 'null: it is not counted.'}
+        stock: {type: [integer, 'null'], description: '`null`, because stock is not tracked.'}
+        redeemed: {type: [integer, 'null'], description: '`null`, because stock is not tracked.'}
         attributes: {$ref: '#/components/schemas/RewardAttributes'}
         metadata: {type: object}
         type: {type: string, enum: [CAMPAIGN, COIN, MATERIAL]}
@@ -12498,51 +12579,51 @@ components:
         updated_at: {type: string, format: date-time}
         object: {type: string, const: reward}
         assignment_id: {type: string}
-        voucher: {$ref: '#/components/schemas/Voucher', description: 'The code that the member got.'}
+        voucher: {$ref: '#/components/schemas/Voucher', description: 'The code issued to the member.'}
     RewardAttributes:
-      description: 'RewardAttributes are for who shows the reward.'
+      description: Display attributes of a reward.
       type: object
       properties:
         image_url: {type: string, maxLength: 2048}
         description: {type: string}
     RewardParameters:
-      description: 'RewardParameters say what the member gets: a code of a campaign, a product, or money off an order.'
+      description: 'The benefit of a reward: a campaign code, a product or a payment toward an order.'
       type: object
       properties:
         campaign: {$ref: '#/components/schemas/RewardCampaign'}
         product: {$ref: '#/components/schemas/RewardProduct'}
         coin: {$ref: '#/components/schemas/RewardCoin'}
     RewardCoin:
-      description: 'RewardCoin lets points pay: points_ratio of them, or one, are worth exchange_ratio.'
+      description: 'The rate for paying with points: `points_ratio` points (default 1) are worth `exchange_ratio`.'
       type: object
       required: [exchange_ratio]
       properties:
-        exchange_ratio: {type: number, description: 'In whole units of the currency of the project, with at most two decimals: 20 is 20.00.'}
+        exchange_ratio: {type: number, description: 'The value in major units of the project''s currency, with up to two decimal places: 20 means 20.00.'}
         points_ratio: {type: integer, minimum: 1}
     RewardCampaign:
-      description: 'RewardCampaign is the campaign whose codes are given: one of the type AUTO_UPDATE. Its type follows from it.'
+      description: 'The `AUTO_UPDATE` campaign that supplies reward codes. `type` is derived from the campaign.'
       type: object
       properties:
         id: {type: string, maxLength: 255}
         type: {type: string, maxLength: 255}
     RewardProduct:
-      description: 'RewardProduct names a product, or one SKU of it.'
+      description: The product or SKU given as a reward.
       type: object
       properties:
         id: {type: string, maxLength: 255}
         sku_id: {type: string, maxLength: 255}
     RewardPut:
-      description: 'RewardPut creates a reward, or changes the fields that it has.'
+      description: Parameters for creating or updating a reward. Omitted fields are unchanged.
       type: object
       properties:
         name: {type: string, maxLength: 255}
-        updated_at: {type: string, format: date-time, description: 'Says that the request is a copy of the reward, and from when. One that would undo a later change is refused with outdated_copy.'}
-        created_at: {type: string, format: date-time, description: 'Says that the request is a copy of the reward. Without updated_at it is one from before any change.'}
+        updated_at: {type: string, format: date-time, description: 'The timestamp of the version that you retrieved. If the request would overwrite a later change, it fails with `outdated_copy`.'}
+        created_at: {type: string, format: date-time, description: 'Marks the request as a retrieved copy. Without `updated_at`, the copy is assumed to predate all updates.'}
         parameters: {$ref: '#/components/schemas/RewardParameters'}
         attributes: {$ref: '#/components/schemas/RewardAttributes'}
         metadata: {type: object}
     RewardAssignment:
-      description: 'RewardAssignment says how many points a reward costs in a program.'
+      description: The assignment of a reward to a program, with its price in points.
       type: object
       required: [created_at, id, object, parameters, related_object_id, related_object_type, reward_id]
       properties:
@@ -12555,24 +12636,24 @@ components:
         updated_at: {type: string, format: date-time}
         object: {type: string, const: reward_assignment}
     AssignmentParameters:
-      description: 'AssignmentParameters have the price.'
+      description: The pricing of a reward assignment.
       type: object
       properties:
         loyalty: {$ref: '#/components/schemas/RewardPrice'}
     RewardPrice:
-      description: 'RewardPrice is in points.'
+      description: The price, in points.
       type: object
       properties:
         points: {type: integer, minimum: 1}
     RewardAssign:
-      description: 'RewardAssign makes or changes an assignment. The path names the program or the reward, and the body the other.'
+      description: Parameters for creating or updating an assignment. Specify whichever of the program and the reward is not in the path.
       type: object
       properties:
         campaign: {type: string, maxLength: 255}
         reward: {type: string, maxLength: 255}
         parameters: {$ref: '#/components/schemas/AssignmentParameters'}
     MemberReward:
-      description: 'MemberReward is a reward that a member can have.'
+      description: A reward available to a member.
       type: object
       required: [assignment, object, reward]
       properties:
@@ -12580,7 +12661,7 @@ components:
         assignment: {$ref: '#/components/schemas/RewardAssignment'}
         object: {type: string, enum: [loyalty_reward, loyalty_tier_reward]}
     RewardList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -12588,13 +12669,13 @@ components:
         data_ref: {type: string, const: data}
         data: {type: array, items: {$ref: '#/components/schemas/Reward'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     RewardAssignmentList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -12602,13 +12683,13 @@ components:
         data_ref: {type: string, const: data}
         data: {type: array, items: {$ref: '#/components/schemas/RewardAssignment'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     MemberRewardList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -12616,31 +12697,31 @@ components:
         data_ref: {type: string, const: data}
         data: {type: array, items: {$ref: '#/components/schemas/MemberReward'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     PublicationCreate:
-      description: 'PublicationCreate is the body of POST /v1/publications. It names a voucher or a campaign; customer, voucher and campaign may be whole objects as they were read.'
+      description: 'Parameters for assigning codes. Specify `voucher` or `campaign`. These and `customer` also accept retrieved objects.'
       type: object
       required: [customer]
       properties:
-        customer: {oneOf: [{$ref: '#/components/schemas/CustomerRequest'}, {type: string, description: 'Her source id, or her id.'}]}
+        customer: {oneOf: [{$ref: '#/components/schemas/CustomerRequest'}, {type: string, description: 'The customer''s source ID or ID.'}]}
         voucher:
-          description: 'A code that goes to the customer.'
+          description: The code to assign.
           oneOf: [{type: string}, {type: object, properties: {code: {type: string}}}]
         campaign:
-          description: 'Codes of a campaign that nobody has; its name or id.'
+          description: The name or ID of the campaign to take unassigned codes from.
           oneOf:
             - {type: string}
             - {type: object, properties: {name: {type: string}, id: {type: string}, count: {type: integer, minimum: 1, maximum: 50, default: 1}}}
-        source_id: {type: string, maxLength: 255, description: 'What the caller calls the publication. A second one of the campaign with it is answered with the first.'}
-        join_once: {type: boolean, description: 'An addition to the Voucherify API. As in the query.'}
+        source_id: {type: string, maxLength: 255, description: 'Your identifier for the publication. Repeating it within a campaign returns the original publication.'}
+        join_once: {type: boolean, description: 'Same as the `join_once` query parameter. *Scrip extension.*'}
         channel: {type: string, maxLength: 255}
         metadata: {type: object}
     PublishedTo:
-      description: 'PublishedTo is the customer of a publication. Strict clients require the last three; GET /v1/customers/{customerId} has what they say.'
+      description: 'The customer of a publication. Some fields are placeholders for strict clients; use `GET /v1/customers/{customerId}` for their values.'
       type: object
       required: [id, loyalty, object, referrals, summary]
       properties:
@@ -12654,7 +12735,7 @@ components:
         loyalty: {type: 'null'}
         referrals: {type: 'null'}
     Publication:
-      description: 'Publication is what gave codes to a customer. The codes are shown as they are now.'
+      description: The assignment of codes to a customer. Codes are shown in their current state.
       type: object
       required: [id, object, created_at, customer_id, source_id, channel, metadata, result, customer, vouchers_id]
       properties:
@@ -12662,23 +12743,23 @@ components:
         object: {type: string, const: publication}
         created_at: {type: string, format: date-time}
         customer_id: {type: string}
-        tracking_id: {type: string, description: 'The source_id of the customer.'}
+        tracking_id: {type: string, description: 'The source ID of the customer.'}
         source_id: {type: [string, 'null']}
         channel: {type: string}
         metadata: {type: object}
         result: {type: string, enum: [SUCCESS]}
         customer: {$ref: '#/components/schemas/PublishedTo'}
         vouchers_id: {type: array, items: {type: string}}
-        voucher: {$ref: '#/components/schemas/Voucher', description: 'Of a publication of one code.'}
-        vouchers: {type: array, items: {type: string}, description: 'The codes of a publication of several.'}
-        replayed: {type: boolean, description: 'An addition to the Voucherify API. The customer had this already, and nothing was changed.'}
+        voucher: {$ref: '#/components/schemas/Voucher', description: 'The voucher of a single-code publication.'}
+        vouchers: {type: array, items: {type: string}, description: 'The codes of a multi-code publication.'}
+        replayed: {type: boolean, description: 'Whether the customer already had this publication. If so, nothing was changed. *Scrip extension.*'}
     HeldRedeemable:
-      description: 'HeldRedeemable is a code in the wallet of a customer.'
+      description: 'A code in a customer''s wallet.'
       type: object
       required: [id, created_at, redeemable_id, redeemable_object, customer_id, holder_role, voucher_type, redeemable, object]
       properties:
         id: {type: string}
-        created_at: {type: string, format: date-time, description: 'When the customer got it.'}
+        created_at: {type: string, format: date-time, description: 'When the code was assigned.'}
         redeemable_id: {type: string}
         redeemable_object: {type: string, const: voucher}
         customer_id: {type: string}
@@ -12689,7 +12770,7 @@ components:
         redeemable: {$ref: '#/components/schemas/RedeemableDetails'}
         object: {type: string, const: redeemable_holder}
     RedeemableDetails:
-      description: 'RedeemableDetails are the code itself, and whether it can be used now.'
+      description: A code and whether it can currently be used.
       type: object
       required: [type, voucher, status]
       properties:
@@ -12697,7 +12778,7 @@ components:
         voucher: {$ref: '#/components/schemas/Voucher'}
         status: {type: string, enum: [ACTIVE, USED, DISABLED, NOT_ACTIVE_YET, EXPIRED, NO_BALANCE]}
     PublicationList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, publications, total, has_more]
       properties:
@@ -12705,13 +12786,13 @@ components:
         data_ref: {type: string, const: publications}
         publications: {type: array, items: {$ref: '#/components/schemas/Publication'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'The value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     RedeemableList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -12719,13 +12800,13 @@ components:
         data_ref: {type: string, const: data}
         data: {type: array, items: {$ref: '#/components/schemas/HeldRedeemable'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'The value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     VoucherList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, vouchers, total, has_more]
       properties:
@@ -12733,13 +12814,13 @@ components:
         data_ref: {type: string, const: vouchers}
         vouchers: {type: array, items: {$ref: '#/components/schemas/Voucher'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     CampaignList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, campaigns, total, has_more]
       properties:
@@ -12747,13 +12828,13 @@ components:
         data_ref: {type: string, const: campaigns}
         campaigns: {type: array, items: {$ref: '#/components/schemas/Campaign'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     RedemptionList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, redemptions, total, has_more]
       properties:
@@ -12761,13 +12842,13 @@ components:
         data_ref: {type: string, const: redemptions}
         redemptions: {type: array, items: {oneOf: [{$ref: '#/components/schemas/Redemption'}, {$ref: '#/components/schemas/Rollback'}]}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     VoucherRedemptionList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, redemption_entries, total, has_more, quantity, redeemed_quantity, url]
       properties:
@@ -12776,16 +12857,16 @@ components:
         redemption_entries: {type: array, items: {oneOf: [{$ref: '#/components/schemas/Redemption'}, {$ref: '#/components/schemas/Rollback'}]}}
         url: {type: string, description: 'The path of this list.'}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
         quantity: {type: [integer, 'null']}
         redeemed_quantity: {type: integer}
         redeemed_amount: {type: integer}
     CustomerList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, customers, total, has_more]
       properties:
@@ -12793,13 +12874,13 @@ components:
         data_ref: {type: string, const: customers}
         customers: {type: array, items: {$ref: '#/components/schemas/Customer'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     AsyncActionList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, async_actions, total, has_more]
       properties:
@@ -12807,13 +12888,13 @@ components:
         data_ref: {type: string, const: async_actions}
         async_actions: {type: array, items: {$ref: '#/components/schemas/AsyncAction'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     TransactionList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -12821,13 +12902,13 @@ components:
         data_ref: {type: string, const: data}
         data: {type: array, items: {$ref: '#/components/schemas/Transaction'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     EventList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -12835,38 +12916,38 @@ components:
         data_ref: {type: string, const: data}
         data: {type: array, items: {$ref: '#/components/schemas/Event'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
     FindRequest:
-      description: 'FindRequest is the body of POST /v1/find.'
+      description: 'Request body of `POST /v1/find`.'
       type: object
       required: [text]
       properties:
-        text: {type: string, maxLength: 255, description: 'What somebody has in hand: a code or its last four characters, a customer''s id, e-mail address or phone number, the number of an order, the id of a redemption or a request, a part of a campaign''s name.'}
+        text: {type: string, maxLength: 255, description: 'The search text: a code or its last four characters; a customer ID, email address or phone number; an order number; a redemption or request ID; or part of a campaign name.'}
     Found:
-      description: 'Found is something that a text leads to. It has enough to tell it from others; its own path has the rest.'
+      description: A summary of a search result. Retrieve the resource for its details.
       type: object
       required: [object, by]
       properties:
         object: {type: string, enum: [campaign, customer, order, redemption, redemption_rollback, refusal, voucher]}
-        id: {type: string, description: 'Of a refusal it is the id of the voucher.'}
-        by: {type: string, enum: [id, code, last_four, source_id, email, phone, name, customer, request_id], description: 'What was recognised. A code by customer is held by the customer whom the text names.'}
+        id: {type: string, description: 'The resource ID. For a decline, the voucher ID.'}
+        by: {type: string, enum: [id, code, last_four, source_id, email, phone, name, customer, request_id], description: 'The attribute that matched. For a code, `customer` means that its owner matched.'}
         code: {type: string}
         campaign: {type: string}
         name: {type: string}
-        source_id: {type: string, description: 'Of a refusal it is the number of the order.'}
+        source_id: {type: string, description: 'The source ID. For a decline, the order number.'}
         email: {type: string}
         type: {type: string}
-        status: {type: string, description: 'Of a voucher it is DELETED or absent. People who read liability find deleted gift cards, and read their ledgers and timelines by id.'}
-        key: {type: string, description: 'Why a redemption was refused.'}
-        amount: {type: integer, description: 'What an order costs, or what a card has left.'}
+        status: {type: string, description: 'For a voucher, `DELETED` or omitted. Users who can read liability can find deleted gift cards, and retrieve their ledgers and timelines by ID.'}
+        key: {type: string, description: 'The error key of a declined redemption.'}
+        amount: {type: integer, description: 'The order amount or card balance.'}
         currency: {type: string}
         created_at: {type: string, format: date-time}
     FoundList:
-      description: All that was found.
+      description: The search results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -12876,29 +12957,46 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     Refusal:
-      description: 'Refusal is one redemption that was refused, as the node that refused it keeps it in memory. A refusal changes nothing, so it is in no list of redemptions.'
+      description: A declined redemption, kept in the memory of the node that declined it. Declines change no data and do not appear in redemption lists.
       type: object
       required: [object, key, created_at]
       properties:
         object: {type: string, const: refusal}
-        key: {type: string, description: 'The key of the error that was answered.'}
+        key: {type: string, description: 'The error key that was returned.'}
         limit_scope: {$ref: '#/components/schemas/LimitScope'}
         cause: {$ref: '#/components/schemas/RefusalCause'}
-        validation_rule_id: {type: string, description: 'The validation rule that refused.'}
-        code_last_four: {type: string, description: 'The last four characters of the code that was asked for; absent for a short one.'}
+        validation_rule_id: {type: string, description: 'The ID of the validation rule that failed.'}
+        code_last_four: {type: string, description: 'The last four characters of the submitted code. Omitted for short codes.'}
         voucher_id: {type: string}
         campaign_id: {type: string}
         customer_id: {type: string}
         order_source_id: {type: string}
-        has_order: {type: boolean, description: 'For members of the team: an order of that number is known. A refused request makes none.'}
-        branch_id: {type: string, description: 'Where it was refused; absent in no branch.'}
+        has_order: {type: boolean, description: 'For console users, whether an order with this number exists. Declined requests do not create orders.'}
+        branch_id: {type: string, description: 'The store where the redemption was declined, if any.'}
         request_id: {type: string}
         created_at: {type: string, format: date-time}
     RefusalCause:
       type: string
-      description: 'What stood in the way, where the key does not say it: the scope of the limit that was reached or whose rest was reserved, paused for a campaign that was paused, or least_amount, least_quantity, too_much, goods_missing or goods_excluded for the first thing that the cart lacked, first_order for a customer who had ordered before, rule for another condition of a validation rule, other_holder for a code of another customer, or code_off, code_not_begun and code_ended where it is the code and not its campaign. More may come.'
+      description: |
+        The specific cause of a decline, where the error key is ambiguous. New values may be added.
+
+        - A limit scope: that limit was reached or fully reserved.
+
+        - `paused`: the campaign was paused.
+
+        - `least_amount`, `least_quantity`, `too_much`, `goods_missing`, `goods_excluded`: the first cart requirement
+          that failed.
+
+        - `first_order`: the customer had ordered before.
+
+        - `rule`: another validation rule condition failed.
+
+        - `other_holder`: the code belongs to another customer.
+
+        - `code_off`, `code_not_begun`, `code_ended`: the code itself, rather than its campaign, was disabled, not yet
+          valid or expired.
     RefusalList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more, as_of, since, dropped]
       properties:
@@ -12906,16 +13004,16 @@ components:
         data_ref: {type: string, const: data}
         data: {type: array, items: {$ref: '#/components/schemas/Refusal'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at.'}
-        since: {type: string, format: date-time, description: 'When the node that started last began to keep them.'}
-        dropped: {type: integer, minimum: 0, description: 'Refusals since then that newer ones have replaced.'}
-        missing_nodes: {type: array, items: {type: string}, description: 'Nodes that did not answer: what they refused is not in the list.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time that the response reflects.'}
+        since: {type: string, format: date-time, description: 'When the most recently started node began recording.'}
+        dropped: {type: integer, minimum: 0, description: 'The number of declines evicted since then.'}
+        missing_nodes: {type: array, items: {type: string}, description: 'Nodes that did not respond. Their declines are not included.'}
     RefusalCounts:
-      description: 'RefusalCounts are the counters of all nodes.'
+      description: Decline counts from all nodes.
       type: object
       required: [object, data_ref, data, total, as_of, since, may_miss_seconds]
       properties:
@@ -12923,35 +13021,35 @@ components:
         data_ref: {type: string, const: data}
         data: {type: array, items: {$ref: '#/components/schemas/RefusalCount'}}
         total: {type: integer, minimum: 0, description: 'The sum of all counts, not the number of rows.'}
-        as_of: {type: string, format: date-time, description: 'The instant of the answer: every refusal before it is counted, but for may_miss_seconds.'}
-        since: {type: string, format: date-time, description: 'The earliest instant of which all counters are kept still.'}
-        may_miss_seconds: {type: integer, minimum: 0, description: 'How many seconds of refusals crashes may have taken out of the range.'}
-        missing_nodes: {type: array, items: {type: string}, description: 'Nodes that did not answer: what they refused is not counted.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which declines are counted, except for `may_miss_seconds`.'}
+        since: {type: string, format: date-time, description: 'The earliest time for which decline counts are complete.'}
+        may_miss_seconds: {type: integer, minimum: 0, description: 'The number of seconds in the range whose counts may have been lost in crashes.'}
+        missing_nodes: {type: array, items: {type: string}, description: 'Nodes that did not respond. Their declines are not included.'}
     RefusalCount:
-      description: 'RefusalCount counts the refusals of one step of time, campaign, key and operation.'
+      description: The decline count for one interval, campaign, error key and operation.
       type: object
       required: [key, operation, count]
       properties:
-        time: {type: string, format: date-time, description: 'When the step begins; absent when the whole range is one step.'}
+        time: {type: string, format: date-time, description: 'The start of the interval. Omitted if it covers the whole range.'}
         campaign_id: {type: string}
         key: {type: string}
         cause: {$ref: '#/components/schemas/RefusalCause'}
         operation: {type: string, enum: [redemption, validation]}
         count: {type: integer, minimum: 0}
     Liability:
-      description: 'Liability is what is owed on gift cards, and what changed it from one instant to another.'
+      description: Outstanding gift card liability and its movements over a period.
       type: object
       required: [object, as_of, data]
       properties:
         object: {type: string, const: liability}
-        campaign_id: {type: string, description: 'Present when the question was about one campaign.'}
+        campaign_id: {type: string, description: 'Included if the report is filtered by campaign.'}
         from: {type: string, format: date-time}
         to: {type: string, format: date-time}
-        as_of: {type: string, format: date-time, description: 'The instant up to which nothing is missing. Once it has reached to, the answer never changes.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the data is complete. Once it reaches `to`, the result is final.'}
         data: {type: array, items: {$ref: '#/components/schemas/CurrencyLiability'}}
-        origins: {type: array, items: {$ref: '#/components/schemas/OriginLiability'}, description: 'The same by where the money came from: the rows of a currency sum up to that in data.'}
+        origins: {type: array, items: {$ref: '#/components/schemas/OriginLiability'}, description: 'A breakdown by source of funds. The rows for each currency add up to its row in `data`.'}
     Branch:
-      description: 'A store of the shop. Nothing is redeemed or sold in one that is not active. A server names the one that it asks for in the header X-Scrip-Branch.'
+      description: 'A store. Inactive stores cannot redeem or sell. To act for a store, send the `X-Scrip-Branch` header.'
       type: object
       required: [active, created_at, id, name, object]
       properties:
@@ -12968,7 +13066,7 @@ components:
         name: {type: string, maxLength: 100}
         active: {type: boolean}
     Till:
-      description: 'A checkout of a branch. Whoever asks with one of its keys, or is one of its members, is at it.'
+      description: A register in a store. Requests from its API keys and users are attributed to it.
       type: object
       required: [active, branch_id, created_at, id, key_ids, member_ids, name, object]
       properties:
@@ -12982,7 +13080,7 @@ components:
         active: {type: boolean}
         created_at: {type: string, format: date-time}
     TillPut:
-      description: 'A list is replaced as a whole. A key or a member is at one till of a project.'
+      description: Parameters for creating or updating a register. Lists are replaced entirely. A key or user can belong to one register per project.
       type: object
       properties:
         source_id: {type: string, maxLength: 255}
@@ -12992,7 +13090,7 @@ components:
         member_ids: {type: array, items: {type: string, maxLength: 255}}
         active: {type: boolean}
     BranchBudget:
-      description: 'Without branch_id it is of all that was redeemed in no branch.'
+      description: 'A store''s limit usage. The entry without `branch_id` covers redemptions outside any store.'
       type: object
       required: [limits]
       properties:
@@ -13000,7 +13098,7 @@ components:
         branch: {type: string}
         limits: {type: array, items: {$ref: '#/components/schemas/LimitUsage'}}
     DaySums:
-      description: 'In each currency the tills sum up to their branch, and the branches to the total. Once as_of has reached to, the numbers never change. till and branch name where the caller is, in the day of a till.'
+      description: 'Daily totals. In each currency, registers add up to their store, and stores to the total. Once `as_of` reaches `to`, the figures are final. In a register''s report, `till` and `branch` identify the caller''s location.'
       type: object
       required: [as_of, branches, date, from, object, tills, to, total]
       properties:
@@ -13015,7 +13113,7 @@ components:
         branches: {type: array, items: {$ref: '#/components/schemas/DayRow'}}
         tills: {type: array, items: {$ref: '#/components/schemas/DayRow'}}
     DayRow:
-      description: 'Sums in minor units. Among branches a row without branch_id is of no branch; among tills one without till_id is of no till. What is undone counts where and when it is undone.'
+      description: 'Totals in minor units. A store row without `branch_id`, or a register row without `till_id`, covers unattributed activity. Reversals count where and when they occur.'
       type: object
       required: [canceled_amount, cards_canceled, cards_sold, currency, discount_amount, discount_back_amount, gift_amount, gift_back_amount, redemptions, rollbacks, sold_amount]
       properties:
@@ -13032,7 +13130,7 @@ components:
         rollbacks: {type: integer, format: int64}
         discount_back_amount: {type: integer, format: int64}
         gift_back_amount: {type: integer, format: int64}
-        cards_canceled: {type: integer, format: int64, description: 'Sold cards that came back with a return, or whose order was cancelled or written without them.'}
+        cards_canceled: {type: integer, format: int64, description: 'Sold cards that were returned, removed from their order, or canceled with it.'}
         canceled_amount: {type: integer, format: int64}
     BranchList:
       type: object
@@ -13075,7 +13173,7 @@ components:
         next_cursor: {type: string}
     OwedCard:
       type: object
-      description: A gift card with what it held at an instant. Everything else is said of it as it is now.
+      description: A gift card with its balance at the given time. All other fields are current.
       required: [voucher_id, code, origin, currency, owed, created_at]
       properties:
         voucher_id: {type: string}
@@ -13084,32 +13182,32 @@ components:
         campaign: {type: string}
         origin: {type: string}
         currency: {type: string}
-        owed: {type: integer, format: int64, description: In minor units.}
+        owed: {type: integer, format: int64, description: 'The outstanding balance, in minor units.'}
         created_at: {type: string, format: date-time}
         expiration_date: {type: string, format: date-time}
-        deleted: {type: boolean, description: It was deleted since.}
+        deleted: {type: boolean, description: 'Whether the card has since been deleted.'}
     CurrencyLiability:
-      description: 'CurrencyLiability is what is owed in one currency, in minor units. closing = opening + issued + added - removed - redeemed + refunded - deleted.'
+      description: 'The liability in one currency, in minor units: `closing = opening + issued + added - removed - redeemed + refunded - deleted`.'
       type: object
       required: [currency, opening, issued, added, removed, redeemed, refunded, deleted, closing]
       properties:
         currency: {type: string}
         opening: {type: integer}
-        issued: {type: integer, minimum: 0, description: 'On new cards: created, generated or imported.'}
-        added: {type: integer, minimum: 0, description: 'To cards that were there, but not by rollbacks.'}
-        removed: {type: integer, minimum: 0, description: 'From them, but not by redemptions.'}
+        issued: {type: integer, minimum: 0, description: 'The initial value of created, generated and imported cards.'}
+        added: {type: integer, minimum: 0, description: 'Credits to existing cards, excluding rollbacks.'}
+        removed: {type: integer, minimum: 0, description: 'Debits from cards, excluding redemptions.'}
         redeemed: {type: integer, minimum: 0}
-        refunded: {type: integer, minimum: 0, description: 'Given back by rollbacks.'}
-        deleted: {type: integer, minimum: 0, description: 'Left on cards that were deleted, alone or with their campaign.'}
+        refunded: {type: integer, minimum: 0, description: 'Refunds from rollbacks.'}
+        deleted: {type: integer, minimum: 0, description: 'The remaining balance of cards deleted individually or with their campaign.'}
         closing: {type: integer}
-        issued_sold: {type: integer, minimum: 0, description: 'The part of issued that orders have paid for.'}
-        added_sold: {type: integer, minimum: 0, description: 'The part of added that orders have paid for, as on blank cards.'}
-        added_goodwill: {type: integer, minimum: 0, description: 'The part of added that was given as goodwill.'}
-        added_replaced: {type: integer, minimum: 0, description: 'The part of added that came from lost cards.'}
-        removed_canceled: {type: integer, minimum: 0, description: 'The part of removed that orders do not pay for any more.'}
-        removed_replaced: {type: integer, minimum: 0, description: 'The part of removed that went to the cards that replace lost ones.'}
+        issued_sold: {type: integer, minimum: 0, description: 'The part of `issued` that was sold in orders.'}
+        added_sold: {type: integer, minimum: 0, description: 'The part of `added` that was sold in orders, such as blank card activations.'}
+        added_goodwill: {type: integer, minimum: 0, description: 'The part of `added` that was goodwill.'}
+        added_replaced: {type: integer, minimum: 0, description: 'The part of `added` transferred from lost cards.'}
+        removed_canceled: {type: integer, minimum: 0, description: 'The part of `removed` due to canceled sales.'}
+        removed_replaced: {type: integer, minimum: 0, description: 'The part of `removed` transferred to replacement cards.'}
     OriginLiability:
-      description: 'OriginLiability is what is owed on the cards of one currency whose money came from one origin. issued on cards that were brought along is what they held when they came: an opening balance, and no sale.'
+      description: 'The liability for one currency and source of funds. For imported cards, `issued` is the opening balance at import, not a sale.'
       type: object
       required: [origin, currency, opening, issued, added, removed, redeemed, refunded, deleted, closing]
       properties:
@@ -13130,7 +13228,7 @@ components:
         removed_canceled: {type: integer, minimum: 0}
         removed_replaced: {type: integer, minimum: 0}
     APIKeyList:
-      description: One page of a list.
+      description: A page of results.
       type: object
       required: [object, data_ref, data, total, has_more]
       properties:
@@ -13138,8 +13236,8 @@ components:
         data_ref: {type: string, const: data}
         data: {type: array, items: {$ref: '#/components/schemas/APIKey'}}
         total: {type: integer, minimum: 0}
-        total_is_estimate: {type: boolean, description: 'Present and true when total was not counted exactly.'}
+        total_is_estimate: {type: boolean, description: '`true` if `total` is an estimate, and otherwise omitted.'}
         has_more: {type: boolean}
-        next_cursor: {type: string, description: 'The cursor parameter of the next page; opaque.'}
-        more_starting_after: {type: string, description: 'The starting_after_id parameter of the next page of transactions.'}
-        as_of: {type: string, format: date-time, description: 'The instant that the answer stands at; absent when it is linearizable.'}
+        next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
+        more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
+        as_of: {type: string, format: date-time, description: 'The time up to which the response is complete. Omitted for linearizable reads.'}
